@@ -4,8 +4,6 @@
 #![expect(clippy::disallowed_methods, reason = "integration tests use files and processes")]
 #![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
-mod known;
-
 #[cfg(target_os = "linux")]
 use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
@@ -13,13 +11,13 @@ use std::process::Command;
 #[cfg(target_os = "linux")]
 use std::process::Stdio;
 
-use known::{is_chinese, is_known};
 #[cfg(target_os = "linux")]
-use rmq::clients::coredns::remarks::AFTERWARDS;
+use rmq::clients::coredns::remarks::POST_CHANGE_NOTES;
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
-use rmq::i18n::chinese::{meaning, said_in_chinese, sentence};
+use rmq::i18n::chinese::{code_description, translate, translate_formatted};
+use support::chinese::{is_chinese, is_translated};
 
-/// Returns the template of every `say!` call in the Rust files under a directory.
+/// Returns the template of every `msg!` call in the Rust files under a directory.
 fn templates(directory: &Path) -> Vec<String> {
     let mut collected = Vec::new();
     for entry in std::fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path()) {
@@ -27,7 +25,7 @@ fn templates(directory: &Path) -> Vec<String> {
             collected.extend(templates(&entry));
         } else if entry.extension().is_some_and(|end| end == "rs") {
             let code = std::fs::read_to_string(&entry).unwrap();
-            let calls = code.split("say!(").skip(1).filter_map(|call| call.trim_start().strip_prefix('"'));
+            let calls = code.split("msg!(").skip(1).filter_map(|call| call.trim_start().strip_prefix('"'));
             collected.extend(calls.map(literal));
         }
     }
@@ -51,14 +49,14 @@ fn literal(code: &str) -> String {
 #[test]
 fn every_template_is_in_the_catalogue() {
     let all = templates(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
-    let unknown: Vec<&String> = all.iter().filter(|text| said_in_chinese(&text.as_str().into()).is_none()).collect();
+    let unknown: Vec<&String> = all.iter().filter(|text| translate(&text.as_str().into()).is_none()).collect();
     assert!(all.len() > 300 && unknown.is_empty(), "add them to sentences.txt:\n{unknown:#?}");
 }
 
 #[test]
 fn every_code_is_explained_in_chinese() {
     for (code, _) in INPUT_CODES.iter().chain(MANIFEST_CODES) {
-        assert!(meaning(*code).is_some(), "{code}");
+        assert!(code_description(*code).is_some(), "{code}");
     }
 }
 
@@ -114,7 +112,7 @@ fn help_and_usage_errors_are_in_the_catalogue() {
     let texts = text.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
     let is_command =
         |text: &str| text.is_empty() || text.starts_with("--") || text.contains("rmq") || text.ends_with('|');
-    let mut unknown: Vec<&str> = texts.filter(|text| !is_known(text) && !is_command(text)).collect();
+    let mut unknown: Vec<&str> = texts.filter(|text| !is_translated(text) && !is_command(text)).collect();
     unknown.sort_unstable();
     unknown.dedup();
     assert!(text.len() > 20_000 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
@@ -154,11 +152,12 @@ fn prompts_and_hints_are_in_the_catalogue() {
         "lint charts/rocketmq/Chart.yaml",
     ];
     let written = run_on_terminal(&format!("render --output-dir '{directory}/manifests'"), "C");
-    let text =
-        calls.map(|call| run_on_terminal(call, "C")).concat() + AFTERWARDS + written.lines().next().unwrap_or_default();
+    let text = calls.map(|call| run_on_terminal(call, "C")).concat()
+        + POST_CHANGE_NOTES
+        + written.lines().next().unwrap_or_default();
     let is_command = |text: &str| text.is_empty() || text == "image:" || text.starts_with("# skopeo");
     // The error and the help for an invalid answer share a line.
-    let is_translatable = |text: &str| is_known(text) || text.split("; ").all(is_known);
+    let is_translatable = |text: &str| is_translated(text) || text.split("; ").all(is_translated);
     let texts = text.lines().map(|line| line.trim_end().rsplit("  ").next().unwrap_or_default());
     let unknown: Vec<&str> = texts.filter(|text| !is_command(text) && !is_translatable(text)).collect();
     assert!(text.lines().count() > 40 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
@@ -182,7 +181,7 @@ fn addresses_are_explained_in_chinese() {
         let columns = line.rsplit("  ").filter(|cell| !cell.is_empty()).map(str::trim);
         if line.ends_with([':', '.']) { vec![line] } else { columns.take(2).collect() }
     });
-    let unknown: Vec<&str> = texts.filter(|text| *text != "Prometheus" && !is_known(text)).collect();
+    let unknown: Vec<&str> = texts.filter(|text| *text != "Prometheus" && !is_translated(text)).collect();
     assert!(text.len() > 5_000 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
 }
 
@@ -234,9 +233,9 @@ fn the_matcher_keeps_arguments_unchanged() {
         ("unknown key `a string`", "未知的键 `a string`"),
         ("unknown key `a string` in `b`", "未知的键 `a string`（位于 `b`）"),
     ] {
-        assert_eq!(sentence(english).as_deref(), Some(chinese));
+        assert_eq!(translate_formatted(english).as_deref(), Some(chinese));
     }
-    assert_eq!(sentence("something that nobody has said"), None);
+    assert_eq!(translate_formatted("something that nobody has said"), None);
     // Deeply nested input must not overflow the stack.
-    assert!(sentence(&"a comes from ".repeat(100_000)).is_some());
+    assert!(translate_formatted(&"a comes from ".repeat(100_000)).is_some());
 }

@@ -6,25 +6,25 @@
 
 use std::path::Path;
 
-use rmq::analysis::survival::{Loss, Setup, survive};
+use rmq::analysis::survival::{Failure, Setup, survive};
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::model::Model;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
-use rmq::output::diagram::{Look, Picture, Width, svg};
+use rmq::output::diagram::{Diagram, SvgOptions, Width, svg};
 use rmq::pipeline;
 use rmq::values::Input;
 
-fn diagram(text: &str) -> Picture {
+fn diagram(text: &str) -> Diagram {
     let mut sources = Sources::default();
     let file = sources.add("values.yaml", text);
     let report = pipeline::cluster(&sources, &[Input::File(file)], &RequestedRelease::default());
-    Picture::of(&report.value.unwrap_or_else(|| panic!("{:?}", report.diagnostics)), &report.diagnostics)
+    Diagram::from_cluster(&report.value.unwrap_or_else(|| panic!("{:?}", report.diagnostics)), &report.diagnostics)
 }
 
-fn svg_variants(diagram: &Picture) -> Vec<String> {
+fn svg_variants(diagram: &Diagram) -> Vec<String> {
     let looks = Width::ALL.iter().flat_map(|width| Language::ALL.iter().map(move |language| (*width, *language)));
-    looks.map(|(width, language)| svg(diagram, Look { width, language, is_alone: true })).collect()
+    looks.map(|(width, language)| svg(diagram, SvgOptions { width, language, is_alone: true })).collect()
 }
 
 /// Returns the attributes and the content of each `<text>` element.
@@ -102,7 +102,7 @@ fn manifests_svg(manifests: &str) -> String {
     let mut sources = Sources::default();
     let file = sources.add("manifests.yaml", manifests);
     let survey = pipeline::survey(&sources, &[file]).value.unwrap();
-    svg_variants(&Picture::of_manifests(&survey.model, survey.access.as_ref(), &survey.faults)).swap_remove(0)
+    svg_variants(&Diagram::from_manifests(&survey.model, survey.access.as_ref(), &survey.faults)).swap_remove(0)
 }
 
 /// Returns the distinct values of an attribute, sorted.
@@ -175,8 +175,8 @@ fn no_client_is_shown_as_working_if_the_manifests_have_errors() {
 fn a_failed_node_is_shown_with_all_its_pods_down() {
     let diagram = diagram("");
     let (failed, model) = (["node 2".to_owned()], model(""));
-    let outcome = survive(&model, &Loss::Named(failed.to_vec())).unwrap();
-    let image = svg_variants(&diagram.without(&failed, &model, Some(&outcome))).swap_remove(0);
+    let outcome = survive(&model, &Failure::Named(failed.to_vec())).unwrap();
+    let image = svg_variants(&diagram.with_outcome(&failed, &model, Some(&outcome))).swap_remove(0);
     let pods = ["rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"];
     assert!(pods.iter().all(|pod| image.contains(&format!("class=\"gone\" data-pod=\"{pod}\""))), "{image}");
     assert_eq!(image.matches("class=\"gone\"").count(), 4);
@@ -194,8 +194,11 @@ fn the_diagram_quotes_only_a_measured_pause() {
         let input = Input::File(sources.add("values.yaml", values));
         let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
         let failed = ["node 2".to_owned()];
-        let assessment = Setup::from(&cluster).with_nodes(&failed).assess(&Loss::Named(failed.to_vec())).unwrap();
-        assert!(svg_variants(&diagram(values).after(&failed, Some(&assessment)))[0].contains(pause), "{values}");
+        let assessment = Setup::from(&cluster).with_nodes(&failed).assess(&Failure::Named(failed.to_vec())).unwrap();
+        assert!(
+            svg_variants(&diagram(values).with_assessment(&failed, Some(&assessment)))[0].contains(pause),
+            "{values}"
+        );
     }
 }
 
@@ -222,6 +225,6 @@ fn clients_are_not_shown_as_working_without_evidence() {
     let mut sources = Sources::default();
     let input = Input::File(sources.add("values.yaml", values));
     let connectivity = pipeline::connectivity(&sources, &[input], &RequestedRelease::default()).value.unwrap();
-    let image = &svg_variants(&unchecked.checked(&connectivity))[0];
+    let image = &svg_variants(&unchecked.with_connectivity(&connectivity))[0];
     assert!(!image.contains("may work") && !image.contains(": works"), "{image}");
 }

@@ -11,7 +11,7 @@ use rmq::k8s::schema;
 use rmq::output::manifest;
 use rmq::pipeline::Manifests;
 use rmq::render::Rendered;
-use rmq::render::install_notes::Typed;
+use rmq::render::install_notes::ApplyCommands;
 use rmq::yaml::{self, Node};
 use support::normalize_agent;
 use support::render::{expect_manifests, parse_object, render_only, render_valid};
@@ -68,7 +68,7 @@ fn examples_match_the_golden_files() {
     let examples = examples();
     let minimal = examples.iter().find(|example| example.name == "minimal").unwrap();
     for example in &examples {
-        let typed = Typed::piped("rmq render …");
+        let typed = ApplyCommands::piped("rmq render …");
         let next_steps = example.manifests.next_steps(&typed, Language::English);
         let mut outputs = vec![("yaml", example.stream()), ("next-steps.txt", next_steps)];
         // Most examples have the smoke test of `minimal`.
@@ -110,8 +110,8 @@ fn rendering_twice_gives_the_same_bytes() {
         assert_eq!(first.stream(), second.stream(), "{}", first.name);
         assert_eq!(first.smoke_test.objects, second.smoke_test.objects, "{}", first.name);
         assert_eq!(
-            first.manifests.next_steps(&Typed::piped("rmq render …"), Language::English),
-            second.manifests.next_steps(&Typed::piped("rmq render …"), Language::English),
+            first.manifests.next_steps(&ApplyCommands::piped("rmq render …"), Language::English),
+            second.manifests.next_steps(&ApplyCommands::piped("rmq render …"), Language::English),
             "{}",
             first.name
         );

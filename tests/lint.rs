@@ -26,7 +26,7 @@ fn findings(name: &str, text: &str) -> Vec<String> {
             support::chinese::assert_translated(finding);
             let at = finding.location.unwrap();
             let line = sources.get(at.source).unwrap().position(u32::try_from(at.span.range().start).unwrap()).line;
-            format!("{} {} | {}", finding.severity.word(), finding.code, text.lines().nth(line - 1).unwrap().trim())
+            format!("{} {} | {}", finding.severity.as_str(), finding.code, text.lines().nth(line - 1).unwrap().trim())
         })
         .collect();
     actual.sort();

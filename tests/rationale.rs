@@ -5,12 +5,12 @@
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::lint::checks;
+use rmq::analysis::lint;
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
 use rmq::render::Rendered;
-use rmq::render::rationale::{self, At};
+use rmq::render::rationale::{self, Anchor};
 use rmq::values::Input;
 
 /// Returns every object of every example, the smoke test too.
@@ -34,8 +34,11 @@ fn every_rationale_matches_an_object_of_its_template() {
     let templates: BTreeSet<&str> = objects.iter().map(|object| object.template).collect();
     for template in templates {
         let of_template: Vec<&Rendered> = objects.iter().filter(|object| object.template == template).collect();
-        let matched_at: Vec<At> =
-            of_template.iter().flat_map(|object| rationale::of(object)).map(|matched| matched.reason.at).collect();
+        let matched_at: Vec<Anchor> = of_template
+            .iter()
+            .flat_map(|object| rationale::annotate(object))
+            .map(|matched| matched.reason.at)
+            .collect();
         let all = rationale::all(template);
         assert!(!all.is_empty(), "{template} has no reason");
         for reason in all {
@@ -47,11 +50,11 @@ fn every_rationale_matches_an_object_of_its_template() {
 #[test]
 fn a_rationale_points_at_its_key() {
     for object in objects() {
-        let all = rationale::of(&object);
+        let all = rationale::annotate(&object);
         assert!(all.windows(2).all(|pair| pair[0].range.start <= pair[1].range.start));
         for matched in all {
             let text = &object.text[matched.range.clone()];
-            let (At::Field(at) | At::Line(at)) = matched.reason.at;
+            let (Anchor::Field(at) | Anchor::Line(at)) = matched.reason.at;
             assert!(at.trim_end_matches(']').ends_with(text) || text.starts_with(at), "{at}: {text}");
         }
     }
@@ -62,7 +65,7 @@ fn every_rationale_is_in_both_languages_and_its_rule_exists() {
     let templates: BTreeSet<&str> = objects().iter().map(|object| object.template).collect();
     for reason in templates.into_iter().flat_map(rationale::all) {
         assert!(reason.text.ends_with('.') && reason.text_zh.ends_with('。'), "{reason:?}");
-        let is_rule = |rule: &str| checks::ALL.iter().any(|check| check.code.to_string() == rule);
+        let is_rule = |rule: &str| lint::MODEL_RULES.iter().any(|check| check.code.to_string() == rule);
         assert!(reason.rule.is_none_or(is_rule), "{reason:?}");
     }
 }

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use super::discovery::{ConfigText, Finder, Found, Workload};
-use super::lint::{self, Left};
+use super::discovery::{ConfigText, Finder, Inventory, Workload};
+use super::lint::{self, SkippedFile};
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
@@ -24,7 +24,7 @@ pub(crate) struct Loaded<'a> {
     pub(crate) trees: Vec<Node>,
     /// Standalone config files such as `broker.conf`, each with the role that reads it.
     pub(crate) config_files: Vec<(Role, ConfigText)>,
-    pub(crate) inventory: Found,
+    pub(crate) inventory: Inventory,
 }
 
 /// One document of a manifest file, or a whole file of another type.
@@ -42,7 +42,7 @@ pub(crate) enum Item {
     /// An ACL file such as `plain_acl.yml`.
     AclFile(Box<ConfigText>),
     /// A file that has to be rendered first, such as a Helm template.
-    Skipped(SourceId, Left),
+    Skipped(SourceId, SkippedFile),
 }
 
 /// Loads files of any type. Their manifests are analysed together.
@@ -58,11 +58,11 @@ pub(crate) fn load<'a>(sources: &'a Sources, files: &[SourceId]) -> Loaded<'a> {
 /// Treats every file as manifests, and returns the inventory with the parsed documents.
 ///
 /// Unlike [`load`], this does not classify files, and it drops invalid documents and patches silently.
-pub(crate) fn discover(sources: &Sources, files: &[SourceId]) -> (Found, Vec<Node>) {
+pub(crate) fn discover(sources: &Sources, files: &[SourceId]) -> (Inventory, Vec<Node>) {
     let (mut finder, mut trees) = (Finder::default(), Vec::new());
     for document in files.iter().filter_map(|file| documents::split(*file, sources.text(*file)).ok()).flatten() {
         let Some(tree) = document.read().ok().filter(|tree| !lint::is_patch(tree)) else { continue };
-        finder.look(trees.len(), &document, &tree);
+        finder.add_document(trees.len(), &document, &tree);
         trees.push(tree);
     }
     (finder.finish(&mut |index| trees.get(index).cloned()), trees)
@@ -70,7 +70,7 @@ pub(crate) fn discover(sources: &Sources, files: &[SourceId]) -> (Found, Vec<Nod
 
 impl<'a> Loaded<'a> {
     /// Returns what [`discover`] returns for the same files, or `None` if [`load`] read some of them differently.
-    pub(crate) fn into_discovered(self) -> Option<(Found, Vec<Node>)> {
+    pub(crate) fn into_discovered(self) -> Option<(Inventory, Vec<Node>)> {
         let is_same = self.items.iter().all(|item| matches!(item, Item::Manifest(_) | Item::Invalid(_)));
         is_same.then_some((self.inventory, self.trees))
     }
@@ -111,7 +111,7 @@ impl<'a> Loaded<'a> {
         // Some Helm templates are valid YAML before they are rendered.
         let may_be_template = name.split(['/', '\\']).any(|segment| segment == "templates") && text.contains("{{");
         if (is_values || has_errors || may_be_template)
-            && let Some(reason) = Left::of(text, only_tree)
+            && let Some(reason) = SkippedFile::classify(text, only_tree)
         {
             return self.items.push(Item::Skipped(file, reason));
         }
@@ -138,11 +138,11 @@ impl<'a> Loaded<'a> {
         let location = Some(Location { source: file, span: Span::new(0, text.len()) });
         let config =
             ConfigText::new(name, Fact { value: text.to_owned(), field: name.to_owned(), location, section: None });
-        if lint::is_accounts_file(text) {
+        if lint::is_acl_file(text) {
             self.items.push(Item::AclFile(Box::new(config)));
             return true;
         }
-        let Some(role) = lint::config_alone(&config) else { return false };
+        let Some(role) = lint::standalone_config_role(&config) else { return false };
         self.items.push(Item::ConfigFile);
         self.config_files.push((role, config));
         true
@@ -150,14 +150,14 @@ impl<'a> Loaded<'a> {
 
     fn run_discovery(&mut self) {
         // Frees the result of an earlier run, and its generated ConfigMap.
-        self.inventory = Found::default();
+        self.inventory = Inventory::default();
         self.trees.truncate(self.documents.len());
         let mut finder = Finder::default();
         for item in &self.items {
             if let Item::Manifest(index) = *item
                 && let Some((document, tree)) = self.documents.get(index).zip(self.trees.get(index))
             {
-                finder.look(index, document, tree);
+                finder.add_document(index, document, tree);
             }
         }
         // If exactly one mounted ConfigMap is missing, assume that a `configMapGenerator` builds it from the files.

@@ -5,8 +5,8 @@
 
 use std::ffi::OsString;
 
-use crate::diagnostic::redact::{Text, hide};
-use crate::diagnostic::{Diagnostics, say};
+use crate::diagnostic::redact::{TextKind, hide};
+use crate::diagnostic::{Diagnostics, msg};
 use crate::output::MessageFormat;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgMatches, Command};
@@ -104,14 +104,14 @@ fn parse(program: &str, mut args: &[OsString]) -> Parsed {
     // If a flag precedes the subcommand name, the loop above stops early and clap resolves the subcommand.
     while let Some((name, inner)) = matches.remove_subcommand() {
         let missing =
-            || definition.error(ErrorKind::MissingSubcommand, language::message(&say!("a command is missing")));
+            || definition.error(ErrorKind::MissingSubcommand, language::message(&msg!("a command is missing")));
         command = command.find(&name).ok_or_else(missing)?;
         matches = inner;
     }
     let cluster_flag = CLUSTER_FLAGS.into_iter().find(|flag| matches.contains_id(flag));
     if let Some(flag) = cluster_flag {
-        let problem = say!("`--{}` has nothing to act on: rmq never contacts a cluster", flag);
-        let tip = say!("tip: give it to the command that does: {}", format!("kubectl apply --{flag} VALUE -f -"));
+        let problem = msg!("`--{}` has nothing to act on: rmq never contacts a cluster", flag);
+        let tip = msg!("tip: give it to the command that does: {}", format!("kubectl apply --{flag} VALUE -f -"));
         let message = format!("{}\n\n  {}", language::message(&problem), language::message(&tip));
         return Err(definition.error(ErrorKind::ArgumentConflict, message));
     }
@@ -123,7 +123,7 @@ fn parse(program: &str, mut args: &[OsString]) -> Parsed {
 
 fn global_args() -> [Arg; 4] {
     let format = "Format of errors and warnings; json prints one object per line";
-    let format = flags::choice("message-format", "FORMAT", MessageFormat::WORDS, format).default_value("text");
+    let format = flags::choice("message-format", "FORMAT", MessageFormat::NAMES, format).default_value("text");
     let format = format.hide_default_value(true);
     let quiet = flags::switch("quiet", "Print errors and warnings, but no hints or next steps").short('q');
     let [context, kubeconfig] = CLUSTER_FLAGS.map(|flag| Arg::new(flag).long(flag).hide(true));
@@ -148,7 +148,7 @@ fn print_clap_error(mut error: clap::Error) -> u8 {
     // For `lint -f FILE`, this tip would explain how to name a file called `-f`.
     error.remove(ContextKind::Suggested);
     let text = error.context().fold(error.render().to_string(), |text, (_, value)| match value {
-        ContextValue::String(given) => text.replace(given, &hide(given, Text::Value)),
+        ContextValue::String(given) => text.replace(given, &hide(given, TextKind::Value)),
         _ => text,
     });
     let text = language::clap_output(&text);

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::i18n::Language;
 use crate::i18n::chinese;
 use crate::k8s::documents;
@@ -58,7 +58,7 @@ impl Session {
     fn translated(&self, diagnostics: Diagnostics) -> Diagnostics {
         // JSON is read by programs, so it does not depend on the locale.
         if self.format != MessageFormat::Json && io::language() == Language::Chinese {
-            return chinese::findings(&diagnostics);
+            return chinese::translate_diagnostics(&diagnostics);
         }
         diagnostics
     }
@@ -73,10 +73,12 @@ impl Session {
             }
             MessageFormat::Concise => concise::lines(&self.sources, diagnostics),
             MessageFormat::Json => json::lines(&self.sources, diagnostics),
-            MessageFormat::Sarif => sarif::log(&self.sources, diagnostics, |code| pages::of_rule(code, language)),
+            MessageFormat::Sarif => {
+                sarif::log(&self.sources, diagnostics, |code| pages::summary_and_page(code, language))
+            }
             MessageFormat::Github => github::commands(&self.sources, diagnostics),
         };
-        text.replace(documents::is_stand_in, "\u{fffd}")
+        text.replace(documents::is_byte_placeholder, "\u{fffd}")
     }
 
     /// Prints the diagnostics of a successful report and returns its value. A failed report is returned as `Err`.
@@ -100,12 +102,12 @@ impl Session {
     }
 
     /// Translates and prints a hint of one line, unless `--quiet` is set.
-    pub(crate) fn hint_message(&self, message: &Sentence) {
+    pub(crate) fn hint_message(&self, message: &Message) {
         self.hint(&(language::message(message) + "\n"));
     }
 
     /// Prints a summary line, unless `--quiet` is set or the message format is machine-readable.
-    pub(crate) fn summary(&self, summary: &Sentence) {
+    pub(crate) fn summary(&self, summary: &Message) {
         if !self.quiet && matches!(self.format, MessageFormat::Text | MessageFormat::Concise) {
             self.details(&[language::message(summary)]);
         }
@@ -126,7 +128,7 @@ impl Session {
     }
 
     /// Like [`Self::hint_message`], but only if stderr is a terminal.
-    pub(crate) fn hint_message_on_terminal(&self, message: &Sentence) {
+    pub(crate) fn hint_message_on_terminal(&self, message: &Message) {
         if io::stderr_is_terminal() {
             self.hint_message(message);
         }
@@ -153,7 +155,7 @@ fn truncate(diagnostics: Diagnostics) -> Diagnostics {
 }
 
 fn not_printed(count: usize) -> Diagnostic {
-    Diagnostic::info(code::TOO_MANY_FINDINGS, say!("{} more findings are not printed", count))
+    Diagnostic::info(code::TOO_MANY_FINDINGS, msg!("{} more findings are not printed", count))
 }
 
 fn colour(is_for_terminal: bool) -> Colour {

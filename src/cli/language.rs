@@ -3,26 +3,26 @@
 use clap::{Arg, Command};
 
 use crate::cli::io;
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 use crate::i18n::{Language, chinese};
-use crate::output::report::Tongue;
+use crate::output::report::Translator;
 
 fn is_chinese() -> bool {
     io::language() == Language::Chinese
 }
 
 /// Returns the translator for reports and tables.
-pub(crate) fn translator() -> Tongue {
-    Tongue::new(io::language())
+pub(crate) fn translator() -> Translator {
+    Translator::new(io::language())
 }
 
 /// Translates a message; `None` if it stays in English.
-pub(crate) fn try_message(message: &Sentence) -> Option<String> {
-    if is_chinese() { chinese::said_in_chinese(message) } else { None }
+pub(crate) fn try_message(message: &Message) -> Option<String> {
+    if is_chinese() { chinese::translate(message) } else { None }
 }
 
 /// Returns a message in the user's language.
-pub(crate) fn message(message: &Sentence) -> String {
+pub(crate) fn message(message: &Message) -> String {
     try_message(message).unwrap_or_else(|| message.to_string())
 }
 

@@ -14,7 +14,11 @@ use std::path::Path;
 use std::process::ExitCode;
 
 pub use args::run;
-pub use io::{Sealed, seal};
+pub use io::{NoFileAccess, declare_no_file_access};
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::cli::*;
 
 /// The name of the Helm plugin in plugin.yaml.
 const HELM_PLUGIN: &str = "rmq";

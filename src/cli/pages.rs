@@ -26,7 +26,7 @@ pages! {
 const LINT_PAGES: [&str; 2] = [include_str!("../../docs/lint.md"), include_str!("../../docs/zh/lint.md")];
 
 /// Returns the documentation of a code or rule name, or `None` if `name` is neither.
-pub(crate) fn about(name: &str, language: Language) -> Option<String> {
+pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     let code = lint::find_code(name)?;
     let (heading, number) = (code.to_string(), code.number);
     if let Some((_, english, chinese)) = PAGES.iter().find(|(page_number, ..)| *page_number == number) {
@@ -39,13 +39,17 @@ pub(crate) fn about(name: &str, language: Language) -> Option<String> {
     section.map(|section| format!("{}\n", section.trim_end())).or_else(|| {
         let (code, meaning) = meaning()?;
         let english = meaning.trim();
-        Some(format!("{code} {}\n{}\n", code.name, language.pick(english, chinese::meaning(*code).unwrap_or(english))))
+        Some(format!(
+            "{code} {}\n{}\n",
+            code.name,
+            language.pick(english, chinese::code_description(*code).unwrap_or(english))
+        ))
     })
 }
 
 /// Returns the first sentence and the full page of a rule, which SARIF viewers display.
-pub(crate) fn of_rule(code: &str, language: Language) -> [String; 2] {
-    let page = about(code, language).unwrap_or_default();
+pub(crate) fn summary_and_page(code: &str, language: Language) -> [String; 2] {
+    let page = documentation(code, language).unwrap_or_default();
     let is_text = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
     let summary = page.lines().skip(1).filter(is_text).find(|line| !line.is_empty());
     [summary.unwrap_or(code).to_owned(), page]
@@ -60,7 +64,7 @@ mod tests {
         let codes = lint::MODEL_RULES.iter().map(|rule| rule.code).chain(lint::CODES.iter().copied());
         for code in codes {
             for language in [Language::English, Language::Chinese] {
-                let page = about(&code.to_string(), language);
+                let page = documentation(&code.to_string(), language);
                 assert!(page.is_some_and(|page| page.contains(code.name)), "{code}");
             }
         }

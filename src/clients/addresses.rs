@@ -4,8 +4,12 @@ use serde::Serialize;
 
 use crate::cluster::Listener;
 use crate::cluster::Role;
-use crate::cluster::reach::{Access, Endpoint, Outside};
-use crate::diagnostic::shell::shell_word;
+use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
+use crate::diagnostic::shell::shell_quote;
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::clients_addresses::*;
 
 /// One port of one process.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -20,7 +24,7 @@ pub struct Address {
     /// The host and port for external clients; `None` if the port is not exposed to them.
     pub outside: Option<String>,
     /// The node or load balancer on which the firewall must allow the traffic.
-    pub node: Option<AtNode>,
+    pub node: Option<ExternalPort>,
     /// The components or clients that connect.
     pub source: &'static str,
     /// The purpose of the connection.
@@ -32,7 +36,7 @@ pub struct Address {
 /// A port of a node or a load balancer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct AtNode {
+pub struct ExternalPort {
     /// The name of the node or the Service.
     pub name: String,
     /// The address, as specified in the values.
@@ -77,18 +81,23 @@ impl Address {
         }
     }
 
-    fn with_external(self, host: &str, Outside { at, address, is_node, .. }: &Outside, port: u32) -> Self {
+    fn with_external(
+        self,
+        host: &str,
+        ExternalEndpoint { at, address, is_node, .. }: &ExternalEndpoint,
+        port: u32,
+    ) -> Self {
         Self {
             outside: Some(format!("{host}:{port}")),
             test: test_command(address, port),
-            node: Some(AtNode { name: at.clone(), address: address.clone(), port, is_node: *is_node }),
+            node: Some(ExternalPort { name: at.clone(), address: address.clone(), port, is_node: *is_node }),
             ..self
         }
     }
 }
 
 fn test_command(host: &str, port: u32) -> String {
-    format!("nc -vz -w 3 {} {port}", shell_word(host))
+    format!("nc -vz -w 3 {} {port}", shell_quote(host))
 }
 
 fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
@@ -106,7 +115,7 @@ fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     let is_on_host_network = access.external.is_on_host_network();
     all.extend(endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy).map(|(listener, port)| {
         let (traffic, is_outside) = match listener {
-            Listener::Vip => (TOPICS, access.external.brokers_meet_outside()),
+            Listener::Vip => (TOPICS, access.external.brokers_use_external_addresses()),
             Listener::Controller => (CONTROLLER, false),
             Listener::Replication => (REPLICATION, is_on_host_network),
             _ => (RAFT, is_on_host_network),

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::cluster::reach::{Access, Position, Reach, Verdict};
 use crate::diagnostic::Diagnostics;
-use crate::i18n::Said;
+use crate::i18n::Localized;
 
 pub(crate) const POSITIONS: [Position; 4] =
     [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
@@ -51,7 +51,7 @@ pub struct Answer {
     pub(crate) is_partial: bool,
     /// The reason or remedy that an obstacle has replaced, if clients still need to know it.
     #[serde(skip)]
-    pub(crate) context: Option<Said>,
+    pub(crate) context: Option<Localized>,
 }
 
 /// Clients that a NetworkPolicy or a load balancer admits.
@@ -101,8 +101,8 @@ pub(crate) enum Effect {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Reason {
-    pub(crate) text: Said,
-    pub(crate) remedy: Option<Said>,
+    pub(crate) text: Localized,
+    pub(crate) remedy: Option<Localized>,
 }
 
 impl Obstacle {
@@ -135,7 +135,7 @@ impl Connectivity {
         let grpc = self.by_grpc(position).reach.connections.pop();
         let brokers = self.by_brokers(position);
         let proxy = self.access.reach_by_proxy(position).map(|reach| {
-            let context = Said(reach.reason, reach.reason_zh);
+            let context = Localized(reach.reason, reach.reason_zh);
             let answer = Answer::new(reach, self.obstacles_at(position).remoting.as_ref());
             Answer { context: answer.reach.is_unsure.then_some(context), ..answer }
         });
@@ -184,8 +184,8 @@ impl Answer {
             _ => reach.is_unsure = true,
         }
         (reach.reason, reach.reason_zh) = (reason.text.0, reason.text.1);
-        answer.context = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Said(english, chinese));
-        if let Some(Said(english, chinese)) = reason.remedy.or_else(|| answer.context.take()) {
+        answer.context = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Localized(english, chinese));
+        if let Some(Localized(english, chinese)) = reason.remedy.or_else(|| answer.context.take()) {
             (reach.remedy, reach.remedy_zh) = (Some(english), Some(chinese));
         }
         if let Effect::OnlyFrom(sources) = effect {

@@ -3,15 +3,19 @@
 use std::net::Ipv4Addr;
 use std::ops::Range;
 
-use crate::clients::coredns::{Record, addressed};
-use crate::clients::managed_block::{self, Markers, Stretch};
+use crate::clients::coredns::{Record, records_with_addresses};
+use crate::clients::managed_block::{self, ManagedBlock, Markers};
 use crate::cluster::Release;
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
-use crate::macros::words;
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
+use crate::macros::string_enum;
 
-words! {
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::clients_hosts::*;
+
+string_enum! {
     /// The operating system of the client machine.
     Os {
         /// Linux.
@@ -66,10 +70,10 @@ pub enum Form {
 pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics> {
     let mut head = vec![format!("{}, for {}", title(&cluster.release), os.path())];
     head.extend(os.flush_command().map(|command| format!("# read at once after: {command}")));
-    head.extend(addressed(cluster)?.iter().map(entry));
+    head.extend(records_with_addresses(cluster)?.iter().map(entry));
     Ok(match form {
         Form::Lines => head.iter().flat_map(|line| [line, os.line_end()]).collect(),
-        Form::Block => Markers::of(&cluster.release).around(&head, "", os.line_end()),
+        Form::Block => Markers::new(&cluster.release).around(&head, "", os.line_end()),
     })
 }
 
@@ -79,10 +83,10 @@ pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics
 ///
 /// Those of [`lines`]; RMQ035 if an unmanaged line maps one of the names to another address; RMQ036 for an unmatched
 /// marker; RMQ007 if the input is not a hosts file.
-pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String, Diagnostics> {
-    let records = addressed(cluster)?;
+pub fn upsert(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String, Diagnostics> {
+    let records = records_with_addresses(cluster)?;
     let text = validated_text(sources, file)?;
-    let markers = Markers::of(&cluster.release);
+    let markers = Markers::new(&cluster.release);
     let managed = markers.range(text).map_err(|marker| broken_marker(file, &marker, &markers))?.unwrap_or(0..0);
     let unmanaged = managed_block::lines(text).filter(|(_, bytes)| !managed.contains(&bytes.start));
     let conflicts: Diagnostics =
@@ -91,7 +95,7 @@ pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String
         return Err(conflicts);
     }
     let lines: Vec<String> = [title(&cluster.release)].into_iter().chain(records.iter().map(entry)).collect();
-    markers.put(text, &lines).map_err(|marker| broken_marker(file, &marker, &markers))
+    markers.upsert(text, &lines).map_err(|marker| broken_marker(file, &marker, &markers))
 }
 
 /// Returns a hosts file with the cluster's entries removed.
@@ -99,17 +103,17 @@ pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String
 /// # Diagnostics
 ///
 /// RMQ036 for an unmatched marker, or as an info if there are no entries; RMQ007 if the input is not a hosts file.
-pub fn take_out(cluster: &Access, sources: &Sources, file: SourceId) -> Report<String> {
-    let markers = Markers::of(&cluster.release);
+pub fn remove(cluster: &Access, sources: &Sources, file: SourceId) -> Report<String> {
+    let markers = Markers::new(&cluster.release);
     let text = match validated_text(sources, file) {
         Ok(text) => text,
         Err(diagnostics) => return Report::failed(diagnostics),
     };
     let diagnostics = match markers.find(text) {
-        Stretch::Nowhere => markers.nothing_to_take_out().into(),
+        ManagedBlock::Nowhere => markers.nothing_to_remove().into(),
         _ => Diagnostics::new(),
     };
-    Report::from(markers.take_out(text).map_err(|marker| broken_marker(file, &marker, &markers))).after(diagnostics)
+    Report::from(markers.remove(text).map_err(|marker| broken_marker(file, &marker, &markers))).prepend(diagnostics)
 }
 
 /// Returns the text of a hosts file. Rejects NUL bytes and bare carriage returns.
@@ -146,7 +150,7 @@ fn find_conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file:
 
 fn conflict_error(record: &Record, address: &str, expected: Ipv4Addr, location: Location) -> Diagnostic {
     let excerpt: String = address.chars().take(45).collect();
-    let message = say!("this line leads `{}` to {}, not to {}", record.name, excerpt.escape_debug(), expected);
+    let message = msg!("this line leads `{}` to {}, not to {}", record.name, excerpt.escape_debug(), expected);
     Diagnostic::error(code::NAME_TAKEN, message)
         .at(Some(location))
         .note("resolvers take the first line of a name, or all of them")
@@ -155,7 +159,7 @@ fn conflict_error(record: &Record, address: &str, expected: Ipv4Addr, location: 
 
 fn broken_marker(file: SourceId, marker: &Range<usize>, markers: &Markers) -> Diagnostics {
     let location = Location { source: file, span: Span::new(marker.start, marker.end) };
-    let help = say!(
+    let help = msg!(
         "let the lines stand between one `{}` and one `{}`, or remove them with both",
         markers.begin(),
         markers.end()

@@ -5,7 +5,7 @@
 use std::ops::Range;
 
 use crate::cluster::Release;
-use crate::diagnostic::{Diagnostic, code, say};
+use crate::diagnostic::{Diagnostic, code, msg};
 
 /// The two `#` comment lines that delimit a cluster's managed block.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub struct Markers {
 
 /// The location of a cluster's managed block in a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Stretch {
+pub enum ManagedBlock {
     /// The text has no such block.
     Nowhere,
     /// The byte range of the block, including both marker lines and the final line break.
@@ -27,14 +27,14 @@ pub enum Stretch {
 
 impl Markers {
     /// Returns the markers of a cluster.
-    pub fn of(release: &Release) -> Self {
+    pub fn new(release: &Release) -> Self {
         let id = format!("rmq {}/{}", release.namespace, release.name);
         Self { begin: format!("# BEGIN {id}"), end: format!("# END {id}") }
     }
 
     /// Returns the diagnostic for removing a block that does not exist.
-    pub fn nothing_to_take_out(&self) -> Diagnostic {
-        let message = say!("there are no lines of this cluster to take out: no line `{}`", self.begin);
+    pub fn nothing_to_remove(&self) -> Diagnostic {
+        let message = msg!("there are no lines of this cluster to take out: no line `{}`", self.begin);
         let help = "give the name and the namespace with which they were put in";
         Diagnostic::info(code::BROKEN_MARKERS, message).help(help)
     }
@@ -60,7 +60,7 @@ impl Markers {
     /// # Errors
     ///
     /// The byte range of a misplaced, duplicated or unmatched marker.
-    pub fn put(&self, text: &str, lines: &[String]) -> Result<String, Range<usize>> {
+    pub fn upsert(&self, text: &str, lines: &[String]) -> Result<String, Range<usize>> {
         let line_end = line_end(text);
         let block = self.around(lines, "", line_end);
         let old = self.range(text)?.unwrap_or(text.len()..text.len());
@@ -72,26 +72,26 @@ impl Markers {
         Ok([before, if needs_line_break { line_end } else { "" }, block, after].concat())
     }
 
-    /// Returns the text without the managed block and its markers, which undoes [`Self::put`].
+    /// Returns the text without the managed block and its markers, which undoes [`Self::upsert`].
     ///
     /// # Errors
     ///
     /// The byte range of a misplaced, duplicated or unmatched marker.
-    pub fn take_out(&self, text: &str) -> Result<String, Range<usize>> {
+    pub fn remove(&self, text: &str) -> Result<String, Range<usize>> {
         Ok(without(text, self.range(text)?.map(|block| with_line_end(text, block))))
     }
 
     /// Returns the byte range of the block, if there is one. The error is the range of a broken marker.
     pub(crate) fn range(&self, text: &str) -> Result<Option<Range<usize>>, Range<usize>> {
         match self.find(text) {
-            Stretch::Broken(marker) => Err(marker),
-            Stretch::At(block) => Ok(Some(block)),
-            Stretch::Nowhere => Ok(None),
+            ManagedBlock::Broken(marker) => Err(marker),
+            ManagedBlock::At(block) => Ok(Some(block)),
+            ManagedBlock::Nowhere => Ok(None),
         }
     }
 
     /// Finds the cluster's managed block in a text.
-    pub fn find(&self, text: &str) -> Stretch {
+    pub fn find(&self, text: &str) -> ManagedBlock {
         let mut open: Option<Range<usize>> = None;
         let mut complete: Option<Range<usize>> = None;
         for (line, range) in lines(text) {
@@ -103,13 +103,13 @@ impl Markers {
             match (is_begin, open.take()) {
                 (true, None) if complete.is_none() => open = Some(range),
                 (false, Some(begin)) => complete = Some(begin.start..range.end),
-                _ => return Stretch::Broken(range),
+                _ => return ManagedBlock::Broken(range),
             }
         }
         match (open, complete) {
-            (Some(begin), _) => Stretch::Broken(begin),
-            (None, Some(complete)) => Stretch::At(complete),
-            (None, None) => Stretch::Nowhere,
+            (Some(begin), _) => ManagedBlock::Broken(begin),
+            (None, Some(complete)) => ManagedBlock::At(complete),
+            (None, None) => ManagedBlock::Nowhere,
         }
     }
 }
@@ -155,7 +155,7 @@ mod tests {
     use super::*;
 
     fn markers() -> Markers {
-        Markers::of(&Release { name: "demo".to_owned(), namespace: "mq".to_owned() })
+        Markers::new(&Release { name: "demo".to_owned(), namespace: "mq".to_owned() })
     }
 
     #[test]
@@ -164,7 +164,7 @@ mod tests {
             let block = markers().around(&["10.0.0.1 a".to_owned(), String::new()], "    ", line_end);
             let text = format!("before{line_end}{block}after{line_end}");
             let start = "before".len() + line_end.len();
-            assert_eq!(markers().find(&text), Stretch::At(start..start + block.len()), "{text}");
+            assert_eq!(markers().find(&text), ManagedBlock::At(start..start + block.len()), "{text}");
         }
     }
 
@@ -173,28 +173,28 @@ mod tests {
         let first = ["10.0.0.1 a".to_owned()];
         let second = ["10.0.0.2 a".to_owned(), "10.0.0.3 b".to_owned()];
         for text in ["", "\n", "x", "x\n", "x\n\n", "x\r\n", "x\r\ny", "\u{feff}x\n", "x\ny"] {
-            let once = markers().put(text, &first).unwrap();
+            let once = markers().upsert(text, &first).unwrap();
             assert_ne!(once, text);
-            assert_eq!(markers().put(&once, &first).unwrap(), once, "{text:?}");
-            let updated = markers().put(&once, &second).unwrap();
+            assert_eq!(markers().upsert(&once, &first).unwrap(), once, "{text:?}");
+            let updated = markers().upsert(&once, &second).unwrap();
             assert!(updated.contains("10.0.0.3 b") && !updated.contains("10.0.0.1"), "{updated:?}");
             for put in [once, updated] {
-                assert_eq!(markers().take_out(&put).unwrap(), text, "{put:?}");
+                assert_eq!(markers().remove(&put).unwrap(), text, "{put:?}");
             }
-            assert_eq!(markers().take_out(text).unwrap(), text);
+            assert_eq!(markers().remove(text).unwrap(), text);
         }
     }
 
     #[test]
     fn byte_order_mark_before_a_marker_is_ignored() {
         let text = format!("\u{feff}{}", markers().around(&[], "", "\n"));
-        assert_eq!(markers().find(&text), Stretch::At(0..text.len()));
+        assert_eq!(markers().find(&text), ManagedBlock::At(0..text.len()));
     }
 
     #[test]
     fn block_of_another_cluster_is_ignored() {
-        let other = Markers::of(&Release { name: "demo".to_owned(), namespace: "mq2".to_owned() });
-        assert_eq!(markers().find(&other.around(&[], "", "\n")), Stretch::Nowhere);
+        let other = Markers::new(&Release { name: "demo".to_owned(), namespace: "mq2".to_owned() });
+        assert_eq!(markers().find(&other.around(&[], "", "\n")), ManagedBlock::Nowhere);
     }
 
     #[test]
@@ -206,7 +206,7 @@ mod tests {
             "# BEGIN rmq mq/demo\n# END rmq mq/demo\n# BEGIN rmq mq/demo\n# END rmq mq/demo\n",
             "# END rmq mq/demo\n# BEGIN rmq mq/demo\n",
         ] {
-            assert!(matches!(markers().find(text), Stretch::Broken(_)), "{text}");
+            assert!(matches!(markers().find(text), ManagedBlock::Broken(_)), "{text}");
         }
     }
 }

@@ -5,12 +5,12 @@ use crate::values::Encryption;
 
 impl Cluster {
     /// Returns true if servers reject connections without TLS.
-    pub fn refuses_plaintext(&self) -> bool {
+    pub fn requires_tls(&self) -> bool {
         self.tls.as_ref().is_some_and(|tls| tls.mode == Encryption::Required)
     }
 
     /// Returns true if the components use TLS to connect to each other.
-    pub fn speaks_tls(&self) -> bool {
+    pub fn uses_internal_tls(&self) -> bool {
         self.tls.as_ref().is_some_and(|tls| tls.mode != Encryption::Offered)
     }
 }

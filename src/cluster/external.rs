@@ -29,7 +29,7 @@ impl External {
     ///
     /// A name without a domain resolves to a Service in the namespace. Any other advertised host resolves to a node or
     /// a load balancer.
-    pub fn brokers_meet_outside(&self) -> bool {
+    pub fn brokers_use_external_addresses(&self) -> bool {
         match *self.advertise {
             Advertised::Service => false,
             Advertised::Address => true,
@@ -38,16 +38,16 @@ impl External {
     }
 
     /// Returns the address of a Service's load balancer, if the values determine it.
-    pub fn load_balancer_at(&self, service: &str) -> Option<Entrance> {
-        let dns_name = || (!self.domain.is_empty()).then(|| naming::outside(service, &self.domain));
+    pub fn load_balancer_at(&self, service: &str) -> Option<ExternalAddress> {
+        let dns_name = || (!self.domain.is_empty()).then(|| naming::external_name(service, &self.domain));
         let address = self.load_balancer.addresses.get(service).cloned().or_else(dns_name)?;
-        Some(Entrance { at: service.to_owned(), address, is_node: false })
+        Some(ExternalAddress { at: service.to_owned(), address, is_node: false })
     }
 }
 
 /// An address that external clients connect to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entrance {
+pub struct ExternalAddress {
     /// The name of the node, the `LoadBalancer` Service or the Ingress.
     pub at: String,
     /// An IPv4 address or a DNS name.

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Code, Diagnostic, Sentence, Severity};
+use crate::diagnostic::{Code, Diagnostic, Message, Severity};
 
 /// A setting of a cluster, with its field path and its location in the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,22 +20,22 @@ pub struct Fact<T> {
 
 impl<T> Fact<T> {
     /// Returns a diagnostic that points at the value or, for a default, at its parent key.
-    pub fn finding(&self, severity: Severity, code: Code, message: impl Into<Sentence>) -> Diagnostic {
+    pub fn finding(&self, severity: Severity, code: Code, message: impl Into<Message>) -> Diagnostic {
         Diagnostic::new(severity, code, message).at(self.location.or(self.section)).path(self.field.clone())
     }
 
     /// Returns an error that points at the value.
-    pub fn error(&self, code: Code, message: impl Into<Sentence>) -> Diagnostic {
+    pub fn error(&self, code: Code, message: impl Into<Message>) -> Diagnostic {
         self.finding(Severity::Error, code, message)
     }
 
     /// Returns a warning that points at the value.
-    pub fn warning(&self, code: Code, message: impl Into<Sentence>) -> Diagnostic {
+    pub fn warning(&self, code: Code, message: impl Into<Message>) -> Diagnostic {
         self.finding(Severity::Warning, code, message)
     }
 
     /// Returns an info diagnostic that points at the value.
-    pub fn info(&self, code: Code, message: impl Into<Sentence>) -> Diagnostic {
+    pub fn info(&self, code: Code, message: impl Into<Message>) -> Diagnostic {
         self.finding(Severity::Info, code, message)
     }
 

@@ -2,19 +2,23 @@
 
 pub use crate::values::schema::format::Reference;
 
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::cluster_image_reference::*;
+
 /// Replaces the registry of an image reference with the mirror `registry`.
 ///
 /// Returns the reference unchanged if `registry` is empty or the reference already uses it.
 pub fn mirrored(registry: &str, reference: &str) -> String {
     let registry = registry.trim_end_matches('/');
-    if registry.is_empty() || behind(registry, reference).is_some() {
+    if registry.is_empty() || strip_registry(registry, reference).is_some() {
         return reference.to_owned();
     }
     let current = Reference::parse(reference).and_then(|parsed| parsed.registry);
-    format!("{registry}/{}", current.and_then(|current| behind(current, reference)).unwrap_or(reference))
+    format!("{registry}/{}", current.and_then(|current| strip_registry(current, reference)).unwrap_or(reference))
 }
 
 /// Returns an image reference without its `registry/` prefix, or `None` if it uses another registry.
-pub fn behind<'a>(registry: &str, reference: &'a str) -> Option<&'a str> {
+pub fn strip_registry<'a>(registry: &str, reference: &'a str) -> Option<&'a str> {
     reference.strip_prefix(registry)?.strip_prefix('/')
 }

@@ -1,8 +1,8 @@
 //! The kinds of ports that RocketMQ components listen on.
 
-use crate::macros::words;
+use crate::macros::string_enum;
 
-words! {
+string_enum! {
     /// The purpose of a port, with its name in diagnostics.
     Listener {
         /// The port that clients connect to.

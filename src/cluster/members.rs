@@ -1,11 +1,11 @@
 //! Broker groups and their replicas.
 
 use super::Listener;
-use super::{Entrance, Fact};
-use crate::macros::words;
+use super::{ExternalAddress, Fact};
+use crate::macros::string_enum;
 use crate::rocketmq::ports;
 
-words! {
+string_enum! {
     /// The kind of address in `brokerIP1`, which name servers return to every client.
     Advertised {
         /// The Pod's FQDN, which only in-cluster clients can resolve.
@@ -67,7 +67,7 @@ pub struct Member {
     /// The index of the broker's node in `Cluster::nodes`, if the list is long enough.
     pub node: Option<usize>,
     /// The address for external clients, if the values determine it.
-    pub entrance: Option<Entrance>,
+    pub entrance: Option<ExternalAddress>,
 }
 
 impl BrokerGroup {
@@ -81,7 +81,7 @@ impl BrokerGroup {
     }
 
     /// Returns the VIP port of a broker, from which the other replicas sync topics; `None` in standalone mode.
-    pub fn topic_port(&self, member: &Member) -> Option<u32> {
+    pub fn vip_port(&self, member: &Member) -> Option<u32> {
         self.copy_port()?;
         ports::vip(u16::try_from(member.port).ok()?).map(u32::from)
     }

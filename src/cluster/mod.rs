@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 pub use console::{Console, Login};
-pub use external::{Entrance, External};
+pub use external::{External, ExternalAddress};
 pub use fact::Fact;
 pub use listener::Listener;
 pub use members::{Advertised, BrokerGroup, Member, Replication};
@@ -32,18 +32,18 @@ pub use resolve::{RequestedRelease, certificate_command, password_command, resol
 pub use role::Role;
 
 /// Released paths, kept for compatibility.
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::cluster::*;
-
 use crate::k8s::patch::Patch;
 use crate::k8s::{PortRange, Quantity};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::Table;
 use crate::values::{
     Acknowledge, Acl, Alerts, AntiAffinity, ConsumerGroup, Coordinator, Dashboard, DnsStrategy, Mode, OnConfigChange,
-    Pairs, Persistence, PodMonitor, ServiceType, Tls, Topic, Workload,
+    Persistence, PodMonitor, ServiceType, StringMap, Tls, Topic, Workload,
 };
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::cluster::*;
 
 /// The default `--service-node-port-range` of kube-apiserver.
 pub const DEFAULT_NODE_PORT_RANGE: PortRange = PortRange { first: 30000, last: 32767 };
@@ -63,9 +63,9 @@ pub struct Cluster {
     /// The name and Kubernetes namespace.
     pub release: Release,
     /// Extra labels for every object.
-    pub labels: Pairs,
+    pub labels: StringMap,
     /// Extra annotations for every object.
-    pub annotations: Pairs,
+    pub annotations: StringMap,
     /// RocketMQ's `brokerClusterName`.
     pub cluster_name: String,
     /// The replication mode of the broker groups.
@@ -330,7 +330,7 @@ pub struct Proxies {
     /// The type of the Service.
     pub service: Fact<ServiceType>,
     /// The address for external clients, if there is one.
-    pub entrance: Option<Entrance>,
+    pub entrance: Option<ExternalAddress>,
     /// The host that proxies advertise to all remoting clients, in-cluster or external.
     pub remoting_host: String,
 }

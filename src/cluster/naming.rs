@@ -2,6 +2,10 @@
 //!
 //! **Invariant:** no name depends on the number of groups or replicas, so scaling renames nothing.
 
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::cluster_naming::*;
+
 /// The longest StatefulSet name whose Pods still get a valid `controller-revision-hash` label.
 pub const STATEFUL_SET_NAME_LIMIT: usize = 52;
 
@@ -12,7 +16,7 @@ pub const LABEL_LIMIT: usize = 63;
 pub const CONFIG_DIR: &str = "/etc/rocketmq";
 
 /// The mount path of the config files after an init container has merged them with Secrets.
-pub const JOINED_CONFIG_DIR: &str = "/run/rocketmq";
+pub const MERGED_CONFIG_DIR: &str = "/run/rocketmq";
 
 /// The default mount path of the agent.
 pub(crate) const AGENT_DIR: &str = "/opt/rmq-agent";
@@ -132,11 +136,11 @@ pub fn service_fqdn(service: &str, namespace: &str, cluster_domain: &str) -> Str
 }
 
 /// Returns the DNS name of a Pod for external clients.
-pub fn outside(pod: &str, domain: &str) -> String {
+pub fn external_name(pod: &str, domain: &str) -> String {
     if domain.is_empty() { pod.to_owned() } else { format!("{pod}.{domain}") }
 }
 
 /// Returns the path of a Pod's store directory on its node.
-pub fn node_folder(path: &str, namespace: &str, pod: &str) -> String {
+pub fn node_directory(path: &str, namespace: &str, pod: &str) -> String {
     format!("{}/{namespace}/{pod}", path.trim_end_matches('/'))
 }

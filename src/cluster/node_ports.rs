@@ -1,17 +1,17 @@
 //! Lists the node ports of a cluster and the Services that use them.
 
 use crate::cluster::{BrokerGroup, Cluster, DEFAULT_NODE_PORT_RANGE, Fact, Listener, naming};
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::values::ServiceType;
 
 /// The minimum port offset between two brokers, so that no main port collides with another broker's VIP port.
-pub(crate) const LEAST_STEP: u16 = 3;
+pub(crate) const MIN_PORT_STEP: u16 = 3;
 
 /// A node port. It is a `u32`, so that a check can report a number above 65535.
 pub(crate) struct NodePort {
     pub(crate) port: Fact<u32>,
     pub(crate) owner: String,
-    pub(crate) rule: Sentence,
+    pub(crate) rule: Message,
 }
 
 pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
@@ -21,14 +21,14 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
         all.extend((0..*cluster.name_servers.replicas).map(|ordinal| NodePort {
             port: first.with(u32::from(**first) + ordinal),
             owner: naming::pod(&naming::name_servers(release), ordinal),
-            rule: say!("name server i has {} + i", **first),
+            rule: msg!("name server i has {} + i", **first),
         }));
     }
     let (first, stride, step) = (&brokers.first_port, *brokers.group_port_stride, *brokers.port_step);
-    let rule = say!("member m of group g has {} + {} * g + {} * m, and the port two below it", **first, stride, step);
+    let rule = msg!("member m of group g has {} + {} * g + {} * m, and the port two below it", **first, stride, step);
     for group in cluster.groups.iter().filter(|_| cluster.external.exposure.has_node_ports()) {
         for member in &group.members {
-            for port in [member.port].into_iter().chain(group.topic_port(member)) {
+            for port in [member.port].into_iter().chain(group.vip_port(member)) {
                 all.push(NodePort { port: first.with(port), owner: member.pod.clone(), rule: rule.clone() });
             }
         }
@@ -49,7 +49,7 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
 }
 
 /// Returns the node ports of a valid cluster, each with the field that sets it.
-pub fn taken(cluster: &Cluster) -> Vec<(u16, String)> {
+pub fn in_use(cluster: &Cluster) -> Vec<(u16, String)> {
     let ports = node_ports(cluster).into_iter().map(|node_port| node_port.port);
     ports.filter_map(|port| Some((u16::try_from(port.value).ok()?, port.field))).collect()
 }
@@ -63,7 +63,7 @@ pub fn needs_other_range(cluster: &Cluster) -> bool {
 }
 
 /// Returns the replication (or Raft) port and the metrics port of a broker Pod, each with a description.
-pub(crate) fn other_ports_of_pod(cluster: &Cluster, group: &BrokerGroup) -> impl Iterator<Item = (u32, &'static str)> {
+pub(crate) fn auxiliary_ports(cluster: &Cluster, group: &BrokerGroup) -> impl Iterator<Item = (u32, &'static str)> {
     let metrics = cluster.metrics_port(group).map(|port| (port, "the metrics port"));
     let replication = group.copy_port().map(|(listener, port)| {
         (port, if listener == Listener::Raft { "the Raft port" } else { "the replication port" })

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 macro_rules! roles {
-    ($($(#[doc = $doc:literal])+ $role:ident = $word:literal, $label:literal, $section:literal;)+) => {
+    ($($(#[doc = $doc:literal])+ $role:ident = $name:literal, $label:literal, $section:literal;)+) => {
         /// The role of a component in a RocketMQ cluster.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         #[serde(rename_all = "camelCase")]
@@ -14,8 +14,8 @@ macro_rules! roles {
             pub const ALL: &'static [Self] = &[$(Self::$role),+];
 
             /// Returns the name of the role in diagnostics.
-            pub fn word(self) -> &'static str {
-                match self { $(Self::$role => $word,)+ }
+            pub fn as_str(self) -> &'static str {
+                match self { $(Self::$role => $name,)+ }
             }
 
             /// Returns the value of the label `app.kubernetes.io/component`, which `--only` also accepts.

@@ -7,27 +7,27 @@
 
 pub mod code;
 mod edit;
+pub mod message;
 pub mod redact;
-pub mod sentence;
 pub(crate) mod shell;
 pub mod source;
 mod suggest;
 
 pub use code::Code;
 pub use edit::Edit;
-pub(crate) use sentence::say;
-pub use sentence::{Gap, Sentence};
+pub(crate) use message::msg;
+pub use message::{Message, MessageArg};
 pub use suggest::nearest;
 
-#[cfg(all(not(test), feature = "chinese"))]
+use crate::diagnostic::redact::{TextKind, hide};
+use crate::diagnostic::source::Location;
+use crate::macros::string_enum;
+
+#[cfg(not(test))]
 #[doc(hidden)]
 pub use crate::compat::diagnostic::*;
 
-use crate::diagnostic::redact::{Text, hide};
-use crate::diagnostic::source::Location;
-use crate::macros::words;
-
-words! {
+string_enum! {
     /// The severity of a diagnostic.
     Severity {
         /// Advice; no change is required.
@@ -70,12 +70,12 @@ pub struct Diagnostic {
     /// True if the source has a secret at these locations. Output formats may print the position, but not the line.
     pub secret: bool,
     /// The templates and arguments of the message, labels, notes and help, for translation.
-    pub said: Vec<Sentence>,
+    pub said: Vec<Message>,
 }
 
 impl Diagnostic {
     /// Creates a diagnostic without location, notes or help.
-    pub fn new(severity: Severity, code: Code, message: impl Into<Sentence>) -> Self {
+    pub fn new(severity: Severity, code: Code, message: impl Into<Message>) -> Self {
         let message = message.into();
         Self {
             code,
@@ -92,17 +92,17 @@ impl Diagnostic {
     }
 
     /// Creates an error.
-    pub fn error(code: Code, message: impl Into<Sentence>) -> Self {
+    pub fn error(code: Code, message: impl Into<Message>) -> Self {
         Self::new(Severity::Error, code, message)
     }
 
     /// Creates a warning.
-    pub fn warning(code: Code, message: impl Into<Sentence>) -> Self {
+    pub fn warning(code: Code, message: impl Into<Message>) -> Self {
         Self::new(Severity::Warning, code, message)
     }
 
     /// Creates an info diagnostic.
-    pub fn info(code: Code, message: impl Into<Sentence>) -> Self {
+    pub fn info(code: Code, message: impl Into<Message>) -> Self {
         Self::new(Severity::Info, code, message)
     }
 
@@ -116,13 +116,13 @@ impl Diagnostic {
     /// Sets the field path.
     #[must_use]
     pub fn path(mut self, path: impl Into<String>) -> Self {
-        self.path = Some(hide(&path.into(), Text::Value));
+        self.path = Some(hide(&path.into(), TextKind::Value));
         self
     }
 
     /// Adds a secondary location. Does nothing if `location` is `None`.
     #[must_use]
-    pub fn label(mut self, location: impl Into<Option<Location>>, text: impl Into<Sentence>) -> Self {
+    pub fn label(mut self, location: impl Into<Option<Location>>, text: impl Into<Message>) -> Self {
         if let Some(location) = location.into() {
             let text = self.record(text);
             self.labels.push(Label { location, text });
@@ -132,7 +132,7 @@ impl Diagnostic {
 
     /// Adds a note.
     #[must_use]
-    pub fn note(mut self, note: impl Into<Sentence>) -> Self {
+    pub fn note(mut self, note: impl Into<Message>) -> Self {
         let note = self.record(note);
         self.notes.push(note);
         self
@@ -140,19 +140,19 @@ impl Diagnostic {
 
     /// Sets the help text.
     #[must_use]
-    pub fn help(mut self, help: impl Into<Sentence>) -> Self {
+    pub fn help(mut self, help: impl Into<Message>) -> Self {
         self.help = Some(self.record(help));
         self
     }
 
     /// Replaces the message.
     #[must_use]
-    pub fn say_instead(mut self, message: impl Into<Sentence>) -> Self {
+    pub fn with_message(mut self, message: impl Into<Message>) -> Self {
         self.message = self.record(message);
         self
     }
 
-    fn record(&mut self, message: impl Into<Sentence>) -> String {
+    fn record(&mut self, message: impl Into<Message>) -> String {
         let message = message.into();
         let english = message.to_string();
         self.said.push(message);
@@ -239,7 +239,7 @@ pub struct Report<T> {
 
 impl<T> Report<T> {
     /// Creates a successful report without diagnostics.
-    pub fn done(value: T) -> Self {
+    pub fn ok(value: T) -> Self {
         Self { value: Some(value), diagnostics: Diagnostics::new() }
     }
 
@@ -256,7 +256,7 @@ impl<T> Report<T> {
     /// Runs the next step on the result, if there is one. The diagnostics of both steps are kept.
     pub fn and_then<U>(self, next: impl FnOnce(T) -> Report<U>) -> Report<U> {
         match self.value {
-            Some(value) => next(value).after(self.diagnostics),
+            Some(value) => next(value).prepend(self.diagnostics),
             None => Report::failed(self.diagnostics),
         }
     }
@@ -268,14 +268,14 @@ impl<T> Report<T> {
 
     /// Inserts earlier diagnostics before those of this report.
     #[must_use]
-    pub fn after(self, mut before: Diagnostics) -> Self {
+    pub fn prepend(self, mut before: Diagnostics) -> Self {
         before.extend(self.diagnostics);
         Self { value: self.value, diagnostics: before }
     }
 
     /// Discards the result if any diagnostic is an error.
     #[must_use]
-    pub fn sound(self) -> Self {
+    pub fn fail_on_errors(self) -> Self {
         if self.diagnostics.has_errors() { Self { value: None, ..self } } else { self }
     }
 
@@ -288,6 +288,6 @@ impl<T> Report<T> {
 
 impl<T> From<Result<T, Diagnostics>> for Report<T> {
     fn from(result: Result<T, Diagnostics>) -> Self {
-        result.map_or_else(Self::failed, Self::done)
+        result.map_or_else(Self::failed, Self::ok)
     }
 }

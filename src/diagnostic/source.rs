@@ -48,7 +48,7 @@ pub struct Location {
 /// Returns the indexes of these sort keys in sorted order; equal keys keep their order.
 ///
 /// Sort through this function: each type that is sorted directly adds 3 to 6 kB to the WebAssembly modules.
-pub fn in_order(keys: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
+pub fn sorted_indexes(keys: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
     let mut numbered: Vec<[usize; 4]> = keys.enumerate().map(|(number, [a, b, c])| [a, b, c, number]).collect();
     numbered.sort_unstable();
     numbered.into_iter().map(|[.., number]| number).collect()
@@ -87,14 +87,14 @@ impl Source {
 
 /// An index of the line starts in a source, for looking up many positions.
 #[derive(Clone, Debug)]
-pub struct Lines<'a> {
+pub struct LineIndex<'a> {
     text: &'a str,
     starts: Vec<usize>,
 }
 
-impl<'a> Lines<'a> {
+impl<'a> LineIndex<'a> {
     /// Builds the index for a source.
-    pub fn of(source: &'a Source) -> Self {
+    pub fn new(source: &'a Source) -> Self {
         let text = source.text.as_str();
         let starts = std::iter::once(0).chain(text.match_indices('\n').map(|(newline, _)| newline + 1)).collect();
         Self { text, starts }
@@ -163,7 +163,7 @@ mod tests {
         let source = Source { name: "a".into(), text: "ab\n中文: x\n".into() };
         for (offset, line, column) in [(0, 1, 1), (2, 1, 3), (3, 2, 1), (6, 2, 2), (11, 2, 5), (99, 3, 1)] {
             assert_eq!(source.position(offset), Position { line, column }, "offset {offset}");
-            assert_eq!(Lines::of(&source).position(offset), Position { line, column }, "offset {offset}");
+            assert_eq!(LineIndex::new(&source).position(offset), Position { line, column }, "offset {offset}");
         }
     }
 }

@@ -1,8 +1,8 @@
 //! The output languages, and text that carries its own translation.
 
-use crate::macros::words;
+use crate::macros::string_enum;
 
-words! {
+string_enum! {
     /// An output language.
     Language {
         /// English.
@@ -14,16 +14,16 @@ words! {
 
 /// A text in English and in Chinese, with `{}` placeholders. It needs no catalogue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Said(pub &'static str, pub &'static str);
+pub struct Localized(pub &'static str, pub &'static str);
 
-impl Said {
+impl Localized {
     /// Returns the text in a language.
     pub fn text(self, language: Language) -> &'static str {
         language.pick(self.0, self.1)
     }
 
     /// Returns the text with its placeholders replaced by `args`. Braces inside an argument are kept as they are.
-    pub fn with(self, language: Language, args: &[&str]) -> String {
+    pub fn format(self, language: Language, args: &[&str]) -> String {
         let mut pieces = self.text(language).split("{}");
         let mut text: String = pieces.next().into_iter().collect();
         for (index, piece) in pieces.enumerate() {
@@ -34,7 +34,7 @@ impl Said {
 }
 
 impl Language {
-    /// Selects the argument for this language. Use it for data that has both languages, and [`Said`] for literals.
+    /// Selects the argument for this language. Use it for data that has both languages, and [`Localized`] for literals.
     pub fn pick<'a>(self, english: &'a str, chinese: &'a str) -> &'a str {
         match self {
             Self::English => english,

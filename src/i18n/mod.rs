@@ -2,12 +2,12 @@
 //!
 //! There are two ways to make a text translatable:
 //!
-//! - Create the message with `say!`, and add its template to the catalogue in `chinese`. This is the default.
-//! - Write a [`Said`] pair. This is for text that must be available without the catalogue, which the web UI loads
+//! - Create the message with `msg!`, and add its template to the catalogue in `chinese`. This is the default.
+//! - Write a [`Localized`] pair. This is for text that must be available without the catalogue, which the web UI loads
 //!   late, and for short labels: as catalogue entries, they would also translate equal arguments of other messages.
 
 #[cfg(feature = "chinese")]
 pub mod chinese;
 mod language;
 
-pub use language::{Language, Said};
+pub use language::{Language, Localized};

@@ -1,11 +1,11 @@
 //! Formats the addresses of a cluster as tables, CSV, JSON or firewalld commands.
 
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use serde::Serialize;
 
-use super::translator::{Tongue, Translate};
+use super::translator::{Translate, Translator};
 use super::{escape, json, one_line};
-use crate::clients::addresses::{Address, AtNode};
+use crate::clients::addresses::{Address, ExternalPort};
 
 const EMPTY_CELL: &str = "-";
 /// The node name of a node port that is not tied to one node.
@@ -13,14 +13,14 @@ const ANY_NODE: &str = "any node";
 
 /// Returns the tables of in-cluster and external addresses, followed by commands that test external connectivity.
 pub fn table(addresses: &[Address], translate: Translate) -> String {
-    table_in(addresses, Tongue::from_text(translate))
+    table_in(addresses, Translator::from_text(translate))
 }
 
 /// Like [`table`], but can also translate messages by their templates.
-pub fn table_in(addresses: &[Address], translator: Tongue) -> String {
+pub fn table_in(addresses: &[Address], translator: Translator) -> String {
     let fixed = |english: &str| translator.fixed(english);
     let suffix = common_domain(addresses);
-    let title = translator.message(&say!("Inside the Kubernetes cluster, where these names end in {}:", suffix));
+    let title = translator.message(&msg!("Inside the Kubernetes cluster, where these names end in {}:", suffix));
     let rows = addresses.iter().map(|address| internal_row(address, &suffix, translator));
     let internal = format!("{title}\n{}", columns(["COMPONENT", "INSIDE", "FROM", "FOR"].map(fixed), rows));
     let rows = addresses.iter().filter_map(|address| external_row(address, translator));
@@ -34,17 +34,17 @@ pub fn table_in(addresses: &[Address], translator: Tongue) -> String {
     format!("{internal}\n{}\n{external}{tests}", fixed("Outside:"))
 }
 
-fn internal_row(address: &Address, suffix: &str, translator: Tongue) -> [String; 4] {
+fn internal_row(address: &Address, suffix: &str, translator: Translator) -> [String; 4] {
     let (host, port) = address.inside.rsplit_once(':').unwrap_or((&address.inside, ""));
     let short = format!("{}:{port}", host.strip_suffix(suffix).unwrap_or(host));
     [address.component.to_owned(), short, translator.fixed(address.source), translator.fixed(address.purpose)]
 }
 
-fn external_row(address: &Address, translator: Tongue) -> Option<[String; 5]> {
+fn external_row(address: &Address, translator: Translator) -> Option<[String; 5]> {
     let node = address.node.as_ref()?;
     let external = address.outside.clone().unwrap_or_else(|| EMPTY_CELL.to_owned());
     let at = match node.name.as_str() {
-        ANY_NODE => translator.message(&say!("any node {}", socket(node))),
+        ANY_NODE => translator.message(&msg!("any node {}", socket(node))),
         name => format!("{name} {}", socket(node)),
     };
     let (source, purpose) = (translator.fixed(address.source), translator.fixed(address.purpose));
@@ -87,7 +87,7 @@ fn display_width(text: &str) -> usize {
     text.chars().map(|ch| if ch < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
-fn socket(node: &AtNode) -> String {
+fn socket(node: &ExternalPort) -> String {
     format!("{}:{}", node.address, node.port)
 }
 
@@ -131,12 +131,12 @@ pub fn json(addresses: &[Address]) -> String {
 
 /// Returns firewalld commands grouped by node, or a comment if no node has a port to open.
 pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
-    firewalld_in(addresses, Tongue::from_text(translate))
+    firewalld_in(addresses, Translator::from_text(translate))
 }
 
 /// Like [`firewalld`], but can also translate messages by their templates.
-pub fn firewalld_in(addresses: &[Address], translator: Tongue) -> String {
-    let mut nodes: Vec<(&AtNode, Vec<&Address>)> = Vec::new();
+pub fn firewalld_in(addresses: &[Address], translator: Translator) -> String {
+    let mut nodes: Vec<(&ExternalPort, Vec<&Address>)> = Vec::new();
     for (address, node) in addresses.iter().filter_map(at_node) {
         match nodes.iter_mut().find(|(known, _)| known.name == node.name) {
             Some((_, addresses)) => addresses.push(address),
@@ -151,19 +151,19 @@ pub fn firewalld_in(addresses: &[Address], translator: Tongue) -> String {
 }
 
 /// Skips load balancers, which do not run firewalld.
-fn at_node(address: &Address) -> Option<(&Address, &AtNode)> {
+fn at_node(address: &Address) -> Option<(&Address, &ExternalPort)> {
     address.node.as_ref().filter(|node| node.is_node).map(|node| (address, node))
 }
 
-fn node_commands(node: &AtNode, addresses: &[&Address], translator: Tongue) -> String {
+fn node_commands(node: &ExternalPort, addresses: &[&Address], translator: Translator) -> String {
     let open_port = |Address { name, purpose, source, node, .. }: &&Address| {
-        let comment = translator.message(&say!("# {}: {}, from {}", name, purpose, source));
+        let comment = translator.message(&msg!("# {}: {}, from {}", name, purpose, source));
         node.as_ref().map(|node| format!("{comment}\nfirewall-cmd --permanent --add-port={}/tcp\n", node.port))
     };
     let ports: String = addresses.iter().filter_map(open_port).collect();
     let heading = match node.name.as_str() {
-        ANY_NODE => say!("# on any node ({})", node.address),
-        name => say!("# on {} ({})", name, node.address),
+        ANY_NODE => msg!("# on any node ({})", node.address),
+        name => msg!("# on {} ({})", name, node.address),
     };
     format!("{}\n{ports}firewall-cmd --reload\n", translator.message(&heading))
 }

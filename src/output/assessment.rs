@@ -2,45 +2,47 @@
 
 use super::escape::markdown as markdown_line;
 use super::{json, one_line};
-use crate::analysis::plan::{Assessment, Effect, Remark, Severity};
-use crate::diagnostic::Sentence;
+use crate::analysis::plan::{Assessment, ChangeNote, Effect, Severity};
+use crate::diagnostic::Message;
 use crate::i18n::chinese;
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 
-const UNCHANGED: Said = Said("Nothing changes.", "没有任何变化。");
-const UNCHANGED_SO_FAR: Said = Said("Nothing changes in the objects that were compared.", "已比较的对象没有任何变化。");
-const HARMLESS: Said =
-    Said("Nothing restarts, and every change is known to be harmless.", "没有重启，且每项变更都已确认无害。");
-const ONLY_UNRELATED: Said = Said("Nothing changes in RocketMQ's objects.", "RocketMQ 的对象没有任何变化。");
-const ONE_UNKNOWN: Said = Said("1 change is not assessed: its effect is unknown.", "有 1 项变更未评估，其影响未知。");
-const MANY_UNKNOWN: Said =
-    Said("{} changes are not assessed: their effect is unknown.", "有 {} 项变更未评估，其影响未知。");
-const NOT_ASSESSED: Said = Said("Not assessed:", "未评估：");
-const HARMLESS_COUNT: Said =
-    Said("Harmless changes: {} (listed by `-o json`).", "无害的变更：{} 项（可用 `-o json` 列出）。");
-const UNRELATED: Said = Said(
+const UNCHANGED: Localized = Localized("Nothing changes.", "没有任何变化。");
+const UNCHANGED_SO_FAR: Localized =
+    Localized("Nothing changes in the objects that were compared.", "已比较的对象没有任何变化。");
+const HARMLESS: Localized =
+    Localized("Nothing restarts, and every change is known to be harmless.", "没有重启，且每项变更都已确认无害。");
+const ONLY_UNRELATED: Localized = Localized("Nothing changes in RocketMQ's objects.", "RocketMQ 的对象没有任何变化。");
+const ONE_UNKNOWN: Localized =
+    Localized("1 change is not assessed: its effect is unknown.", "有 1 项变更未评估，其影响未知。");
+const MANY_UNKNOWN: Localized =
+    Localized("{} changes are not assessed: their effect is unknown.", "有 {} 项变更未评估，其影响未知。");
+const NOT_ASSESSED: Localized = Localized("Not assessed:", "未评估：");
+const HARMLESS_COUNT: Localized =
+    Localized("Harmless changes: {} (listed by `-o json`).", "无害的变更：{} 项（可用 `-o json` 列出）。");
+const UNRELATED: Localized = Localized(
     "Objects unrelated to RocketMQ that change: {} (not assessed).",
     "与 RocketMQ 无关且有变化的对象：{} 个（未评估）。",
 );
-const NOT_COMPARED: Said = Said(
+const NOT_COMPARED: Localized = Localized(
     "Not compared, because the live objects include none: {}. Their new state is harmless.",
     "以下类型在现有对象中没有出现，因此未比较：{}。它们的新状态无害。",
 );
-const GUIDE: Said = Said("Guide: docs/guides/{}", "操作指南：docs/zh/guides/{}");
+const GUIDE: Localized = Localized("Guide: docs/guides/{}", "操作指南：docs/zh/guides/{}");
 
 /// The maximum number of objects or changes under one heading in text and Markdown. JSON lists all of them.
 const MAX_LISTED: usize = 10;
 const MAX_NOT_ASSESSED: usize = 50;
 
-fn translated(message: &Sentence, language: Language) -> String {
-    let text = (language == Language::Chinese).then(|| chinese::said_in_chinese(message)).flatten();
+fn translated(message: &Message, language: Language) -> String {
+    let text = (language == Language::Chinese).then(|| chinese::translate(message)).flatten();
     one_line(text.as_deref().unwrap_or(message))
 }
 
 /// Translates a message and ends it with a period.
-fn with_period(message: &Sentence, language: Language) -> String {
+fn with_period(message: &Message, language: Language) -> String {
     let text = translated(message, language);
-    if text.ends_with(['.', '。']) { text } else { text + Said(".", "。").text(language) }
+    if text.ends_with(['.', '。']) { text } else { text + Localized(".", "。").text(language) }
 }
 
 /// Returns the first line: the worst effect, and whether the assessment is complete.
@@ -52,7 +54,7 @@ fn summary(assessment: &Assessment, language: Language) -> String {
     let unknown = match assessment.not_assessed.len() {
         0 => None,
         1 => Some(ONE_UNKNOWN.text(language).to_owned()),
-        count => Some(MANY_UNKNOWN.with(language, &[&count.to_string()])),
+        count => Some(MANY_UNKNOWN.format(language, &[&count.to_string()])),
     };
     // An unknown effect can be worse than a restart, so it comes first.
     let is_severe = plan.effects.first().is_some_and(|effect| effect.severity > Severity::Restart);
@@ -60,7 +62,7 @@ fn summary(assessment: &Assessment, language: Language) -> String {
         parts.insert(if is_severe { parts.len() } else { 0 }, unknown);
     }
     if !parts.is_empty() {
-        return parts.join(Said(" ", "").text(language));
+        return parts.join(Localized(" ", "").text(language));
     }
     let text = match plan.changed + plan.added {
         differences if differences > assessment.unrelated || !assessment.harmless.is_empty() => HARMLESS,
@@ -102,11 +104,11 @@ fn details(effect: &Effect, language: Language) -> Vec<String> {
     lines.extend(changes.map(|change| format!("  {change}")));
     lines.extend(effect.help.iter().map(|help| with_period(help, language)));
     lines.extend(effect.commands.iter().map(|command| format!("  {}", one_line(command))));
-    lines.extend(effect.guide.map(|guide| GUIDE.with(language, &[guide])));
+    lines.extend(effect.guide.map(|guide| GUIDE.format(language, &[guide])));
     lines
 }
 
-fn not_assessed(notes: &[Remark], language: Language) -> Vec<String> {
+fn not_assessed(notes: &[ChangeNote], language: Language) -> Vec<String> {
     let (mut lines, mut object) = (Vec::new(), "");
     for note in notes.iter().take(MAX_NOT_ASSESSED) {
         if note.object != object && !note.object.is_empty() {
@@ -130,10 +132,10 @@ fn counts(assessment: &Assessment, language: Language) -> Vec<String> {
     let mut lines: Vec<String> = counts
         .iter()
         .filter(|(count, _)| *count > 0)
-        .map(|(count, text)| text.with(language, &[&count.to_string()]))
+        .map(|(count, text)| text.format(language, &[&count.to_string()]))
         .collect();
     if !assessment.not_compared.is_empty() {
-        lines.push(NOT_COMPARED.with(language, &[&one_line(&assessment.not_compared.join(", "))]));
+        lines.push(NOT_COMPARED.format(language, &[&one_line(&assessment.not_compared.join(", "))]));
     }
     lines
 }

@@ -16,7 +16,7 @@ pub(super) fn line(positions: &Positions<'_>, diagnostic: &Diagnostic, message: 
     let location = positions.get(diagnostic.location);
     let location =
         location.map_or("rmq".to_owned(), |(name, at)| format!("{}:{}:{}", one_line(name), at.line, at.column));
-    format!("{location}: {}[{}] {}\n", diagnostic.severity.word(), diagnostic.code, one_line(message))
+    format!("{location}: {}[{}] {}\n", diagnostic.severity.as_str(), diagnostic.code, one_line(message))
 }
 
 #[cfg(test)]

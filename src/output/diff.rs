@@ -3,7 +3,7 @@
 use similar::TextDiff;
 
 use super::escape::replace_control;
-use crate::diagnostic::redact::{Text, hide};
+use crate::diagnostic::redact::{TextKind, hide};
 
 /// The number of context lines around each change.
 const CONTEXT_LINES: usize = 3;
@@ -17,7 +17,7 @@ pub fn unified(name: &str, before: &str, after: &str) -> String {
     let escape = |character| if matches!(character, '\t' | '\n') { character } else { replace_control(character) };
     let line = |line: &str| {
         let (line, end) = line.strip_suffix('\r').map_or((line, "\n"), |line| (line, "\r\n"));
-        hide(line, Text::Lines).chars().map(escape).collect::<String>() + end
+        hide(line, TextKind::Lines).chars().map(escape).collect::<String>() + end
     };
     unified.split_terminator('\n').map(line).collect()
 }

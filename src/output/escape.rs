@@ -1,6 +1,6 @@
 //! One escaping function per output format, so that names and values from the input cannot inject markup.
 //!
-//! Shell arguments go through [`crate::render::shell_word`], and JSON through `serde_json`.
+//! Shell arguments go through [`crate::render::shell_quote`], and JSON through `serde_json`.
 
 /// For terminals and shell comments: one line, with control and bidirectional characters replaced by U+FFFD.
 pub(crate) fn one_line(text: &str) -> String {

@@ -5,8 +5,8 @@
 use std::ops::Range;
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::redact::words::{Words, word_texts, words, yaml_key};
-use crate::diagnostic::redact::{is_free_text, is_name};
+use crate::diagnostic::redact::words::{WordFilter, word_texts, words, yaml_key};
+use crate::diagnostic::redact::{is_free_text, is_secret_name};
 use crate::rocketmq::keys::{ConfigFile, versions_with};
 
 /// Keys that hold free text in values or manifests, besides those of [`is_free_text`].
@@ -21,7 +21,7 @@ const CONFIG_CODES: [u16; 5] = [302, 303, 305, 325, 706];
 /// Masks the free text in the excerpts of one finding.
 pub(super) struct FreeText<'a> {
     code: u16,
-    words: Words<'a>,
+    words: WordFilter<'a>,
 }
 
 impl<'a> FreeText<'a> {
@@ -29,7 +29,7 @@ impl<'a> FreeText<'a> {
     pub(super) fn new(finding: &'a Diagnostic) -> Self {
         let texts = std::iter::once(&finding.message).chain(&finding.notes);
         let quoted = texts.flat_map(|text| text.split('`').skip(1).step_by(2)).flat_map(word_texts);
-        Self { code: finding.code.number, words: Words { public: quoted.collect(), is_setting: is_config_key } }
+        Self { code: finding.code.number, words: WordFilter { public: quoted.collect(), is_setting: is_config_key } }
     }
 
     /// Returns the ranges to mask in a line, in order. `before` is the text above it.
@@ -83,7 +83,7 @@ fn is_config_key(key: &str) -> bool {
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
     key.contains(|ch: char| ch.is_ascii_uppercase())
         && key != "clusterName"
-        && !is_name(key)
+        && !is_secret_name(key)
         && files.into_iter().any(|file| !versions_with(file, key).is_empty())
 }
 

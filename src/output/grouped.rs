@@ -7,14 +7,14 @@ use super::positions::Positions;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::i18n::chinese;
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 
 /// The maximum number of additional locations that are listed for one finding.
 const MAX_LISTED: usize = 10;
 
-const ALSO_AT: Said = Said("also at {}", "同样出现在 {}");
-const ALSO_AT_WITH: Said = Said("also at {} ({})", "同样出现在 {}（{}）");
-const MORE: Said = Said(
+const ALSO_AT: Localized = Localized("also at {}", "同样出现在 {}");
+const ALSO_AT_WITH: Localized = Localized("also at {} ({})", "同样出现在 {}（{}）");
+const MORE: Localized = Localized(
     "and at {} more: `--message-format concise` lists every location",
     "另有 {} 处：`--message-format concise` 会列出全部位置",
 );
@@ -46,7 +46,7 @@ pub(crate) fn groups(findings: &Diagnostics) -> Vec<Group<'_>> {
 pub(crate) fn merged(sources: &Sources, groups: &[Group<'_>], language: Language) -> Diagnostics {
     let listed = groups.iter().flat_map(|group| [&group.first].into_iter().chain(group.others.iter().take(MAX_LISTED)));
     let listed: Diagnostics = listed.map(|finding| (*finding).clone()).collect();
-    let listed = if language == Language::Chinese { chinese::findings(&listed) } else { listed };
+    let listed = if language == Language::Chinese { chinese::translate_diagnostics(&listed) } else { listed };
     let (positions, mut listed) = (Positions::new(sources, &listed), listed.iter());
     let merge = |group: &Group<'_>| {
         let first = listed.next()?;
@@ -60,10 +60,12 @@ pub(crate) fn merged(sources: &Sources, groups: &[Group<'_>], language: Language
             let distinct: Vec<&str> =
                 notes.chain(other.help.iter().filter(|_| other.help != first.help)).map(String::as_str).collect();
             let template = if distinct.is_empty() { ALSO_AT } else { ALSO_AT_WITH };
-            combined.notes.push(template.with(language, &[&location, &distinct.join(Said("; ", "；").text(language))]));
+            combined
+                .notes
+                .push(template.format(language, &[&location, &distinct.join(Localized("; ", "；").text(language))]));
         }
         let rest = group.others.len().checked_sub(MAX_LISTED).filter(|rest| *rest > 0);
-        combined.notes.extend(rest.map(|rest| MORE.with(language, &[&rest.to_string()])));
+        combined.notes.extend(rest.map(|rest| MORE.format(language, &[&rest.to_string()])));
         Some(combined)
     };
     groups.iter().filter_map(merge).collect()

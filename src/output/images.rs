@@ -1,14 +1,14 @@
 //! Formats the images of a cluster as a table, or as commands that mirror them to a private registry.
 
 use super::addresses::columns;
-use super::translator::{Tongue, Translate};
+use super::translator::{Translate, Translator};
 use crate::cluster::image_reference::{Reference, mirrored};
-use crate::macros::words;
+use crate::macros::string_enum;
 use crate::pipeline::ImageUse;
-use crate::render::shell_word;
+use crate::render::shell_quote;
 use crate::yaml::write;
 
-words! {
+string_enum! {
     /// The program that copies images.
     CopyTool {
         /// `skopeo copy`: from registry to registry, without a container engine.
@@ -22,7 +22,7 @@ words! {
 
 /// Returns a table of image references, whether each is a tag or a digest, and the components that use it.
 pub fn table(images: &[ImageUse], translate: Translate) -> String {
-    let fixed = |english: &str| Tongue::from_text(translate).fixed(english);
+    let fixed = |english: &str| Translator::from_text(translate).fixed(english);
     let row = |image: &ImageUse| {
         let kind = fixed(if is_pinned(&image.reference) { "digest" } else { "tag" });
         // The column is as wide as `digest`, even if there are only tags.
@@ -67,13 +67,13 @@ fn copy_commands(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Op
 
 /// skopeo rejects a reference with both a tag and a digest. `--preserve-digests` fails instead of changing the image.
 fn skopeo(from: &str, to: &str) -> String {
-    let source = shell_word(&format!("docker://{from}"));
-    let target = shell_word(&format!("docker://{to}"));
+    let source = shell_quote(&format!("docker://{from}"));
+    let target = shell_quote(&format!("docker://{to}"));
     format!("skopeo copy --all --preserve-digests {source} {target}\n")
 }
 
 fn pull_tag_push(engine: &str, pull: &str, push: &str, from: &str, to: &str) -> String {
-    let (source, target) = (shell_word(from), shell_word(to));
+    let (source, target) = (shell_quote(from), shell_quote(to));
     let tag = if engine == "ctr" { "images tag" } else { "tag" };
     format!("{engine} {pull} {source}\n{engine} {tag} {source} {target}\n{engine} {push} {target}\n")
 }

@@ -4,7 +4,11 @@ use serde::Serialize;
 
 use super::positions::Positions;
 use crate::diagnostic::source::{Location, Position, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Gap, Label, Sentence};
+use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Label, Message, MessageArg};
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::output_json::*;
 
 /// One diagnostic. Optional fields are omitted instead of being `null`.
 #[derive(Debug, Serialize)]
@@ -19,7 +23,7 @@ pub struct Finding<'a> {
     pub message: &'a str,
     /// The primary location.
     #[serde(flatten)]
-    pub place: Option<FilePlace<'a>>,
+    pub place: Option<FileLocation<'a>>,
     /// The field path, in the API server's notation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub path: Option<&'a str>,
@@ -57,7 +61,7 @@ enum ArgEntry<'a> {
 
 /// A source location. `line` and `column` are 1-based and count characters; `offset` and `end` are UTF-8 byte offsets.
 #[derive(Debug, Serialize)]
-pub struct FilePlace<'a> {
+pub struct FileLocation<'a> {
     /// The name of the source.
     pub file: &'a str,
     /// The line number.
@@ -75,7 +79,7 @@ pub struct FilePlace<'a> {
 pub struct Note<'a> {
     /// The location.
     #[serde(flatten)]
-    pub place: FilePlace<'a>,
+    pub place: FileLocation<'a>,
     /// The label text.
     pub text: &'a str,
 }
@@ -105,7 +109,7 @@ fn finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding
     Finding {
         code: diagnostic.code.to_string(),
         name: diagnostic.code.name,
-        severity: diagnostic.severity.word(),
+        severity: diagnostic.severity.as_str(),
         message: &diagnostic.message,
         place: diagnostic.location.and_then(|location| file_location(positions, location)),
         path: diagnostic.path.as_deref(),
@@ -113,23 +117,23 @@ fn finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding
         notes: &diagnostic.notes,
         help: diagnostic.help.as_deref(),
         edit: diagnostic.edit(),
-        sentences: diagnostic.said.iter().filter(|sentence| !sentence.gaps().is_empty()).map(message_entry).collect(),
+        sentences: diagnostic.said.iter().filter(|sentence| !sentence.args().is_empty()).map(message_entry).collect(),
     }
 }
 
-fn message_entry(sentence: &Sentence) -> MessageEntry<'_> {
+fn message_entry(sentence: &Message) -> MessageEntry<'_> {
     MessageEntry {
         text: sentence,
         template: sentence.template(),
-        gaps: sentence.gaps().iter().map(arg_entry).collect(),
+        gaps: sentence.args().iter().map(arg_entry).collect(),
     }
 }
 
-fn arg_entry(arg: &Gap) -> ArgEntry<'_> {
+fn arg_entry(arg: &MessageArg) -> ArgEntry<'_> {
     match arg {
-        Gap::Text(text) => ArgEntry::Text(text),
-        Gap::Sentence(inner) if inner.gaps().is_empty() => ArgEntry::Text(inner),
-        Gap::Sentence(inner) => ArgEntry::Sentence(message_entry(inner)),
+        MessageArg::Text(text) => ArgEntry::Text(text),
+        MessageArg::Sentence(inner) if inner.args().is_empty() => ArgEntry::Text(inner),
+        MessageArg::Sentence(inner) => ArgEntry::Sentence(message_entry(inner)),
     }
 }
 
@@ -137,9 +141,9 @@ fn note<'a>(positions: &Positions<'a>, label: &'a Label) -> Option<Note<'a>> {
     Some(Note { place: file_location(positions, label.location)?, text: &label.text })
 }
 
-fn file_location<'a>(positions: &Positions<'a>, location: Location) -> Option<FilePlace<'a>> {
+fn file_location<'a>(positions: &Positions<'a>, location: Location) -> Option<FileLocation<'a>> {
     let (file, Position { line, column }) = positions.get(Some(location))?;
-    Some(FilePlace { file, line, column, offset: location.span.start, end: location.span.end })
+    Some(FileLocation { file, line, column, offset: location.span.start, end: location.span.end })
 }
 
 #[cfg(test)]

@@ -4,10 +4,14 @@ use serde::Serialize;
 
 use super::json;
 use crate::diagnostic::source::{Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
-pub use crate::render::MARK;
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::render::Rendered;
+pub use crate::render::TEMPLATE_SOURCE_PREFIX;
 use crate::yaml::{self, Duplicates, Node};
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::output_manifest::*;
 
 /// Returns the objects as multi-document YAML, each with a `# Source:` comment that names its template.
 pub fn yaml(objects: &[Rendered]) -> String {
@@ -16,12 +20,12 @@ pub fn yaml(objects: &[Rendered]) -> String {
 
 /// Returns the output of [`yaml()`] in pieces, so that a caller can write it without copying all objects.
 pub fn pieces(objects: &[Rendered]) -> impl Iterator<Item = &str> {
-    objects.iter().flat_map(|object| [MARK, object.template, "\n", &object.text])
+    objects.iter().flat_map(|object| [TEMPLATE_SOURCE_PREFIX, object.template, "\n", &object.text])
 }
 
 /// Returns one object as a YAML document with its `# Source:` comment.
 pub fn document(object: &Rendered) -> String {
-    format!("{MARK}{}\n{}", object.template, object.text)
+    format!("{TEMPLATE_SOURCE_PREFIX}{}\n{}", object.template, object.text)
 }
 
 /// Returns the objects as a JSON `List`, which `kubectl apply -f -` accepts.
@@ -56,9 +60,9 @@ fn parse_object(object: &Rendered) -> Result<Node, Diagnostics> {
 
 /// Wraps a parse error and drops its location, which points into generated text that the user has not seen.
 fn template_failure(object: &Rendered, error: &Diagnostic) -> Diagnostic {
-    let message = say!("the text of {}/{} is not read back: {}", object.kind, object.name, error.message);
+    let message = msg!("the text of {}/{} is not read back: {}", object.kind, object.name, error.message);
     Diagnostic::error(code::TEMPLATE_FAILURE, message)
-        .note(say!("it was made from the template `{}`", object.template))
+        .note(msg!("it was made from the template `{}`", object.template))
         .help("report this as a defect of `rmq`; `-o yaml` prints the text as it is")
 }
 

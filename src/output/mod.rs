@@ -38,7 +38,7 @@ pub mod survival;
 pub mod text;
 mod translator;
 
-use crate::macros::words;
+use crate::macros::string_enum;
 pub(crate) use escape::one_line;
 
 #[cfg(feature = "cli")]
@@ -46,7 +46,7 @@ fn with_help(diagnostic: &crate::diagnostic::Diagnostic) -> Vec<&str> {
     std::iter::once(&diagnostic.message).chain(&diagnostic.help).map(String::as_str).collect()
 }
 
-words! {
+string_enum! {
     /// The output format of diagnostics.
     MessageFormat {
         /// Human-readable text with source excerpts.

@@ -1,7 +1,7 @@
 //! Computes the lines and columns of many diagnostics in one pass over each source.
 
 use crate::diagnostic::Diagnostics;
-use crate::diagnostic::source::{Location, Position, Sources, in_order};
+use crate::diagnostic::source::{Location, Position, Sources, sorted_indexes};
 
 /// The positions of all locations in a list of diagnostics.
 pub(super) struct Positions<'a> {
@@ -19,7 +19,9 @@ impl<'a> Positions<'a> {
             })
             .collect();
         let mut resolved: Vec<(Location, Position)> = Vec::with_capacity(all.len());
-        for location in in_order(all.iter().map(|location| key(*location))).into_iter().filter_map(|at| all.get(at)) {
+        for location in
+            sorted_indexes(all.iter().map(|location| key(*location))).into_iter().filter_map(|at| all.get(at))
+        {
             let text = sources.text(location.source);
             let offset = |location: &Location| text.floor_char_boundary(location.span.range().start);
             let previous = resolved.last().filter(|(previous, _)| previous.source == location.source);

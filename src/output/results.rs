@@ -6,7 +6,7 @@ use super::{one_line, report};
 use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Report};
 use crate::k8s::documents::{self, Identity};
-use crate::pipeline::{Changed, Expansion, PostRendered};
+use crate::pipeline::{ChangedObject, Expansion, PostRendered};
 use crate::yaml::Node;
 
 /// Returns the output `ResourceList`; `None` if the input is not a `ResourceList`, or if there are no results.
@@ -64,7 +64,7 @@ fn diagnostic_entry(nodes: &[&Node], diagnostic: &Diagnostic) -> Entry {
     let more = diagnostic.notes.iter().chain(&diagnostic.help).map(|text| format!("; {}", one_line(text)));
     let message = [one_line(&diagnostic.message)].into_iter().chain(more).collect();
     let tags = Some(Tags { code: diagnostic.code.to_string(), name: diagnostic.code.name });
-    let entry = Entry { message, severity: diagnostic.severity.word(), tags, ..Entry::default() };
+    let entry = Entry { message, severity: diagnostic.severity.as_str(), tags, ..Entry::default() };
     let contains = |at: Location, inner: Location| {
         at.source == inner.source && at.span.start <= inner.span.start && inner.span.end <= at.span.end
     };
@@ -72,9 +72,9 @@ fn diagnostic_entry(nodes: &[&Node], diagnostic: &Diagnostic) -> Entry {
         .iter()
         .find(|node| node.location.zip(diagnostic.location).is_some_and(|(at, inner)| contains(at, inner)))
     {
-        Some(node) => {
-            entry.with_resource(&Identity::of(node), Some(node)).field(diagnostic.path.as_deref().map(object_path))
-        }
+        Some(node) => entry
+            .with_resource(&Identity::from_object(node), Some(node))
+            .field(diagnostic.path.as_deref().map(object_path)),
         None => entry,
     }
 }
@@ -86,7 +86,7 @@ fn expansion_entry(nodes: &[&Node], expansion: &Expansion) -> Entry {
     info(nodes, message, &expansion.identity)
 }
 
-fn change_entries(nodes: &[&Node], object: &Changed) -> Vec<Entry> {
+fn change_entries(nodes: &[&Node], object: &ChangedObject) -> Vec<Entry> {
     let info = |message| info(nodes, message, &object.identity);
     let rewrite_note = object.anew.map(report::rewrite_note).unwrap_or_default();
     let changes = object.changes.iter().map(|change| {
@@ -110,7 +110,7 @@ fn change_entries(nodes: &[&Node], object: &Changed) -> Vec<Entry> {
 
 /// Returns an entry of severity `info` that refers to an object.
 fn info(nodes: &[&Node], message: String, identity: &Identity) -> Entry {
-    let item = nodes.iter().copied().find(|node| Identity::of(node) == *identity);
+    let item = nodes.iter().copied().find(|node| Identity::from_object(node) == *identity);
     Entry { message, severity: "info", ..Entry::default() }.with_resource(identity, item)
 }
 

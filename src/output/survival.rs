@@ -6,50 +6,52 @@ use serde::Serialize;
 
 use super::{json, one_line};
 use crate::analysis::survival::{
-    Assessment, Assumption, Cause, CutOff, Fate, Loss, Messages, Outcome, Reason, Sending,
+    Assessment, Assumption, Cause, CutOff, Failure, GroupOutcome, Messages, Outcome, Reason, Sending,
 };
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 
-const ONE_NODE: Said = Said("If any one node fails", "任意一个节点故障时");
-const TWO_NODES: Said = Said("If any two nodes fail", "任意两个节点同时故障时");
-const ONE_NAMED: Said = Said("If {} fails", "{} 故障时");
-const NAMED: Said = Said("If {} fail", "{} 故障时");
+const ONE_NODE: Localized = Localized("If any one node fails", "任意一个节点故障时");
+const TWO_NODES: Localized = Localized("If any two nodes fail", "任意两个节点同时故障时");
+const ONE_NAMED: Localized = Localized("If {} fails", "{} 故障时");
+const NAMED: Localized = Localized("If {} fail", "{} 故障时");
 
-const CONTINUE: Said = Said("producers continue", "写入不中断");
-const RESUME_WITHIN: Said = Said("producers resume within {} s", "写入最多中断 {} 秒");
-const RESUME: Said = Said("producers resume after a pause", "写入中断一段时间后恢复");
-const STOP: Said = Said("producers cannot send until recovery", "恢复之前无法写入");
+const CONTINUE: Localized = Localized("producers continue", "写入不中断");
+const RESUME_WITHIN: Localized = Localized("producers resume within {} s", "写入最多中断 {} 秒");
+const RESUME: Localized = Localized("producers resume after a pause", "写入中断一段时间后恢复");
+const STOP: Localized = Localized("producers cannot send until recovery", "恢复之前无法写入");
 
-const NO_BROKER_FAILS: Said = Said("no broker fails", "没有 Broker 故障");
-const NO_LOSS: Said = Said("no acknowledged message is lost", "已确认的消息不丢失");
-const AT_RISK: Said = Said("message loss cannot be ruled out ({})", "无法排除消息丢失（{}）");
-const UNAVAILABLE: Said = Said("some messages are unavailable meanwhile", "部分消息在恢复之前无法读取");
-const UNAVAILABLE_OR_LOST: Said = Said("some messages are unavailable or lost ({})", "部分消息无法读取或会丢失（{}）");
-const LOST: Said = Said("acknowledged messages can be lost", "可能丢失已确认的消息");
+const NO_BROKER_FAILS: Localized = Localized("no broker fails", "没有 Broker 故障");
+const NO_LOSS: Localized = Localized("no acknowledged message is lost", "已确认的消息不丢失");
+const AT_RISK: Localized = Localized("message loss cannot be ruled out ({})", "无法排除消息丢失（{}）");
+const UNAVAILABLE: Localized = Localized("some messages are unavailable meanwhile", "部分消息在恢复之前无法读取");
+const UNAVAILABLE_OR_LOST: Localized =
+    Localized("some messages are unavailable or lost ({})", "部分消息无法读取或会丢失（{}）");
+const LOST: Localized = Localized("acknowledged messages can be lost", "可能丢失已确认的消息");
 
-const VERDICT: Said = Said("{}: {}, and {}.", "{}：{}，{}。");
-const BUT_CUT_OFF: Said = Said(" But some clients may be disconnected.", "但部分客户端可能断开。");
-const ONLY_IF: Said = Said(" This holds only if {}.", "前提是：{}。");
-const ASSUMES: Said = Said(" This assumes that {}.", "此结论假定：{}。");
+const VERDICT: Localized = Localized("{}: {}, and {}.", "{}：{}，{}。");
+const BUT_CUT_OFF: Localized = Localized(" But some clients may be disconnected.", "但部分客户端可能断开。");
+const ONLY_IF: Localized = Localized(" This holds only if {}.", "前提是：{}。");
+const ASSUMES: Localized = Localized(" This assumes that {}.", "此结论假定：{}。");
 
-const GROUP: Said = Said("{}: {} of {} brokers remain. {}.", "{}：剩 {} / {} 个 Broker。{}。");
-const OTHER_GROUPS: Said = Said("{} and {} other groups", "{} 等 {} 组");
-const ONE_OTHER_GROUP: Said = Said("{} and {} other group", "{} 等 {} 组");
-const WORST_NODES: Said = Said("The worst case is the failure of {}.", "最坏的情况是 {} 故障。");
-const PENDING: Said = Said(
+const GROUP: Localized = Localized("{}: {} of {} brokers remain. {}.", "{}：剩 {} / {} 个 Broker。{}。");
+const OTHER_GROUPS: Localized = Localized("{} and {} other groups", "{} 等 {} 组");
+const ONE_OTHER_GROUP: Localized = Localized("{} and {} other group", "{} 等 {} 组");
+const WORST_NODES: Localized = Localized("The worst case is the failure of {}.", "最坏的情况是 {} 故障。");
+const PENDING: Localized = Localized(
     "These Pods stay Pending until a node is uncordoned: {}.",
     "解除节点封锁之前，这些 Pod 将一直处于 Pending：{}。",
 );
 /// RocketMQ clients refresh their routes every 30 s by default, and no server setting can shorten that.
-const MEASURED: Said = Said(
+const MEASURED: Localized = Localized(
     "The pause was measured with the recommended client settings. Without `setPollNameServerInterval(1000)`, add up to 30 s.",
     "中断时长在推荐的客户端设置下测得。未设置 `setPollNameServerInterval(1000)` 时，最多再加 30 秒。",
 );
-const NOT_MEASURED: Said = Said("The pause was not measured for this configuration.", "此配置下的中断时长未经测量。");
-const ASSUMPTIONS: Said = Said("\nAssumptions:\n", "\n假设：\n");
+const NOT_MEASURED: Localized =
+    Localized("The pause was not measured for this configuration.", "此配置下的中断时长未经测量。");
+const ASSUMPTIONS: Localized = Localized("\nAssumptions:\n", "\n假设：\n");
 
 /// Returns the outcome of each failure, followed by all assumptions. The first line is the first verdict.
-pub fn report(answers: &[(&Loss, &Assessment)], language: Language) -> String {
+pub fn report(answers: &[(&Failure, &Assessment)], language: Language) -> String {
     let texts: Vec<String> =
         answers.iter().map(|(loss, assessment)| assessment_text(loss, assessment, language)).collect();
     let mut text = texts.join("\n") + ASSUMPTIONS.text(language);
@@ -64,7 +66,7 @@ pub fn report(answers: &[(&Loss, &Assessment)], language: Language) -> String {
 }
 
 /// Returns the outcome of one failure. Unlike [`report`], it omits the assumptions and the length of the pause.
-pub fn text(loss: &Loss, outcome: &Outcome, language: Language) -> String {
+pub fn text(loss: &Failure, outcome: &Outcome, language: Language) -> String {
     [verdict(loss, outcome, None, language)]
         .into_iter()
         .chain(details(outcome, language))
@@ -78,17 +80,17 @@ fn append_line(mut text: String, line: impl AsRef<str>) -> String {
     text
 }
 
-fn assessment_text(loss: &Loss, assessment: &Assessment, language: Language) -> String {
+fn assessment_text(loss: &Failure, assessment: &Assessment, language: Language) -> String {
     let outcome = assessment.outcome();
     let mut first = verdict(loss, outcome, Some(assessment), language);
     let conditions: Vec<String> =
         assessment.assumptions.iter().filter_map(|assumption| assumptions::condition(assumption, language)).collect();
     if !conditions.is_empty() {
         let template = if outcome.is_survived() { ONLY_IF } else { ASSUMES };
-        first += &template.with(language, &[&join_clauses(&conditions, language)]);
+        first += &template.format(language, &[&join_clauses(&conditions, language)]);
     }
-    let with_names = |template: Said, names: &[String]| {
-        (!names.is_empty()).then(|| template.with(language, &[&join_names(names, language)]))
+    let with_names = |template: Localized, names: &[String]| {
+        (!names.is_empty()).then(|| template.format(language, &[&join_names(names, language)]))
     };
     let mut lines = vec![first];
     lines.extend(with_names(WORST_NODES, &assessment.worst_nodes));
@@ -108,7 +110,7 @@ fn join_clauses(clauses: &[String], language: Language) -> String {
     }
 }
 
-fn verdict(loss: &Loss, outcome: &Outcome, assessment: Option<&Assessment>, language: Language) -> String {
+fn verdict(loss: &Failure, outcome: &Outcome, assessment: Option<&Assessment>, language: Language) -> String {
     let sending = match outcome.sending {
         Sending::Stops => STOP,
         Sending::GoesOn if outcome.pause == 0 => CONTINUE,
@@ -125,15 +127,15 @@ fn verdict(loss: &Loss, outcome: &Outcome, assessment: Option<&Assessment>, lang
         (Messages::Lost, _) => LOST,
     };
     let failure = match loss {
-        Loss::OneNode => ONE_NODE.with(language, &[]),
-        Loss::TwoNodes => TWO_NODES.with(language, &[]),
-        Loss::Named(names) => {
-            (if names.len() == 1 { ONE_NAMED } else { NAMED }).with(language, &[&join_names(names, language)])
+        Failure::OneNode => ONE_NODE.format(language, &[]),
+        Failure::TwoNodes => TWO_NODES.format(language, &[]),
+        Failure::Named(names) => {
+            (if names.len() == 1 { ONE_NAMED } else { NAMED }).format(language, &[&join_names(names, language)])
         }
     };
-    let sending = sending.with(language, &[&outcome.pause.to_string()]);
+    let sending = sending.format(language, &[&outcome.pause.to_string()]);
     let verdict =
-        VERDICT.with(language, &[&failure, &sending, &messages.with(language, &[&join_names(&risks, language)])]);
+        VERDICT.format(language, &[&failure, &sending, &messages.format(language, &[&join_names(&risks, language)])]);
     let is_cut_off = !outcome.cut_off.is_empty() && outcome.sending == Sending::GoesOn;
     verdict + if is_cut_off { BUT_CUT_OFF.text(language) } else { "" }
 }
@@ -147,7 +149,7 @@ fn details(outcome: &Outcome, language: Language) -> impl Iterator<Item = String
     groups.chain(outcome.cut_off.iter().map(move |why| cut_off(*why).text(language).to_owned()))
 }
 
-fn group(outcome: &Fate, language: Language) -> String {
+fn group(outcome: &GroupOutcome, language: Language) -> String {
     let (remaining, brokers) = (outcome.left.to_string(), outcome.brokers.to_string());
     // The English text counts the other groups, and the Chinese text counts all of them.
     let others =
@@ -155,10 +157,10 @@ fn group(outcome: &Fate, language: Language) -> String {
     let first = join_names(std::slice::from_ref(&outcome.group), language);
     let name = match outcome.count {
         1 => first,
-        2 => ONE_OTHER_GROUP.with(language, &[&first, &others]),
-        _ => OTHER_GROUPS.with(language, &[&first, &others]),
+        2 => ONE_OTHER_GROUP.format(language, &[&first, &others]),
+        _ => OTHER_GROUPS.format(language, &[&first, &others]),
     };
-    GROUP.with(language, &[&name, &remaining, &brokers, reason(outcome.reason).text(language)])
+    GROUP.format(language, &[&name, &remaining, &brokers, reason(outcome.reason).text(language)])
 }
 
 /// The maximum number of names in one list.
@@ -169,84 +171,85 @@ fn join_names(names: &[String], language: Language) -> String {
     let mut text = String::new();
     for (number, name) in names.iter().take(MAX_NAMES).enumerate() {
         if number > 0 {
-            text += if number + 1 == names.len() { Said(" and ", " 和 ") } else { Said(", ", "、") }.text(language);
+            text += if number + 1 == names.len() { Localized(" and ", " 和 ") } else { Localized(", ", "、") }
+                .text(language);
         }
         text += &one_line(name);
     }
     if names.len() > MAX_NAMES {
-        text += &Said(", … ({} in all)", "……（共 {} 个）").with(language, &[&names.len().to_string()]);
+        text += &Localized(", … ({} in all)", "……（共 {} 个）").format(language, &[&names.len().to_string()]);
     }
     text
 }
 
-fn reason(reason: Reason) -> Said {
+fn reason(reason: Reason) -> Localized {
     match reason {
-        Reason::Untouched => Said("This failure does not affect them", "不受此故障影响"),
-        Reason::TakenOver => Said("A replica becomes master", "一个副本成为新的主 Broker"),
-        Reason::MasterLeft => Said("The master is one of them", "主 Broker 仍在"),
-        Reason::TooFewLeft => Said("That is too few to acknowledge a message", "剩余副本太少，无法确认写入"),
-        Reason::NoHeir => Said("This configuration has no automatic failover", "此配置没有自动主备切换"),
+        Reason::Untouched => Localized("This failure does not affect them", "不受此故障影响"),
+        Reason::TakenOver => Localized("A replica becomes master", "一个副本成为新的主 Broker"),
+        Reason::MasterLeft => Localized("The master is one of them", "主 Broker 仍在"),
+        Reason::TooFewLeft => Localized("That is too few to acknowledge a message", "剩余副本太少，无法确认写入"),
+        Reason::NoHeir => Localized("This configuration has no automatic failover", "此配置没有自动主备切换"),
         Reason::NoElection => {
-            Said("The controllers have no quorum to elect a master", "控制器失去多数派，无法选出主 Broker")
+            Localized("The controllers have no quorum to elect a master", "控制器失去多数派，无法选出主 Broker")
         }
-        Reason::HeirGone => Said(
+        Reason::HeirGone => Localized(
             "The controllers may elect a failed broker, which blocks failover until it returns",
             "控制器可能选中同样发生故障的 Broker，在它恢复之前无法完成主备切换",
         ),
-        Reason::NoNameServer => Said(
+        Reason::NoNameServer => Localized(
             "Clients cannot look up the new master without a name server",
             "没有 NameServer，客户端查不到新的主 Broker",
         ),
-        Reason::AddressGone => Said(
+        Reason::AddressGone => Localized(
             "The master may advertise the address of the failed node, although it runs on another",
             "主 Broker 虽在其他节点上运行，注册的却可能是故障节点的地址",
         ),
     }
 }
 
-fn cause(cause: Cause) -> Said {
+fn cause(cause: Cause) -> Localized {
     match cause {
         Cause::EphemeralStore => {
-            Said("The message store is deleted with its Pod (RMQ601).", "消息存储会随 Pod 一起删除（RMQ601）。")
+            Localized("The message store is deleted with its Pod (RMQ601).", "消息存储会随 Pod 一起删除（RMQ601）。")
         }
-        Cause::DledgerRecovery => Said(
+        Cause::DledgerRecovery => Localized(
             "DLedger on this version loses messages after an unclean restart (RMQ301).",
             "此版本的 DLedger 在非正常重启后会丢失消息（RMQ301）。",
         ),
-        Cause::ReplicationDefect => Said(
+        Cause::ReplicationDefect => Localized(
             "On this version, the new master can lack topics or messages (RMQ405).",
             "在此版本上，新的主 Broker 可能缺少主题或消息（RMQ405）。",
         ),
-        Cause::IncompleteReplicas => Said(
+        Cause::IncompleteReplicas => Localized(
             "A config key leaves replicas without some messages (RMQ406).",
             "某个配置项导致副本缺少部分消息（RMQ406）。",
         ),
-        Cause::Unreplicated => Said(
+        Cause::Unreplicated => Localized(
             "The master acknowledges messages before the replica that succeeds it has them.",
             "主 Broker 确认消息时，接替它的副本可能还没有收到该消息。",
         ),
-        Cause::Unflushed => Said(
+        Cause::Unflushed => Localized(
             "Every broker that has the latest messages can fail before it flushes them to disk.",
             "保存最新消息的 Broker 可能在刷盘之前全部故障。",
         ),
     }
 }
 
-fn cut_off(why: CutOff) -> Said {
+fn cut_off(why: CutOff) -> Localized {
     match why {
-        CutOff::AtBrokers => Said(
+        CutOff::AtBrokers => Localized(
             "External clients reach each broker at the address of one node, but it can run on another (RMQ501).",
             "集群外的客户端以节点地址访问 Broker，而 Broker 可能在另一节点上运行（RMQ501）。",
         ),
-        CutOff::AtProxies => Said(
+        CutOff::AtProxies => Localized(
             "External clients reach the proxies at the address of one node. Set `proxy.address` to another endpoint.",
             "集群外的客户端以某一节点的地址访问 Proxy。可用 `proxy.address` 指定其他入口。",
         ),
-        CutOff::NoProxy => Said(
+        CutOff::NoProxy => Localized(
             "No proxy remains. After a node failure, Kubernetes needs about six minutes and a schedulable node to replace one.",
             "没有剩余的 Proxy。节点故障后，Kubernetes 约需六分钟才能在可调度的节点上重建它。",
         ),
-        CutOff::NoNameServer => Said(
+        CutOff::NoNameServer => Localized(
             "No name server remains: running clients keep their cached routes, and new clients cannot connect.",
             "没有剩余的 NameServer：运行中的客户端沿用缓存的路由，新客户端无法连接。",
         ),

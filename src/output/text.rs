@@ -9,7 +9,7 @@ use super::{excerpt, one_line};
 use crate::diagnostic::redact;
 use crate::diagnostic::source::{Location, Source, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 
 const WIDTH: usize = 120;
 
@@ -33,7 +33,7 @@ pub struct Context<'a> {
     pub language: Language,
 }
 
-const FIELD: Said = Said("the field is `{}`", "字段为 `{}`");
+const FIELD: Localized = Localized("the field is `{}`", "字段为 `{}`");
 
 /// Returns the diagnostics in order, each followed by an empty line.
 pub fn blocks(context: Context<'_>, diagnostics: &Diagnostics, colour: Colour) -> String {
@@ -57,7 +57,7 @@ fn detect_secrets(sources: &Sources, diagnostics: &Diagnostics) -> Vec<Location>
     let secrets = |source: SourceId| {
         let text = sources.text(source);
         let location = move |secret: Range<usize>| Location { source, span: Span::new(secret.start, secret.end) };
-        redact::places(text, redact::Text::Lines).into_iter().map(location)
+        redact::find_secrets(text, redact::TextKind::Lines).into_iter().map(location)
     };
     excerpted.into_iter().flat_map(secrets).collect()
 }
@@ -75,7 +75,7 @@ fn group<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Group<'a> {
     let field = diagnostic.path.iter().filter(|path| !is_named(&diagnostic.message, path));
     Group::with_title(title)
         .elements(location_elements(context, diagnostic))
-        .elements(field.map(|path| Level::NOTE.message(FIELD.with(context.language, &[one_line(path).as_ref()]))))
+        .elements(field.map(|path| Level::NOTE.message(FIELD.format(context.language, &[one_line(path).as_ref()]))))
         .elements(diagnostic.notes.iter().map(|note| Level::NOTE.message(one_line(note))))
         .elements(diagnostic.help.iter().map(|help| Level::HELP.message(one_line(help))))
 }

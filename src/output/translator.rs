@@ -1,7 +1,7 @@
 //! Translates the text of reports and tables, without making them depend on the catalogue.
 
 use super::one_line;
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 #[cfg(feature = "chinese")]
 use crate::i18n::{Language, chinese};
 
@@ -10,16 +10,16 @@ pub type Translate = fn(&str) -> Option<String>;
 
 /// The functions that translate a report or a table. Each returns `None` to keep the English text.
 #[derive(Clone, Copy, Debug)]
-pub struct Tongue {
+pub struct Translator {
     /// Translates a fixed text, or a template whose `{}` placeholders it must keep.
     ///
     /// It also gets the English text of each message for which `sentence` returns `None`.
     pub text: Translate,
     /// Translates a message by its template.
-    pub sentence: fn(&Sentence) -> Option<String>,
+    pub sentence: fn(&Message) -> Option<String>,
 }
 
-impl Tongue {
+impl Translator {
     /// Returns the translator that uses the catalogue of a language.
     #[cfg(feature = "chinese")]
     pub fn new(language: Language) -> Self {
@@ -43,7 +43,7 @@ impl Tongue {
     }
 
     /// Translates a message, and escapes it for a terminal or a shell comment.
-    pub(super) fn message(self, message: &Sentence) -> String {
+    pub(super) fn message(self, message: &Message) -> String {
         (self.sentence)(message).map_or_else(|| self.fixed(message), |text| one_line(&text))
     }
 
@@ -62,7 +62,7 @@ impl Tongue {
     /// Formats the old or new value of a change. Only stand-ins such as "nothing" are translated, never user input.
     pub(super) fn value(self, value: Option<&str>) -> String {
         let Some(value) = value else { return self.fixed("nothing") };
-        // `Planned` has this stand-in for a multi-line value as a plain string.
+        // `PlannedChange` has this stand-in for a multi-line value as a plain string.
         match value.strip_prefix("a text of ").and_then(|rest| rest.strip_suffix(" lines")) {
             Some(count) => self.format("a text of {} lines", &[&one_line(count)]),
             None => one_line(value),

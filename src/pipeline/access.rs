@@ -7,13 +7,13 @@ use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
 use super::lint;
 use super::rendered;
 use crate::analysis::connectivity;
-use crate::analysis::discovery::{Found, Part, Workload};
+use crate::analysis::discovery::{DiscoveredComponent, Inventory, Workload};
 use crate::analysis::load::{discover, load};
 use crate::clients::connectivity::Connectivity;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, RequestedRelease, Role};
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::k8s::documents::Identity;
 use crate::render;
 use crate::values::Input;
@@ -30,16 +30,17 @@ pub fn access(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -
 /// Returns the addresses of a cluster and what stops clients from connecting. The inputs are values or any manifests.
 ///
 /// # Diagnostics
-/// For values, those of [`super::known`], and those of patches as warnings. For manifests, the lint findings about
+/// For values, those of [`super::cluster_without_notes`], and those of patches as warnings. For manifests, the lint findings about
 /// addresses, and RMQ063 for each broker whose addresses are unknown.
 pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Connectivity> {
-    let for_values =
-        |values: &[Input]| super::known(sources, values, release).and_then(|cluster| from_values(&cluster));
+    let for_values = |values: &[Input]| {
+        super::cluster_without_notes(sources, values, release).and_then(|cluster| from_values(&cluster))
+    };
     let files = match classify_inputs(sources, inputs, release) {
         Ok(InputKind::Values(values)) => return for_values(&values),
         Ok(InputKind::Clusters(clusters)) => {
             let Some((identity, first)) = clusters.first() else { return Report::failed(no_broker_error()) };
-            return for_values(std::slice::from_ref(first)).after(several_clusters_warning(&clusters, identity));
+            return for_values(std::slice::from_ref(first)).prepend(several_clusters_warning(&clusters, identity));
         }
         Ok(InputKind::Manifests(files)) => files,
         Err(error) => return Report::failed(error),
@@ -52,15 +53,15 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
     let unknown = inventory
         .parts
         .iter()
-        .filter(|component| component.role == Role::Broker && inventory.listens(component, 0).is_none());
+        .filter(|component| component.role == Role::Broker && inventory.listen_ports(component, 0).is_none());
     let omitted = unknown.filter_map(|component| unknown_address_warning(&inventory, component)).collect();
     let connectivity =
         connectivity::connectivity(&inventory, &trees, release.known_namespace()).ok_or_else(no_broker_error);
-    Report::from(connectivity).after(omitted).after(selection).after(findings)
+    Report::from(connectivity).prepend(omitted).prepend(selection).prepend(findings)
 }
 
 /// Keeps one of several independent clusters: the first that has the requested name and namespace.
-fn select_cluster(inventory: &mut Found, trees: &[Node], release: &RequestedRelease) -> Diagnostics {
+fn select_cluster(inventory: &mut Inventory, trees: &[Node], release: &RequestedRelease) -> Diagnostics {
     let clusters = connectivity::clusters(inventory, trees);
     let is_requested = |broker: &Workload| {
         let Identity { name, namespace, .. } = &broker.identity;
@@ -74,7 +75,7 @@ fn select_cluster(inventory: &mut Found, trees: &[Node], release: &RequestedRele
         clusters.iter().filter(|cluster| inventory.first_broker(cluster).is_some_and(is_requested)).collect();
     let Some(selected) = requested.first().copied().or(clusters.first()) else { return Diagnostics::new() };
     let warning = inventory.first_broker(selected).filter(|_| requested.len() != 1).map(|broker| {
-        let message = say!(
+        let message = msg!(
             "the input has {} independent clusters: showing the one with {}",
             clusters.len(),
             broker.qualified_name()
@@ -94,13 +95,13 @@ fn from_values(cluster: &Cluster) -> Report<Connectivity> {
     let unpatched = if cluster.patches.is_empty() { None } else { render::render(cluster, &[]).ok() };
     let unpatched = unpatched.as_deref().map(rendered::discover);
     let unpatched = unpatched.and_then(|(inventory, trees)| connectivity::access(&inventory, &trees, namespace));
-    Report::done(connectivity::for_values(Access::from(cluster), rendered, unpatched))
-        .after(lint::cap_at_warning(&diagnostics))
+    Report::ok(connectivity::for_values(Access::from(cluster), rendered, unpatched))
+        .prepend(lint::cap_at_warning(&diagnostics))
 }
 
-fn unknown_address_warning(inventory: &Found, component: &Part) -> Option<Diagnostic> {
+fn unknown_address_warning(inventory: &Inventory, component: &DiscoveredComponent) -> Option<Diagnostic> {
     let workload = inventory.workload(component)?;
-    let message = say!("{} is left out: these manifests do not tell its addresses", workload.identity);
+    let message = msg!("{} is left out: these manifests do not tell its addresses", workload.identity);
     let why = component.why_ports_are_unknown();
     let help = "`mqadmin clusterList` shows the addresses that running brokers tell clients";
     Some(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).at(workload.location).note(why).help(help))

@@ -3,21 +3,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnostic::source::{Location, SourceId, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, msg};
 use crate::k8s::documents::{self, Origin};
 use crate::yaml::{Node, Value};
 
 /// Adds a note with the source template to each finding.
 /// If `templates` has that file, the note also names the values used.
-pub fn in_charts(sources: &Sources, findings: &Diagnostics, templates: &[SourceId]) -> Diagnostics {
+pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &[SourceId]) -> Diagnostics {
     let origins = origins(sources, findings);
     let note = |location: Location| {
         let ((source, _), template) = origins.range(..=(location.source, location.span.range().start)).next_back()?;
         let template = template.as_deref().filter(|_| *source == location.source)?;
         let name = template.escape_debug();
         Some(match templates.iter().find_map(|file| source_values(sources, *file, template, location)) {
-            Some(values) => say!("the line comes from {} in {}", values, name),
-            None => say!("{} comes from {}", say!("the object"), name),
+            Some(values) => msg!("the line comes from {} in {}", values, name),
+            None => msg!("{} comes from {}", msg!("the object"), name),
         })
     };
     findings
@@ -34,7 +34,7 @@ fn origins(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usi
         for document in documents::split(file, sources.text(file)).iter().flatten() {
             origins.insert(
                 (file, document.span().range().start),
-                Origin::of(document, &Node::generated(Value::Null)).source,
+                Origin::from_document(document, &Node::generated(Value::Null)).source,
             );
         }
     }

@@ -1,6 +1,6 @@
 //! The CoreDNS configuration that resolves the names of a cluster, printed alone or merged into a live Corefile.
 
-use crate::clients::coredns::merge::{self, Job};
+use crate::clients::coredns::merge::{self, MergeAction};
 use crate::clients::coredns::{self, Strategy, remarks};
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::{SourceId, Sources};
@@ -20,12 +20,12 @@ pub struct MergedCorefile {
 /// Returns the commented Corefile lines that resolve the names of a cluster. `strategy` defaults to that of the values.
 ///
 /// # Diagnostics
-/// Those of [`coredns::printed`] and [`remarks::with_node_local`].
+/// Those of [`coredns::snippet_with_comments`] and [`check_names::with_node_local`].
 pub fn coredns(cluster: &Access, strategy: Option<Strategy>, port: u16, language: Language) -> Report<String> {
-    let strategy = strategy.unwrap_or_else(|| Strategy::of_values(cluster));
-    Report::from(coredns::printed(cluster, strategy, port, language))
-        .and_then(|lines| Report::done(lines).after(remarks::with_node_local(cluster, strategy)))
-        .sound()
+    let strategy = strategy.unwrap_or_else(|| Strategy::configured_or_default(cluster));
+    Report::from(coredns::snippet_with_comments(cluster, strategy, port, language))
+        .and_then(|lines| Report::ok(lines).prepend(remarks::with_node_local(cluster, strategy)))
+        .fail_on_errors()
 }
 
 /// Adds or removes the lines of a cluster in a Corefile, or in manifests that contain one.
@@ -38,24 +38,24 @@ pub fn merge_corefile(
     cluster: &Access,
     sources: &Sources,
     file: SourceId,
-    job: Option<Job>,
+    job: Option<MergeAction>,
     port: Option<u16>,
 ) -> Report<MergedCorefile> {
-    let job = job.unwrap_or_else(|| Job::Put(Strategy::of_values(cluster)));
-    Report::from(merge::live(file, sources.text(file))).and_then(|live| {
+    let job = job.unwrap_or_else(|| MergeAction::Put(Strategy::configured_or_default(cluster)));
+    Report::from(merge::find_corefile(file, sources.text(file))).and_then(|live| {
         let merged = merge::merge(cluster, &live.corefile, &live.places, job, port);
         merged.and_then(|corefile| {
             let mut diagnostics = Diagnostics::new();
-            if let Job::Put(strategy) = job {
+            if let MergeAction::Put(strategy) = job {
                 diagnostics.extend(live.managed().into_iter().collect());
                 diagnostics.extend(remarks::with_node_local(cluster, strategy));
             }
-            Report::from(merge_result(&live, corefile)).after(diagnostics)
+            Report::from(merge_result(&live, corefile)).prepend(diagnostics)
         })
     })
 }
 
-fn merge_result(live: &merge::Live<'_>, corefile: String) -> Result<MergedCorefile, Diagnostics> {
+fn merge_result(live: &merge::CorefileInput<'_>, corefile: String) -> Result<MergedCorefile, Diagnostics> {
     let (before, text) = (live.with(&live.corefile)?, live.with(&corefile)?);
     let compared = if live.is_quoted() { (live.corefile.clone(), corefile) } else { (before, text.clone()) };
     Ok(MergedCorefile { text, compared })

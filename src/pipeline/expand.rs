@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::source::{SourceId, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, nearest, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg, nearest};
 use crate::k8s::documents::{self, Document, Identity, Object, Origin};
-use crate::render::{MARK, Rendered, SOURCE};
+use crate::render::{Rendered, SOURCE_PREFIX, TEMPLATE_SOURCE_PREFIX};
 use crate::values::{self, Input};
 use crate::yaml::write;
 
@@ -64,18 +64,18 @@ fn api_group() -> &'static str {
 fn unknown_kind_error(object: &Object<'_>) -> Diagnostic {
     let Identity { api_version, kind, .. } = &object.identity;
     if kind.is_empty() {
-        let message = say!("an object of `{}` has no `kind`", api_version.escape_debug());
+        let message = msg!("an object of `{}` has no `kind`", api_version.escape_debug());
         let location = object.node.get("apiVersion").and_then(|node| node.location);
         let error = Diagnostic::error(code::WRONG_KIND, message).at(location).path("kind");
-        return error.help(say!("write `kind: {}`; the document may have been cut off", values::KIND));
+        return error.help(msg!("write `kind: {}`; the document may have been cut off", values::KIND));
     }
     let is_kind = [values::KIND, SENTINEL].contains(&kind.as_str());
     let field = if is_kind { "apiVersion" } else { "kind" };
     let help = match nearest(kind, [values::KIND]) {
-        Some(suggestion) if !is_kind => say!("did you mean `{}`?", suggestion),
-        _ => say!("write `apiVersion: {}` and `kind: {}`", values::API_VERSION, values::KIND),
+        Some(suggestion) if !is_kind => msg!("did you mean `{}`?", suggestion),
+        _ => msg!("write `apiVersion: {}` and `kind: {}`", values::API_VERSION, values::KIND),
     };
-    let message = say!("`rmq` knows no `{}` of `{}`", kind.escape_debug(), api_version.escape_debug());
+    let message = msg!("`rmq` knows no `{}` of `{}`", kind.escape_debug(), api_version.escape_debug());
     let location = object.node.get(field).and_then(|node| node.location);
     Diagnostic::error(code::WRONG_KIND, message).at(location).path(field).help(help)
 }
@@ -103,7 +103,7 @@ pub(super) fn expand(sources: &Sources, input: Input, release: &RequestedRelease
         rendered = rendered.zip(hook).map(|(rendered, hook)| [rendered, hook].concat());
     }
     diagnostics.sort();
-    let node_ports = crate::cluster::node_ports::taken(&cluster);
+    let node_ports = crate::cluster::node_ports::in_use(&cluster);
     Report { value: rendered.map(|objects| Expanded { objects, node_ports }), diagnostics }
 }
 
@@ -112,10 +112,10 @@ pub(super) fn to_documents(document: &Document<'_>, origin: &Origin, objects: &[
     let text = objects
         .iter()
         .flat_map(|object| match origin {
-            Origin { source: Some(source), .. } => [SOURCE, source, "\n", &object.text],
+            Origin { source: Some(source), .. } => [SOURCE_PREFIX, source, "\n", &object.text],
             // Helm 4 writes the comment itself.
             Origin { filename: Some(_), .. } => ["---\n", "", "", &object.text],
-            _ => [MARK, object.template, "\n", &object.text],
+            _ => [TEMPLATE_SOURCE_PREFIX, object.template, "\n", &object.text],
         })
         .collect();
     write::with_line_ends_of(document.content(), text)
@@ -140,7 +140,7 @@ pub(super) fn charts_with_test_hooks(documents: &[Document<'_>]) -> BTreeSet<Str
     for document in documents.iter().filter(|document| mentions_hook(document)) {
         let Ok(node) = document.read() else { continue };
         if documents::objects(&node).iter().any(is_test_hook) {
-            charts.extend(Origin::of(document, &node).chart().map(str::to_owned));
+            charts.extend(Origin::from_document(document, &node).chart().map(str::to_owned));
         }
     }
     charts

@@ -3,7 +3,7 @@
 use super::expand;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::source::{SourceId, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents::{self, Identity, is_manifest};
 use crate::values::{self, Input};
 
@@ -58,9 +58,9 @@ fn cluster_objects(sources: &Sources, file: SourceId) -> Vec<(Identity, Input)> 
 
 /// Returns the warning that only one of several clusters is described.
 pub(super) fn several_clusters_warning(clusters: &[(Identity, Input)], selected: &Identity) -> Diagnostics {
-    let message = say!("the input has {} independent clusters: showing {}", clusters.len(), selected);
+    let message = msg!("the input has {} independent clusters: showing {}", clusters.len(), selected);
     let warning =
-        Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(say!("select a cluster with `-n` or its name"));
+        Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(msg!("select a cluster with `-n` or its name"));
     if clusters.len() > 1 { warning.into() } else { Diagnostics::new() }
 }
 

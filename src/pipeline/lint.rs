@@ -9,13 +9,12 @@ use std::collections::BTreeSet;
 
 use super::expand::{self, RmqResource};
 use crate::analysis::connectivity;
-use crate::analysis::lint::code::LOOPBACK_ADDRESS;
-use crate::analysis::lint::{self, Left, checks};
+use crate::analysis::lint::{self, SkippedFile, rules};
 use crate::analysis::load::{Item, Loaded, load};
 use crate::analysis::survival::Setup;
 use crate::cluster::model::Model;
 use crate::diagnostic::source::{SourceId, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, Severity, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, Severity, code, msg};
 use crate::k8s::documents::{self, Document};
 use crate::values::Input;
 use crate::yaml::Node;
@@ -28,7 +27,7 @@ const MIN_UNRELATED_KEYS: usize = 3;
 
 /// The result of linting files.
 #[derive(Clone, Debug, Default)]
-pub struct Linted {
+pub struct LintReport {
     /// The findings, sorted by location.
     pub findings: Diagnostics,
     /// The number of values files, config files and RocketMQ components checked. If it is 0, nothing was linted.
@@ -36,9 +35,9 @@ pub struct Linted {
     /// The objects whose config keys could not be checked, each with the reason.
     pub unseen: Vec<String>,
     /// The entries of `unseen` as translatable messages.
-    pub unseen_said: Vec<Sentence>,
+    pub unseen_said: Vec<Message>,
     /// The files that were skipped because they have to be rendered first.
-    pub left: Vec<(SourceId, Left)>,
+    pub left: Vec<(SourceId, SkippedFile)>,
     /// True if two files define the same workload, so the files are not meant to be deployed together.
     pub has_twins: bool,
 }
@@ -47,15 +46,15 @@ pub struct Linted {
 ///
 /// # Diagnostics
 ///
-/// Those of [`checks::judge`] for manifests, and `INVALID_YAML`. For values, those of [`render()`](super::render()),
+/// Those of [`lint::check_model`] for manifests, and `INVALID_YAML`. For values, those of [`render()`](super::render()),
 /// and those of the rendered manifests as warnings.
-pub fn lint(sources: &Sources, files: &[SourceId]) -> Linted {
+pub fn lint(sources: &Sources, files: &[SourceId]) -> LintReport {
     lint_loaded(sources, &mut load(sources, files))
 }
 
 /// As [`lint`], but returns `None` as soon as two files define the same workload.
 #[cfg(feature = "cli")]
-pub(crate) fn lint_unless_twins(sources: &Sources, files: &[SourceId]) -> Option<Linted> {
+pub(crate) fn lint_unless_duplicates(sources: &Sources, files: &[SourceId]) -> Option<LintReport> {
     let mut defined = BTreeSet::new();
     let is_new = |file: &SourceId| {
         let (inventory, _) = crate::analysis::load::discover(sources, &[*file]);
@@ -66,10 +65,10 @@ pub(crate) fn lint_unless_twins(sources: &Sources, files: &[SourceId]) -> Option
 }
 
 /// As [`lint`], for files that are already loaded. Overridden workloads are reported and removed from `loaded`.
-pub(super) fn lint_loaded(sources: &Sources, loaded: &mut Loaded<'_>) -> Linted {
+pub(super) fn lint_loaded(sources: &Sources, loaded: &mut Loaded<'_>) -> LintReport {
     let overridden = loaded.remove_overridden();
     let mut result = check_items(sources, loaded);
-    result.findings.extend(overridden.iter().map(lint::stands_twice).collect());
+    result.findings.extend(overridden.iter().map(lint::duplicate_workload_finding).collect());
     let Loaded { inventory, documents, trees, config_files, .. } = &*loaded;
     let definitions = inventory.workloads.iter();
     let definitions: BTreeSet<(String, SourceId)> =
@@ -78,20 +77,20 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut Loaded<'_>) -> Linted 
     result.has_twins = names.len() < definitions.len();
     if result.seen == 0 {
         for unclassified in &inventory.unsure {
-            let reason = say!("nothing tells what `{}` runs", unclassified.container);
-            result.unseen_said.push(say!("{}: {}", unclassified.identity, reason));
+            let reason = msg!("nothing tells what `{}` runs", unclassified.container);
+            result.unseen_said.push(msg!("{}: {}", unclassified.identity, reason));
         }
     }
-    result.findings.extend(checks::judge(&Model::of_manifests(inventory, sources)));
-    let checked = lint::judge(inventory, sources, trees, config_files);
+    result.findings.extend(lint::check_model(&Model::from_manifests(inventory, sources)));
+    let checked = lint::check_manifests(inventory, sources, trees, config_files);
     result.findings.extend(checked.findings);
     result.findings.extend(policies::findings(inventory, trees));
     let claims = port_claims::collect(sources, inventory, documents, trees);
     result.findings.extend(port_clashes::findings(inventory, &claims, &result.findings));
     result.seen += checked.unmounted;
     result.unseen_said.extend(checked.unseen);
-    result.unseen = result.unseen_said.iter().map(Sentence::to_string).collect();
-    result.findings = lint::causes(&result.findings);
+    result.unseen = result.unseen_said.iter().map(Message::to_string).collect();
+    result.findings = lint::root_causes(&result.findings);
     result.findings.sort();
     result
 }
@@ -99,7 +98,8 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut Loaded<'_>) -> Linted 
 /// Returns the errors in the input, and the lint findings about addresses as warnings.
 pub(super) fn address_findings(sources: &Sources, loaded: &Loaded<'_>) -> Diagnostics {
     let mut findings = check_items(sources, loaded).findings;
-    let mut about_addresses = lint::causes(&lint::judge(&loaded.inventory, sources, &loaded.trees, &[]).findings);
+    let mut about_addresses =
+        lint::root_causes(&lint::check_manifests(&loaded.inventory, sources, &loaded.trees, &[]).findings);
     about_addresses.retain(lint::is_about_address);
     findings.extend(cap_at_warning(&about_addresses));
     findings
@@ -109,7 +109,7 @@ pub(super) fn address_findings(sources: &Sources, loaded: &Loaded<'_>) -> Diagno
 pub(super) fn cap_at_warning(findings: &Diagnostics) -> Diagnostics {
     let cap = |finding: &Diagnostic| {
         // No client can connect to a loopback address, so that stays an error.
-        let limit = if finding.code == LOOPBACK_ADDRESS { Severity::Error } else { Severity::Warning };
+        let limit = if finding.code == rules::loopback_address::CODE { Severity::Error } else { Severity::Warning };
         Diagnostic { severity: finding.severity.min(limit), ..finding.clone() }
     };
     findings.iter().map(cap).collect()
@@ -122,16 +122,16 @@ pub(super) fn cap_at_warning(findings: &Diagnostics) -> Diagnostics {
 pub(super) fn setup(sources: &Sources, files: &[SourceId]) -> Report<Setup> {
     let loaded = load(sources, files);
     let Loaded { inventory, trees, config_files, .. } = &loaded;
-    let mut setup = Setup::of_manifests(inventory, sources, &connectivity::clusters(inventory, trees));
-    let mut findings = checks::judge(setup.model());
-    findings.extend(lint::judge(inventory, sources, trees, config_files).findings);
-    setup.consider(&lint::causes(&findings), &lint::MESSAGE_LOSS);
-    Report::done(setup).after(check_items(sources, &loaded).findings).sound()
+    let mut setup = Setup::from_manifests(inventory, sources, &connectivity::clusters(inventory, trees));
+    let mut findings = lint::check_model(setup.model());
+    findings.extend(lint::check_manifests(inventory, sources, trees, config_files).findings);
+    setup.add_findings(&lint::root_causes(&findings), &lint::MESSAGE_LOSS);
+    Report::ok(setup).prepend(check_items(sources, &loaded).findings).fail_on_errors()
 }
 
 /// Runs the checks that need only one file or document, in input order.
-fn check_items(sources: &Sources, loaded: &Loaded<'_>) -> Linted {
-    let mut result = Linted { seen: loaded.inventory.parts.len(), ..Linted::default() };
+fn check_items(sources: &Sources, loaded: &Loaded<'_>) -> LintReport {
+    let mut result = LintReport { seen: loaded.inventory.parts.len(), ..LintReport::default() };
     let mut missing_versions = Diagnostics::new();
     for item in &loaded.items {
         match item {
@@ -146,7 +146,7 @@ fn check_items(sources: &Sources, loaded: &Loaded<'_>) -> Linted {
             Item::ConfigFile => result.seen += 1,
             Item::AclFile(file) => {
                 result.seen += 1;
-                result.findings.extend(lint::accounts_file(sources, file));
+                result.findings.extend(lint::check_acl_file(sources, file));
             }
             Item::Skipped(file, reason) => result.left.push((*file, *reason)),
         }
@@ -158,14 +158,14 @@ fn check_items(sources: &Sources, loaded: &Loaded<'_>) -> Linted {
     result
 }
 
-fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut Linted) {
+fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut LintReport) {
     let only_tree = if let [tree] = trees { Some(tree) } else { None };
     let findings = values::findings(sources, Input::File(file), only_tree);
     let is_rmq_values = trees.iter().filter_map(Node::as_mapping).any(lint::has_signature);
     let is_unrelated_key =
-        |finding: &&Diagnostic| finding.code == code::UNKNOWN_KEY && !finding.said.iter().any(Sentence::is_suggestion);
+        |finding: &&Diagnostic| finding.code == code::UNKNOWN_KEY && !finding.said.iter().any(Message::is_suggestion);
     if !is_rmq_values && findings.iter().filter(is_unrelated_key).count() >= MIN_UNRELATED_KEYS {
-        return result.left.push((file, Left::ChartValues));
+        return result.left.push((file, SkippedFile::ChartValues));
     }
     result.seen += 1;
     result.findings.extend(findings);
@@ -175,13 +175,13 @@ fn check_document(
     sources: &Sources,
     document: &Document<'_>,
     tree: &Node,
-    result: &mut Linted,
+    result: &mut LintReport,
     missing_versions: &mut Diagnostics,
 ) {
     for object in documents::objects(tree) {
-        missing_versions.extend(lint::without_version(&object).into_iter().collect());
+        missing_versions.extend(lint::check_missing_api_version(&object).into_iter().collect());
         if object.identity.group() == KUBEBLOCKS && document.content().contains("rocketmq") {
-            result.unseen_said.push(say!("{}: {}", object.identity, say!("KubeBlocks makes its Pods")));
+            result.unseen_said.push(msg!("{}: {}", object.identity, msg!("KubeBlocks makes its Pods")));
         }
         match expand::classify(&object) {
             Ok(Some(RmqResource::Cluster)) => {

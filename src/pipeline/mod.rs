@@ -20,28 +20,33 @@ mod rendered;
 mod survey;
 mod survival;
 
-use crate::analysis::lint::checks;
+use crate::analysis::lint::check_cluster;
 use crate::cluster::{self, Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Report, Severity, code, nearest, say};
+use crate::diagnostic::{Diagnostic, Report, Severity, code, msg, nearest};
 use crate::i18n::Language;
-use crate::render::install_notes::{self, Typed};
+use crate::render::install_notes::{self, ApplyCommands};
 use crate::render::{self, Rendered};
 use crate::values::{self, Input};
 
 pub use access::{access, connectivity};
-pub use charts::in_charts;
+pub use charts::add_chart_origins;
 pub use corefile::{MergedCorefile, coredns, merge_corefile};
 pub use expand::SENTINEL;
 #[cfg(feature = "cli")]
-pub(crate) use lint::lint_unless_twins;
-pub use lint::{Linted, lint};
+pub(crate) use lint::lint_unless_duplicates;
+pub use lint::{LintReport, lint};
 pub use plan::{assess, plan};
 pub use post_render::{
-    Changed, Expansion, PostRendered, cluster_documents, pass_by, post_render, post_render_config, post_render_in_full,
+    ChangedObject, Expansion, PostRendered, cluster_documents, post_render, post_render_config, post_render_in_full,
+    try_pass_through,
 };
 pub use survey::{Survey, survey};
 pub use survival::{assessments, setup, survival};
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::pipeline::*;
 
 /// The manifests of a cluster.
 #[derive(Clone, Debug)]
@@ -53,7 +58,7 @@ pub struct Manifests {
 
 impl Manifests {
     /// Returns the installation instructions as lines for a terminal.
-    pub fn next_steps(&self, typed: &Typed, language: Language) -> String {
+    pub fn next_steps(&self, typed: &ApplyCommands, language: Language) -> String {
         install_notes::next_steps(&self.cluster, typed, language)
     }
 }
@@ -72,7 +77,7 @@ pub struct ImageUse {
 /// Renders the cluster that the inputs describe. `only` selects objects by `KIND/NAME` or component; empty selects all.
 ///
 /// # Diagnostics
-/// Those of [`values::load`], [`cluster::resolve`] and [`checks`]; RMQ020 when `only` selects nothing.
+/// Those of [`values::load`], [`cluster::resolve`] and [`check_cluster`]; RMQ020 when `only` selects nothing.
 pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, only: &[String]) -> Report<Manifests> {
     cluster(sources, inputs, release).and_then(|cluster| {
         render_selected(&cluster, only).map(|objects| Manifests { objects, cluster: Box::new(cluster) })
@@ -85,7 +90,7 @@ pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, o
 /// Those of applying the patches, which can add images.
 pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
     let patched = match cluster.patches.as_slice() {
-        [] => Report::done(Vec::new()),
+        [] => Report::ok(Vec::new()),
         _ => render_patched(cluster, &["smoke-test".to_owned()]),
     };
     patched.map(|objects| image_uses(cluster, objects.iter().flat_map(patch::images)))
@@ -94,15 +99,15 @@ pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
 /// Loads, resolves and checks values. A cluster is returned only if no diagnostic is an error.
 ///
 /// # Diagnostics
-/// Those of [`values::load`], [`cluster::resolve`] and [`checks`].
+/// Those of [`values::load`], [`cluster::resolve`] and [`check_cluster`].
 pub fn cluster(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
     let resolved = values::load(sources, inputs).and_then(|loaded| cluster::resolve(&loaded, release));
     let mut checked = resolved.and_then(|cluster| {
-        let diagnostics = checks::run(&cluster);
-        Report::done(cluster).after(diagnostics)
+        let diagnostics = check_cluster(&cluster);
+        Report::ok(cluster).prepend(diagnostics)
     });
     checked.diagnostics.sort();
-    checked.sound()
+    checked.fail_on_errors()
 }
 
 /// As [`cluster()`], without info diagnostics.
@@ -110,7 +115,7 @@ pub fn cluster(sources: &Sources, inputs: &[Input], release: &RequestedRelease) 
 ///
 /// # Diagnostics
 /// The warnings and errors of [`cluster()`].
-pub fn known(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
+pub fn cluster_without_notes(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
     let mut report = cluster(sources, inputs, release);
     report.diagnostics.retain(|diagnostic| diagnostic.severity > Severity::Info);
     report
@@ -119,49 +124,48 @@ pub fn known(sources: &Sources, inputs: &[Input], release: &RequestedRelease) ->
 /// Renders the objects that `only` selects.
 fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<Rendered>> {
     let selected = render_patched(cluster, only).try_map(|mut objects| {
-        if let Some(selector) = only.iter().find(|selector| !objects.iter().any(|object| object.is_meant_by(selector)))
-        {
+        if let Some(selector) = only.iter().find(|selector| !objects.iter().any(|object| object.matches(selector))) {
             return Err(nothing_selected_error(selector, &objects).into());
         }
         // A new `rmq` can rename the agent's ConfigMap, so a component cannot rely on an earlier apply for it.
         let needs_agent = objects.iter().any(|object| {
             object.component.role().is_some_and(|role| cluster.mounts_agent(role))
-                && only.iter().any(|selector| object.component.is_meant_by(selector))
+                && only.iter().any(|selector| object.component.matches(selector))
         });
         objects.retain(|object| {
             only.is_empty()
-                || only.iter().any(|selector| object.is_meant_by(selector))
+                || only.iter().any(|selector| object.matches(selector))
                 || (needs_agent && object.is_agent())
         });
         Ok(objects)
     });
     let too_large = selected.value.as_deref().map(object_size::check).unwrap_or_default();
-    selected.after(too_large).sound()
+    selected.prepend(too_large).fail_on_errors()
 }
 
 /// Renders all objects and applies the user's patches. The smoke test is included only if `selectors` name it.
 fn render_patched(cluster: &Cluster, selectors: &[String]) -> Report<Vec<Rendered>> {
     Report::from(render::render(cluster, selectors)).and_then(|mut objects| {
         let diagnostics = patch::apply(cluster, &mut objects);
-        Report::done(objects).after(diagnostics).sound()
+        Report::ok(objects).prepend(diagnostics).fail_on_errors()
     })
 }
 
 fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
     let names = objects.iter().map(|object| format!("{}/{}", object.kind, object.name));
-    let candidates: Vec<String> = render::Component::words().map(str::to_owned).chain(names).collect();
+    let candidates: Vec<String> = render::Component::names().map(str::to_owned).chain(names).collect();
     let help = match nearest(selector, candidates.iter().map(String::as_str)) {
         Some(suggestion) if suggestion == selector => {
             "these values make no such part; `-o name` lists what they make".into()
         }
-        Some(suggestion) => say!("did you mean `{}`?", suggestion),
-        None => say!(
+        Some(suggestion) => msg!("did you mean `{}`?", suggestion),
+        None => msg!(
             "give KIND/NAME as `-o name` lists them, or one of {}",
-            render::Component::words().collect::<Vec<_>>().join(", ")
+            render::Component::names().collect::<Vec<_>>().join(", ")
         ),
     };
     let excerpt: String = selector.chars().take(80).collect();
-    Diagnostic::error(code::NOTHING_SELECTED, say!("`--only {}` selects nothing", excerpt.escape_debug())).help(help)
+    Diagnostic::error(code::NOTHING_SELECTED, msg!("`--only {}` selects nothing", excerpt.escape_debug())).help(help)
 }
 
 /// Lists the images. Those of containers that the user added are pulled as written, without the mirror registry.

@@ -2,7 +2,7 @@
 
 use super::patch;
 use crate::cluster::Role;
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::render::Rendered;
 use crate::yaml::{Node, Value};
 
@@ -29,10 +29,10 @@ fn finding(object: &Rendered) -> Option<Diagnostic> {
     };
     let diagnostic = if size > limit {
         let message =
-            say!("`{}` is too large to be stored: it has at least {} bytes, and the limit is {}", name, size, limit);
+            msg!("`{}` is too large to be stored: it has at least {} bytes, and the limit is {}", name, size, limit);
         Diagnostic::error(code::CONFIG_TOO_LARGE, message)
     } else if object.text.len() > ETCD_LIMIT {
-        let message = say!(
+        let message = msg!(
             "`{}` is close to the limit of etcd: it has at least {} bytes, and the limit is {}",
             name,
             size,

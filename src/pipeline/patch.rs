@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use super::agent;
 use crate::cluster::Cluster;
 use crate::diagnostic::source::{Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, nearest, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
 use crate::k8s::patch::{Patch, Target};
 use crate::k8s::view::{Container, PodSpec};
 use crate::render::{self, Component, Rendered};
-use crate::yaml::edit::{self, between};
+use crate::yaml::edit::{self, diff};
 use crate::yaml::{self, Duplicates, Node, Value, write};
 
 /// Applies every patch of a cluster to its objects.
@@ -61,7 +61,7 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
 pub(super) fn matches_target(object: &Rendered, target: &Target) -> bool {
     let matches_field =
         |expected: &Option<String>, actual: &str| expected.as_ref().is_none_or(|expected| expected == actual);
-    let is_component = target.component.as_ref().is_none_or(|value| object.component.is_meant_by(value));
+    let is_component = target.component.as_ref().is_none_or(|value| object.component.matches(value));
     matches_field(&target.kind, object.kind)
         && target.name.as_ref().is_none_or(|name| object.is_named(name))
         && is_component
@@ -89,7 +89,7 @@ fn clear_locations(node: &mut Node) {
 
 /// Returns the patched text, edited in place where possible.
 fn patched_text(text: &str, before: &Node, after: &Node) -> String {
-    match edit::plan_all(text, before, &between(before, after), after) {
+    match edit::plan_all(text, before, &diff(before, after), after) {
         Ok(edits) => edit::apply(text, &edits),
         Err(_) => write::document(after),
     }
@@ -116,7 +116,7 @@ fn check_target_exists(cluster: &Cluster, patch: &Patch, objects: &[Rendered]) -
     let fields = [("kind", kind), ("name", name), ("component", component)];
     let given: Vec<String> =
         fields.iter().filter_map(|(key, value)| Some(format!("{key} `{}`", value.as_ref()?))).collect();
-    let message = say!("no object of the cluster has {}", given.join(" and "));
+    let message = msg!("no object of the cluster has {}", given.join(" and "));
     let field = format!("{}.target", patch.path);
     let help =
         did_you_mean(&patch.target, objects).unwrap_or_else(|| "list the objects with `rmq render -o name`".into());
@@ -124,16 +124,16 @@ fn check_target_exists(cluster: &Cluster, patch: &Patch, objects: &[Rendered]) -
 }
 
 /// Suggests a correction for the first field of the target that matches no object.
-fn did_you_mean(target: &Target, objects: &[Rendered]) -> Option<Sentence> {
+fn did_you_mean(target: &Target, objects: &[Rendered]) -> Option<Message> {
     let suggest = |value: &Option<String>, candidates: Vec<&str>| {
         let value = value.as_ref().filter(|value| !candidates.contains(&value.as_str()))?;
-        nearest(value, candidates).map(|suggestion| say!("did you mean `{}`?", suggestion))
+        nearest(value, candidates).map(|suggestion| msg!("did you mean `{}`?", suggestion))
     };
     let kinds = objects.iter().map(|object| object.kind).collect();
     let names = objects.iter().map(|object| object.name.as_str()).collect();
     suggest(&target.kind, kinds)
         .or_else(|| suggest(&target.name, names))
-        .or_else(|| suggest(&target.component, Component::words().collect()))
+        .or_else(|| suggest(&target.component, Component::names().collect()))
 }
 
 /// Returns the images of the containers in an object, each with the name of its component.

@@ -51,7 +51,7 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
         Manifests::Rendered(file) => (&rendered, file),
     });
     let [old, new] = Side::read_both(before, after)?;
-    if !old.has_servers() || !new.has_servers() || !old.meets(&new) {
+    if !old.has_servers() || !new.has_servers() || !old.shares_workload_with(&new) {
         let message = "these two do not describe the same cluster, so nothing can be said about a change";
         let help = "give the manifests or values before and after the change, with the same name of the cluster";
         return Err(Diagnostic::error(code::NOTHING_IN_COMMON, message).help(help).into());

@@ -1,13 +1,13 @@
 //! Rendered objects as input for the code that reads manifests.
 
-use crate::analysis::discovery::Found;
+use crate::analysis::discovery::Inventory;
 use crate::analysis::load;
 use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::render::Rendered;
 use crate::yaml::Node;
 
 /// Returns the inventory of rendered objects, with the parsed documents.
-pub(super) fn discover(objects: &[Rendered]) -> (Found, Vec<Node>) {
+pub(super) fn discover(objects: &[Rendered]) -> (Inventory, Vec<Node>) {
     let Stream { sources, file, .. } = Stream::new(objects);
     load::discover(&sources, &[file])
 }

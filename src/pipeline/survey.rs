@@ -2,10 +2,10 @@
 
 use super::lint::lint_loaded;
 use crate::analysis::connectivity;
-use crate::analysis::discovery::{ConfigText, FileId, Found, Place, Workload};
+use crate::analysis::discovery::{ConfigText, FileId, Inventory, ObjectPath, Workload};
 use crate::analysis::load::{Loaded, load};
 use crate::cluster::Role;
-use crate::cluster::model::{Fault, Model};
+use crate::cluster::model::{Model, WorkloadFinding};
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Report, code};
@@ -19,7 +19,7 @@ pub struct Survey {
     /// The endpoints for clients, if the manifests determine them.
     pub access: Option<Access>,
     /// The lint findings, each with the workloads that it affects.
-    pub faults: Vec<Fault>,
+    pub faults: Vec<WorkloadFinding>,
 }
 
 /// Checks manifests as [`lint`](super::lint()) does, and returns an overview of their cluster.
@@ -33,14 +33,14 @@ pub fn survey(sources: &Sources, files: &[SourceId]) -> Report<Survey> {
         let message = "these manifests have no RocketMQ";
         return Report::failed(Diagnostic::error(code::NOT_THERE, message));
     }
-    let model = Model::of_manifests(&loaded.inventory, sources);
+    let model = Model::from_manifests(&loaded.inventory, sources);
     let access = client_access(&loaded, &model);
-    let faults = findings.iter().map(|finding| Fault {
+    let faults = findings.iter().map(|finding| WorkloadFinding {
         line: finding.location.map_or(1, |location| line_number(sources, location)),
         workloads: finding.location.map(|location| affected_workloads(&loaded, location)).unwrap_or_default(),
         finding: finding.clone(),
     });
-    Report::done(Survey { model, access, faults: faults.collect() })
+    Report::ok(Survey { model, access, faults: faults.collect() })
 }
 
 fn line_number(sources: &Sources, location: Location) -> usize {
@@ -70,16 +70,16 @@ fn affected_workloads(loaded: &Loaded<'_>, location: Location) -> Vec<String> {
         [only] => Some(only),
         several => several.iter().find(in_object),
     };
-    let place = object.map(|object| Place { document, path: object.path.clone() });
+    let place = object.map(|object| ObjectPath { document, path: object.path.clone() });
     place.map(|place| related_workloads(&loaded.inventory, &place, offset)).unwrap_or_default()
 }
 
 /// Returns the names of the workloads that an object defines, configures or selects.
 ///
 /// If `offset` is in a config file of a ConfigMap, only the workloads that read that file are returned.
-fn related_workloads(inventory: &Found, object: &Place, offset: usize) -> Vec<String> {
+fn related_workloads(inventory: &Inventory, object: &ObjectPath, offset: usize) -> Vec<String> {
     let name = |workload: &Workload| workload.identity.name.clone();
-    if let Some(component) = inventory.parts_at(object).next() {
+    if let Some(component) = inventory.components_at(object).next() {
         return inventory.workload(component).map(name).into_iter().collect();
     }
     if let Some((index, map)) = inventory.config_map_at(object) {

@@ -3,10 +3,10 @@
 use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
 use super::lint;
 use super::rendered::Stream;
-use crate::analysis::survival::{Assessment, Loss, Outcome, Setup};
+use crate::analysis::survival::{Assessment, Failure, Outcome, Setup};
 use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, nearest, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg, nearest};
 use crate::values::Input;
 
 /// Returns the outcome of each failure. The inputs are values or third-party manifests.
@@ -17,7 +17,7 @@ pub fn survival(
     sources: &Sources,
     inputs: &[Input],
     release: &RequestedRelease,
-    losses: &[Loss],
+    losses: &[Failure],
 ) -> Report<Vec<Outcome>> {
     assessments(sources, inputs, release, losses)
         .map(|all| all.iter().map(|assessment| assessment.outcome().clone()).collect())
@@ -31,7 +31,7 @@ pub fn assessments(
     sources: &Sources,
     inputs: &[Input],
     release: &RequestedRelease,
-    losses: &[Loss],
+    losses: &[Failure],
 ) -> Report<Vec<Assessment>> {
     worst_setup(sources, inputs, release, losses.first())
         .try_map(|setup| losses.iter().map(|loss| assess(&setup, loss)).collect())
@@ -40,15 +40,21 @@ pub fn assessments(
 /// Returns the cluster whose failures are assessed. Values are assessed by the manifests that they render.
 ///
 /// # Diagnostics
-/// Those of [`super::known`] and of patches for values; `INVALID_YAML` for manifests.
+/// Those of [`super::cluster_without_notes`] and of patches for values; `INVALID_YAML` for manifests.
 pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Setup> {
-    worst_setup(sources, inputs, release, Some(&Loss::OneNode))
+    worst_setup(sources, inputs, release, Some(&Failure::OneNode))
 }
 
 /// As [`setup`]. Of several `RocketMQCluster` objects, it returns the first that does not survive the failure.
-fn worst_setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease, loss: Option<&Loss>) -> Report<Setup> {
-    let for_values =
-        |values: &[Input]| super::known(sources, values, release).and_then(|cluster| setup_from_rendered(&cluster));
+fn worst_setup(
+    sources: &Sources,
+    inputs: &[Input],
+    release: &RequestedRelease,
+    loss: Option<&Failure>,
+) -> Report<Setup> {
+    let for_values = |values: &[Input]| {
+        super::cluster_without_notes(sources, values, release).and_then(|cluster| setup_from_rendered(&cluster))
+    };
     let clusters = match classify_inputs(sources, inputs, release) {
         Ok(InputKind::Values(values)) => return for_values(&values),
         Ok(InputKind::Clusters(clusters)) => clusters,
@@ -60,7 +66,7 @@ fn worst_setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease, 
         (None, _) => 0,
         (Some(setup), Some(loss)) if clusters.len() > 1 => match (assess(setup, loss), loss) {
             (Err(_), _) => 5,
-            (Ok(assessment), Loss::Named(names)) if !names.iter().any(|name| setup.knows(name)) => {
+            (Ok(assessment), Failure::Named(names)) if !names.iter().any(|name| setup.knows(name)) => {
                 3 + u8::from(assessment.outcome().is_survived())
             }
             (Ok(assessment), _) => 1 + u8::from(assessment.outcome().is_survived()),
@@ -68,7 +74,7 @@ fn worst_setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease, 
         _ => 2,
     };
     let reports = clusters.iter().map(|(identity, input)| {
-        for_values(std::slice::from_ref(input)).after(several_clusters_warning(&clusters, identity))
+        for_values(std::slice::from_ref(input)).prepend(several_clusters_warning(&clusters, identity))
     });
     reports.min_by_key(rank).unwrap_or_else(|| Report::failed(Diagnostics::new()))
 }
@@ -81,8 +87,8 @@ fn setup_from_rendered(cluster: &Cluster) -> Report<Setup> {
     })
 }
 
-fn assess(setup: &Setup, loss: &Loss) -> Result<Assessment, Diagnostics> {
-    if let Loss::Named(names) = loss
+fn assess(setup: &Setup, loss: &Failure) -> Result<Assessment, Diagnostics> {
+    if let Failure::Named(names) = loss
         && let Some(name) = names.iter().find(|name| !may_exist(setup, name))
     {
         return Err(unknown_name_error(setup, name).into());
@@ -106,11 +112,11 @@ fn unknown_name_error(setup: &Setup, name: &str) -> Diagnostic {
     let model = setup.model();
     let excerpt: String = name.chars().take(80).collect();
     let error =
-        Diagnostic::error(code::NOT_THERE, say!("the cluster has no node and no Pod `{}`", excerpt.escape_debug()));
+        Diagnostic::error(code::NOT_THERE, msg!("the cluster has no node and no Pod `{}`", excerpt.escape_debug()));
     let help = match nearest(name, model.names()) {
-        Some(suggestion) => say!("did you mean `{}`?", suggestion),
+        Some(suggestion) => msg!("did you mean `{}`?", suggestion),
         None if model.nodes.is_empty() => "give the name of a Pod or of a node".into(),
-        None => say!("its nodes are {}", model.nodes.join(", ")),
+        None => msg!("its nodes are {}", model.nodes.join(", ")),
     };
     error.help(help)
 }
@@ -123,7 +129,7 @@ mod tests {
     use super::*;
     use crate::analysis::survival::{CutOff, Messages, Reason, Sending};
 
-    fn outcome(text: &str, loss: &Loss) -> Outcome {
+    fn outcome(text: &str, loss: &Failure) -> Outcome {
         let mut sources = Sources::default();
         let file = sources.add("values.yaml", text);
         let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(loss));
@@ -135,35 +141,35 @@ mod tests {
     fn each_mode_has_its_documented_outcome() {
         use Messages::{Kept, Lost, Wait};
         use Reason::{HeirGone, MasterLeft, NoElection, NoHeir, NoNameServer, TakenOver, TooFewLeft, Untouched};
-        let named = |names: &[&str]| Loss::Named(names.iter().map(|name| (*name).to_owned()).collect());
+        let named = |names: &[&str]| Failure::Named(names.iter().map(|name| (*name).to_owned()).collect());
         let pod = |name: &str| named(&[&format!("rocketmq-{name}")]);
         for (values, loss, messages, reason) in [
-            ("", Loss::OneNode, Kept, TakenOver),
-            ("", Loss::TwoNodes, Kept, TooFewLeft),
+            ("", Failure::OneNode, Kept, TakenOver),
+            ("", Failure::TwoNodes, Kept, TooFewLeft),
             ("", pod("broker-0"), Kept, TakenOver),
             ("", pod("namesrv-0"), Kept, Untouched),
             ("", named(&["rocketmq-controller-0", "rocketmq-controller-1"]), Kept, Untouched),
             ("", named(&["rocketmq-controller-0", "rocketmq-controller-1", "rocketmq-broker-2"]), Kept, NoElection),
-            ("broker: {acknowledge: oneCopy}", Loss::TwoNodes, Kept, NoElection),
+            ("broker: {acknowledge: oneCopy}", Failure::TwoNodes, Kept, NoElection),
             ("broker: {acknowledge: oneCopy}", named(&["rocketmq-broker-0", "rocketmq-broker-1"]), Kept, HeirGone),
-            ("broker: {replicas: 2}", Loss::OneNode, Kept, TooFewLeft),
-            ("broker: {antiAffinity: none}", Loss::OneNode, Lost, TooFewLeft),
-            ("broker: {antiAffinity: none, config: {flushDiskType: SYNC_FLUSH}}", Loss::OneNode, Wait, TooFewLeft),
+            ("broker: {replicas: 2}", Failure::OneNode, Kept, TooFewLeft),
+            ("broker: {antiAffinity: none}", Failure::OneNode, Lost, TooFewLeft),
+            ("broker: {antiAffinity: none, config: {flushDiskType: SYNC_FLUSH}}", Failure::OneNode, Wait, TooFewLeft),
             (
                 "{acceptKnownDataLoss: true, broker: {antiAffinity: none, persistence: {type: emptyDir}}}",
-                Loss::OneNode,
+                Failure::OneNode,
                 Lost,
                 TooFewLeft,
             ),
-            ("namesrv: {replicas: 1}", Loss::OneNode, Kept, NoNameServer),
-            ("{mode: dledger, version: 4.9.7}", Loss::OneNode, Kept, TakenOver),
-            ("{mode: dledger, version: 4.9.7}", Loss::TwoNodes, Lost, TooFewLeft),
-            ("{mode: dledger, version: 4.9.7, broker: {replicas: 5}}", Loss::TwoNodes, Kept, TakenOver),
-            ("mode: replicated", Loss::OneNode, Kept, NoHeir),
+            ("namesrv: {replicas: 1}", Failure::OneNode, Kept, NoNameServer),
+            ("{mode: dledger, version: 4.9.7}", Failure::OneNode, Kept, TakenOver),
+            ("{mode: dledger, version: 4.9.7}", Failure::TwoNodes, Lost, TooFewLeft),
+            ("{mode: dledger, version: 4.9.7, broker: {replicas: 5}}", Failure::TwoNodes, Kept, TakenOver),
+            ("mode: replicated", Failure::OneNode, Kept, NoHeir),
             ("mode: replicated", pod("broker-2"), Kept, MasterLeft),
-            ("{mode: replicated, broker: {acknowledge: oneCopy}}", Loss::OneNode, Lost, NoHeir),
+            ("{mode: replicated, broker: {acknowledge: oneCopy}}", Failure::OneNode, Lost, NoHeir),
             ("{mode: replicated, broker: {acknowledge: oneCopy}}", pod("broker-0"), Wait, NoHeir),
-            ("mode: standalone", Loss::OneNode, Lost, NoHeir),
+            ("mode: standalone", Failure::OneNode, Lost, NoHeir),
             ("mode: standalone", pod("broker-0"), Wait, NoHeir),
         ] {
             let outcome = outcome(values, &loss);
@@ -174,7 +180,7 @@ mod tests {
 
     #[test]
     fn producers_use_the_remaining_groups() {
-        let lost = Loss::Named(vec!["rocketmq-broker-0".to_owned()]);
+        let lost = Failure::Named(vec!["rocketmq-broker-0".to_owned()]);
         let outcome = outcome("{mode: standalone, broker: {groups: 3}}", &lost);
         assert_eq!((outcome.sending, outcome.messages), (Sending::GoesOn, Messages::Wait));
         let counts: Vec<usize> = outcome.groups.iter().map(|group| group.count).collect();
@@ -186,7 +192,7 @@ mod tests {
         let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
         for (more, cuts_off) in [("", true), (", broker: {persistence: {type: local}}", false)] {
             let values = format!("{{{nodes}, external: {{type: nodePort, advertise: name}}{more}}}");
-            let outcome = outcome(&values, &Loss::Named(vec!["b".to_owned()]));
+            let outcome = outcome(&values, &Failure::Named(vec!["b".to_owned()]));
             let expected: &[CutOff] = if cuts_off { &[CutOff::AtBrokers] } else { &[] };
             assert_eq!((outcome.sending, &*outcome.cut_off), (Sending::GoesOn, expected), "{values}");
             assert_eq!(outcome.is_survived(), !cuts_off);
@@ -205,7 +211,7 @@ mod tests {
             (", service: NodePort, address: mq.example.com", "a", &[]),
         ] {
             let values = format!("{{{nodes}, proxy: {{enabled: true{proxy}}}}}");
-            let outcome = outcome(&values, &Loss::Named(vec![loss.to_owned()]));
+            let outcome = outcome(&values, &Failure::Named(vec![loss.to_owned()]));
             assert_eq!(outcome.cut_off, expected, "{values} without {loss}");
         }
     }

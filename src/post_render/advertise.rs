@@ -3,10 +3,10 @@
 //! Without `brokerIP1`, a broker advertises one of its Pod's IPs, sometimes the wrong one. That address changes when
 //! the Pod is replaced.
 
-use super::{Context, Effect, Extent, Pass, Steps};
-use crate::analysis::discovery::{Config, FileId, Found, Part, Place, Workload};
+use super::{Context, Effect, Pass, Steps, Trigger};
+use crate::analysis::discovery::{Config, DiscoveredComponent, FileId, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::rocketmq::properties;
 use crate::yaml::{FieldPath, Node, Value};
@@ -14,14 +14,14 @@ use crate::yaml::{FieldPath, Node, Value};
 pub(super) const PASS: Pass = Pass {
     name: "advertise",
     about: "Writes brokerIP1 and brokerIP2 where they are missing and a headless Service gives the Pod a name",
-    extent: Extent::Hardening,
+    extent: Trigger::Hardening,
     run,
 };
 
 const KEYS: [&str; 2] = ["brokerIP1", "brokerIP2"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let place = Place { document: context.document, path: object.path.clone() };
+    let place = ObjectPath { document: context.document, path: object.path.clone() };
     let inventory = context.found;
     let Some((map, files)) = inventory.config_map_at(&place) else { return };
     let is_immutable = object.node.get("immutable").is_some_and(|flag| flag.value == Value::Bool(true));
@@ -37,10 +37,10 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         }
         match pod_dns_name(context, file, reader) {
             Ok(address) => {
-                let why = say!("clients and other brokers are told {} in place of an address of the Pod", address);
+                let why = msg!("clients and other brokers are told {} in place of an address of the Pod", address);
                 steps.set_because(path, append_keys(text, &missing, &address), effect, why);
             }
-            Err(why) => steps.leave(say!("`{}` gets no {}: {}", key, missing.join(" and "), why)),
+            Err(why) => steps.skip(msg!("`{}` gets no {}: {}", key, missing.join(" and "), why)),
         }
     }
 }
@@ -62,7 +62,7 @@ fn append_keys(text: &str, keys: &[&str], address: &str) -> String {
 /// Returns the DNS name of the only Pod that reads a file.
 ///
 /// The name ends in `.svc`, so the DNS search path completes it with any cluster domain.
-fn pod_dns_name(context: &Context<'_>, file: FileId, component: &Part) -> Result<String, Sentence> {
+fn pod_dns_name(context: &Context<'_>, file: FileId, component: &DiscoveredComponent) -> Result<String, Message> {
     let inventory = context.found;
     let workload = inventory.workload(component).ok_or("nothing makes its Pods")?;
     if inventory.readers(file).count() > 1 {
@@ -75,8 +75,8 @@ fn pod_dns_name(context: &Context<'_>, file: FileId, component: &Part) -> Result
     if !workload.has_cluster_dns {
         return Err("its Pods do not use the DNS of the Kubernetes cluster as it is".into());
     }
-    if let Some(service) = inventory.outside_service(workload, ordinal) {
-        return Err(say!(
+    if let Some(service) = inventory.external_service(workload, ordinal) {
+        return Err(msg!(
             "{} stands before it: clients outside come in over it, and they do not know the names of Pods",
             service.identity
         ));
@@ -87,9 +87,9 @@ fn pod_dns_name(context: &Context<'_>, file: FileId, component: &Part) -> Result
     Ok(format!("{}.{service}.{namespace}.svc", workload.pod_name(ordinal)))
 }
 
-fn only_ordinal(component: &Part, workload: &Workload, file: FileId) -> Result<u32, Sentence> {
+fn only_ordinal(component: &DiscoveredComponent, workload: &Workload, file: FileId) -> Result<u32, Message> {
     if !workload.is_stateful() {
-        return Err(say!("Pods of a {} have no names that stay", workload.identity.kind));
+        return Err(msg!("Pods of a {} have no names that stay", workload.identity.kind));
     }
     let Config::Files(files) = &component.config else { return Err("no Pod is known to read it".into()) };
     let is_shared = files.len() == 1 && workload.count() > 1;
@@ -101,15 +101,15 @@ fn only_ordinal(component: &Part, workload: &Workload, file: FileId) -> Result<u
 }
 
 /// Returns the headless Service of the Pods. It must publish unready Pods: a broker resolves its own name at startup.
-fn headless_service<'a>(inventory: &'a Found, workload: &'a Workload) -> Result<&'a str, Sentence> {
+fn headless_service<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<&'a str, Message> {
     let name = workload.service_name.as_ref().ok_or("its StatefulSet names no Service")?;
-    let missing = || say!("Service {} of its StatefulSet is not in the stream", name.value);
+    let missing = || msg!("Service {} of its StatefulSet is not in the stream", name.value);
     let service = inventory.service_of(workload, &name.value).ok_or_else(missing)?;
     if !service.is_headless {
-        return Err(say!("{} is not headless, so it names no Pods", service.identity));
+        return Err(msg!("{} is not headless, so it names no Pods", service.identity));
     }
     if !service.publishes_unready {
-        return Err(say!("{} names Pods only when they are ready; set publishNotReadyAddresses", service.identity));
+        return Err(msg!("{} names Pods only when they are ready; set publishNotReadyAddresses", service.identity));
     }
     Ok(&service.identity.name)
 }

@@ -1,14 +1,14 @@
 //! `checksum`: annotates the Pod template with a hash of its `ConfigMaps`, so that a config change restarts the Pods.
 
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::subject::Subject;
-use super::{Context, Extent, Pass, Steps};
+use super::{Context, Pass, Steps, Trigger};
 use crate::analysis::discovery::volume::{self, Mount, Volume};
-use crate::analysis::discovery::{ConfigMap, Place, Variables, Workload};
+use crate::analysis::discovery::{ConfigMap, ObjectPath, Variables, Workload};
 use crate::k8s::digest;
 use crate::k8s::documents::{Identity, Object};
 use crate::k8s::view::{Container, WorkloadKind};
@@ -17,7 +17,7 @@ use crate::yaml::{Entry, FieldPath, Mapping, Node, mapping};
 pub(super) const PASS: Pass = Pass {
     name: "checksum",
     about: "Restarts Pods when a ConfigMap that they mount changes",
-    extent: Extent::Hardening,
+    extent: Trigger::Hardening,
     run,
 };
 
@@ -39,7 +39,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         }
     }
     if !missing.is_empty() {
-        steps.leave(say!("ConfigMap {} is not in the stream, so it does not count", missing.join(", ")));
+        steps.skip(msg!("ConfigMap {} is not in the stream, so it does not count", missing.join(", ")));
     }
     if maps.is_empty() {
         return;
@@ -69,13 +69,13 @@ struct Checksum {
 /// A cache of files and hashes by `ConfigMap` position, because many workloads can mount the same ones.
 #[derive(Debug, Default)]
 pub struct Checksums {
-    files: RefCell<BTreeMap<Place, Rc<Files>>>,
-    hashes: RefCell<BTreeMap<Vec<(Place, Keys)>, Checksum>>,
+    files: RefCell<BTreeMap<ObjectPath, Rc<Files>>>,
+    hashes: RefCell<BTreeMap<Vec<(ObjectPath, Keys)>, Checksum>>,
 }
 
 fn checksum(context: &Context<'_>, maps: Vec<(&ConfigMap, Keys)>) -> Checksum {
     let files: Vec<Rc<Files>> = maps.iter().map(|(map, _)| Files::cached(context, map)).collect();
-    let mounted: Vec<(Place, Keys)> = maps.into_iter().map(|(map, keys)| (map.place.clone(), keys)).collect();
+    let mounted: Vec<(ObjectPath, Keys)> = maps.into_iter().map(|(map, keys)| (map.place.clone(), keys)).collect();
     if let Some(cached) = context.checksums.hashes.borrow().get(&mounted) {
         return cached.clone();
     }
@@ -91,7 +91,7 @@ fn checksum(context: &Context<'_>, maps: Vec<(&ConfigMap, Keys)>) -> Checksum {
 /// Returns the mounts of all containers in the Pod.
 fn mounts(subject: &Subject<'_>) -> Vec<Mount> {
     let mounts_of = |(_, container): (FieldPath, Container<'_>)| {
-        let variables = Variables::of(&container);
+        let variables = Variables::from_container(&container);
         volume::mounts(&container, |text| variables.expanded(text))
     };
     subject.spec.containers_with_paths(&subject.path).into_iter().flat_map(mounts_of).collect()
@@ -103,7 +103,7 @@ fn mounted<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap<&'a str, Ke
     for mount in mounts {
         for source in workload.volume(mount).into_iter().flat_map(Volume::config_maps) {
             let keys = names.entry(&source.name).or_insert_with(|| Some(BTreeSet::new()));
-            match (keys.as_mut(), source.shown(mount)) {
+            match (keys.as_mut(), source.exposed_keys(mount)) {
                 (Some(keys), Some(more)) => keys.extend(more.into_iter().map(str::to_owned)),
                 _ => *keys = None,
             }
@@ -153,7 +153,7 @@ impl Files {
         let identity: Identity = map.identity.clone();
         let object = Object { identity, path: map.place.path.clone(), node: &node };
         let before: Vec<&'static Pass> =
-            super::wanted(context.config).into_iter().take_while(|pass| pass.name != PASS.name).collect();
+            super::enabled(context.config).into_iter().take_while(|pass| pass.name != PASS.name).collect();
         let map_context = Context { document: map.place.document, ..*context };
         let plan = super::plan(&before, &map_context, &object);
         let after = plan.changed().unwrap_or(&node);

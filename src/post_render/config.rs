@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 use crate::diagnostic::source::{SourceId, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::values;
-use crate::values::schema::format::{self, Format, Reference, Refusal};
+use crate::values::schema::format::{self, Format, FormatError, Reference};
 use crate::values::schema::{self, Field, Fields, Kind};
 use crate::yaml::{self, Duplicates, Node, Value};
 
@@ -107,7 +107,7 @@ const PASS_NAME: Format = Format {
     pattern: Some("^[a-z-]+$"),
     check: |text| {
         let is_pass = super::ALL.iter().any(|pass| pass.name == text && pass.extent.is_hardening());
-        if is_pass { Ok(()) } else { Err(Refusal::Plain) }
+        if is_pass { Ok(()) } else { Err(FormatError::Plain) }
     },
 };
 
@@ -117,7 +117,7 @@ const DIGEST: Format = Format {
     pattern: Some("^sha256:[a-f0-9]{64}$"),
     check: |text| {
         let is_digest = text.starts_with("sha256:") && (format::TAG.check)(text).is_ok();
-        if is_digest { Ok(()) } else { Err(Refusal::Plain) }
+        if is_digest { Ok(()) } else { Err(FormatError::Plain) }
     },
 };
 
@@ -138,7 +138,7 @@ fn document(source: SourceId, text: &str) -> Result<Node, Diagnostics> {
         Value::Mapping(mapping) if mapping.get("kind").is_some() || mapping.get("apiVersion").is_some() => spec(&node),
         Value::Mapping(_) => Ok(node),
         other => {
-            let message = say!("the configuration is {}, but a mapping is expected", other.type_name());
+            let message = msg!("the configuration is {}, but a mapping is expected", other.type_name());
             Err(Diagnostic::error(code::NOT_A_MAPPING, message)
                 .at(node.location)
                 .help("write `key: value` lines")
@@ -163,9 +163,9 @@ fn spec(node: &Node) -> Result<Node, Diagnostics> {
         return Ok(node.get("spec").cloned().unwrap_or_else(|| Node::generated(yaml::Mapping::new())));
     }
     let location = node.get("kind").or_else(|| node.get("apiVersion")).and_then(|node| node.location);
-    let message = say!("the configuration is no `{}` of `{}`", KIND, API_VERSION);
+    let message = msg!("the configuration is no `{}` of `{}`", KIND, API_VERSION);
     let help =
-        say!("write plain fields, or `apiVersion: {}`, `kind: {}` and the fields under `spec`", API_VERSION, KIND);
+        msg!("write plain fields, or `apiVersion: {}`, `kind: {}` and the fields under `spec`", API_VERSION, KIND);
     Err(Diagnostic::error(code::WRONG_KIND, message).at(location).help(help).into())
 }
 

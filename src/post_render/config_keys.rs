@@ -3,11 +3,11 @@
 //! A correction either spells out how the value is already read, or removes whitespace that made it unreadable.
 //! No correction is made that would change a store path, a name or an address.
 
-use super::{Context, Effect, Extent, Pass, Steps};
-use crate::analysis::discovery::{Config, FileId, Found, Image, Part, Place};
-use crate::analysis::lint::checks;
+use super::{Context, Effect, Pass, Steps, Trigger};
+use crate::analysis::discovery::{Config, DiscoveredComponent, FileId, Image, Inventory, ObjectPath};
+use crate::analysis::lint;
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, nearest, say};
+use crate::diagnostic::{Message, msg, nearest};
 use crate::k8s::documents::Object;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{
@@ -19,7 +19,7 @@ use crate::yaml::{FieldPath, Node, Value};
 pub(super) const PASS: Pass = Pass {
     name: "config-keys",
     about: "Takes keys that the version does not read out of config files, and corrects values that it misreads",
-    extent: Extent::Hardening,
+    extent: Trigger::Hardening,
     run,
 };
 
@@ -51,7 +51,7 @@ const IDENTITY_KEYS: [&str; 20] = [
 const RETENTION_KEYS: [&str; 3] = ["deleteWhen", "diskMaxUsedSpaceRatio", "fileReservedTime"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let place = Place { document: context.document, path: object.path.clone() };
+    let place = ObjectPath { document: context.document, path: object.path.clone() };
     let Some((map, files)) = context.found.config_map_at(&place) else { return };
     let is_immutable = object.node.get("immutable").is_some_and(|flag| flag.value == Value::Bool(true));
     for entry in 0..files.entries.len() {
@@ -61,14 +61,14 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
         match reader(context.found, file) {
             Reader::None => {}
-            Reader::Unknown(why) => steps.leave(say!("`{}` stays as it is: {}", key, why)),
+            Reader::Unknown(why) => steps.skip(msg!("`{}` stays as it is: {}", key, why)),
             Reader::Known(kind, version) => {
                 let Some(corrected) = correct(text, kind, version) else {
-                    steps.leave(say!("`{}`, all of it: rmq does not know the keys of {}", key, version));
+                    steps.skip(msg!("`{}`, all of it: rmq does not know the keys of {}", key, version));
                     continue;
                 };
                 for (line, why) in corrected.skipped.iter().rev() {
-                    steps.leave(say!("`{}`, line {}: {}", key, line, why));
+                    steps.skip(msg!("`{}`, line {}: {}", key, line, why));
                 }
                 if corrected.text != text {
                     let effect = if is_immutable { Effect::Immutable } else { corrected.effect };
@@ -85,12 +85,12 @@ enum Reader {
     /// No known program.
     None,
     /// A program about which too little is known, with the reason as a clause.
-    Unknown(Sentence),
+    Unknown(Message),
     /// Programs of one kind and version.
     Known(ConfigFile, Version),
 }
 
-fn reader(inventory: &Found, file: FileId) -> Reader {
+fn reader(inventory: &Inventory, file: FileId) -> Reader {
     let mut readers = inventory.readers(file);
     let Some(first) = readers.next() else { return without_reader(inventory, file) };
     let kind = match first.role {
@@ -111,39 +111,39 @@ fn reader(inventory: &Found, file: FileId) -> Reader {
 }
 
 /// Classifies a file without a known reader. It may still be a template for the file that is read.
-fn without_reader(inventory: &Found, file: FileId) -> Reader {
-    match inventory.holder(file).map(|component| (component.role, &component.config)) {
+fn without_reader(inventory: &Inventory, file: FileId) -> Reader {
+    match inventory.first_mounting_component(file).map(|component| (component.role, &component.config)) {
         Some((role, Config::Unknown(why))) => {
-            Reader::Unknown(say!("it may be another file that the {} reads, because {}", role.word(), why))
+            Reader::Unknown(msg!("it may be another file that the {} reads, because {}", role.as_str(), why))
         }
         _ => Reader::None,
     }
 }
 
 /// Returns the version from the tag of an official image. Other images may read additional keys.
-fn official_version(component: &Part) -> Result<Version, Sentence> {
+fn official_version(component: &DiscoveredComponent) -> Result<Version, Message> {
     let image = component.image().ok_or("its container has no image")?;
     if !image.is_official() {
-        return Err(say!("`{}` is no official image, so it may read other keys", image.reference));
+        return Err(msg!("`{}` is no official image, so it may read other keys", image.reference));
     }
-    Image::version(image).ok_or_else(|| say!("the tag of `{}` names no version", image.reference))
+    Image::version(image).ok_or_else(|| msg!("the tag of `{}` names no version", image.reference))
 }
 
 /// A corrected config file.
 struct Corrected {
     text: String,
     /// The corrections by line number, last line first.
-    notes: Vec<(usize, Sentence)>,
+    notes: Vec<(usize, Message)>,
     /// The skipped entries by line number, last line first.
-    skipped: Vec<(usize, Sentence)>,
+    skipped: Vec<(usize, Message)>,
     effect: Effect,
 }
 
 impl Corrected {
-    fn why(&self) -> Sentence {
+    fn why(&self) -> Message {
         let mut notes = self.notes.iter().rev();
-        let first = notes.next().map(|(line, why)| say!("line {}: {}", line, why)).unwrap_or_default();
-        notes.fold(first, |all, (line, why)| say!("{}, line {}: {}", all, line, why))
+        let first = notes.next().map(|(line, why)| msg!("line {}: {}", line, why)).unwrap_or_default();
+        notes.fold(first, |all, (line, why)| msg!("{}, line {}: {}", all, line, why))
     }
 }
 
@@ -152,11 +152,11 @@ enum Action {
     /// The entry is valid.
     Keep,
     /// Remove the entry, for this reason.
-    Remove(Sentence),
+    Remove(Message),
     /// Replace the value with this one, for this reason and with this effect.
-    Replace(String, Sentence, Effect),
+    Replace(String, Message, Effect),
     /// The entry is wrong but is kept, for this reason.
-    Skip(Sentence),
+    Skip(Message),
 }
 
 /// Corrects a config file. Returns `None` if the keys of the version are unknown.
@@ -186,10 +186,10 @@ fn correct(text: &str, kind: ConfigFile, version: Version) -> Option<Corrected> 
 }
 
 fn choose_action(table: Table, kind: ConfigFile, is_exact: bool, version: Version, name: &str, value: &str) -> Action {
-    let excerpt: String = checks::shown_key(name, value).chars().take(80).collect();
+    let excerpt: String = lint::redacted_key(name, value).chars().take(80).collect();
     let Some(key) = table.key(kind, name) else {
         if !is_exact {
-            return Action::Skip(say!("rmq does not know whether {} reads `{}`", version, excerpt));
+            return Action::Skip(msg!("rmq does not know whether {} reads `{}`", version, excerpt));
         }
         return Action::Remove(removal_reason(table, kind, version, &excerpt));
     };
@@ -199,15 +199,15 @@ fn choose_action(table: Table, kind: ConfigFile, is_exact: bool, version: Versio
     }
 }
 
-fn removal_reason(table: Table, kind: ConfigFile, version: Version, name: &str) -> Sentence {
+fn removal_reason(table: Table, kind: ConfigFile, version: Version, name: &str) -> Message {
     let candidates: Vec<&str> = table.keys(kind).map(|key| key.name).collect();
     let reason = match table.absence(kind, name) {
-        Some(absence) => say!("`{}` {}", name, checks::absent(absence)),
-        None => say!("{} does not read `{}`", version, name),
+        Some(absence) => msg!("`{}` {}", name, lint::describe_absence(absence)),
+        None => msg!("{} does not read `{}`", version, name),
     };
     match nearest(name, candidates) {
-        Some(suggestion) => say!("{}, taken out (did you mean `{}`?)", reason, suggestion),
-        None => say!("{}, taken out", reason),
+        Some(suggestion) => msg!("{}, taken out (did you mean `{}`?)", reason, suggestion),
+        None => msg!("{}, taken out", reason),
     }
 }
 
@@ -215,15 +215,15 @@ fn correct_value(key: &Key, value: &str, version: Version, problem: ValueProblem
     let name = key.name;
     match problem {
         ValueProblem::BoolCase(flag) => {
-            Action::Replace(flag.to_string(), say!("`{}` in lower case", name), Effect::None)
+            Action::Replace(flag.to_string(), msg!("`{}` in lower case", name), Effect::None)
         }
         ValueProblem::NotBool if nearest(value, ["true", "false"]) == Some("false") => {
-            let why = say!("`{}` is read as false, and now says so", name);
+            let why = msg!("`{}` is read as false, and now says so", name);
             Action::Replace("false".to_owned(), why, Effect::None)
         }
         ValueProblem::OuterBlanks => trim_whitespace(key, value.trim(), version),
         ValueProblem::ControlCharacter('\t') if value.trim() != value => trim_whitespace(key, value.trim(), version),
-        _ => Action::Skip(say!("`{}` is not read as it is written: {}", name, checks::expected(problem))),
+        _ => Action::Skip(msg!("`{}` is not read as it is written: {}", name, lint::describe_expected(problem))),
     }
 }
 
@@ -232,22 +232,22 @@ fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> Action {
     let name = key.name;
     let is_text = matches!(key.kind, KeyType::String);
     if key.is_text() && version.trims_text_values() {
-        return Action::Replace(trimmed.to_owned(), say!("blanks behind `{}`", name), Effect::None);
+        return Action::Replace(trimmed.to_owned(), msg!("blanks behind `{}`", name), Effect::None);
     }
     if IDENTITY_KEYS.contains(&name) || is_text && name.starts_with("storePath") {
         let current_state = if is_text { "the blanks are part of it today" } else { "the blanks hide it today" };
-        return Action::Skip(say!("`{}` keeps its blanks: {}, and others rely on what it is", name, current_state));
+        return Action::Skip(msg!("`{}` keeps its blanks: {}, and others rely on what it is", name, current_state));
     }
     if check_value(key, trimmed).is_err() {
-        return Action::Skip(say!("`{}` cannot be read, with or without its blanks", name));
+        return Action::Skip(msg!("`{}` cannot be read, with or without its blanks", name));
     }
     if RETENTION_KEYS.contains(&name) && !keeps_retention(key, trimmed) {
-        return Action::Skip(say!(
+        return Action::Skip(msg!(
             "`{}` keeps its blanks: they hide it today, and once it counts, messages are deleted that are kept now",
             name
         ));
     }
-    let why = say!("`{}` counts from now on: blanks hid its value", name);
+    let why = msg!("`{}` counts from now on: blanks hid its value", name);
     Action::Replace(trimmed.to_owned(), why, Effect::RollingRestart)
 }
 

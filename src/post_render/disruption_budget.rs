@@ -3,9 +3,9 @@
 use super::placement::{ROLES, pod_selector};
 use super::selector::selector;
 use super::subject::Subject;
-use super::{Context, Effect, Extent, Pass, Steps};
-use crate::analysis::discovery::{Found, Selector, Workload};
-use crate::diagnostic::{Sentence, say};
+use super::{Context, Effect, Pass, Steps, Trigger};
+use crate::analysis::discovery::{Inventory, Selector, Workload};
+use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::{FieldPath, Node, Value, mapping};
@@ -13,7 +13,7 @@ use crate::yaml::{FieldPath, Node, Value, mapping};
 pub(super) const PASS: Pass = Pass {
     name: "disruption-budget",
     about: "Lets a drain take one member of a group, or one name server, at a time",
-    extent: Extent::Hardening,
+    extent: Trigger::Hardening,
     run,
 };
 
@@ -32,26 +32,26 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     match budget_selector(context.found, workload) {
         Ok(Some(selector)) => steps.add(budget(object, selector), Effect::None),
         Ok(None) => {}
-        Err(why) => steps.leave(why),
+        Err(why) => steps.skip(why),
     }
 }
 
 /// Returns the selector for a new PodDisruptionBudget; `None` if an earlier workload with that selector gets it.
-fn budget_selector<'a>(inventory: &'a Found, workload: &'a Workload) -> Result<Option<&'a Selector>, Sentence> {
+fn budget_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<Option<&'a Selector>, Message> {
     if !workload.kind().is_some_and(has_scale) {
-        return Err(say!("a budget cannot count the Pods of a {}", workload.identity.kind));
+        return Err(msg!("a budget cannot count the Pods of a {}", workload.identity.kind));
     }
     let selector = pod_selector(workload)?;
-    let counted = inventory.counted(workload);
+    let counted = inventory.selected_pods(workload);
     // A Pod that two `PodDisruptionBudgets` select cannot be evicted.
     if let Some(other) = counted.other {
-        return Err(say!("its selector counts Pods of {} too, and a Pod may have one budget only", other.identity));
+        return Err(msg!("its selector counts Pods of {} too, and a Pod may have one budget only", other.identity));
     }
     if counted.pods < 2 {
         return Err("it has one Pod, so a budget would protect nothing or stop every drain".into());
     }
-    if let Some(existing) = inventory.namesake(workload) {
-        return Err(say!("the name of {} is taken", existing.identity));
+    if let Some(existing) = inventory.budget_with_same_name(workload) {
+        return Err(msg!("the name of {} is taken", existing.identity));
     }
     let is_first = counted.first.is_some_and(|first| first.place == workload.place);
     Ok(is_first.then_some(selector))

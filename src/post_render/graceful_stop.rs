@@ -4,21 +4,22 @@
 //! ends with SIGKILL, and every start runs crash recovery.
 
 use super::subject::Subject;
-use super::{Context, Extent, Pass, Steps};
+use super::{Context, Pass, Steps, Trigger};
 use crate::analysis::discovery::{
-    Call, Container, Line, Part, Program, Start, Variables, calls_for_stop, shell, unquoted,
+    Container, DiscoveredComponent, LaunchMethod, Program, ShellLine, StartCommand, Variables, has_shutdown_hook,
+    shell, split_unquoted,
 };
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view;
-use crate::render::shell_word;
+use crate::render::shell_quote;
 use crate::yaml::{FieldPath, Node, Value, list};
 
 pub(super) const PASS: Pass = Pass {
     name: "graceful-stop",
     about: "Lets Java get SIGTERM, and gives it time to close its store",
-    extent: Extent::Hardening,
+    extent: Trigger::Hardening,
     run,
 };
 
@@ -37,7 +38,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
                 }
                 longest = longest.max(Some(grace));
             }
-            Err(why) => steps.leave(say!("SIGTERM does not reach Java in container {}: {}", container.name, why)),
+            Err(why) => steps.skip(msg!("SIGTERM does not reach Java in container {}: {}", container.name, why)),
         }
     }
     if let Some(grace) = longest {
@@ -107,11 +108,11 @@ impl Change {
 /// Returns the change that makes SIGTERM reach the JVM; `None` if no change is needed.
 fn command_change(
     subject: &Subject<'_>,
-    component: &Part,
+    component: &DiscoveredComponent,
     container: &Container,
     node: view::Container<'_>,
-) -> Result<Option<Change>, Sentence> {
-    if calls_for_stop(&node) {
+) -> Result<Option<Change>, Message> {
+    if has_shutdown_hook(&node) {
         return Ok(None);
     }
     let programs = subject
@@ -121,21 +122,21 @@ fn command_change(
     if programs.count() > 1 {
         return Err("several programs run in it".into());
     }
-    let start = Start::of(&node, str::to_owned);
+    let start = StartCommand::from_container(&node, str::to_owned);
     let program = start.programs.iter().find(|program| program.role == component.role);
     let program = program.ok_or("the manifest does not say how it starts")?;
-    if program.call == Call::Wrapped {
+    if program.call == LaunchMethod::Wrapped {
         return Err("another program stands in front of it".into());
     }
     match &start.line {
-        None if program.call == Call::Java => Ok(None),
+        None if program.call == LaunchMethod::Java => Ok(None),
         None => {
             let java = java_command(container, node, program)?;
-            let variables = Variables::of(&node);
+            let variables = Variables::from_container(&node);
             if !program.arguments.iter().all(|word| is_one_word(&variables.expanded(word))) {
                 return Err(ARGUMENT_IS_SPLIT.into());
             }
-            let words = [java].into_iter().chain(program.arguments.iter().map(|word| shell_word(word)));
+            let words = [java].into_iter().chain(program.arguments.iter().map(|word| shell_quote(word)));
             Ok(Some(Change::Command(words.collect::<Vec<String>>().join(" "))))
         }
         Some(line) => script_change(line, program, container, node),
@@ -143,12 +144,12 @@ fn command_change(
 }
 
 fn script_change(
-    line: &Line,
+    line: &ShellLine,
     program: &Program,
     container: &Container,
     node: view::Container<'_>,
-) -> Result<Option<Change>, Sentence> {
-    if program.call == Call::Java && program.is_exec {
+) -> Result<Option<Change>, Message> {
+    if program.call == LaunchMethod::Java && program.is_exec {
         return Ok(None);
     }
     if !line.is_plain {
@@ -163,8 +164,8 @@ fn script_change(
     let slice = |range: std::ops::Range<usize>| line.text.get(range).unwrap_or_default();
     let (before, after) = (slice(0..program.range.start), slice(program.range.end..line.text.len()));
     let command = match program.call {
-        Call::Java if program.has_assignments => return Err("variables stand in front of it".into()),
-        Call::Java => format!("exec {}", slice(program.range.clone())),
+        LaunchMethod::Java if program.has_assignments => return Err("variables stand in front of it".into()),
+        LaunchMethod::Java => format!("exec {}", slice(program.range.clone())),
         _ if program.has_assignments => return Err("variables stand in front of it".into()),
         _ => {
             let java = java_command(container, node, program)?;
@@ -184,12 +185,12 @@ const ARGUMENT_IS_SPLIT: &str =
 
 /// Returns true for an argument that an unquoted `$@` leaves unchanged.
 fn is_one_word(argument: &str) -> bool {
-    !argument.contains(['*', '?', '[', '\\']) && unquoted(argument) == [argument]
+    !argument.contains(['*', '?', '[', '\\']) && split_unquoted(argument) == [argument]
 }
 
 /// Returns true if the start script would pass these shell arguments on unchanged.
 fn keeps_words(arguments: &str, node: view::Container<'_>) -> bool {
-    let variables = Variables::of(&node);
+    let variables = Variables::from_container(&node);
     let arguments = variables.expanded(arguments);
     let commands = shell::read(&arguments).commands;
     let mut words = commands.iter().flat_map(|command| command.words.iter().zip(&command.places));
@@ -201,7 +202,7 @@ fn keeps_words(arguments: &str, node: view::Container<'_>) -> bool {
 }
 
 /// Returns the `java` command that the official start scripts finally run, up to the main class.
-fn java_command(container: &Container, node: view::Container<'_>, program: &Program) -> Result<String, Sentence> {
+fn java_command(container: &Container, node: view::Container<'_>, program: &Program) -> Result<String, Message> {
     let image = container.image.as_deref().filter(|image| image.is_official());
     let version = image.ok_or("a script of an image that is not the official one starts it")?.version();
     let version = version.ok_or("the tag of its image names no version")?;
@@ -213,7 +214,7 @@ fn java_command(container: &Container, node: view::Container<'_>, program: &Prog
         return Err("a volume lies over the scripts of the image".into());
     }
     if let Some(name) = SCRIPT_VARIABLES.iter().find(|name| env_entry(node, name).is_some()) {
-        return Err(say!("the variable `{}` changes what the script of the image does", name));
+        return Err(msg!("the variable `{}` changes what the script of the image does", name));
     }
     let options = env_entry(node, "JAVA_OPT_EXT").and_then(|entry| entry.get("value")).and_then(Node::as_str);
     let options = options.filter(|options| options.contains("-Xmx"));

@@ -1,8 +1,8 @@
 //! `images`: rewrites every image to a mirror registry, pins it by digest, and adds pull Secrets.
 
-use super::{Config, Context, Effect, Extent, Pass, Steps};
-use crate::cluster::image_reference::{Reference, behind, mirrored};
-use crate::diagnostic::say;
+use super::{Config, Context, Effect, Pass, Steps, Trigger};
+use crate::cluster::image_reference::{Reference, mirrored, strip_registry};
+use crate::diagnostic::msg;
 use crate::k8s::documents::Object;
 use crate::k8s::view::{PodSpec, WorkloadKind};
 use crate::yaml::{FieldPath, Node, mapping, write};
@@ -10,7 +10,7 @@ use crate::yaml::{FieldPath, Node, mapping, write};
 pub(super) const PASS: Pass = Pass {
     name: "images",
     about: "Pulls every image from a mirror registry, by digest, with pull Secrets",
-    extent: Extent::Configured(is_enabled, "containers"),
+    extent: Trigger::Configured(is_enabled, "containers"),
     run,
 };
 
@@ -30,7 +30,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         match rewrite(context.config, image) {
             Ok(rewritten) if rewritten != image => steps.set(path, rewritten, effect),
             Ok(_) => {}
-            Err(why) => steps.leave(say!("`{}` stays `{}`: {}", path, write::scalar(image), why)),
+            Err(why) => steps.skip(msg!("`{}` stays `{}`: {}", path, write::scalar(image), why)),
         }
     }
     // On an existing Pod, only the images are mutable.
@@ -67,7 +67,7 @@ fn rewrite(config: &Config, image: &str) -> Result<String, &'static str> {
     }
     let (name, pinned) = image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));
     let on_mirror = mirrored(registry, name);
-    let configured = config.images.digest(name).or_else(|| config.images.digest(behind(registry, name)?));
+    let configured = config.images.digest(name).or_else(|| config.images.digest(strip_registry(registry, name)?));
     match (configured, pinned) {
         (Some(configured), Some(pinned)) if configured != pinned => {
             Err("it is pinned to another digest than the configuration has")

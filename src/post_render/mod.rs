@@ -22,19 +22,19 @@ mod selector;
 mod strategy;
 mod subject;
 
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use memchr::memmem;
 
-use crate::analysis::discovery::{Found, Part, Place, Workload, is_rendered};
+use crate::analysis::discovery::{DiscoveredComponent, Inventory, ObjectPath, Workload, is_rendered};
 use crate::k8s::documents::{self, Object};
 
 pub use checksum::Checksums;
 pub use config::Config;
-pub use plan::{Added, Effect, Left, Plan, Planned, Steps};
+pub use plan::{AddedObject, Effect, ObjectPlan, PlannedChange, Skipped, Steps};
 
 /// When a pass runs.
 #[derive(Clone, Copy, Debug)]
-pub enum Extent {
+pub enum Trigger {
     /// When the function accepts the configuration. It applies to any workload whose document contains this keyword.
     Configured(fn(&Config) -> bool, &'static str),
     /// When the caller requests hardening, or this pass by name.
@@ -49,7 +49,7 @@ pub struct Pass {
     /// What it does, in one line.
     pub about: &'static str,
     /// When it runs.
-    pub extent: Extent,
+    pub extent: Trigger,
     /// Plans what to change in an object.
     run: fn(&Context<'_>, &Object<'_>, &mut Steps),
 }
@@ -60,7 +60,7 @@ pub struct Context<'a> {
     /// The user's configuration.
     pub config: &'a Config,
     /// The RocketMQ components in the whole input. Empty if no hardening pass runs.
-    pub found: &'a Found,
+    pub found: &'a Inventory,
     /// The cache of the `checksum` pass.
     pub checksums: &'a Checksums,
     /// The index of the current document, as used in `found`.
@@ -71,8 +71,8 @@ pub struct Context<'a> {
 
 impl<'a> Context<'a> {
     /// Returns the RocketMQ components of a workload object.
-    fn components(&self, object: &Object<'_>) -> impl Iterator<Item = &'a Part> {
-        self.found.parts_at(&Place { document: self.document, path: object.path.clone() })
+    fn components(&self, object: &Object<'_>) -> impl Iterator<Item = &'a DiscoveredComponent> {
+        self.found.components_at(&ObjectPath { document: self.document, path: object.path.clone() })
     }
 
     /// Returns true for a `ConfigMap` that Reloader watches, so that any change restarts Pods.
@@ -81,12 +81,12 @@ impl<'a> Context<'a> {
     }
 
     /// Returns why the Pods of a workload, or those that mount a `ConfigMap`, must not restart, as a clause.
-    fn restart_risk(&self, object: &Object<'_>) -> Option<Sentence> {
+    fn restart_risk(&self, object: &Object<'_>) -> Option<Message> {
         if let Some(component) = self.components(object).next() {
             return self.found.workload(component)?.loss.clone();
         }
         self.readers(object)
-            .find_map(|reader| Some(say!("{} mounts it, and {}", reader.identity, reader.loss.as_ref()?)))
+            .find_map(|reader| Some(msg!("{} mounts it, and {}", reader.identity, reader.loss.as_ref()?)))
     }
 
     /// Returns the workloads whose Pods mount an object.
@@ -114,22 +114,22 @@ pub const ALL: &[&Pass] = &[
 ];
 
 /// Returns the passes that the configuration enables, in order.
-pub fn wanted(config: &Config) -> Vec<&'static Pass> {
+pub fn enabled(config: &Config) -> Vec<&'static Pass> {
     ALL.iter().copied().filter(|pass| pass.is_enabled(config)).collect()
 }
 
 /// Returns true if these passes may change a document that is unrelated to RocketMQ.
 pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
     let has_keyword = |pass: &&'static Pass| match pass.extent {
-        Extent::Configured(_, keyword) => memmem::find(document.as_bytes(), keyword.as_bytes()).is_some(),
-        Extent::Hardening => false,
+        Trigger::Configured(_, keyword) => memmem::find(document.as_bytes(), keyword.as_bytes()).is_some(),
+        Trigger::Hardening => false,
     };
-    passes.iter().any(has_keyword) && !documents::is_definition(document)
+    passes.iter().any(has_keyword) && !documents::is_crd(document)
 }
 
 /// Plans all changes of these passes to an object.
-pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>) -> Plan {
-    let mut plan = Plan::default();
+pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>) -> ObjectPlan {
+    let mut plan = ObjectPlan::default();
     let is_from_rmq = is_rendered(object.node);
     for pass in passes.iter().filter(|pass| !(is_from_rmq && pass.extent.is_hardening())) {
         plan.run(pass.name, object, |object, steps| {
@@ -144,7 +144,7 @@ pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>
     plan
 }
 
-impl Extent {
+impl Trigger {
     /// Returns true for a hardening pass, which runs only on request.
     pub fn is_hardening(self) -> bool {
         matches!(self, Self::Hardening)
@@ -154,8 +154,8 @@ impl Extent {
 impl Pass {
     fn is_enabled(&self, config: &Config) -> bool {
         match self.extent {
-            Extent::Configured(is_enabled, _) => is_enabled(config),
-            Extent::Hardening => config.harden || config.passes.iter().any(|name| name == self.name),
+            Trigger::Configured(is_enabled, _) => is_enabled(config),
+            Trigger::Hardening => config.harden || config.passes.iter().any(|name| name == self.name),
         }
     }
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::subject::Subject;
 use crate::analysis::discovery::volume::VolumeSource;
-use crate::analysis::discovery::{Found, Workload};
-use crate::diagnostic::{Sentence, say};
+use crate::analysis::discovery::{Inventory, Workload};
+use crate::diagnostic::{Message, msg};
 use crate::yaml::{FieldPath, Node};
 
 pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
@@ -14,18 +14,18 @@ const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 /// Returns why the Pods in the group of a workload may have to share a node, as a clause.
 ///
 /// If the user has requested the pass by name, only a certain conflict counts.
-pub(super) fn conflict(inventory: &Found, subject: &Subject<'_>, is_requested: bool) -> Option<Sentence> {
+pub(super) fn conflict(inventory: &Inventory, subject: &Subject<'_>, is_requested: bool) -> Option<Message> {
     let workload = subject.workload;
     let is_large = inventory.large_group(workload).is_some();
     let members = if is_large { vec![workload] } else { inventory.group_of(workload).ok()? };
     // The members of a large group are not compared one by one.
     let unchecked = || {
         let node = pinned_nodes(inventory, workload).next().filter(|_| is_large)?;
-        Some(say!("its Pod is pinned to the node `{}`, which other members of its group may use too", node))
+        Some(msg!("its Pod is pinned to the node `{}`, which other members of its group may use too", node))
     };
     let possible = || {
         let why = shared_claim(&members).or_else(|| pod_affinity(subject)).or_else(unchecked)?;
-        Some(say!("{}; list `placement` under `passes` to add anti-affinity anyway", why))
+        Some(msg!("{}; list `placement` under `passes` to add anti-affinity anyway", why))
     };
     shared_node(inventory, &members)
         .or_else(|| too_few_nodes(inventory, workload))
@@ -33,18 +33,18 @@ pub(super) fn conflict(inventory: &Found, subject: &Subject<'_>, is_requested: b
 }
 
 /// Returns the node of each Pod that is pinned by its spec or by a local `PersistentVolume`.
-fn pinned_nodes<'a>(inventory: &'a Found, workload: &'a Workload) -> impl Iterator<Item = &'a str> {
+fn pinned_nodes<'a>(inventory: &'a Inventory, workload: &'a Workload) -> impl Iterator<Item = &'a str> {
     (0..workload.pods()).filter_map(|ordinal| inventory.node_of(workload, ordinal)).filter(|node| !node.is_empty())
 }
 
-fn shared_node(inventory: &Found, members: &[&Workload]) -> Option<Sentence> {
+fn shared_node(inventory: &Inventory, members: &[&Workload]) -> Option<Message> {
     let mut seen = BTreeSet::new();
     let node = members.iter().flat_map(|member| pinned_nodes(inventory, member)).find(|node| !seen.insert(*node))?;
-    Some(say!("Pods of its group are pinned to the node `{}`, so required anti-affinity would leave one Pending", node))
+    Some(msg!("Pods of its group are pinned to the node `{}`, so required anti-affinity would leave one Pending", node))
 }
 
 /// A `ReadWriteOnce` volume is attached to one node at a time.
-fn shared_claim(members: &[&Workload]) -> Option<Sentence> {
+fn shared_claim(members: &[&Workload]) -> Option<Message> {
     let mut seen = BTreeSet::new();
     let claim = members.iter().find_map(|member| {
         let mut claims = BTreeSet::new();
@@ -54,17 +54,17 @@ fn shared_claim(members: &[&Workload]) -> Option<Sentence> {
         }));
         claims.into_iter().find(|claim| member.count() > 1 || !seen.insert(*claim))
     })?;
-    Some(say!("Pods of its group share the PVC `{}`, which can bind them to one node", claim))
+    Some(msg!("Pods of its group share the PVC `{}`, which can bind them to one node", claim))
 }
 
-fn too_few_nodes(inventory: &Found, workload: &Workload) -> Option<Sentence> {
+fn too_few_nodes(inventory: &Inventory, workload: &Workload) -> Option<Message> {
     (1..usize::try_from(workload.count()).ok()?).contains(&inventory.allowed_nodes(workload).len()).then(|| {
-        say!("its node affinity allows fewer nodes than it has Pods, so required anti-affinity would leave one Pending")
+        msg!("its node affinity allows fewer nodes than it has Pods, so required anti-affinity would leave one Pending")
     })
 }
 
-fn pod_affinity(subject: &Subject<'_>) -> Option<Sentence> {
+fn pod_affinity(subject: &Subject<'_>) -> Option<Message> {
     let terms = subject.spec.at(&FieldPath::from(["affinity", "podAffinity", REQUIRED]))?.as_sequence()?;
     let is_by_node = |term: &Node| term.get("topologyKey").and_then(Node::as_str) == Some(HOSTNAME);
-    terms.iter().any(is_by_node).then(|| say!("its required Pod affinity can bind its Pods to one node"))
+    terms.iter().any(is_by_node).then(|| msg!("its required Pod affinity can bind its Pods to one node"))
 }

@@ -3,10 +3,10 @@
 use super::selector::selector;
 use super::strategy::{FirstStep, stop_first};
 use super::subject::Subject;
-use super::{Context, Extent, Pass, Steps, pinning};
-use crate::analysis::discovery::{Selector, Workload, required};
+use super::{Context, Pass, Steps, Trigger, pinning};
+use crate::analysis::discovery::{Selector, Workload, required_anti_affinity};
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::{Value, mapping};
@@ -14,7 +14,7 @@ use crate::yaml::{Value, mapping};
 pub(super) const PASS: Pass = Pass {
     name: "placement",
     about: "Keeps the members of a group, and the name servers, on different nodes",
-    extent: Extent::Hardening,
+    extent: Trigger::Hardening,
     run,
 };
 
@@ -28,22 +28,22 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     }
     match missing_selectors(context, &subject) {
         Ok(missing) if missing.is_empty() => {}
-        Ok(_) if defers_to_chart(context, subject.workload) => steps.leave(HAS_BUDGET),
+        Ok(_) if defers_to_chart(context, subject.workload) => steps.skip(HAS_BUDGET),
         Ok(missing) => {
             if let Some(why) = pinning::conflict(context.found, &subject, is_requested(context)) {
-                return steps.leave(why);
+                return steps.skip(why);
             }
             if let Err(why) = avoid_surge(object, subject.workload, steps) {
-                return steps.leave(why);
+                return steps.skip(why);
             }
             let field = ["affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"];
             let terms_path = field.iter().fold(subject.path.clone(), |path, name| path.key(*name));
-            let existing = required(Some(&subject.spec)).len();
+            let existing = required_anti_affinity(Some(&subject.spec)).len();
             for (offset, selector) in missing.into_iter().enumerate() {
                 steps.set(terms_path.clone().index(existing + offset), anti_affinity_term(selector), subject.effect);
             }
         }
-        Err(why) => steps.leave(why),
+        Err(why) => steps.skip(why),
     }
 }
 
@@ -62,11 +62,11 @@ fn is_requested(context: &Context<'_>) -> bool {
 }
 
 /// Returns the selectors of the replicas that the workload has no anti-affinity to yet.
-fn missing_selectors<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result<Vec<&'a Selector>, Sentence> {
+fn missing_selectors<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result<Vec<&'a Selector>, Message> {
     if let Some(large_group) = context.found.large_group(subject.workload) {
         let selector = large_group.selector.as_ref().ok_or_else(|| {
             let count = large_group.workloads;
-            say!("its group has members in {} workloads; give their Pods a label that no others have", count)
+            msg!("its group has members in {} workloads; give their Pods a label that no others have", count)
         })?;
         let is_covered = subject.workload.apart.iter().any(|rule| rule.covers(selector));
         return Ok(if is_covered { Vec::new() } else { vec![selector] });
@@ -80,9 +80,9 @@ fn missing_selectors<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result
         let selector = pod_selector(member)?;
         let is_member = |other: &Workload| members.iter().any(|member| member.identity == other.identity);
         if let Some(other) = context.found.workloads_of(member, selector).find(|other| !is_member(other)) {
-            return Err(say!("its selector counts Pods of {} too, which are no members", other.identity));
+            return Err(msg!("its selector counts Pods of {} too, which are no members", other.identity));
         }
-        if !subject.workload.keeps_apart(member) && !selectors.contains(&selector) {
+        if !subject.workload.has_anti_affinity(member) && !selectors.contains(&selector) {
             selectors.push(selector);
         }
     }
@@ -90,10 +90,10 @@ fn missing_selectors<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result
 }
 
 /// Returns the `spec.selector` of a workload, if it is not empty and matches its own Pods.
-pub(super) fn pod_selector(workload: &Workload) -> Result<&Selector, Sentence> {
+pub(super) fn pod_selector(workload: &Workload) -> Result<&Selector, Message> {
     let selector = workload.selector.as_ref().filter(|selector| selector.matches(&workload.labels));
     let is_not_empty = |selector: &&Selector| !selector.labels.is_empty() || !selector.expressions.is_empty();
-    selector.filter(is_not_empty).ok_or_else(|| say!("{} has no selector that fits its Pods", workload.identity))
+    selector.filter(is_not_empty).ok_or_else(|| msg!("{} has no selector that fits its Pods", workload.identity))
 }
 
 fn anti_affinity_term(pods: &Selector) -> Value {

@@ -1,17 +1,17 @@
 //! The changes that passes plan for one object, with their effects, and what the passes skipped.
 
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use serde::Serialize;
 
-use crate::diagnostic::redact::words::{Words, word_texts};
-use crate::diagnostic::redact::{MASK, is_name};
+use crate::diagnostic::redact::words::{WordFilter, word_texts};
+use crate::diagnostic::redact::{MASK, is_secret_name};
 use crate::k8s::documents::{Identity, Object};
-use crate::macros::words;
+use crate::macros::string_enum;
 use crate::values::schema::without_secrets;
 use crate::yaml::edit::Change;
 use crate::yaml::{FieldPath, Node, Step, Value, write};
 
-words! {
+string_enum! {
     /// The effect of applying a change to a running cluster.
     Effect {
         /// Nothing restarts.
@@ -27,7 +27,7 @@ words! {
 
 /// One change, as the report shows it. Values are on one line, truncated, and masked if they may be secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Planned {
+pub struct PlannedChange {
     /// The pass that planned it.
     pub pass: &'static str,
     /// The field in the object, as the API server prints paths.
@@ -38,14 +38,14 @@ pub struct Planned {
     pub after: Option<Box<str>>,
     /// The reason as a clause, if the values do not make it obvious.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub why: Option<Sentence>,
+    pub why: Option<Message>,
     /// Its effect on a running cluster.
     pub effect: Effect,
 }
 
 /// An object that a pass adds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Added {
+pub struct AddedObject {
     /// The pass that added it.
     pub pass: &'static str,
     /// The new object.
@@ -56,22 +56,22 @@ pub struct Added {
 
 /// A change that a pass skipped.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Left {
+pub struct Skipped {
     /// The pass.
     pub pass: &'static str,
     /// The reason, as a clause.
-    pub why: Sentence,
+    pub why: Message,
 }
 
 /// Everything that is planned for one object.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Plan {
+pub struct ObjectPlan {
     /// The report entries for the changes, in order.
-    pub planned: Vec<Planned>,
+    pub planned: Vec<PlannedChange>,
     /// The skipped changes.
-    pub left: Vec<Left>,
+    pub left: Vec<Skipped>,
     /// The report entries for the added objects, in order.
-    pub added: Vec<Added>,
+    pub added: Vec<AddedObject>,
     new_objects: Vec<Node>,
     changes: Vec<Change>,
     /// The object with all changes applied; `None` before the first change.
@@ -81,9 +81,9 @@ pub struct Plan {
 /// Collects what one pass does to one object.
 #[derive(Debug, Default)]
 pub struct Steps {
-    changes: Vec<(Change, Effect, Option<Sentence>)>,
+    changes: Vec<(Change, Effect, Option<Message>)>,
     added: Vec<(Node, Effect)>,
-    left: Vec<Sentence>,
+    left: Vec<Message>,
 }
 
 impl Steps {
@@ -93,7 +93,7 @@ impl Steps {
     }
 
     /// Sets a field, with the reason as a clause.
-    pub fn set_because(&mut self, path: FieldPath, value: impl Into<Value>, effect: Effect, why: impl Into<Sentence>) {
+    pub fn set_because(&mut self, path: FieldPath, value: impl Into<Value>, effect: Effect, why: impl Into<Message>) {
         self.changes.push((Change::Set(path, Node::generated(value)), effect, Some(why.into())));
     }
 
@@ -103,7 +103,7 @@ impl Steps {
     }
 
     /// Removes a field, with the reason as a clause.
-    pub fn remove_because(&mut self, path: FieldPath, effect: Effect, why: impl Into<Sentence>) {
+    pub fn remove_because(&mut self, path: FieldPath, effect: Effect, why: impl Into<Message>) {
         self.changes.push((Change::Remove(path), effect, Some(why.into())));
     }
 
@@ -131,45 +131,45 @@ impl Steps {
     /// Drops all changes if one restarts Pods and `risk` returns a reason against that.
     ///
     /// The changes without a restart are dropped too, because they may depend on the others.
-    pub(super) fn skip_if_restart_is_unsafe(&mut self, object: &Node, risk: impl FnOnce() -> Option<Sentence>) {
+    pub(super) fn skip_if_restart_is_unsafe(&mut self, object: &Node, risk: impl FnOnce() -> Option<Message>) {
         if !self.restarts(object) {
             return;
         }
         if let Some(why) = risk() {
             self.changes.clear();
-            self.leave(why);
+            self.skip(why);
         }
     }
 
     /// Records that a change was skipped, with the reason as a clause: `it has no volume for the store`.
-    pub fn leave(&mut self, why: impl Into<Sentence>) {
+    pub fn skip(&mut self, why: impl Into<Message>) {
         self.left.push(why.into());
     }
 }
 
-impl Plan {
+impl ObjectPlan {
     /// Runs a pass on the result of the previous passes.
     pub(super) fn run(&mut self, pass: &'static str, object: &Object<'_>, run: impl FnOnce(&Object<'_>, &mut Steps)) {
         let mut steps = Steps::default();
         let current = Object { node: self.changed.as_ref().unwrap_or(object.node), ..object.clone() };
         run(&current, &mut steps);
-        self.left.extend(steps.left.into_iter().map(|why| Left { pass, why }));
+        self.left.extend(steps.left.into_iter().map(|why| Skipped { pass, why }));
         for (change, effect, why) in steps.changes {
             self.apply(pass, object.node, change, effect, why);
         }
         for (node, effect) in steps.added {
-            self.added.push(Added { pass, identity: Identity::of(&node), effect });
+            self.added.push(AddedObject { pass, identity: Identity::from_object(&node), effect });
             self.new_objects.push(node);
         }
     }
 
-    fn apply(&mut self, pass: &'static str, original: &Node, change: Change, effect: Effect, why: Option<Sentence>) {
+    fn apply(&mut self, pass: &'static str, original: &Node, change: Change, effect: Effect, why: Option<Message>) {
         let path = change.path().clone();
         let mut next = self.changed.take().unwrap_or_else(|| original.clone());
         let before = next.at(&path).cloned();
         if change.apply(&mut next).is_err() {
-            let why = say!("`{}` cannot be set: something on the way to it is no mapping", path);
-            self.left.push(Left { pass, why });
+            let why = msg!("`{}` cannot be set: something on the way to it is no mapping", path);
+            self.left.push(Skipped { pass, why });
             self.changed = self.replay(original);
             return;
         }
@@ -181,7 +181,7 @@ impl Plan {
         if !is_same {
             let display = |node: Option<&Node>| node.map(|node| display(&path, node, before.as_ref()).into());
             let (before, after) = (display(before.as_ref()), display(after.as_ref()));
-            self.planned.push(Planned { pass, path: path.to_string().into(), before, after, why, effect });
+            self.planned.push(PlannedChange { pass, path: path.to_string().into(), before, after, why, effect });
             self.changes.push(change);
         }
         self.changed = Some(next);
@@ -211,7 +211,7 @@ impl Plan {
 
     /// Returns the changes relative to the document, given the object's path in it.
     pub fn in_document(&self, place: &FieldPath) -> impl Iterator<Item = Change> {
-        self.changes.iter().map(|change| change.below(place))
+        self.changes.iter().map(|change| change.with_prefix(place))
     }
 }
 
@@ -221,7 +221,7 @@ const MAX_VALUE_CHARS: usize = 200;
 /// Formats a value on one line, with its secrets masked. `original` is the user's previous value of the field.
 fn display(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
     let names = || path.steps().iter().filter_map(|step| if let Step::Key(name) = step { Some(&**name) } else { None });
-    if names().any(is_name) {
+    if names().any(is_secret_name) {
         return MASK.to_owned();
     }
     if let Some(text) = node.as_str().filter(|text| text.contains('\n')) {
@@ -234,7 +234,7 @@ fn display(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
     {
         let original = write::flow(original);
         let public = word_texts(&text).filter(|word| !original.contains(word) && !word.contains(MASK)).collect();
-        text = Words { public, is_setting: |_| false }.hide(&text);
+        text = WordFilter { public, is_setting: |_| false }.hide(&text);
     }
     match text.char_indices().nth(MAX_VALUE_CHARS) {
         Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),

@@ -1,12 +1,13 @@
 //! `ports`: aligns node ports with the ports that brokers advertise, and removes internal or unused ports.
 
 use super::subject::Subject;
-use super::{Context, Effect, Extent, Pass, Steps};
+use super::{Context, Effect, Pass, Steps, Trigger};
 use crate::analysis::discovery::{
-    Config, Found, Listener, Listens, Part, Place, Service, ServicePort, TargetPort, Workload, texts,
+    Config, DiscoveredComponent, Inventory, ListenPorts, Listener, ObjectPath, Service, ServicePort, TargetPort,
+    Workload, launch_strings,
 };
 use crate::cluster::DEFAULT_NODE_PORT_RANGE;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view::Container;
 use crate::rocketmq::ports::DLEDGER;
@@ -15,7 +16,7 @@ use crate::yaml::{FieldPath, Node, Value};
 pub(super) const PASS: Pass = Pass {
     name: "ports",
     about: "Gives brokers the node port that clients are told, and closes ports that nobody should reach",
-    extent: Extent::Hardening,
+    extent: Trigger::Hardening,
     run,
 };
 
@@ -23,7 +24,7 @@ pub(super) const PASS: Pass = Pass {
 const PORT_OPENING_OPTIONS: [&str; 3] = ["-javaagent", "jmxremote", "jdwp"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let place = Place { document: context.document, path: object.path.clone() };
+    let place = ObjectPath { document: context.document, path: object.path.clone() };
     if let Some(service) = context.found.service_at(&place) {
         correct_service(context.found, service, object, steps);
     } else if let Some(subject) = Subject::new(context, object) {
@@ -33,18 +34,18 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 
 /// A NodePort or `LoadBalancer` Service, with the broker that it selects.
 struct ExternalService<'a> {
-    inventory: &'a Found,
+    inventory: &'a Inventory,
     service: &'a Service,
-    broker: &'a Part,
+    broker: &'a DiscoveredComponent,
     workload: &'a Workload,
 }
 
 /// Corrects the ports of a NodePort or `LoadBalancer` Service.
-fn correct_service(inventory: &Found, service: &Service, object: &Object<'_>, steps: &mut Steps) {
-    if !service.is_outside() {
+fn correct_service(inventory: &Inventory, service: &Service, object: &Object<'_>, steps: &mut Steps) {
+    if !service.is_external() {
         return;
     }
-    let Some(broker) = inventory.broker_behind(service) else { return };
+    let Some(broker) = inventory.broker_selected_by(service) else { return };
     let Some(workload) = inventory.workload(broker) else { return };
     let external = ExternalService { inventory, service, broker, workload };
     let closed: Vec<(usize, Listener)> =
@@ -60,16 +61,16 @@ impl ExternalService<'_> {
         match self.listener(number) {
             Ok(Some(listener)) if listener.is_internal() => match self.may_close(listener) {
                 Ok(()) => return Some(listener),
-                Err(why) => steps.leave(say!("port {} stays open outside: {}", label, why)),
+                Err(why) => steps.skip(msg!("port {} stays open outside: {}", label, why)),
             },
             // On the host network, the broker advertises its node's address and listens there itself.
             Ok(Some(Listener::Main | Listener::Vip)) | Err(_) if self.workload.is_on_host_network => {}
             Ok(Some(Listener::Main | Listener::Vip)) => self.align_node_port(port, number, &label, steps),
             Err(why) if number == DLEDGER || is_internal_name(port) => {
-                steps.leave(say!("port {} may be for members of the group only, but {}", label, why));
+                steps.skip(msg!("port {} may be for members of the group only, but {}", label, why));
             }
             Err(why) if port.node_port.as_ref().is_some_and(|node_port| node_port.value != number) => {
-                steps.leave(say!("port {} may not be the one that clients are told: {}", label, why));
+                steps.skip(msg!("port {} may not be the one that clients are told: {}", label, why));
             }
             Ok(_) | Err(_) => {}
         }
@@ -78,23 +79,26 @@ impl ExternalService<'_> {
 
     /// Returns the container port that a Service port targets.
     fn target(&self, port: &ServicePort) -> Option<u16> {
-        self.inventory.parts_of(self.workload).find_map(|component| component.container.as_ref()?.port_behind(port))
+        self.inventory
+            .components_of(self.workload)
+            .find_map(|component| component.container.as_ref()?.target_port(port))
     }
 
     /// Returns the listener on a port if it is the same in all selected Pods; `None` otherwise.
-    fn listener(&self, number: u16) -> Result<Option<Listener>, Sentence> {
+    fn listener(&self, number: u16) -> Result<Option<Listener>, Message> {
         let pods = self.service.ordinal(self.workload).map_or_else(|| ordinals(self.workload), |ordinal| vec![ordinal]);
-        let listens: Option<Vec<Listens>> =
-            pods.into_iter().map(|ordinal| self.inventory.listens(self.broker, ordinal)).collect();
+        let listens: Option<Vec<ListenPorts>> =
+            pods.into_iter().map(|ordinal| self.inventory.listen_ports(self.broker, ordinal)).collect();
         let listens = listens.ok_or_else(|| self.broker.why_ports_are_unknown())?;
-        let listener_of = |pod: &Listens| pod.iter().find(|(_, port)| *port == number).map(|(listener, _)| *listener);
+        let listener_of =
+            |pod: &ListenPorts| pod.iter().find(|(_, port)| *port == number).map(|(listener, _)| *listener);
         let mut all = listens.iter().map(listener_of);
         let first = all.next().flatten();
         Ok(first.filter(|_| all.all(|other| other == first)))
     }
 
     /// Replicas find each other by the host names in their config. A Service that is named there must keep its ports.
-    fn may_close(&self, listener: Listener) -> Result<(), Sentence> {
+    fn may_close(&self, listener: Listener) -> Result<(), Message> {
         let key = if listener == Listener::Raft { "dLegerPeers" } else { "brokerIP2" };
         let Config::Files(files) = &self.broker.config else { return Err("its config file is not known".into()) };
         let host = |peer: &str| {
@@ -104,10 +108,10 @@ impl ExternalService<'_> {
         };
         let mut values = files.iter().filter_map(|file| self.inventory.setting(*file, key));
         if values.any(|value| value.split(';').any(|peer| self.is_service_host(&host(peer)))) {
-            return Err(say!(
+            return Err(msg!(
                 "`{}` names this Service, so members talk over it; give them a headless Service, then take the {} out",
                 key,
-                listener.word()
+                listener.as_str()
             ));
         }
         Ok(())
@@ -135,11 +139,11 @@ impl ExternalService<'_> {
         }
         if service.ordinal(workload).is_none() && workload.count() > 1 {
             let why = "several brokers stand behind one node port; each needs a Service of its own";
-            return steps.leave(say!("port {} stays as it is: {}", label, why));
+            return steps.skip(msg!("port {} stays as it is: {}", label, why));
         }
         let range = DEFAULT_NODE_PORT_RANGE;
         if !range.contains(number) {
-            return steps.leave(say!(
+            return steps.skip(msg!(
                 "port {} cannot be reached from outside: clients are told {}, which is no node port ({} to {}); write the \
                  node port as `listenPort` into the config file of the broker",
                 label,
@@ -149,10 +153,10 @@ impl ExternalService<'_> {
             ));
         }
         if let Some(owner) = inventory.node_ports.get(&number).filter(|owner| **owner != service.identity) {
-            return steps.leave(say!("port {} cannot be {} on the nodes, which {} has", label, number, owner));
+            return steps.skip(msg!("port {} cannot be {} on the nodes, which {} has", label, number, owner));
         }
         let path = FieldPath::from(["spec", "ports"]).index(port.index).key("nodePort");
-        let why = say!("name servers tell clients port {} of the {}", number, broker.role.word());
+        let why = msg!("name servers tell clients port {} of the {}", number, broker.role.as_str());
         steps.set_because(path, i64::from(number), Effect::None, why);
     }
 }
@@ -173,26 +177,26 @@ fn remove_service_ports(service: &Service, object: &Object<'_>, closed: Vec<(usi
     if !closed.is_empty() && closed.len() == count {
         let kind = &service.kind.value;
         return steps
-            .leave(say!("all its ports are for members of the group only; make it no {}, or take it out", kind));
+            .skip(msg!("all its ports are for members of the group only; make it no {}, or take it out", kind));
     }
     // Removal runs from the end, so that earlier indexes stay valid.
     for (index, listener) in closed.into_iter().rev() {
-        let why = format!("the {} is for members of the group only", listener.word());
+        let why = format!("the {} is for members of the group only", listener.as_str());
         steps.remove_because(list.clone().index(index), Effect::None, why);
     }
 }
 
 /// Removes container ports that nothing listens on.
-fn remove_stale_container_ports(inventory: &Found, subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
+fn remove_stale_container_ports(inventory: &Inventory, subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
     let containers = subject.containers(object);
     for (component, container, node) in &containers {
         let is_shared = containers.iter().filter(|(_, other, _)| other.path == container.path).count() > 1;
-        let listens = ordinals(subject.workload).into_iter().map(|ordinal| inventory.listens(component, ordinal));
-        let Some(listens) = listens.collect::<Option<Vec<Listens>>>().filter(|_| !is_shared) else { continue };
+        let listens = ordinals(subject.workload).into_iter().map(|ordinal| inventory.listen_ports(component, ordinal));
+        let Some(listens) = listens.collect::<Option<Vec<ListenPorts>>>().filter(|_| !is_shared) else { continue };
         let stale = stale_ports(*node, &listens);
         match port_opening_option(node) {
             Some(option) if !stale.is_empty() => {
-                steps.leave(say!("ports of container {} stay: `{}` can open some", container.name, option));
+                steps.skip(msg!("ports of container {} stay: `{}` can open some", container.name, option));
             }
             _ => remove_unused(inventory, subject, *node, &container.path, stale, steps),
         }
@@ -203,7 +207,7 @@ fn remove_stale_container_ports(inventory: &Found, subject: &Subject<'_>, object
 type DeclaredPort<'a> = (usize, Option<&'a str>, u16);
 
 /// Returns the declared ports on which no Pod listens, the last one first.
-fn stale_ports<'a>(node: Container<'a>, listens: &[Listens]) -> Vec<DeclaredPort<'a>> {
+fn stale_ports<'a>(node: Container<'a>, listens: &[ListenPorts]) -> Vec<DeclaredPort<'a>> {
     let ports = node.ports();
     let port = |(index, port): (usize, &'a Node)| {
         let Value::Int(number) = port.get("containerPort")?.value else { return None };
@@ -214,7 +218,7 @@ fn stale_ports<'a>(node: Container<'a>, listens: &[Listens]) -> Vec<DeclaredPort
 }
 
 fn remove_unused(
-    inventory: &Found,
+    inventory: &Inventory,
     subject: &Subject<'_>,
     node: Container<'_>,
     container: &FieldPath,
@@ -225,26 +229,26 @@ fn remove_unused(
     let (used, unused): (Vec<_>, Vec<_>) = stale.into_iter().partition(|(_, name, _)| is_used(*name));
     for (_, name, number) in used {
         let name = name.unwrap_or_default();
-        steps.leave(say!("port {} stays, though nothing listens on it: `{}` is used", number, name));
+        steps.skip(msg!("port {} stays, though nothing listens on it: `{}` is used", number, name));
     }
     let list = container.clone().key("ports");
     let count = node.ports().len();
     if !unused.is_empty() && unused.len() == count {
         // The API server drops an empty list, so diff tools would report a permanent difference.
         let numbers: Vec<String> = unused.iter().rev().map(|(_, _, number)| number.to_string()).collect();
-        return steps.remove_because(list, subject.effect, say!("nothing listens on {}", numbers.join(", ")));
+        return steps.remove_because(list, subject.effect, msg!("nothing listens on {}", numbers.join(", ")));
     }
     for (index, _, number) in unused {
-        steps.remove_because(list.clone().index(index), subject.effect, say!("nothing listens on {}", number));
+        steps.remove_because(list.clone().index(index), subject.effect, msg!("nothing listens on {}", number));
     }
 }
 
 fn port_opening_option(node: &Node) -> Option<&'static str> {
-    PORT_OPENING_OPTIONS.into_iter().find(|option| texts(node).any(|text| text.contains(option)))
+    PORT_OPENING_OPTIONS.into_iter().find(|option| launch_strings(node).any(|text| text.contains(option)))
 }
 
 /// Returns true if a Service, a probe or a lifecycle hook refers to a port by this name.
-fn is_referenced(inventory: &Found, workload: &Workload, node: &Node, name: &str) -> bool {
+fn is_referenced(inventory: &Inventory, workload: &Workload, node: &Node, name: &str) -> bool {
     let target = TargetPort::Name(name.to_owned());
     let by_service =
         inventory.services_of(workload).flat_map(|service| &service.ports).any(|port| port.target == target);

@@ -3,11 +3,11 @@
 //! Existing files belong to the user that wrote them, so a server that already runs as another user keeps that user.
 
 use super::subject::Subject;
-use super::{Context, Extent, Pass, Steps};
+use super::{Context, Pass, Steps, Trigger};
 use crate::analysis::discovery::volume::{self, Mount, VolumeSource};
-use crate::analysis::discovery::{Config, Container, Found, Image, Part};
+use crate::analysis::discovery::{Config, Container, DiscoveredComponent, Image, Inventory};
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view;
 use crate::yaml::{FieldPath, Node, Value, list, mapping};
@@ -15,7 +15,7 @@ use crate::yaml::{FieldPath, Node, Value, list, mapping};
 pub(super) const PASS: Pass = Pass {
     name: "security",
     about: "Runs servers of the official image as its own user, without privileges",
-    extent: Extent::Hardening,
+    extent: Trigger::Hardening,
     run,
 };
 
@@ -43,7 +43,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
                     target.set_read_only_root(context.found, component, steps);
                 }
             }
-            Err(why) => steps.leave(say!("container {} keeps its user and rights: {}", container.name, why)),
+            Err(why) => steps.skip(msg!("container {} keeps its user and rights: {}", container.name, why)),
         }
     }
     if runs_as_image_user {
@@ -81,7 +81,7 @@ impl Target<'_> {
         steps.set(path, value, self.subject.effect);
     }
 
-    fn user(&self) -> Result<User, Sentence> {
+    fn user(&self) -> Result<User, Message> {
         if self.node.security_context("privileged").is_some_and(|flag| flag.value == Value::Bool(true)) {
             return Err("it is privileged".into());
         }
@@ -89,12 +89,12 @@ impl Target<'_> {
             Some(Value::Int(USER)) => Ok(User::Explicit),
             Some(Value::Int(0)) => {
                 let why = "it runs as root, and what root wrote another user cannot open";
-                Err(self.store().map_or_else(|| why.into(), |path| say!("{}: {}", Sentence::from(why), path)))
+                Err(self.store().map_or_else(|| why.into(), |path| msg!("{}: {}", Message::from(why), path)))
             }
             Some(_) => Ok(User::Other),
             None => match self.container.image.as_deref() {
                 Some(image) if image.is_official() => Ok(User::Image),
-                Some(image) => Err(say!("the user of `{}` is not known", image.reference)),
+                Some(image) => Err(msg!("the user of `{}` is not known", image.reference)),
                 None => Err("it has no image".into()),
             },
         }
@@ -103,7 +103,7 @@ impl Target<'_> {
     /// Returns the path of a mount whose files outlive the Pod.
     fn store(&self) -> Option<&str> {
         let is_persistent =
-            |mount: &&Mount| self.subject.workload.volume(mount).is_some_and(|volume| volume.source.lasts());
+            |mount: &&Mount| self.subject.workload.volume(mount).is_some_and(|volume| volume.source.is_persistent());
         self.container.mounts.iter().find(is_persistent).map(|mount| mount.path.as_str())
     }
 
@@ -129,7 +129,7 @@ impl Target<'_> {
             list.unwrap_or_default().iter().filter_map(Node::as_str).map(str::to_ascii_uppercase).collect::<Vec<_>>()
         };
         if !lists("add").is_empty() {
-            return steps.leave(say!("container {} keeps its capabilities: it asks for some", self.container.name));
+            return steps.skip(msg!("container {} keeps its capabilities: it asks for some", self.container.name));
         }
         if !lists("drop").contains(&"ALL".to_owned()) {
             self.set(&["capabilities", "drop"], list(["ALL".into()]), steps);
@@ -142,7 +142,7 @@ impl Target<'_> {
         }
     }
 
-    fn set_read_only_root(&self, inventory: &Found, component: &Part, steps: &mut Steps) {
+    fn set_read_only_root(&self, inventory: &Inventory, component: &DiscoveredComponent, steps: &mut Steps) {
         if self.node.security_context("readOnlyRootFilesystem").is_some() {
             return;
         }
@@ -150,24 +150,24 @@ impl Target<'_> {
             None => self.set(&["readOnlyRootFilesystem"], true, steps),
             Some(why) => {
                 let name = &self.container.name;
-                steps.leave(say!("the root file system of container {} stays writable: {}", name, why));
+                steps.skip(msg!("the root file system of container {} stays writable: {}", name, why));
             }
         }
     }
 
     /// Returns why the root file system cannot be read-only: a directory that the server writes to has no volume, or is
     /// unknown.
-    fn needs_writable_root(&self, inventory: &Found, component: &Part) -> Option<Sentence> {
+    fn needs_writable_root(&self, inventory: &Inventory, component: &DiscoveredComponent) -> Option<Message> {
         let mut directories = vec!["/tmp".to_owned(), format!("{HOME}/logs")];
         match (component.role, &component.config) {
-            (_, Config::Unknown(why)) => return Some(say!("what it writes is not known: {}", why)),
+            (_, Config::Unknown(why)) => return Some(msg!("what it writes is not known: {}", why)),
             (Role::NameServer, _) => directories.push(format!("{HOME}/namesrv")),
             (Role::Broker, Config::Files(files)) => {
                 directories
                     .extend(files.iter().flat_map(|file| store_directories(|key| inventory.setting(*file, key))));
             }
             (Role::Broker, Config::None) => directories.extend(store_directories(|_| None)),
-            _ => return Some(say!("what a {} writes is not known for sure", component.role.word())),
+            _ => return Some(msg!("what a {} writes is not known for sure", component.role.as_str())),
         }
         let moves_logs = |entry: &Node| {
             let text = entry.get("value").and_then(Node::as_str).unwrap_or_default();
@@ -178,13 +178,13 @@ impl Target<'_> {
             return Some("where it writes its logs is not known".into());
         }
         let missing = directories.into_iter().find(|directory| !self.is_writable(directory));
-        missing.map(|directory| say!("nothing is mounted at {}", directory))
+        missing.map(|directory| msg!("nothing is mounted at {}", directory))
     }
 
     fn is_writable(&self, path: &str) -> bool {
         let Some(mount) = volume::mount_of(&self.container.mounts, path) else { return false };
         let volume = self.subject.workload.volume(mount);
-        let is_storage = |source: &VolumeSource| source.lasts() || *source == VolumeSource::EmptyDir;
+        let is_storage = |source: &VolumeSource| source.is_persistent() || *source == VolumeSource::EmptyDir;
         !mount.is_read_only && volume.is_some_and(|volume| is_storage(&volume.source))
     }
 }
@@ -218,7 +218,7 @@ fn set_fs_group(subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
         names.into_iter().any(|name| claims.contains(&name))
     };
     if others.into_iter().any(uses_claim) {
-        return steps.leave("fsGroup stays open: another container uses the same claim");
+        return steps.skip("fsGroup stays open: another container uses the same claim");
     }
     let path = subject.path.clone().key("securityContext");
     steps.set(path.clone().key("fsGroup"), USER, subject.effect);

@@ -57,7 +57,7 @@ pub(super) fn stop_first(steps: &mut Steps, why: &str) {
 
 /// Makes a single broker or controller Pod stop before its replacement needs the store, or skips the changes.
 pub(super) fn protect_store(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let stateful = context.components(object).find(|component| context.found.keeps_files(component));
+    let stateful = context.components(object).find(|component| context.found.needs_persistent_store(component));
     let workload =
         stateful.and_then(|component| context.found.workload(component)).filter(|workload| workload.count() == 1);
     let Some(workload) = workload else { return };

@@ -1,7 +1,7 @@
 //! The RocketMQ workload that a hardening pass is working on.
 
 use super::{Context, Effect};
-use crate::analysis::discovery::{Container, Part, Workload};
+use crate::analysis::discovery::{Container, DiscoveredComponent, Workload};
 use crate::cluster::Role;
 use crate::k8s::documents::Object;
 use crate::k8s::view::{self, PodSpec, WorkloadKind};
@@ -12,7 +12,7 @@ pub(super) struct Subject<'a> {
     /// The workload as discovered, before any pass.
     pub(super) workload: &'a Workload,
     /// The components in its Pods.
-    pub(super) components: Vec<&'a Part>,
+    pub(super) components: Vec<&'a DiscoveredComponent>,
     /// The path of its Pod spec.
     pub(super) path: FieldPath,
     /// Its Pod spec, with the changes of the previous passes.
@@ -24,7 +24,7 @@ pub(super) struct Subject<'a> {
 impl<'a> Subject<'a> {
     /// Returns the object as a subject if its Pods run RocketMQ components.
     pub(super) fn new(context: &Context<'a>, object: &'a Object<'_>) -> Option<Self> {
-        let components: Vec<&Part> =
+        let components: Vec<&DiscoveredComponent> =
             context.components(object).filter(|component| component.container.is_some()).collect();
         let workload = context.found.workload(components.first()?)?;
         let (path, spec) = PodSpec::find(object.node)?;
@@ -32,8 +32,11 @@ impl<'a> Subject<'a> {
     }
 
     /// Returns each component with its container, both as discovered and with the changes of the previous passes.
-    pub(super) fn containers<'o>(&self, object: &'o Object<'_>) -> Vec<(&'a Part, &'a Container, view::Container<'o>)> {
-        let container = |component: &&'a Part| {
+    pub(super) fn containers<'o>(
+        &self,
+        object: &'o Object<'_>,
+    ) -> Vec<(&'a DiscoveredComponent, &'a Container, view::Container<'o>)> {
+        let container = |component: &&'a DiscoveredComponent| {
             let container = component.container.as_ref()?;
             Some((*component, container, view::Container::new(object.node.at(&container.path)?)))
         };

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::builtin_metrics::BuiltinMetrics;
-use crate::cluster::model::Acknowledged;
+use crate::cluster::model::WriteQuorum;
 use crate::cluster::{BrokerGroup, Cluster, Member, Replication};
 use crate::rocketmq::FAILOVER_TIMERS;
 use crate::rocketmq::properties;
@@ -13,7 +13,7 @@ use crate::values::Mode;
 /// Returns the file: first the keys that `rmq` derives, then all other keys in alphabetical order.
 pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> String {
     let (port, id, ordinal) = (member.port.to_string(), format!("n{}", member.ordinal), member.ordinal.to_string());
-    let required_replicas = Acknowledged::from(cluster).needs;
+    let required_replicas = WriteQuorum::from(cluster).needs;
     let (replication_port, min_replicas) = (group.copy_port.to_string(), required_replicas.to_string());
     let name_servers = &cluster.name_servers;
     let joined = name_servers.joined.iter().map(|address| address.as_str());
@@ -78,7 +78,7 @@ fn settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> 
         Mode::Standalone | Mode::Dledger => &[],
     };
     let flush_keys: &[_] = if *cluster.mode == Mode::Dledger { &[] } else { &FLUSH_SETTINGS };
-    let idle_keys: &[_] = if cluster.version.is_busy_without_work() { &IDLE_SETTINGS } else { &[] };
+    let idle_keys: &[_] = if cluster.version.has_high_idle_cpu() { &IDLE_SETTINGS } else { &[] };
     let pool_keys: &[_] = if cluster.version.is_v5() { &THREAD_POOLS } else { &[] };
     let acl_keys: &[_] = if cluster.acl.is_some() { &ACL_SETTINGS } else { &[] };
     let timer_keys: &[_] = if cluster.version.can_retry_timer_messages() { &TIMER_RETRY } else { &[] };

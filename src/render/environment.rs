@@ -6,7 +6,7 @@ use minijinja::syntax::SyntaxConfig;
 use minijinja::{Environment, Error, ErrorKind, Output, State, UndefinedBehavior, Value};
 
 use super::filters;
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::yaml;
 
 /// The instruction limit: enough for a ConfigMap with thousands of entries, but stops an infinite loop.
@@ -135,7 +135,7 @@ fn escape_xml(text: &str) -> String {
 /// Reports a template error by location and kind only, because values may be secret.
 fn render_error(error: &Error) -> Diagnostics {
     let location = format!("{}:{}", error.name().unwrap_or("a template"), error.line().unwrap_or(0));
-    Diagnostic::error(code::TEMPLATE_FAILURE, say!("{} cannot be rendered: {}", location, error.kind()))
+    Diagnostic::error(code::TEMPLATE_FAILURE, msg!("{} cannot be rendered: {}", location, error.kind()))
         .help("this is a defect of rmq: please report it together with the values, without secrets")
         .into()
 }

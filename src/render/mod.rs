@@ -15,11 +15,15 @@ mod subtree;
 
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
-pub use crate::diagnostic::shell::shell_word;
+pub use crate::diagnostic::shell::shell_quote;
 use crate::k8s::digest;
 use environment::Templates;
 use objects::Object;
 pub use objects::{UID, deadline};
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::render::*;
 
 /// The component that an object belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,14 +38,14 @@ pub enum Component {
 
 impl Component {
     /// Returns the component names that the command line accepts, except those of individual broker groups.
-    pub fn words() -> impl Iterator<Item = &'static str> {
+    pub fn names() -> impl Iterator<Item = &'static str> {
         Role::ALL.iter().map(|role| role.label())
     }
 
     /// Returns true if a name from the command line selects this component.
     ///
     /// `broker` selects all groups and `broker-g1` selects one. The first group is `broker-g0`.
-    pub fn is_meant_by(self, selector: &str) -> bool {
+    pub fn matches(self, selector: &str) -> bool {
         match self {
             Self::Shared => false,
             Self::Broker(group) => {
@@ -86,17 +90,17 @@ pub struct Rendered {
 }
 
 /// The start of every document that `rmq` writes, up to the template name.
-pub const SOURCE: &str = "---\n# Source: ";
+pub const SOURCE_PREFIX: &str = "---\n# Source: ";
 /// The start of every document that `rmq` renders from one of its own templates.
-pub const MARK: &str = "---\n# Source: rmq/templates/";
+pub const TEMPLATE_SOURCE_PREFIX: &str = "---\n# Source: rmq/templates/";
 
 impl Rendered {
     /// Returns true if a selector from the command line matches this object: a component name, or `KIND/NAME` with a
     /// case-insensitive kind.
-    pub fn is_meant_by(&self, selector: &str) -> bool {
+    pub fn matches(&self, selector: &str) -> bool {
         match selector.split_once('/') {
             Some((kind, name)) => kind.eq_ignore_ascii_case(self.kind) && self.is_named(name),
-            None => self.component.is_meant_by(selector),
+            None => self.component.matches(selector),
         }
     }
 
@@ -139,7 +143,7 @@ pub fn render(cluster: &Cluster, selectors: &[String]) -> Result<Vec<Rendered>, 
     let mut sink = Sink { templates: Templates::new()?, rendered: Vec::new() };
     objects::render_all(cluster, &mut sink)?;
     let is_smoke_test = |selector: &String| {
-        Component::Part(Role::SmokeTest).is_meant_by(selector) || selector.to_ascii_lowercase().starts_with("job/")
+        Component::Part(Role::SmokeTest).matches(selector) || selector.to_ascii_lowercase().starts_with("job/")
     };
     if selectors.iter().any(is_smoke_test) {
         sink.put_job(|content_hash| objects::smoke_test(cluster, content_hash))?;

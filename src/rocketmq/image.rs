@@ -21,7 +21,7 @@ const VARIANTS: [&str; 4] = ["alpine", "centos", "jdk", "ubuntu"];
 
 impl Image {
     /// Parses an image reference.
-    pub fn of(reference: &str) -> Self {
+    pub fn from_reference(reference: &str) -> Self {
         let path = reference.split('@').next().unwrap_or_default();
         let last = path.rsplit('/').next().unwrap_or_default();
         let (name, tag) = last.split_once(':').map_or((last, None), |(name, tag)| (name, Some(tag)));
@@ -72,7 +72,7 @@ mod tests {
             ("apacherocketmq/rocketmq-dashboard:1.0.0", "rocketmq-dashboard", Some("1.0.0"), false),
             ("", "", None, false),
         ] {
-            let image = Image::of(reference);
+            let image = Image::from_reference(reference);
             let actual = (image.name.as_str(), image.version().map(|parsed| parsed.to_string()), image.is_official());
             assert_eq!(actual, (name, version.map(str::to_owned), is_official), "{reference}");
         }

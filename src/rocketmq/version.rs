@@ -37,7 +37,7 @@ impl Version {
     ///
     /// apache/rocketmq#9182: with `needWaitForService`, 5.1.0 to 5.3.1 reject all clients again after the first
     /// response.
-    pub(crate) fn ends_wait_for_name_servers(self) -> bool {
+    pub(crate) fn supports_wait_for_service(self) -> bool {
         !(Self::new(5, 1, 0)..=Self::new(5, 3, 1)).contains(&self)
     }
 
@@ -99,7 +99,7 @@ facts! {
     ///
     /// Before 5.1.1, `store/.../autoswitch/AutoSwitchHAClient.java` sends its address in a 50-byte field, and fails
     /// with a `BufferOverflowException` if it is longer. Tested: 5.0.0 and 5.1.0 never replicate, 5.1.1 and 5.1.4 do.
-    copies_under_long_names: (5, 1, 1)..;
+    replicates_with_long_addresses: (5, 1, 1)..;
 
     /// Returns true if controllers have built-in metrics. `ControllerConfig` gains `metricsExporterType` after 5.1.4.
     has_controller_metrics: (5, 2, 0)..;
@@ -119,14 +119,14 @@ facts! {
     /// Returns true if consumer offsets are not replicated, so consumers start over after a failover.
     ///
     /// apache/rocketmq#10284: 5.5.0 serializes the offsets in a format that it cannot parse. Fixed in 5.5.1.
-    replicas_miss_positions: (5, 5, 0)..=(5, 5, 0);
+    replicas_miss_consumer_offsets: (5, 5, 0)..=(5, 5, 0);
 
     /// Returns true if an idle broker has high CPU usage.
     ///
     /// `store/.../TimerWheel.java` compares 39 MB and syncs files every `timerFlushIntervalMs`. After startup,
     /// `broker/.../TransactionMetricsFlushService.java` busy-waits until `transactionMetricFlushInterval` has passed,
     /// which 5.4.0 set to 10 s.
-    is_busy_without_work: (5, 4, 0)..;
+    has_high_idle_cpu: (5, 4, 0)..;
 
     /// Returns true if the broker honours a configured `haListenPort`. Older versions overwrite it with listenPort + 1.
     ///

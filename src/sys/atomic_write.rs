@@ -7,15 +7,15 @@ use std::io;
 use std::path::Path;
 
 /// The suffix of temporary file names.
-pub const ENDING: &str = ".rmq-part";
+pub const TEMP_SUFFIX: &str = ".rmq-part";
 
 /// Returns true for the name of a temporary file, including one left by an older version.
-pub fn is_part(name: &str) -> bool {
-    name.starts_with('.') && name.ends_with(ENDING)
+pub fn is_temp_file(name: &str) -> bool {
+    name.starts_with('.') && name.ends_with(TEMP_SUFFIX)
 }
 
 /// Returns the directory that contains a file.
-pub fn folder_of(file: &Path) -> &Path {
+pub fn parent_dir(file: &Path) -> &Path {
     match file.parent() {
         Some(parent) if !parent.as_os_str().is_empty() => parent,
         Some(_) => Path::new("."),

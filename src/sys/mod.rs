@@ -2,5 +2,3 @@
 
 pub mod atomic_write;
 pub mod closed;
-
-pub use atomic_write as place;

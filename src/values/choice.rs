@@ -1,8 +1,8 @@
 //! The enums for fields that accept one of a fixed set of strings.
 
-use crate::macros::words;
+use crate::macros::string_enum;
 
-words! {
+string_enum! {
     /// The replication mode of the broker groups.
     Mode {
         /// Controllers elect the master of each group from its replicas.
@@ -164,14 +164,14 @@ words! {
 
 impl Exposure {
     /// Returns true if the brokers are exposed to external clients.
-    pub fn is_open(self) -> bool {
+    pub fn is_exposed(self) -> bool {
         self != Self::Inside
     }
 
     /// Returns true if each replica of a group needs a distinct port, because clients tell replicas apart by port.
     ///
     /// This includes load balancers: they may share an address, which is unknown until they are provisioned.
-    pub fn numbers_members(self) -> bool {
+    pub fn has_port_per_replica(self) -> bool {
         match self {
             Self::Inside | Self::HostNetwork => false,
             Self::NodePort | Self::LoadBalancer => true,
@@ -184,7 +184,7 @@ impl Exposure {
     }
 
     /// Returns true if external clients connect to the address of the node that the values assign to a broker.
-    pub fn leads_to_nodes(self) -> bool {
+    pub fn uses_node_addresses(self) -> bool {
         match self {
             Self::Inside | Self::LoadBalancer => false,
             Self::NodePort | Self::HostNetwork => true,

@@ -3,7 +3,7 @@
 use super::Mode::{self, Controller, Dledger, Replicated};
 
 /// The keys that `rmq` sets in every mode, each with the help for a user who tries to set it.
-pub(crate) const DERIVED: &[(&str, &str)] = &[
+pub(crate) const DERIVED_KEYS: &[(&str, &str)] = &[
     ("brokerClusterName", "set `clusterName`"),
     ("brokerIP1", "set `external.advertise`"),
     ("brokerIP2", "take it out: it is the full DNS name of each Pod"),
@@ -23,7 +23,7 @@ pub(crate) const DERIVED: &[(&str, &str)] = &[
 ];
 
 /// The keys that `rmq` sets only in some modes, as (key, modes, help). They do not apply to the other modes.
-pub(crate) const OF_MODES: &[(&str, &[Mode], &str)] = &[
+pub(crate) const MODE_SPECIFIC_KEYS: &[(&str, &[Mode], &str)] = &[
     ("allAckInSyncStateSet", &[Controller], "set `broker.acknowledge`"),
     ("controllerAddr", &[Controller], "set `controller.replicas`: every controller is listed"),
     ("dLegerGroup", &[Dledger], "set `broker.groupOverrides.INDEX.brokerName`"),
@@ -38,5 +38,6 @@ pub(crate) const OF_MODES: &[(&str, &[Mode], &str)] = &[
 
 /// Returns true if `rmq` derives this broker.conf key from other values.
 pub fn is_derived_key(key: &str) -> bool {
-    DERIVED.iter().any(|(derived, _)| *derived == key) || OF_MODES.iter().any(|(derived, ..)| *derived == key)
+    DERIVED_KEYS.iter().any(|(derived, _)| *derived == key)
+        || MODE_SPECIFIC_KEYS.iter().any(|(derived, ..)| *derived == key)
 }

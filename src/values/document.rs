@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::load::{Input, SIZE_LIMIT};
+use super::load::{Input, MAX_INPUT_BYTES};
 use crate::diagnostic::source::{Location, SourceId};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, nearest, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg, nearest};
 use crate::values::schema::display::{clip, quote};
 use crate::yaml::{self, Chunk, Duplicates, Entry, Mapping, Node, Value, typo};
 
@@ -23,7 +23,7 @@ pub struct Located {
 }
 
 /// Labels or annotations by name.
-pub type Pairs = BTreeMap<String, String>;
+pub type StringMap = BTreeMap<String, String>;
 
 /// The values and metadata of one file, or of all inputs merged.
 #[derive(Default)]
@@ -32,16 +32,16 @@ pub(super) struct ParsedValues {
     pub(super) location: Option<Location>,
     pub(super) name: Option<Located>,
     pub(super) namespace: Option<Located>,
-    pub(super) labels: Pairs,
-    pub(super) annotations: Pairs,
+    pub(super) labels: StringMap,
+    pub(super) annotations: StringMap,
 }
 
 /// Rejects an input that exceeds the size limit.
 pub(super) fn check_size(name: &str, bytes: usize) -> Result<(), Diagnostics> {
-    if bytes <= SIZE_LIMIT {
+    if bytes <= MAX_INPUT_BYTES {
         return Ok(());
     }
-    let message = say!("{} holds {} bytes, but at most {} are read", quote(name), bytes, SIZE_LIMIT);
+    let message = msg!("{} holds {} bytes, but at most {} are read", quote(name), bytes, MAX_INPUT_BYTES);
     Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help("give a values file, not a stream of manifests").into())
 }
 
@@ -91,13 +91,13 @@ fn unwrap_document(node: Node, text: &str) -> Report<ParsedValues> {
         Value::Mapping(ref document) if is_wrapped => {
             wrong_kind(&node).map_or_else(|| read_resource(document), Report::failed)
         }
-        Value::Mapping(values) => Report::done(ParsedValues { values, location: node.location, ..Default::default() }),
+        Value::Mapping(values) => Report::ok(ParsedValues { values, location: node.location, ..Default::default() }),
         _ => Report::failed(root_type_error(&node, text)),
     }
 }
 
 fn root_type_error(node: &Node, text: &str) -> Diagnostic {
-    let message = say!("the values are {}, but a mapping is expected", node.value.type_name());
+    let message = msg!("the values are {}, but a mapping is expected", node.value.type_name());
     let help = node.as_str().and_then(typo::missing_space_help).unwrap_or("write `key: value` lines");
     let diagnostic = Diagnostic::error(code::NOT_A_MAPPING, message).at(node.location).help(help);
     node.as_str().and_then(|_| typo::as_lookalike_diagnostic(&diagnostic, text)).unwrap_or(diagnostic)
@@ -108,11 +108,11 @@ fn wrong_kind(document: &Node) -> Option<Diagnostic> {
     let required = [("apiVersion", API_VERSION), ("kind", KIND)];
     let (key, expected) = required.into_iter().find(|(key, expected)| text(key) != Some(expected))?;
     let message = match text(key) {
-        Some(actual) => say!("`{}` is {}, but `{}` is expected", key, quote(actual), expected),
-        None => say!("the document has no `{}: {}`", key, expected),
+        Some(actual) => msg!("`{}` is {}, but `{}` is expected", key, quote(actual), expected),
+        None => msg!("the document has no `{}: {}`", key, expected),
     };
     let location = document.get(key).and_then(|value| value.location).or(document.location);
-    let help = say!("give plain values, or a document of `apiVersion: {}` and `kind: {}`", API_VERSION, KIND);
+    let help = msg!("give plain values, or a document of `apiVersion: {}` and `kind: {}`", API_VERSION, KIND);
     Some(Diagnostic::error(code::WRONG_KIND, message).at(location).path(key).help(help))
 }
 
@@ -140,7 +140,7 @@ fn read_resource(document: &Mapping) -> Report<ParsedValues> {
             (key, _) => diagnostics.push(unknown_key_error(entry, key)),
         }
     }
-    Report::done(parsed).after(diagnostics)
+    Report::ok(parsed).prepend(diagnostics)
 }
 
 fn read_string(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> Option<Located> {
@@ -156,8 +156,8 @@ fn read_string(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> 
 }
 
 /// Reads the document's labels or annotations, which are applied to every object of the cluster.
-fn read_string_map(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> Pairs {
-    let mut pairs = Pairs::new();
+fn read_string_map(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> StringMap {
+    let mut pairs = StringMap::new();
     let Some(entry) = metadata.get(key) else { return pairs };
     let path = format!("metadata.{key}");
     match &entry.value.value {
@@ -180,7 +180,7 @@ fn read_string_map(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics)
 }
 
 fn not_a_string(path: &str, node: &Node) -> Diagnostic {
-    let message = say!("`{}` is {}, but a string is expected", path, node.value.type_name());
+    let message = msg!("`{}` is {}, but a string is expected", path, node.value.type_name());
     Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path).help("put it in quotes")
 }
 
@@ -191,23 +191,23 @@ fn unused_metadata(metadata: &Mapping) -> Diagnostics {
 }
 
 fn ignored(entry: &Entry, path: &str) -> Diagnostic {
-    Diagnostic::info(code::IGNORED_KEY, say!("`{}` is not used", clip(path)))
+    Diagnostic::info(code::IGNORED_KEY, msg!("`{}` is not used", clip(path)))
         .at(entry.key_location.or(entry.value.location))
         .path(clip(path))
         .help("set `labels` and `annotations` of a component to put them on its objects")
 }
 
 fn not_a_mapping(path: &str, node: &Node) -> Diagnostic {
-    let message = say!("`{}` is {}, but a mapping is expected", path, node.value.type_name());
+    let message = msg!("`{}` is {}, but a mapping is expected", path, node.value.type_name());
     Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path)
 }
 
 fn unknown_key_error(entry: &Entry, key: &str) -> Diagnostic {
     let help = match nearest(key, ["metadata", "spec"]) {
-        Some(suggestion) => Sentence::suggestion(suggestion),
+        Some(suggestion) => Message::suggestion(suggestion),
         None => "put values under `spec`".into(),
     };
-    Diagnostic::error(code::UNKNOWN_KEY, say!("unknown key `{}` in a `{}` document", clip(key), KIND))
+    Diagnostic::error(code::UNKNOWN_KEY, msg!("unknown key `{}` in a `{}` document", clip(key), KIND))
         .at(entry.key_location.or(entry.value.location))
         .path(clip(key))
         .help(help)
@@ -217,7 +217,7 @@ fn unknown_key_error(entry: &Entry, key: &str) -> Diagnostic {
 pub(super) fn merge_metadata_field(current: &mut Option<Located>, new: Option<Located>, path: &str) -> Diagnostics {
     let Some(new) = new else { return Diagnostics::new() };
     let conflict = current.as_ref().filter(|old| old.text != new.text).map(|old| {
-        let message = say!("`{}` is {}, but another file says {}", path, quote(&new.text), quote(&old.text));
+        let message = msg!("`{}` is {}, but another file says {}", path, quote(&new.text), quote(&old.text));
         Diagnostic::error(code::CONTRADICTION, message)
             .at(new.location)
             .path(path)

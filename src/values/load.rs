@@ -1,6 +1,6 @@
 //! Loads values files and `--set` expressions into validated values.
 
-use super::document::{self, Located, Pairs, ParsedValues};
+use super::document::{self, Located, ParsedValues, StringMap};
 use super::{ROOT, Values, fields};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostics, Report};
@@ -11,7 +11,7 @@ use crate::yaml::edit::Change;
 use crate::yaml::{FieldPath, Node};
 
 /// The maximum size of a values input, in bytes.
-pub(crate) const SIZE_LIMIT: usize = 8 << 20;
+pub(crate) const MAX_INPUT_BYTES: usize = 8 << 20;
 
 /// An input of values. Its text is registered in [`Sources`], so every value has a source location.
 #[derive(Clone, Debug)]
@@ -97,9 +97,9 @@ pub struct Loaded {
     /// `metadata.namespace` of a `RocketMQCluster` document.
     pub namespace: Option<Located>,
     /// `metadata.labels` of a `RocketMQCluster` document.
-    pub labels: Pairs,
+    pub labels: StringMap,
     /// `metadata.annotations` of a `RocketMQCluster` document.
-    pub annotations: Pairs,
+    pub annotations: StringMap,
 }
 
 impl Loaded {
@@ -154,7 +154,7 @@ pub fn load(sources: &Sources, inputs: &[Input]) -> Report<Loaded> {
     unquote(ROOT, &mut tree);
     diagnostics.extend(validate::validate(ROOT, &tree, sources));
     diagnostics.sort();
-    Report::done(tree).after(diagnostics).sound().try_map(|tree| {
+    Report::ok(tree).prepend(diagnostics).fail_on_errors().try_map(|tree| {
         Ok(Loaded { values: decode(&with_defaults(&tree))?, tree, name, namespace, labels, annotations })
     })
 }
@@ -164,7 +164,8 @@ pub(super) fn with_defaults(user: &Node) -> Node {
     let mut values = defaults::section(ROOT, Some(user));
     let specified = |key: &str| user.get(key).and_then(Node::as_str);
     let mode = super::mode_of(specified("mode"), specified("version"));
-    let mode_defaults = [(FieldPath::from(["mode"]), mode.word().into())].into_iter().chain(fields::mode_default(mode));
+    let mode_defaults =
+        [(FieldPath::from(["mode"]), mode.as_str().into())].into_iter().chain(fields::mode_default(mode));
     for (path, default) in mode_defaults {
         if values.at(&path).is_some_and(|field| field.location.is_none()) {
             // Cannot fail: every section exists at this point.

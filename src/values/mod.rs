@@ -17,9 +17,9 @@ mod tests;
 
 pub use choice::*;
 pub use derived_keys::is_derived_key;
-pub use document::{API_VERSION, KIND, Located, Pairs};
+pub use document::{API_VERSION, KIND, Located, StringMap};
 pub use fields::*;
-pub(crate) use load::SIZE_LIMIT;
+pub(crate) use load::MAX_INPUT_BYTES;
 pub use load::{Input, Loaded, load};
 pub use show::{secret_locations, show};
 pub use starter::{Starter, Storage, starter};
@@ -27,6 +27,10 @@ pub use starter::{Starter, Storage, starter};
 use crate::i18n::Language;
 use crate::values::schema::{default, find_path};
 use crate::yaml::Value;
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::values::*;
 
 /// Returns the JSON Schema of a bare values file, with descriptions in the given language.
 pub fn schema(language: Language) -> String {
@@ -43,7 +47,7 @@ pub fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
 pub fn defaults_of_mode(mode: Mode) -> Vec<(String, Value)> {
     let paths = Mode::ALL.iter().filter_map(|mode| fields::mode_default(*mode)).map(|(path, _)| path.to_string());
     let defaults = paths.filter_map(|path| Some((path.clone(), default_at(mode, &path)?)));
-    [("mode".to_owned(), mode.word().into())].into_iter().chain(defaults).collect()
+    [("mode".to_owned(), mode.as_str().into())].into_iter().chain(defaults).collect()
 }
 
 /// Returns the default of the field at `path` in `mode`.

@@ -4,7 +4,7 @@
 use std::fmt::Write;
 
 use super::{Exposure, Mode, ROOT, default_at};
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 use crate::values::schema::display::clip;
 use crate::values::schema::find_path;
 use crate::yaml::{Node, Value, write};
@@ -57,7 +57,7 @@ pub enum Storage {
 /// Generates the values file.
 pub fn starter(starter: &Starter) -> String {
     let mut writer = StarterWriter { language: starter.language, mode: starter.mode, out: header(starter) };
-    writer.text("mode", starter.mode.word());
+    writer.text("mode", starter.mode.as_str());
     writer.default("version");
     writer.default("timezone");
     writer.nodes(starter);
@@ -77,7 +77,7 @@ pub fn starter(starter: &Starter) -> String {
     writer.storage(&starter.storage);
     writer.default("broker.persistence.size");
     writer.section("external");
-    writer.text("external.type", starter.external.word());
+    writer.text("external.type", starter.external.as_str());
     writer.section("console");
     writer.default("console.enabled");
     writer.out.push('\n');
@@ -96,26 +96,26 @@ fn header(starter: &Starter) -> String {
 }
 
 /// Describes the guarantees and limitations of a mode.
-fn mode_description(mode: Mode) -> Said {
+fn mode_description(mode: Mode) -> Localized {
     match mode {
-        Mode::Controller => Said(
+        Mode::Controller => Localized(
             "This is a cluster with failover: each message lies on several brokers, and if one fails, another takes \
              over within seconds. No message that was acknowledged is lost with one machine.",
             "这个集群支持主备自动切换：每条消息保存在多个 Broker 上，一个故障时，几秒内由另一个接替。\
              任何一台机器故障，都不会丢失已确认的消息。",
         ),
-        Mode::Replicated => Said(
+        Mode::Replicated => Localized(
             "Each message lies on several brokers, but nobody takes over: while the master of a group is down, its \
              messages can be read, and new ones go to other groups.",
             "每条消息保存在多个 Broker 上，但不自动切换：主节点恢复之前，该组只能读、不能写，新消息写入其他组。",
         ),
-        Mode::Standalone => Said(
+        Mode::Standalone => Localized(
             "These are brokers without copies: while one is down, its messages wait. \
              Groups can be added, and topics that lie on several take messages all the time.",
             "这些 Broker 没有副本：Broker 恢复之前，其中的消息无法读取。\
              可以增加组数；分布在多个组上的主题始终可以写入。",
         ),
-        Mode::Dledger => Said(
+        Mode::Dledger => Localized(
             "This is a 4.9.7 DLedger cluster: Raft groups that elect a new leader without help. From 5.2.0 on this mode \
              loses acknowledged messages after an unclean restart, and `rmq` refuses that. For new clusters take \
              `mode: controller`; between the two there is only a second cluster: their data does not mix.",

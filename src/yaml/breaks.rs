@@ -3,7 +3,7 @@
 //! They are replaced with line feeds before parsing, so both parsers see the same structure. Inside a scalar, only NEL
 //! becomes a line feed, while LS and PS are preserved. This module therefore decodes the scalars that contain them.
 
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use std::ops::Range;
 
 use super::error::ParseError;
@@ -34,7 +34,7 @@ pub(super) fn reject_unicode_breaks(text: &str, range: Range<usize>) -> Result<(
 
 pub(super) fn unicode_break_error(ch: char, offset: usize) -> ParseError {
     let code = u32::from(ch);
-    let message = say!(
+    let message = msg!(
         "the invisible character U+{} is a line break to Kubernetes, but not to other readers",
         format!("{:04X}", code)
     );

@@ -6,25 +6,25 @@ use granit_parser::{ErrorKind, ScanError};
 
 use super::typo;
 use crate::diagnostic::source::{Location, SourceId, Span};
-use crate::diagnostic::{Diagnostic, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Message, code, msg};
 
 /// A parse error, with its byte range in the full text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct ParseError {
     pub(super) range: Range<usize>,
-    pub(super) message: Box<Sentence>,
+    pub(super) message: Box<Message>,
     pub(super) help: &'static str,
     /// For a duplicate key, the range of its first occurrence.
     first: Option<Range<usize>>,
 }
 
 impl ParseError {
-    pub(super) fn new(range: Range<usize>, message: impl Into<Sentence>, help: &'static str) -> Self {
+    pub(super) fn new(range: Range<usize>, message: impl Into<Message>, help: &'static str) -> Self {
         Self { range, message: Box::new(message.into()), help, first: None }
     }
 
     pub(super) fn duplicate(key: &str, range: Range<usize>, first: Range<usize>) -> Self {
-        let error = Self::new(range, say!("the key `{}` stands twice in one mapping", key), "keep one of the two");
+        let error = Self::new(range, msg!("the key `{}` stands twice in one mapping", key), "keep one of the two");
         Self { first: Some(first), ..error }
     }
 

@@ -3,7 +3,7 @@
 //! The parser implements YAML 1.2, while Kubernetes uses YAML 1.1. Unicode line breaks are handled as in 1.1. Other
 //! input that the two versions silently interpret differently is rejected, such as some plain scalars in flow style.
 
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -292,7 +292,7 @@ fn check_characters(input: &str, base: usize) -> Result<bool, ParseError> {
     };
     let message = match ch {
         '\u{feff}' => "an invisible byte order mark, U+FEFF, stands inside the document".into(),
-        _ => say!("YAML does not allow the control character U+{}", format!("{:04X}", u32::from(ch))),
+        _ => msg!("YAML does not allow the control character U+{}", format!("{:04X}", u32::from(ch))),
     };
     let range = base + offset..base + offset + ch.len_utf8();
     Err(ParseError::new(range, message, "write it as an escape in double quotes, or remove it"))

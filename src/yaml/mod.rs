@@ -30,10 +30,9 @@ pub use mapping::{Entry, Mapping};
 pub use node::{Node, Value};
 pub use parse::{Duplicates, parse, skim, split_diagnostic};
 pub use path::{FieldPath, Step};
-pub(crate) use scalar::{base64, to_base64};
-pub use scalar::{flag, whole};
+pub(crate) use scalar::{from_base64, to_base64};
+pub use scalar::{parse_bool, parse_int};
 pub use split::{Chunk, SplitError, split};
-pub(crate) use typo as slip;
 
 #[cfg(not(test))]
 #[doc(hidden)]

@@ -74,7 +74,7 @@ impl Node {
     }
 
     /// Formats a string, integer or boolean as it would appear in a config file.
-    pub(crate) fn as_word(&self) -> Option<String> {
+    pub(crate) fn scalar_to_string(&self) -> Option<String> {
         match &self.value {
             Value::String(text) => Some(text.clone()),
             Value::Int(number) => Some(number.to_string()),
@@ -84,7 +84,7 @@ impl Node {
     }
 
     /// Returns true if the value is omitted in the source, as in `limits:`, as opposed to an explicit `null`.
-    pub(crate) fn is_blank(&self) -> bool {
+    pub(crate) fn is_omitted(&self) -> bool {
         self.value == Value::Null && self.location.is_some_and(|location| location.span.range().is_empty())
     }
 

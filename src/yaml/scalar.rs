@@ -2,7 +2,7 @@
 
 use super::Value;
 use super::number;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 
 const NAMESPACE: &str = "tag:yaml.org,2002:";
 
@@ -37,7 +37,7 @@ fn resolve_keyword(text: &str) -> Option<Value> {
 }
 
 /// Parses a YAML 1.1 boolean, such as `true`, `yes` or `off`.
-pub fn flag(text: &str) -> Option<bool> {
+pub fn parse_bool(text: &str) -> Option<bool> {
     match resolve_keyword(text)? {
         Value::Bool(flag) => Some(flag),
         _ => None,
@@ -45,7 +45,7 @@ pub fn flag(text: &str) -> Option<bool> {
 }
 
 /// Parses an integer in canonical decimal form: no `+`, no leading zero, no `_`.
-pub fn whole(text: &str) -> Option<i64> {
+pub fn parse_int(text: &str) -> Option<i64> {
     text.parse().ok().filter(|number: &i64| number.to_string() == text)
 }
 
@@ -67,20 +67,20 @@ pub(super) fn normalize(value: Value) -> Result<Value, String> {
 }
 
 /// Resolves a scalar that has an explicit tag.
-pub(super) fn resolve_tagged(tag: &str, text: &str) -> Result<Value, Sentence> {
+pub(super) fn resolve_tagged(tag: &str, text: &str) -> Result<Value, Message> {
     let short = tag.strip_prefix(NAMESPACE).unwrap_or("");
     match short {
         "int" | "float" | "bool" | "null" => resolve_as(short, text).ok_or_else(|| tag_mismatch(text, short)),
         "timestamp" => timestamp(text).ok_or_else(|| tag_mismatch(text, short)),
-        "binary" => base64(text)
+        "binary" => from_base64(text)
             .map(|bytes| Value::String(decode_utf8_lossy(&bytes)))
             .ok_or_else(|| "the text after `!!binary` is not Base64".into()),
         _ => Ok(Value::String(text.to_owned())),
     }
 }
 
-fn tag_mismatch(text: &str, tag: &str) -> Sentence {
-    say!("`{}` cannot be read as `!!{}`", text.escape_debug(), tag)
+fn tag_mismatch(text: &str, tag: &str) -> Message {
+    msg!("`{}` cannot be read as `!!{}`", text.escape_debug(), tag)
 }
 
 fn resolve_as(tag: &str, text: &str) -> Option<Value> {
@@ -105,7 +105,7 @@ fn timestamp(text: &str) -> Option<Value> {
 }
 
 /// Decodes base64 as Go does, ignoring line endings.
-pub(crate) fn base64(text: &str) -> Option<Vec<u8>> {
+pub(crate) fn from_base64(text: &str) -> Option<Vec<u8>> {
     let bytes: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\n' | b'\r')).collect();
     let body = bytes.strip_suffix(b"==").or_else(|| bytes.strip_suffix(b"=")).unwrap_or(&bytes);
     if !bytes.len().is_multiple_of(4) {

@@ -5,7 +5,7 @@
 
 use super::error::{ParseError, character_at};
 use crate::diagnostic::source::{Location, Span};
-use crate::diagnostic::{Diagnostic, say};
+use crate::diagnostic::{Diagnostic, msg};
 
 const COLON_HELP: &str = "put a space behind the colon: `key: value`";
 const DASH_HELP: &str = "begin each item with `- `, a dash and a space";
@@ -58,7 +58,7 @@ pub(crate) fn as_lookalike_diagnostic(diagnostic: &Diagnostic, text: &str) -> Op
     let ParseError { range, message, help, .. } =
         find_lookalike(text.get(span.range())?, |_, _| true)?.offset_by(span.range().start);
     let span = Span::new(range.start, range.end);
-    Some(diagnostic.clone().say_instead(*message).at(Location { source, span }).help(help))
+    Some(diagnostic.clone().with_message(*message).at(Location { source, span }).help(help))
 }
 
 /// Reports the first look-alike for which `is_wrong` holds, given the preceding text and the intended character.
@@ -69,14 +69,14 @@ fn find_lookalike(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<P
     })?;
     let code = u32::from(ch);
     let (message, help) = match intended {
-        DELETE => (say!("an invisible character, U+{}, stands here", format!("{:04X}", code)), "remove it"),
+        DELETE => (msg!("an invisible character, U+{}, stands here", format!("{:04X}", code)), "remove it"),
         ' ' => (
-            say!("an invisible character, U+{}, stands in the place of a space", format!("{:04X}", code)),
+            msg!("an invisible character, U+{}, stands in the place of a space", format!("{:04X}", code)),
             "type an ordinary space instead; at the end of a line, remove it",
         ),
-        ':' => (say!("`{}` is not the colon of YAML", ch), "type `: `, a colon and a space"),
+        ':' => (msg!("`{}` is not the colon of YAML", ch), "type `: `, a colon and a space"),
         _ => (
-            say!("`{}` (U+{}) stands in the place of `{}`", ch, format!("{:04X}", code), intended),
+            msg!("`{}` (U+{}) stands in the place of `{}`", ch, format!("{:04X}", code), intended),
             "type it again with the keyboard switched to English",
         ),
     };

@@ -24,7 +24,7 @@ fn flags_end_up_in_the_values() {
 #[test]
 fn starter_values_render_without_findings() {
     let nodes = ["--node", "a=10.0.0.1", "--node", "b=10.0.0.2", "--node", "c=10.0.0.3"];
-    let modes = Mode::WORDS.iter().flat_map(|mode| [vec!["--mode", *mode], [&["--mode", *mode][..], &nodes].concat()]);
+    let modes = Mode::NAMES.iter().flat_map(|mode| [vec!["--mode", *mode], [&["--mode", *mode][..], &nodes].concat()]);
     for args in [vec![], nodes.to_vec()].into_iter().chain(modes) {
         let values = rmq([&["init", "-q"][..], &args].concat()).run().success();
         let output = rmq(["render", "-q", "-f", "-"]).stdin(values.as_str()).run();

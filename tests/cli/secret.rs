@@ -1,6 +1,6 @@
 //! One secret goes through every command, format and failure mode. It may appear only in the rendered manifests.
 
-use rmq::diagnostic::redact::is_name;
+use rmq::diagnostic::redact::is_secret_name;
 use rmq::rocketmq::keys::{ConfigFile, Table};
 use support::{CommandOutput, TempDir};
 
@@ -140,7 +140,7 @@ fn credential_keys_of_rocketmq_are_recognized() {
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
     let mut actual: Vec<&str> = Vec::new();
     for table in Table::all() {
-        for key in files.iter().flat_map(|file| table.keys(*file)).filter(|key| is_name(key.name)) {
+        for key in files.iter().flat_map(|file| table.keys(*file)).filter(|key| is_secret_name(key.name)) {
             if !actual.contains(&key.name) {
                 actual.push(key.name);
             }

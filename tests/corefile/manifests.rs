@@ -1,6 +1,6 @@
 //! A Corefile in the manifests that kubectl prints.
 
-use rmq::clients::coredns::merge::{self, Live};
+use rmq::clients::coredns::merge::{self, CorefileInput};
 use rmq::diagnostic::Diagnostics;
 use rmq::diagnostic::source::{SourceId, Sources};
 
@@ -8,8 +8,8 @@ fn source() -> SourceId {
     Sources::new().add("stream", "")
 }
 
-fn live(stream: &str) -> Result<Live<'_>, Diagnostics> {
-    merge::live(source(), stream)
+fn live(stream: &str) -> Result<CorefileInput<'_>, Diagnostics> {
+    merge::find_corefile(source(), stream)
 }
 
 const COREFILE: &str = ".:53 {\n    errors\n    reload\n}\n";

@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 use rmq::clients::coredns::Strategy;
-use rmq::clients::coredns::merge::{self, Job, Places};
+use rmq::clients::coredns::merge::{self, MergeAction, SourceMap};
 use rmq::cluster::reach::Access;
 use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Diagnostic, Report};
@@ -66,7 +66,7 @@ proptest! {
         let mut sources = Sources::new();
         let stream = format!("{lead}{text}");
         let source = sources.add("stream", &stream);
-        if let Ok(live) = merge::live(source, &stream) {
+        if let Ok(live) = merge::find_corefile(source, &stream) {
             let _ = live.with("other");
         }
     }
@@ -78,7 +78,7 @@ fn first_error(report: &Report<String>) -> Option<&Diagnostic> {
 
 /// Returns the error code and the text at the error's location.
 fn rejection(text: &str, strategy: Strategy) -> Option<(u16, String)> {
-    let report = run_job(&cluster("one", "mq.example"), text, Job::Put(strategy));
+    let report = run_job(&cluster("one", "mq.example"), text, MergeAction::Put(strategy));
     assert!(report.value.is_none() || first_error(&report).is_none());
     let error = first_error(&report)?;
     assert!(error.help.is_some(), "{error:?}");
@@ -166,8 +166,8 @@ fn an_ambiguous_server_block_is_rejected() {
     let report = merge::merge(
         &cluster("one", ""),
         two_ports,
-        &Places::whole(Sources::new().add("Corefile", two_ports)),
-        Job::Put(Strategy::Hosts),
+        &SourceMap::from_plain_text(Sources::new().add("Corefile", two_ports)),
+        MergeAction::Put(Strategy::Hosts),
         Some(5353),
     );
     assert!(report.value.unwrap().find("# BEGIN").unwrap() > two_ports.find(":5353").unwrap());
@@ -239,7 +239,7 @@ fn locations_after_the_managed_block_are_correct() {
     let text = merged
         .replace("        # END rmq mq/one\n", "        # END rmq mq/one\n        10.9.9.9 one-broker-0.mq.example\n");
     assert_eq!(rejection(&text, Strategy::Hosts), Some((35, "one-broker-0.mq.example".to_owned())));
-    let report = run_job(&first, &text, Job::Put(Strategy::Hosts));
+    let report = run_job(&first, &text, MergeAction::Put(Strategy::Hosts));
     let location = first_error(&report).and_then(|error| error.location).unwrap().span.range();
     assert!(location.start > text.find("# END").unwrap());
 }
@@ -248,7 +248,7 @@ fn locations_after_the_managed_block_are_correct() {
 fn the_managed_block_of_another_cluster_is_not_touched() {
     let (first, second) = (cluster("one", "mq.example"), cluster("other", "sub.mq.example"));
     let merged = merge_block(&first, &block(""), Strategy::Zone).unwrap();
-    let report = run_job(&second, &merged, Job::Put(Strategy::Hosts));
+    let report = run_job(&second, &merged, MergeAction::Put(Strategy::Hosts));
     let error = first_error(&report).unwrap();
     assert!(error.code.number == 38 && error.message.contains("mq/one"), "{error:?}");
 }
@@ -268,14 +268,14 @@ fn caveats_are_reported() {
         ("    hosts {\n        // names\n        fallthrough\n    }\n", &[39]),
         ("    hosts {\n        fallthrough\n    }\n", &[]),
     ] {
-        let report = run_job(&cluster("one", "mq.example"), &block(inside), Job::Put(Strategy::Hosts));
+        let report = run_job(&cluster("one", "mq.example"), &block(inside), MergeAction::Put(Strategy::Hosts));
         let actual: Vec<u16> = report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect();
         assert_eq!((report.value.is_some(), actual.as_slice()), (true, codes), "{inside}");
     }
     let text = block("") + "import custom/*.server\n";
-    let report = run_job(&cluster("one", "mq.example"), &text, Job::Put(Strategy::Zone));
+    let report = run_job(&cluster("one", "mq.example"), &text, MergeAction::Put(Strategy::Zone));
     assert_eq!(report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect::<Vec<_>>(), [34]);
-    let report = run_job(&cluster("one", ""), &block(""), Job::Remove);
+    let report = run_job(&cluster("one", ""), &block(""), MergeAction::Remove);
     assert_eq!(report.value, Some(block("")));
     assert_eq!(report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect::<Vec<_>>(), [36]);
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use rmq::clients::coredns::Strategy;
-use rmq::clients::coredns::merge::Job;
+use rmq::clients::coredns::merge::MergeAction;
 use rmq::diagnostic::{Diagnostic, Severity, code};
 use support::corefile::{cluster, run_job};
 
@@ -11,7 +11,7 @@ use crate::merging::block;
 
 /// Returns the syntax findings, each with its line number.
 fn syntax_findings(corefile: &str) -> Vec<(usize, Diagnostic)> {
-    let report = run_job(&cluster("one", "mq.example"), corefile, Job::Put(Strategy::Zone));
+    let report = run_job(&cluster("one", "mq.example"), corefile, MergeAction::Put(Strategy::Zone));
     assert!(report.value.is_some(), "{corefile}{:?}", report.diagnostics);
     let findings = report.diagnostics.iter().filter(|finding| finding.code == code::COREFILE_SYNTAX).cloned();
     let line = |finding: &Diagnostic| {
@@ -50,6 +50,6 @@ fn findings_suggest_a_fix() {
 
 #[test]
 fn remove_does_not_check_the_syntax() {
-    let report = run_job(&cluster("one", ""), &block("    rewirte name a b\n"), Job::Remove);
+    let report = run_job(&cluster("one", ""), &block("    rewirte name a b\n"), MergeAction::Remove);
     assert!(report.value.is_some() && report.diagnostics.iter().all(|finding| finding.code != code::COREFILE_SYNTAX));
 }

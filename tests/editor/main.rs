@@ -55,7 +55,7 @@ fn a_wrapped_document_is_changed_below_its_spec() {
     let text = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nspec:\n  mode: dledger\n";
     assert_eq!(set(text, "version", "4.9.7"), format!("{text}  version: \"4.9.7\"\n"));
     assert_eq!(
-        editor::given(text)
+        editor::explicit_values(text)
             .and_then(|node| node.get("mode").cloned())
             .and_then(|mode| mode.as_str().map(str::to_owned))
             .as_deref(),
@@ -65,7 +65,7 @@ fn a_wrapped_document_is_changed_below_its_spec() {
 
 #[test]
 fn quoted_numbers_and_booleans_are_coerced_to_the_field_type() {
-    let given = editor::given("console: {enabled: 'yes'}\nbroker: {groups: \"2\"}\nclusterName: \"2\"\n");
+    let given = editor::explicit_values("console: {enabled: 'yes'}\nbroker: {groups: \"2\"}\nclusterName: \"2\"\n");
     let expected = r#"{"console":{"enabled":true},"broker":{"groups":2},"clusterName":"2"}"#;
     assert_eq!(serde_json::to_string(&given).expect("JSON"), expected);
 }
@@ -119,10 +119,10 @@ fn an_edit_that_cannot_be_made_in_place_is_rejected_with_the_reason() {
 #[test]
 fn place_returns_the_value_or_its_nearest_parent() {
     let text = "# 中文\nbroker:\n  replicas: 3\n";
-    let locate = |at: &str| editor::place(text, &path(at)).map(|range| text[range].trim_end());
+    let locate = |at: &str| editor::locate(text, &path(at)).map(|range| text[range].trim_end());
     assert_eq!(locate("broker.replicas"), Some("3"));
     assert_eq!(locate("broker.groups"), Some("replicas: 3"));
-    assert_eq!(editor::place("a: [", &path("a")), None);
+    assert_eq!(editor::locate("a: [", &path("a")), None);
 }
 
 #[test]

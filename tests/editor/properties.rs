@@ -3,7 +3,7 @@
 use super::path;
 use proptest::prelude::*;
 use rmq::values::editor;
-use rmq::yaml::{Node, Value, flag, whole};
+use rmq::yaml::{Node, Value, parse_bool, parse_int};
 
 fn examples() -> Vec<String> {
     let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
@@ -38,7 +38,7 @@ fn every_prefix_of_every_example_gives_valid_ranges() {
             let typed = &text[..end];
             check_ranges(typed, end);
             check_ranges(typed, 0);
-            let _ = editor::given(typed);
+            let _ = editor::explicit_values(typed);
         }
         for offset in (0..=text.len()).filter(|at| text.is_char_boundary(*at)) {
             check_ranges(&text, offset);
@@ -63,11 +63,11 @@ proptest! {
             return Ok(());
         };
         let after = rmq::yaml::edit::apply(text, &edits);
-        let given = editor::given(&after).expect("a readable text");
+        let given = editor::explicit_values(&after).expect("a readable text");
         // A quoted number or boolean is coerced in a field of that type.
         let read = match at {
-            "broker.replicas" => whole(&input).map(Value::from),
-            "console.enabled" => flag(&input).map(Value::from),
+            "broker.replicas" => parse_int(&input).map(Value::from),
+            "console.enabled" => parse_bool(&input).map(Value::from),
             _ => None,
         };
         prop_assert_eq!(given.at(&path(at)).map(|node| &node.value), Some(&read.unwrap_or_else(|| input.as_str().into())));
@@ -83,6 +83,6 @@ proptest! {
         check_ranges(&text, offset);
         let _ = editor::edit(&text, &path("broker.replicas"), Some(Node::generated(5)));
         let _ = editor::edit(&text, &path("broker.replicas"), None);
-        let _ = editor::place(&text, &path("broker.replicas"));
+        let _ = editor::locate(&text, &path("broker.replicas"));
     }
 }

@@ -2,10 +2,10 @@
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
-use rmq::diagnostic::{Report, Sentence};
-use rmq::i18n::chinese::said_in_chinese;
+use rmq::diagnostic::{Message, Report};
+use rmq::i18n::chinese::translate;
 use rmq::k8s::schema;
-use rmq::output::report::{self, Tongue};
+use rmq::output::report::{self, Translator};
 use rmq::pipeline;
 use rmq::post_render::Config;
 use rmq::yaml::{self, Duplicates, edit};
@@ -37,11 +37,11 @@ pub(crate) fn run(stream: &str, config: &Config) -> Output {
         assert!(is_translated(english), "add it to program.txt: {english}");
         None
     };
-    let sentence = |sentence: &Sentence| {
-        assert!(said_in_chinese(sentence).is_some_and(|text| is_chinese(&text)), "add it to program.txt: {sentence}");
+    let sentence = |sentence: &Message| {
+        assert!(translate(sentence).is_some_and(|text| is_chinese(&text)), "add it to program.txt: {sentence}");
         Some(sentence.to_string())
     };
-    let report = report::text_in(&sources, &result, Tongue { text, sentence });
+    let report = report::text_in(&sources, &result, Translator { text, sentence });
     let Report { value: Some(result), .. } = result else { panic!("{report}") };
     let text: String = result.texts(stream).collect();
     // The expansion of a cluster is not among the edits.

@@ -27,7 +27,7 @@ fn changes_match_the_case_file() {
         }
         write!(written, "\n== {title}\n- {old}\n+ {new}\n> {}\n", text(&result).lines().next().unwrap()).unwrap();
         for effect in &result.plan.effects {
-            writeln!(written, "{} | {}", effect.severity.word(), effect.objects.join(", ")).unwrap();
+            writeln!(written, "{} | {}", effect.severity.as_str(), effect.objects.join(", ")).unwrap();
         }
     }
     assert_golden(CHANGES, &written);

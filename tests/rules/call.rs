@@ -43,7 +43,7 @@ impl Outcome {
     /// Returns one line: location, severity, code and message.
     pub(crate) fn concise(&self, finding: &Diagnostic) -> String {
         let position = finding.location.map_or("rmq".to_owned(), |location| self.format_location(location));
-        format!("{position}: {}[{}] {}", finding.severity.word(), finding.code, finding.message)
+        format!("{position}: {}[{}] {}", finding.severity.as_str(), finding.code, finding.message)
     }
 
     /// Returns the concise line, followed by one line for each label, note and help.

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rmq::diagnostic::{Diagnostic, code};
 use rmq::i18n::Language;
-use rmq::render::install_notes::Typed;
+use rmq::render::install_notes::ApplyCommands;
 use rmq::values::ROOT;
 use rmq::values::schema::{Field, Kind};
 
@@ -98,7 +98,7 @@ fn labels_and_annotations_reach_every_object_of_a_component() {
         for field in ["labels", "annotations"] {
             let set = format!("{value}.{field}={{\"example.com/team\": \"mq\"}}");
             let manifests = render("base.yaml", &base(values), Some(&set), &[name]).manifests.unwrap();
-            for object in manifests.objects.iter().filter(|object| object.component.is_meant_by(name)) {
+            for object in manifests.objects.iter().filter(|object| object.component.matches(name)) {
                 assert!(object.text.contains("example.com/team: mq"), "{set}: {}/{}", object.kind, object.name);
             }
         }
@@ -138,7 +138,7 @@ fn effect(outcomes: &[Outcome; 2]) -> Vec<String> {
         let findings = outcome.diagnostics.iter().filter(|finding| finding.code != code::IGNORED_KEY);
         effect.extend(findings.map(|finding| format!("{:?} {} {}", finding.severity, finding.code, finding.message)));
         let Some(manifests) = &outcome.manifests else { continue };
-        effect.push(manifests.next_steps(&Typed::piped("rmq render …"), Language::English));
+        effect.push(manifests.next_steps(&ApplyCommands::piped("rmq render …"), Language::English));
         effect.extend(manifests.objects.iter().map(|object| object.text.clone()));
     }
     effect

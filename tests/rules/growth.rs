@@ -12,7 +12,7 @@ const EXTERNAL: &str = "external: {type: nodePort, advertise: name}\nnodes:\n";
 /// Returns the port lines of each rendered object.
 fn ports(mode: Mode, is_external: bool, groups: u32, replicas: u32) -> BTreeMap<String, BTreeSet<String>> {
     let size = format!("groups: {groups}, replicas: {replicas}, groupPortStride: 40");
-    let mut values = format!("mode: {}\nbroker: {{{size}}}\n", mode.word());
+    let mut values = format!("mode: {}\nbroker: {{{size}}}\n", mode.as_str());
     if is_external {
         values.push_str(EXTERNAL);
         values.extend((0..replicas).map(|node| format!("- {{name: node{node}, address: 192.168.1.{}}}\n", node + 1)));

@@ -2,7 +2,7 @@
 
 use rmq::diagnostic::code;
 use rmq::i18n::Language;
-use rmq::render::install_notes::Typed;
+use rmq::render::install_notes::ApplyCommands;
 
 use crate::call::render;
 
@@ -33,7 +33,7 @@ fn install_notes_chown_the_store_directory_on_each_eligible_node() {
         let steps = render("values.yaml", &values, None, &[])
             .manifests
             .unwrap()
-            .next_steps(&Typed::piped("rmq render …"), Language::English);
+            .next_steps(&ApplyCommands::piped("rmq render …"), Language::English);
         let directory = "/var/lib/rocketmq/default/rocketmq-broker-1";
         let line = format!("{node}: mkdir -p {directory} && chown 1000:1000 {directory}");
         assert!(steps.contains(&line), "{kind}\n{steps}");

@@ -8,7 +8,7 @@ use rmq::analysis::lint::{MODEL_RULES, ModelCheck, ModelRule};
 use rmq::cluster::{self, RequestedRelease};
 use rmq::diagnostic::Diagnostic;
 use rmq::diagnostic::source::Sources;
-use rmq::pipeline::{self, Linted};
+use rmq::pipeline::{self, LintReport};
 use rmq::render;
 use rmq::values::{self, Input};
 
@@ -44,7 +44,7 @@ fn manifests(text: &str) -> String {
 
 pub(crate) struct LintRun {
     sources: Sources,
-    pub(crate) linted: Linted,
+    pub(crate) linted: LintReport,
 }
 
 pub(crate) fn lint(text: String) -> LintRun {
@@ -68,7 +68,7 @@ impl LintRun {
             let _ = writeln!(
                 report,
                 "  {}[{}] {} | {}",
-                finding.severity.word(),
+                finding.severity.as_str(),
                 finding.code,
                 finding.message,
                 self.line(finding)

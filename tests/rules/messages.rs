@@ -20,7 +20,7 @@ pub(crate) fn findings(files: &[(&str, &str)]) -> Vec<String> {
         let line = finding.location.map_or(0, |at| sources.get(at.source).unwrap().position(at.span.start).line);
         let texts = [&finding.message].into_iter().chain(&finding.notes).chain(&finding.help);
         let texts: Vec<&str> = texts.map(String::as_str).collect();
-        format!("{line} {}[{}] {}", finding.severity.word(), finding.code, texts.join("; "))
+        format!("{line} {}[{}] {}", finding.severity.as_str(), finding.code, texts.join("; "))
     });
     lines.collect()
 }

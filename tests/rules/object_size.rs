@@ -9,7 +9,7 @@ fn outcome(values: &str, only: &[&str]) -> (Option<&'static str>, bool) {
     let outcome = render("values.yaml", values, None, only);
     let finding = outcome.diagnostics.iter().find(|finding| finding.code.number == 23);
     (
-        finding.inspect(|finding| assert_translated(finding)).map(|finding| finding.severity.word()),
+        finding.inspect(|finding| assert_translated(finding)).map(|finding| finding.severity.as_str()),
         outcome.manifests.is_some(),
     )
 }

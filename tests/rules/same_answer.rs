@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rmq::analysis::lint::{MODEL_RULES, ModelCheck, ModelRule};
-use rmq::analysis::survival::{Assessment, Loss, Setup};
+use rmq::analysis::survival::{Assessment, Failure, Setup};
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Severity;
 use rmq::diagnostic::source::Sources;
@@ -131,7 +131,9 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     }
     let master = model.brokers[0].teams[0].pods[0].clone();
     let mut differences = Vec::new();
-    for loss in [Loss::OneNode, Loss::TwoNodes, Loss::Named(vec![master]), Loss::Named(vec!["node1".to_owned()])] {
+    for loss in
+        [Failure::OneNode, Failure::TwoNodes, Failure::Named(vec![master]), Failure::Named(vec!["node1".to_owned()])]
+    {
         let answer = |setup: &Setup| {
             setup.assess(&loss).map(|result: Assessment| (result.outcome().clone(), result.is_pause_measured()))
         };

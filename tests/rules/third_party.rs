@@ -11,7 +11,7 @@ fn findings(code: &str, manifests: String) -> Vec<String> {
     findings
         .map(|finding| {
             assert_form(finding, code);
-            format!("{} {} | {}", finding.severity.word(), finding.message, run.line(finding))
+            format!("{} {} | {}", finding.severity.as_str(), finding.message, run.line(finding))
         })
         .collect()
 }

@@ -19,7 +19,7 @@ fn changes(case: &Case) -> Vec<Change> {
 #[test]
 fn edits_match_the_case_file() {
     let edited = cases().into_iter().map(|mut case| {
-        let outcome = edit::edited(&case.text, &changes(&case));
+        let outcome = edit::apply_changes(&case.text, &changes(&case));
         case.results.retain(|line| !line.starts_with(ERROR_PREFIX));
         case.results.extend(outcome.as_ref().err().map(|reason| format!("{ERROR_PREFIX}{reason}")));
         Case { after: outcome.unwrap_or_default(), ..case }
@@ -31,8 +31,8 @@ fn edits_match_the_case_file() {
 fn a_second_edit_changes_nothing() {
     for case in cases() {
         let idempotent: Vec<Change> = changes(&case).into_iter().filter(is_idempotent).collect();
-        if let Ok(once) = edit::edited(&case.text, &idempotent) {
-            assert_eq!(edit::edited(&once, &idempotent).as_ref(), Ok(&once), "{}", case.name);
+        if let Ok(once) = edit::apply_changes(&case.text, &idempotent) {
+            assert_eq!(edit::apply_changes(&once, &idempotent).as_ref(), Ok(&once), "{}", case.name);
         }
     }
 }
@@ -54,7 +54,7 @@ fn most_objects_of_the_reading_cases_accept_an_annotation() {
 
 /// Returns all edited texts. Kubernetes must parse them to the same values as rmq.
 pub(crate) fn edited() -> Vec<String> {
-    let edited = cases().into_iter().filter_map(|case| edit::edited(&case.text, &changes(&case)).ok());
+    let edited = cases().into_iter().filter_map(|case| edit::apply_changes(&case.text, &changes(&case)).ok());
     edited.chain(annotated()).collect()
 }
 
@@ -63,7 +63,7 @@ fn annotated() -> Vec<String> {
     let change = [Change::Set(path, Node::generated("on"))];
     let agreed = crate::cases().iter().filter(|case| !crate::reading::is_deviation(&case.name));
     let parts = agreed.flat_map(|case| crate::documents(&case.text));
-    parts.filter_map(|part| edit::edited(part, &change).ok()).collect()
+    parts.filter_map(|part| edit::apply_changes(part, &change).ok()).collect()
 }
 
 fn change(line: &str) -> Change {

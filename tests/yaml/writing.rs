@@ -360,7 +360,7 @@ proptest! {
         let source = Sources::new().add("broken", broken.as_str());
         for document in crate::documents(&broken) {
             let change = Change::Set(FieldPath::from(["metadata", "labels", "on"]), Node::generated(junk.as_str()));
-            let _ = yaml::edit::edited(document, &[change, Change::Remove(FieldPath::from(["metadata"]))]);
+            let _ = yaml::edit::apply_changes(document, &[change, Change::Remove(FieldPath::from(["metadata"]))]);
         }
         for chunk in yaml::split(&broken).unwrap_or_default() {
             if let Err(diagnostics) = yaml::parse(source, &broken, chunk.content, Duplicates::LastWins) {

@@ -16,7 +16,7 @@ use anyhow::{Context, Result, bail};
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
-use rmq::output::diagram::{self, Look, Picture, Width};
+use rmq::output::diagram::{self, Diagram, SvgOptions, Width};
 use rmq::pipeline;
 use rmq::values::Input;
 
@@ -100,8 +100,8 @@ fn cluster_diagram(root: &Path, language: Language) -> Result<String> {
     let values = sources.add("by-address.yaml", fs::read_to_string(root.join("examples/by-address.yaml"))?);
     let report = pipeline::cluster(&sources, &[Input::File(values)], &RequestedRelease::default());
     let cluster = report.value.context("examples/by-address.yaml does not render")?;
-    let look = Look { width: Width::Wide, language, is_alone: true };
-    Ok(diagram::svg(&Picture::of(&cluster, &report.diagnostics), look))
+    let look = SvgOptions { width: Width::Wide, language, is_alone: true };
+    Ok(diagram::svg(&Diagram::from_cluster(&cluster, &report.diagnostics), look))
 }
 
 /// Sets the crate's version in a plugin manifest. Helm installs a checkout unmodified, so the version must be

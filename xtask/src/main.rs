@@ -27,8 +27,6 @@ use std::process::ExitCode;
 use anyhow::Context as _;
 use common::{cache, process};
 use support::build::Profile;
-// Only for `tools/nodes/image.rs`: its source text is a cache key, so editing its import would rebuild the node images.
-use tools as judges;
 
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();

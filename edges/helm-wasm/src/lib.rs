@@ -9,7 +9,7 @@ mod extism;
 
 use std::ffi::OsString;
 
-use rmq::cli::{self, Caller, Sealed};
+use rmq::cli::{self, Caller, NoFileAccess};
 use serde::Deserialize;
 
 /// The plugin name in packaging/rmq-wasm.plugin.yaml.

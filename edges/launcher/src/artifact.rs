@@ -29,7 +29,7 @@ const FOOTER_LENGTH: usize = MAGIC.len() + VERSION_LENGTH + PLATFORM_LENGTH + 8 
 const CHUNK_BYTES: usize = 256 << 10;
 
 /// Appends the footer to compiled code, and returns the contents of the file.
-pub fn seal(mut code: Vec<u8>, version: &str, platform: &str) -> Vec<u8> {
+pub fn append_footer(mut code: Vec<u8>, version: &str, platform: &str) -> Vec<u8> {
     let length = code.len() + FOOTER_LENGTH;
     code.extend(MAGIC);
     code.extend(pad_field::<VERSION_LENGTH>(version));
@@ -42,7 +42,7 @@ pub fn seal(mut code: Vec<u8>, version: &str, platform: &str) -> Vec<u8> {
 }
 
 /// Returns the platform that this launcher is built for, as `ARCH-OS`.
-pub fn machine() -> String {
+pub fn platform() -> String {
     format!("{}-{}", std::env::consts::ARCH, std::env::consts::OS)
 }
 
@@ -108,8 +108,8 @@ fn check_footer(footer: &[u8; FOOTER_LENGTH], length: u64) -> Result<u64, String
     if version != pad_field::<VERSION_LENGTH>(VERSION) {
         return Err(format!("is rmq {}, and this program is rmq {VERSION}", field_text(version)));
     }
-    if platform != pad_field::<PLATFORM_LENGTH>(&self::machine()) {
-        return Err(format!("is made for {}, and this machine is {}", field_text(platform), self::machine()));
+    if platform != pad_field::<PLATFORM_LENGTH>(&self::platform()) {
+        return Err(format!("is made for {}, and this machine is {}", field_text(platform), self::platform()));
     }
     if stated_length != length.to_le_bytes() {
         return Err("is damaged: its length is not the one that it states".to_owned());

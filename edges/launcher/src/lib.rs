@@ -23,7 +23,7 @@ pub use host::run;
 
 /// The arguments and environment of the guest.
 #[derive(Clone, Debug, Default)]
-pub struct Call {
+pub struct Invocation {
     /// The arguments, starting with the program name.
     pub words: Vec<OsString>,
     /// The environment variables that the guest can read.
@@ -46,10 +46,10 @@ pub fn main() -> ExitCode {
 fn launch(args: Vec<OsString>) -> Result<u8, LaunchError> {
     let engine = Engine::new(&engine::config()).map_err(|error| LaunchError::from_engine(&error))?;
     let module = artifact::load(&engine, &artifact_path()?)?;
-    run(&engine, &module, &Call::from_process(args), limits::Limits::default())
+    run(&engine, &module, &Invocation::from_process(args), limits::Limits::default())
 }
 
-impl Call {
+impl Invocation {
     /// Adds the subcommand that the program name implies, and the environment variables that `rmq` reads.
     fn from_process(mut args: Vec<OsString>) -> Self {
         let is_post_renderer = args.first().is_some_and(|arg| stem(arg) == Some(POST_RENDERER));
@@ -87,7 +87,7 @@ mod tests {
     use super::*;
 
     fn guest_args(call: &[&str]) -> Vec<OsString> {
-        Call::from_process(call.iter().map(OsString::from).collect()).words
+        Invocation::from_process(call.iter().map(OsString::from).collect()).words
     }
 
     #[test]

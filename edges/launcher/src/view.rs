@@ -14,7 +14,7 @@ use wasi::Errno;
 use crate::args::{PathArg, Permission};
 use crate::error::LaunchError;
 use crate::host::errno;
-use rmq::sys::place::{folder_of, is_part};
+use rmq::sys::atomic_write::{is_temp_file, parent_dir};
 
 /// All preopens of the guest.
 #[derive(Debug, Default)]
@@ -46,7 +46,7 @@ impl View {
         let mut view = Self::default();
         let written = paths.iter().filter(|arg| arg.permission == Permission::Write && !arg.path.is_empty());
         let parents = written
-            .map(|arg| PathArg { path: folder_of(Path::new(&arg.path)).into(), permission: Permission::TempFiles });
+            .map(|arg| PathArg { path: parent_dir(Path::new(&arg.path)).into(), permission: Permission::TempFiles });
         let parents: Vec<PathArg> = parents.collect();
         // An argument that accepts a directory also accepts a file.
         let readable = paths.iter().filter(|arg| arg.permission == Permission::ReadTree && !arg.path.is_empty());
@@ -82,7 +82,7 @@ impl Preopen {
             Ok(name)
                 if is_file_name(name)
                     && (self.allows(Permission::WriteDirectory)
-                        || self.allows(Permission::TempFiles) && is_part(name)) =>
+                        || self.allows(Permission::TempFiles) && is_temp_file(name)) =>
             {
                 Ok(Target::Child(Path::new(&self.name).join(name)))
             }

@@ -6,15 +6,15 @@ use super::server::Server;
 use super::topology::Topology;
 use crate::analysis::discovery::{Image, is_rendered};
 use crate::clients::connectivity::Assumptions;
-use crate::cluster::model::Road;
+use crate::cluster::model::ModelSource;
 use crate::cluster::reach::{Access, Endpoint, Tls};
 use crate::cluster::{Advertised, External, Fact, Listener, Release, Role, naming};
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::PortRange;
 use crate::k8s::documents::{self, Object};
 use crate::k8s::view::{Container, POD_SPEC, PodSpec};
 use crate::rocketmq::Version;
-use crate::values::{DnsStrategy, Exposure, LoadBalancer, Pairs, TrafficPolicy};
+use crate::values::{DnsStrategy, Exposure, LoadBalancer, StringMap, TrafficPolicy};
 use crate::yaml::Node;
 
 /// Returns `None` without a broker. `namespace` applies to objects that name none.
@@ -50,7 +50,7 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
     let has_assigned_port =
         |server| topology.external(server, Listener::Main).is_some_and(|route| route.port.is_none());
     let access = Access {
-        road: Road::Manifests,
+        road: ModelSource::Manifests,
         cluster_name: cluster_name.unwrap_or_else(|| "DefaultCluster".to_owned()),
         // Manifests do not show how names are made to resolve, or the addresses of nodes.
         dns_strategy: fact("dns.strategy", DnsStrategy::Hosts),
@@ -69,7 +69,7 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
     Some((access, assumptions))
 }
 
-fn assumption(message: Sentence) -> Diagnostic {
+fn assumption(message: Message) -> Diagnostic {
     Diagnostic::warning(code::OUTCOME_UNKNOWN, message)
 }
 
@@ -103,7 +103,7 @@ fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
             broker.component.container.as_ref().is_some_and(|container| !container.host_ports.is_empty());
         has_host_port
             || broker.workload.is_on_host_network
-            || broker.services.iter().any(|service| service.door().is_some())
+            || broker.services.iter().any(|service| service.external_exposure().is_some())
     };
     let is_exposed = |broker: &Server<'_>| {
         if broker.is_config_known {
@@ -132,7 +132,7 @@ fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
     };
     let service = route.filter(|route| route.kind == Kind::LoadBalancer).and_then(|route| route.service);
     let is_local = service.is_some_and(|service| topology.is_local(service, "externalTrafficPolicy"));
-    let class = service.and_then(|service| topology.spec(service, "loadBalancerClass")?.as_word());
+    let class = service.and_then(|service| topology.spec(service, "loadBalancerClass")?.scalar_to_string());
     External {
         exposure: fact("external.type", exposure),
         advertise: fact("external.advertise", advertise),
@@ -141,11 +141,11 @@ fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
         node_port_range: fact("external.nodePortRange", PortRange { first: 30_000, last: 32_767 }),
         load_balancer: LoadBalancer {
             // The addresses are in the endpoints.
-            addresses: Pairs::new(),
+            addresses: StringMap::new(),
             class: class.unwrap_or_default(),
             source_ranges: service.map(|service| topology.source_ranges(service)).unwrap_or_default(),
             traffic_policy: if is_local { TrafficPolicy::Local } else { TrafficPolicy::Cluster },
-            annotations: Pairs::new(),
+            annotations: StringMap::new(),
         },
     }
 }
@@ -159,7 +159,7 @@ fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) 
     };
     let is_required = servers().any(has_acl);
     if let Some(server) = servers().find(|server| !is_required && !server.has_readable_config()) {
-        let message = say!("assuming that ACL is off: the config file of {} is unknown", server.workload.identity);
+        let message = msg!("assuming that ACL is off: the config file of {} is unknown", server.workload.identity);
         let help = "if ACL is on, add credentials to the program";
         assumptions.push(assumption(message).at(server.workload.location).help(help));
     }
@@ -184,7 +184,7 @@ fn tls(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
     };
     if let Some(server) = servers().find(has_hidden_options) {
         let identity = &server.workload.identity;
-        let message = say!("assuming that TLS is optional: the JVM options of {} are unknown", identity);
+        let message = msg!("assuming that TLS is optional: the JVM options of {} are unknown", identity);
         let help = "if `tls.server.mode` is `enforcing`, enable TLS in the program";
         assumptions.push(assumption(message).at(server.workload.location).help(help));
     }

@@ -21,7 +21,7 @@ pub(super) fn all(topology: &Topology<'_>, policies: &Policies) -> Vec<ClosedPor
 
 /// Returns the ports of a server if all of them are closed: a proxy needs only one of its two protocols.
 fn server_ports(topology: &Topology<'_>, policies: &Policies, server: &Server<'_>) -> Option<Vec<ClosedPort>> {
-    let mut components = topology.inventory.parts_of(server.workload);
+    let mut components = topology.inventory.components_of(server.workload);
     let has_proxy = components.any(|component| {
         component.role == Role::Proxy || component.program().is_some_and(Program::is_broker_with_proxy)
     });

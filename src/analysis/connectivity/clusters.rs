@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::connections;
 use super::topology::Topology;
-use crate::analysis::discovery::Found;
+use crate::analysis::discovery::Inventory;
 use crate::cluster::Role;
 
 /// Returns the workload indexes of each cluster, in input order. Empty unless there are several clusters.
@@ -47,9 +47,9 @@ pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     clusters
 }
 
-fn has_role(inventory: &Found, workloads: &[usize], role: Role) -> bool {
+fn has_role(inventory: &Inventory, workloads: &[usize], role: Role) -> bool {
     let workloads = workloads.iter().filter_map(|index| inventory.workloads.get(*index));
-    workloads.flat_map(|workload| inventory.parts_of(workload)).any(|component| component.role == role)
+    workloads.flat_map(|workload| inventory.components_of(workload)).any(|component| component.role == role)
 }
 
 /// Returns the connected components of a graph, ordered by their first vertex.

@@ -7,7 +7,7 @@ use super::policy::{DNS_PORT, Decision, Peer, Pod, Policies};
 use super::route::AdvertisedHost;
 use super::server::Server;
 use super::topology::{MAX_FAN_OUT, Resolution, Topology};
-use crate::analysis::discovery::Place;
+use crate::analysis::discovery::ObjectPath;
 use crate::cluster::{Listener, Role};
 use crate::k8s::documents::Identity;
 use crate::rocketmq::ports;
@@ -48,7 +48,7 @@ struct Link {
 struct Directory<'a> {
     name_servers: BTreeMap<Option<&'a str>, Vec<usize>>,
     /// Brokers by the name server workload that they register with.
-    registered: BTreeMap<&'a Place, BTreeSet<usize>>,
+    registered: BTreeMap<&'a ObjectPath, BTreeSet<usize>>,
     groups: BTreeMap<String, Vec<usize>>,
 }
 

@@ -6,7 +6,7 @@ use super::route::{AdvertisedHost, Exposed, Kind, is_host};
 use super::server::Server;
 use super::topology::Topology;
 use crate::analysis::discovery::Service;
-use crate::cluster::reach::{Endpoint, Outside};
+use crate::cluster::reach::{Endpoint, ExternalEndpoint};
 use crate::cluster::{Listener, Role, naming};
 use crate::rocketmq::ports;
 use crate::yaml::Node;
@@ -107,11 +107,11 @@ impl<'a> Endpoints<'_, 'a> {
         }
     }
 
-    fn outside(&self, server: &Server<'a>, listener: Listener, route: &Exposed<'a>) -> Option<Outside> {
+    fn outside(&self, server: &Server<'a>, listener: Listener, route: &Exposed<'a>) -> Option<ExternalEndpoint> {
         let is_node = matches!(route.kind, Kind::Host | Kind::NodePort);
         let (ip, dns_name) = (self.topology.assigned_ip(route), self.topology.assigned_name(route));
         let assigned = || {
-            let placeholder = if is_node { Outside::NODE } else { Outside::LOAD_BALANCER };
+            let placeholder = if is_node { ExternalEndpoint::NODE } else { ExternalEndpoint::LOAD_BALANCER };
             ip.clone().or_else(|| dns_name.clone()).unwrap_or_else(|| placeholder.to_owned())
         };
         // Both ports of a proxy are at one address, unless a different Service exposes each.
@@ -142,7 +142,7 @@ impl<'a> Endpoints<'_, 'a> {
             _ => None,
         };
         let owner = route.service.map_or(&server.workload.identity, |service| &service.identity);
-        Some(Outside {
+        Some(ExternalEndpoint {
             name,
             at: node.unwrap_or(&owner.name).to_owned(),
             address,
@@ -152,14 +152,14 @@ impl<'a> Endpoints<'_, 'a> {
     }
 
     /// Returns the host of the first rule of an Ingress that routes to a server.
-    fn ingress(&self, server: &Server<'a>) -> Option<Outside> {
+    fn ingress(&self, server: &Server<'a>) -> Option<ExternalEndpoint> {
         let service = self.topology.inventory.ingress_to(server.workload)?;
         let mut ingresses = self.topology.inventory.ingresses.iter().take(super::topology::MAX_FAN_OUT);
         let ingress = ingresses.find(|ingress| ingress.services.first().is_some_and(|first| first == service))?;
         let spec = self.topology.object(&ingress.place)?.get("spec")?;
         let host = spec.items("rules").first()?.get("host").and_then(Node::as_str).filter(|host| is_host(host))?;
         let port = if spec.items("tls").is_empty() { 80 } else { 443 };
-        Some(Outside { name: None, at: service.value.clone(), address: host.to_owned(), port, is_node: false })
+        Some(ExternalEndpoint { name: None, at: service.value.clone(), address: host.to_owned(), port, is_node: false })
     }
 
     /// Returns the Services that target the metrics port of brokers.
@@ -193,7 +193,7 @@ fn complete_name_servers(name_servers: &mut [Endpoint], brokers: &[Endpoint]) {
     let suffix = exposed.clone().find_map(|(broker, outside)| outside.name.as_ref()?.strip_prefix(&broker.pod));
     let mut seen = BTreeSet::new();
     let nodes = exposed.map(|(_, outside)| outside).filter(|outside| outside.is_node && !outside.is_placeholder());
-    let nodes: Vec<&Outside> = nodes.filter(|outside| seen.insert(&outside.address)).collect();
+    let nodes: Vec<&ExternalEndpoint> = nodes.filter(|outside| seen.insert(&outside.address)).collect();
     let mut nodes = nodes.iter().cycle();
     for Endpoint { pod, outside, .. } in name_servers {
         let Some(outside) = outside else { continue };

@@ -24,7 +24,7 @@ pub(crate) use closed_ports::ClosedPort;
 pub(crate) use connections::BlockedConnection;
 pub(crate) use policy::DNS_PORT;
 
-use crate::analysis::discovery::Found;
+use crate::analysis::discovery::Inventory;
 use crate::clients::connectivity::{Assumptions, Connectivity, Effect, Obstacle, Obstacles, POSITIONS};
 use crate::cluster::Role;
 use crate::cluster::reach::{Access, Reach};
@@ -36,7 +36,7 @@ use topology::Topology;
 /// Returns how clients connect; `None` if there is no broker.
 ///
 /// `trees` are the parsed documents, indexed by `Place::document`. `namespace` applies to objects that name none.
-pub(crate) fn connectivity(inventory: &Found, trees: &[Node], namespace: Option<&str>) -> Option<Connectivity> {
+pub(crate) fn connectivity(inventory: &Inventory, trees: &[Node], namespace: Option<&str>) -> Option<Connectivity> {
     let topology = Topology::new(inventory, trees);
     let (access, assumptions) = access::build(&topology, namespace)?;
     let policies = Policies::new(trees, topology.servers.len());
@@ -45,7 +45,7 @@ pub(crate) fn connectivity(inventory: &Found, trees: &[Node], namespace: Option<
 }
 
 /// Returns the workload indexes of each independent cluster. Empty unless there are several clusters.
-pub(crate) fn clusters(inventory: &Found, trees: &[Node]) -> Vec<Vec<usize>> {
+pub(crate) fn clusters(inventory: &Inventory, trees: &[Node]) -> Vec<Vec<usize>> {
     if inventory.parts.iter().filter(|component| component.role == Role::NameServer).count() < 2 {
         return Vec::new();
     }
@@ -53,7 +53,7 @@ pub(crate) fn clusters(inventory: &Found, trees: &[Node]) -> Vec<Vec<usize>> {
 }
 
 /// Returns the addresses alone, without checking the routes to them.
-pub(crate) fn access(inventory: &Found, trees: &[Node], namespace: Option<&str>) -> Option<Access> {
+pub(crate) fn access(inventory: &Inventory, trees: &[Node], namespace: Option<&str>) -> Option<Access> {
     access::build(&Topology::new(inventory, trees), namespace).map(|(access, _)| access)
 }
 
@@ -78,19 +78,19 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
 }
 
 /// Returns what `rmq addresses --from` answers for each position; `None` if there is no broker.
-pub(crate) fn verdicts(inventory: &Found, trees: &[Node]) -> Option<Vec<Reach>> {
+pub(crate) fn verdicts(inventory: &Inventory, trees: &[Node]) -> Option<Vec<Reach>> {
     let connectivity = connectivity(inventory, trees, None)?;
     Some(POSITIONS.map(|position| connectivity.answer(position).reach).into())
 }
 
 /// Returns the connections between RocketMQ's components that the NetworkPolicies in the input deny, or may deny.
-pub(crate) fn blocked_connections(inventory: &Found, trees: &[Node]) -> Vec<BlockedConnection> {
+pub(crate) fn blocked_connections(inventory: &Inventory, trees: &[Node]) -> Vec<BlockedConnection> {
     let topology = Topology::new(inventory, trees);
     connections::blocked(&topology, &Policies::new(trees, topology.servers.len()))
 }
 
 /// Returns what [`blocked_connections`] returns, and the ports that are closed to all clients.
-pub(crate) fn denied_traffic(inventory: &Found, trees: &[Node]) -> (Vec<BlockedConnection>, Vec<ClosedPort>) {
+pub(crate) fn denied_traffic(inventory: &Inventory, trees: &[Node]) -> (Vec<BlockedConnection>, Vec<ClosedPort>) {
     let topology = Topology::new(inventory, trees);
     let policies = Policies::new(trees, topology.servers.len());
     (connections::blocked(&topology, &policies), closed_ports::all(&topology, &policies))

@@ -212,7 +212,7 @@ impl<'t, 'a> Checks<'t, 'a> {
                         Ok(Hop::Absent)
                     };
                 }
-                Err(match broker.services.iter().find(|service| service.door().is_some()) {
+                Err(match broker.services.iter().find(|service| service.external_exposure().is_some()) {
                     Some(service) => blocks(reasons::WRONG_EXTERNAL_PORT, &service.identity),
                     None if position.is_in_cluster() => unknown(reasons::NOT_EXPOSED, identity),
                     None => blocks(reasons::NOT_EXPOSED, identity),
@@ -290,7 +290,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         self.topology.backends(service).any(|other| {
             let is_same_pod = other.component.workload == server.component.workload && other.ordinal == server.ordinal;
             let has_same_role =
-                self.topology.inventory.parts_of(other.workload).any(|component| component.role == server.role());
+                self.topology.inventory.components_of(other.workload).any(|component| component.role == server.role());
             // A Pod without the named target port is not an endpoint.
             let is_endpoint = port.is_none_or(|port| other.target_port(port).is_some());
             !is_same_pod && is_endpoint && (server.role() == Role::Broker || !has_same_role)

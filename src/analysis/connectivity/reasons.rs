@@ -1,56 +1,56 @@
 //! Why clients cannot connect, or may not, and what to do about it.
 
 use crate::clients::connectivity::Reason;
-use crate::i18n::Said;
+use crate::i18n::Localized;
 
 pub(super) const POLICY_DENIES: Reason = Reason {
-    text: Said(
+    text: Localized(
         "a NetworkPolicy isolates the Pods, and no rule in the input allows these clients",
         "NetworkPolicy 隔离了相关 Pod，且输入中没有规则放行这些客户端",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "add a rule that allows these clients on the ports that `rmq addresses` lists",
         "添加规则，对这些客户端放行 `rmq addresses` 列出的端口",
     )),
 };
 
 pub(super) const POLICY_RESTRICTS: Reason = Reason {
-    text: Said("a NetworkPolicy allows only these clients", "NetworkPolicy 只放行这些客户端"),
+    text: Localized("a NetworkPolicy allows only these clients", "NetworkPolicy 只放行这些客户端"),
     remedy: None,
 };
 
 pub(super) const POLICY_MAY_DENY: Reason = Reason {
-    text: Said(
+    text: Localized(
         "a network policy applies, and its effect depends on labels, addresses or the network plugin",
         "存在网络策略，其效果取决于标签、地址或网络插件",
     ),
-    remedy: Some(Said("test the connections below from a client", "请在客户端上测试下列连接")),
+    remedy: Some(Localized("test the connections below from a client", "请在客户端上测试下列连接")),
 };
 
 pub(super) const POLICY_BETWEEN_COMPONENTS: Reason = Reason {
-    text: Said(
+    text: Localized(
         "a network policy denies, or may deny, a connection between RocketMQ's components",
         "网络策略拒绝或可能拒绝 RocketMQ 组件之间的连接",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "allow DNS and the ports that `rmq addresses` lists between the components",
         "在组件之间放行 DNS 以及 `rmq addresses` 列出的端口",
     )),
 };
 
 pub(super) const POLICY_BEFORE_NAME_SERVERS: Reason = Reason {
-    text: Said(
+    text: Localized(
         "a NetworkPolicy keeps brokers or proxies from reaching the name servers",
         "NetworkPolicy 使 Broker 或 Proxy 无法连接 NameServer",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "allow their DNS queries and their connections to the name servers",
         "放行它们的 DNS 查询以及到 NameServer 的连接",
     )),
 };
 
 pub(super) const SOURCE_RANGES: Reason = Reason {
-    text: Said(
+    text: Localized(
         "the load balancers accept only clients in `loadBalancerSourceRanges`",
         "负载均衡器只接受 `loadBalancerSourceRanges` 范围内的客户端",
     ),
@@ -58,232 +58,244 @@ pub(super) const SOURCE_RANGES: Reason = Reason {
 };
 
 pub(super) const SOURCE_RANGES_FOR_PODS: Reason = Reason {
-    text: Said(
+    text: Localized(
         "Pods connect to brokers through load balancers, whose `loadBalancerSourceRanges` may exclude them",
         "Pod 经由负载均衡器连接 Broker，而 `loadBalancerSourceRanges` 可能不包含 Pod 的地址",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "check that the source ranges include the Pod and node CIDRs",
         "确认来源地址段包含 Pod 和节点的 CIDR",
     )),
 };
 
 pub(super) const EXTERNAL_LOCAL: Reason = Reason {
-    text: Said(
+    text: Localized(
         "with `externalTrafficPolicy: Local`, a node port works only on nodes that run the Pod",
         "设置 `externalTrafficPolicy: Local` 后，节点端口只在运行该 Pod 的节点上可用",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "set `externalTrafficPolicy: Cluster`, or connect to the node that runs the Pod",
         "设置 `externalTrafficPolicy: Cluster`，或连接运行该 Pod 的节点",
     )),
 };
 
 pub(super) const INTERNAL_LOCAL: Reason = Reason {
-    text: Said(
+    text: Localized(
         "with `internalTrafficPolicy: Local`, a Service works only for clients on a node that runs one of its Pods",
         "设置 `internalTrafficPolicy: Local` 后，只有与后端 Pod 同节点的客户端才能访问 Service",
     ),
-    remedy: Some(Said("set `internalTrafficPolicy: Cluster`", "设置 `internalTrafficPolicy: Cluster`")),
+    remedy: Some(Localized("set `internalTrafficPolicy: Cluster`", "设置 `internalTrafficPolicy: Cluster`")),
 };
 
 pub(super) const NO_SERVICE: Reason = Reason {
-    text: Said("no Service in the input selects the Pods of this workload", "输入中没有 Service 选中该工作负载的 Pod"),
-    remedy: Some(Said(
+    text: Localized(
+        "no Service in the input selects the Pods of this workload",
+        "输入中没有 Service 选中该工作负载的 Pod",
+    ),
+    remedy: Some(Localized(
         "add a Service, or make its selector match the Pod labels",
         "添加 Service，或让其选择算符与 Pod 的标签一致",
     )),
 };
 
 pub(super) const WRONG_TARGET_PORT: Reason = Reason {
-    text: Said(
+    text: Localized(
         "the Service does not forward the required TCP port to the port that the server listens on",
         "Service 没有把所需的 TCP 端口转发到服务端监听的端口",
     ),
-    remedy: Some(Said("correct `port` and `targetPort` in the Service", "修正 Service 的 `port` 和 `targetPort`")),
+    remedy: Some(Localized("correct `port` and `targetPort` in the Service", "修正 Service 的 `port` 和 `targetPort`")),
 };
 
 pub(super) const WRONG_EXTERNAL_PORT: Reason = Reason {
-    text: Said(
+    text: Localized(
         "the Service does not expose the broker on the port that it advertises",
         "Service 没有在 Broker 注册的端口上暴露它",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "set `listenPort`, `port`, `targetPort` and any `nodePort` to the same number",
         "把 `listenPort`、`port`、`targetPort` 和 `nodePort`（如有）设为同一个端口",
     )),
 };
 
 pub(super) const NOT_EXPOSED: Reason = Reason {
-    text: Said(
+    text: Localized(
         "the broker advertises an external address, but nothing in the input exposes it there",
         "Broker 注册的是集群外地址，但输入中没有对象在该地址上暴露它",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "select its Pod with a Service of type `NodePort` or `LoadBalancer`, or change `brokerIP1`",
         "用 `NodePort` 或 `LoadBalancer` 类型的 Service 选中其 Pod，或修改 `brokerIP1`",
     )),
 };
 
 pub(super) const OTHER_IP: Reason = Reason {
-    text: Said(
+    text: Localized(
         "`brokerIP1` differs from the IP address of the Service that exposes the broker",
         "`brokerIP1` 与暴露该 Broker 的 Service 的 IP 地址不一致",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "set `brokerIP1` to that address, unless NAT forwards one to the other",
         "除非两者之间有 NAT 转发，否则请把 `brokerIP1` 设为该地址",
     )),
 };
 
 pub(super) const OTHER_BACKENDS: Reason = Reason {
-    text: Said(
+    text: Localized(
         "the Service also selects other Pods, so some connections arrive at the wrong server",
         "Service 还选中了其他 Pod，部分连接会到达错误的服务端",
     ),
-    remedy: Some(Said("narrow the selector of the Service", "缩小 Service 选择算符的范围")),
+    remedy: Some(Localized("narrow the selector of the Service", "缩小 Service 选择算符的范围")),
 };
 
 pub(super) const SHARED_ADDRESS: Reason = Reason {
-    text: Said(
+    text: Localized(
         "several brokers advertise the same address, so clients can arrive at the wrong one",
         "多个 Broker 注册了相同的地址，客户端可能连到错误的 Broker",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "give each broker its own `brokerIP1` or `listenPort`",
         "为每个 Broker 设置不同的 `brokerIP1` 或 `listenPort`",
     )),
 };
 
 pub(super) const INVALID_ADDRESS: Reason = Reason {
-    text: Said(
+    text: Localized(
         "`brokerIP1` is a loopback address or is not a valid host",
         "`brokerIP1` 是回环地址，或不是有效的主机名",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "set `brokerIP1` to the address that clients connect to, without a port",
         "把 `brokerIP1` 设为客户端连接的地址，不带端口",
     )),
 };
 
 pub(super) const UNRESOLVED_NAME: Reason = Reason {
-    text: Said(
+    text: Localized(
         "no Service in the input resolves the name in `brokerIP1` to the Pod of that broker",
         "输入中没有 Service 把 `brokerIP1` 中的名称解析到该 Broker 的 Pod",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "check the name and selector of the Service, and `serviceName` in the StatefulSet",
         "检查 Service 的名称和选择算符，以及 StatefulSet 的 `serviceName`",
     )),
 };
 
 pub(super) const NOT_HEADLESS: Reason = Reason {
-    text: Said(
+    text: Localized(
         "`brokerIP1` is a Pod name, and Kubernetes guarantees DNS records for Pods only with a headless Service",
         "`brokerIP1` 是 Pod 的域名，而 Kubernetes 只保证无头 Service 下的 Pod 有 DNS 记录",
     ),
-    remedy: Some(Said("set `clusterIP: None` in the Service", "在 Service 中设置 `clusterIP: None`")),
+    remedy: Some(Localized("set `clusterIP: None` in the Service", "在 Service 中设置 `clusterIP: None`")),
 };
 
 pub(super) const SHORT_NAME: Reason = Reason {
-    text: Said(
+    text: Localized(
         "the name in `brokerIP1` has no namespace, so it resolves only in the namespace of the broker",
         "`brokerIP1` 中的名称不含命名空间，只能在 Broker 所在的命名空间中解析",
     ),
-    remedy: Some(Said("append `.NAMESPACE.svc` to the name", "在名称后加上 `.NAMESPACE.svc`")),
+    remedy: Some(Localized("append `.NAMESPACE.svc` to the name", "在名称后加上 `.NAMESPACE.svc`")),
 };
 
 pub(super) const UNKNOWN_ADDRESS: Reason = Reason {
-    text: Said("the input does not show which address the broker advertises", "无法从输入中确定 Broker 注册的地址"),
-    remedy: Some(Said(
+    text: Localized(
+        "the input does not show which address the broker advertises",
+        "无法从输入中确定 Broker 注册的地址",
+    ),
+    remedy: Some(Localized(
         "`mqadmin clusterList` shows the addresses of running brokers",
         "`mqadmin clusterList` 可列出运行中的 Broker 的地址",
     )),
 };
 
 pub(super) const UNKNOWN_PORT: Reason = Reason {
-    text: Said("the input does not show which port this server listens on", "无法从输入中确定该服务端监听的端口"),
+    text: Localized("the input does not show which port this server listens on", "无法从输入中确定该服务端监听的端口"),
     remedy: None,
 };
 
 pub(super) const NO_NAME_SERVER: Reason = Reason {
-    text: Said("the input contains no name server for this broker", "输入中没有该 Broker 所用的 NameServer"),
-    remedy: Some(Said("pass the manifests of the name servers too", "请同时提供 NameServer 的清单")),
+    text: Localized("the input contains no name server for this broker", "输入中没有该 Broker 所用的 NameServer"),
+    remedy: Some(Localized("pass the manifests of the name servers too", "请同时提供 NameServer 的清单")),
 };
 
 pub(super) const NO_NAME_SERVER_LIST: Reason = Reason {
-    text: Said(
+    text: Localized(
         "the input configures no name server address for this workload",
         "输入中没有为该工作负载配置 NameServer 地址",
     ),
-    remedy: Some(Said("set `namesrvAddr` or `NAMESRV_ADDR`", "设置 `namesrvAddr` 或 `NAMESRV_ADDR`")),
+    remedy: Some(Localized("set `namesrvAddr` or `NAMESRV_ADDR`", "设置 `namesrvAddr` 或 `NAMESRV_ADDR`")),
 };
 
 pub(super) const DEAD_NAME_SERVER_LIST: Reason = Reason {
-    text: Said(
+    text: Localized(
         "no address in the name server list of this workload leads to a name server",
         "该工作负载的 NameServer 列表中，没有地址能到达 NameServer",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "check `namesrvAddr`, and the name, selector and ports of the name server Service",
         "检查 `namesrvAddr`，以及 NameServer 的 Service 的名称、选择算符和端口",
     )),
 };
 
 pub(super) const NO_REPLICAS: Reason = Reason {
-    text: Said("a required workload has zero replicas", "必需的工作负载副本数为 0"),
-    remedy: Some(Said("set `replicas` to at least 1", "把 `replicas` 设为至少 1")),
+    text: Localized("a required workload has zero replicas", "必需的工作负载副本数为 0"),
+    remedy: Some(Localized("set `replicas` to at least 1", "把 `replicas` 设为至少 1")),
 };
 
 pub(super) const NOT_READY: Reason = Reason {
-    text: Said("the status of a required workload shows no ready Pod", "必需的工作负载的状态显示没有就绪的 Pod"),
-    remedy: Some(Said("check its Pods with `kubectl get pods`", "用 `kubectl get pods` 检查其 Pod")),
+    text: Localized("the status of a required workload shows no ready Pod", "必需的工作负载的状态显示没有就绪的 Pod"),
+    remedy: Some(Localized("check its Pods with `kubectl get pods`", "用 `kubectl get pods` 检查其 Pod")),
 };
 
 pub(super) const NOT_RENDERED: Reason = Reason {
-    text: Said(
+    text: Localized(
         "the values do not render, so their Services and NetworkPolicies were not checked",
         "values 无法渲染，因此没有检查其中的 Service 和 NetworkPolicy",
     ),
-    remedy: Some(Said("fix the errors that `rmq render` reports", "修正 `rmq render` 报告的错误")),
+    remedy: Some(Localized("fix the errors that `rmq render` reports", "修正 `rmq render` 报告的错误")),
 };
 
 pub(super) const INTERNAL_ADDRESS: Reason = Reason {
-    text: Said("the broker advertises an address that only Pods can reach", "Broker 注册的地址只有 Pod 才能访问"),
-    remedy: Some(Said(
+    text: Localized("the broker advertises an address that only Pods can reach", "Broker 注册的地址只有 Pod 才能访问"),
+    remedy: Some(Localized(
         "expose every broker, and set its `brokerIP1` to that address",
         "暴露每个 Broker，并把其 `brokerIP1` 设为对应的地址",
     )),
 };
 
 pub(super) const DEAD_CONTROLLER_LIST: Reason = Reason {
-    text: Said(
+    text: Localized(
         "no address in `controllerAddr` leads to a controller, so no master can be elected",
         "`controllerAddr` 中没有地址能到达控制器，因此无法选出主 Broker",
     ),
-    remedy: Some(Said(
+    remedy: Some(Localized(
         "check the name and selector of the controller Service",
         "检查控制器的 Service 的名称和选择算符",
     )),
 };
 
 pub(super) const NODE_DNS: Reason = Reason {
-    text: Said(
+    text: Localized(
         "Pods on the host network use the DNS of the node, which may not resolve the name servers",
         "使用主机网络的 Pod 通过节点的 DNS 解析域名，可能无法解析 NameServer",
     ),
-    remedy: Some(Said("set `dnsPolicy: ClusterFirstWithHostNet`", "设置 `dnsPolicy: ClusterFirstWithHostNet`")),
+    remedy: Some(Localized("set `dnsPolicy: ClusterFirstWithHostNet`", "设置 `dnsPolicy: ClusterFirstWithHostNet`")),
 };
 
 pub(super) const POLICY_BEFORE_BROKERS: Reason = Reason {
-    text: Said("a NetworkPolicy keeps the proxies from reaching the brokers", "NetworkPolicy 使 Proxy 无法连接 Broker"),
-    remedy: Some(Said("allow connections from the proxies to the brokers", "放行 Proxy 到 Broker 的连接")),
+    text: Localized(
+        "a NetworkPolicy keeps the proxies from reaching the brokers",
+        "NetworkPolicy 使 Proxy 无法连接 Broker",
+    ),
+    remedy: Some(Localized("allow connections from the proxies to the brokers", "放行 Proxy 到 Broker 的连接")),
 };
 
 pub(super) const PARTIAL_NAME_SERVER_LIST: Reason = Reason {
-    text: Said(
+    text: Localized(
         "the broker registers with only some name servers, so clients that query another one find no route",
         "Broker 只向部分 NameServer 注册，查询其他 NameServer 的客户端得不到路由",
     ),
-    remedy: Some(Said("list every name server Pod in `namesrvAddr`", "在 `namesrvAddr` 中列出每个 NameServer Pod")),
+    remedy: Some(Localized(
+        "list every name server Pod in `namesrvAddr`",
+        "在 `namesrvAddr` 中列出每个 NameServer Pod",
+    )),
 };

@@ -3,28 +3,34 @@
 use std::borrow::Cow;
 
 use crate::analysis::discovery::{
-    Config, ELECTING, Environment, Found, Labels, Listens, POD_NAME, Part, Service, ServicePort, Workload,
+    Config, DiscoveredComponent, ELECTION_KEYS, Environment, Inventory, Labels, ListenPorts, POD_NAME, Service,
+    ServicePort, Workload,
 };
 use crate::cluster::{Listener, Role};
 use crate::rocketmq::ports;
 
 /// A process in one Pod of a StatefulSet, or in all the interchangeable Pods of another workload.
 pub(super) struct Server<'a> {
-    inventory: &'a Found,
-    pub(super) component: &'a Part,
+    inventory: &'a Inventory,
+    pub(super) component: &'a DiscoveredComponent,
     pub(super) workload: &'a Workload,
     pub(super) ordinal: u32,
     /// The Services that select the Pod; those that select only this Pod come first.
     pub(super) services: Vec<&'a Service>,
     /// The ports from its configuration or, if that is unknown, the default ports that its container declares.
-    ports: Listens,
+    ports: ListenPorts,
     /// False if the manifests do not contain its configuration.
     pub(super) is_config_known: bool,
 }
 
 impl<'a> Server<'a> {
-    pub(super) fn new(inventory: &'a Found, component: &'a Part, workload: &'a Workload, ordinal: u32) -> Self {
-        let listens = inventory.listens(component, ordinal);
+    pub(super) fn new(
+        inventory: &'a Inventory,
+        component: &'a DiscoveredComponent,
+        workload: &'a Workload,
+        ordinal: u32,
+    ) -> Self {
+        let listens = inventory.listen_ports(component, ordinal);
         let is_config_known = listens.is_some();
         let mut server =
             Self { inventory, component, workload, ordinal, services: Vec::new(), ports: Vec::new(), is_config_known };
@@ -64,7 +70,7 @@ impl<'a> Server<'a> {
 
     /// Returns the container port that a Service port targets.
     pub(super) fn target_port(&self, port: &ServicePort) -> Option<u16> {
-        self.component.container.as_ref()?.port_behind(port)
+        self.component.container.as_ref()?.target_port(port)
     }
 
     pub(super) fn environment(&self) -> Option<&'a Environment> {
@@ -92,7 +98,7 @@ impl<'a> Server<'a> {
 
     /// Returns true for a broker whose group elects its master.
     pub(super) fn is_elected(&self) -> bool {
-        ELECTING.iter().any(|key| self.is_enabled(key))
+        ELECTION_KEYS.iter().any(|key| self.is_enabled(key))
     }
 
     /// Returns true for a broker that is configured as a slave.
@@ -141,8 +147,8 @@ impl<'a> Server<'a> {
         rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
     }
 
-    /// Returns the ports that [`Found::listens`] does not cover.
-    fn inferred_ports(&self) -> Listens {
+    /// Returns the ports that [`Inventory::listen_ports`] does not cover.
+    fn inferred_ports(&self) -> ListenPorts {
         let declared =
             || self.component.container.iter().flat_map(|container| &container.ports).map(|(_, port)| **port);
         let port = |listener: Listener, key: &str, default: u16| {

@@ -14,7 +14,7 @@ fn blocked(text: &str) -> Vec<String> {
     let (mut finder, mut trees) = (Finder::default(), Vec::new());
     for document in documents::split(file, text).unwrap() {
         let tree = document.read().unwrap();
-        finder.look(trees.len(), &document, &tree);
+        finder.add_document(trees.len(), &document, &tree);
         trees.push(tree);
     }
     let inventory = finder.finish(&mut |number| trees.get(number).cloned());

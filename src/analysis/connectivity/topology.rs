@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::server::{Server, has_placeholder};
-use crate::analysis::discovery::{Found, Place, Service, ServicePort, Workload, is_rendered};
+use crate::analysis::discovery::{Inventory, ObjectPath, Service, ServicePort, Workload, is_rendered};
 use crate::cluster::Role;
 use crate::yaml::Node;
 
@@ -14,14 +14,14 @@ pub(super) const MAX_FAN_OUT: usize = 32;
 const MAX_SERVERS: usize = 20_000;
 
 pub(super) struct Topology<'a> {
-    pub(super) inventory: &'a Found,
+    pub(super) inventory: &'a Inventory,
     pub(super) trees: &'a [Node],
     pub(super) servers: Vec<Server<'a>>,
     pub(super) has_name_servers: bool,
     /// The indexes of the servers that each Service selects.
-    backends: BTreeMap<&'a Place, Vec<usize>>,
+    backends: BTreeMap<&'a ObjectPath, Vec<usize>>,
     /// The same for the Pods of StatefulSets, by Pod name.
-    pods: BTreeMap<(&'a Place, String), Vec<usize>>,
+    pods: BTreeMap<(&'a ObjectPath, String), Vec<usize>>,
     /// Services by name, then by namespace.
     services: BTreeMap<&'a str, BTreeMap<Option<&'a str>, &'a Service>>,
 }
@@ -47,7 +47,7 @@ pub(super) enum Resolution {
 }
 
 impl<'a> Topology<'a> {
-    pub(super) fn new(inventory: &'a Found, trees: &'a [Node]) -> Self {
+    pub(super) fn new(inventory: &'a Inventory, trees: &'a [Node]) -> Self {
         let (backends, pods, services) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
         let has_name_servers = inventory.parts.iter().any(|component| component.role == Role::NameServer);
         let mut topology = Self { inventory, trees, servers: Vec::new(), has_name_servers, backends, pods, services };
@@ -72,7 +72,7 @@ impl<'a> Topology<'a> {
             list.extend((list.len() < MAX_FAN_OUT).then_some(service));
         }
         for (component, ordinal) in
-            inventory.parts_of(workload).flat_map(|component| (0..count).map(move |ordinal| (component, ordinal)))
+            inventory.components_of(workload).flat_map(|component| (0..count).map(move |ordinal| (component, ordinal)))
         {
             let (index, mut server) = (self.servers.len(), Server::new(inventory, component, workload, ordinal));
             server.services = own.get(&ordinal).into_iter().flatten().chain(&shared).copied().collect();
@@ -97,7 +97,7 @@ impl<'a> Topology<'a> {
     }
 
     /// Returns the parsed object at a path in the input.
-    pub(super) fn object(&self, place: &Place) -> Option<&'a Node> {
+    pub(super) fn object(&self, place: &ObjectPath) -> Option<&'a Node> {
         self.trees.get(place.document)?.at(&place.path)
     }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::cluster::Role;
-use crate::cluster::reach::{Access, Endpoint, Outside};
+use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
 
 /// Merges the access that values declare with that of their manifests before and after the patches.
 pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Access {
@@ -64,7 +64,11 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
         let outside = match (&from_values.outside, &before.outside, &after.outside) {
             (from_values, before, after) if before == after => from_values.clone(),
             (Some(from_values), Some(before), Some(after)) if before.address == after.address => {
-                Some(Outside { at: from_values.at.clone(), address: from_values.address.clone(), ..after.clone() })
+                Some(ExternalEndpoint {
+                    at: from_values.at.clone(),
+                    address: from_values.address.clone(),
+                    ..after.clone()
+                })
             }
             _ => after.outside.clone(),
         };

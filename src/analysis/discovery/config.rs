@@ -1,21 +1,21 @@
 //! Config files in `ConfigMaps`.
 
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{LazyLock, OnceLock};
 
-use super::{Found, Part, Place};
+use super::{DiscoveredComponent, Inventory, ObjectPath};
 use crate::cluster::Fact;
 use crate::cluster::Role;
 use crate::k8s::documents::Identity;
 use crate::rocketmq::properties::{self, Entry as Setting};
-use crate::yaml::{Mapping, Node, base64};
+use crate::yaml::{Mapping, Node, from_base64};
 
 /// A `ConfigMap` that a RocketMQ component uses.
 #[derive(Clone, Debug)]
 pub struct ConfigMap {
     /// Its position in the input.
-    pub place: Place,
+    pub place: ObjectPath,
     /// Its namespace and name.
     pub identity: Identity,
     /// The entries of `data`, then those of `binaryData` that decode to text.
@@ -55,7 +55,7 @@ pub(crate) struct JsonError {
 /// Identifies a config file by its `ConfigMap` and its entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FileId {
-    /// The index in [`Found::config_maps`].
+    /// The index in [`Inventory::config_maps`].
     pub map: usize,
     /// The index in [`ConfigMap::entries`].
     pub entry: usize,
@@ -83,7 +83,7 @@ pub enum Config {
     /// One file for all Pods, or one file for each Pod ordinal.
     Files(Vec<FileId>),
     /// A file that the manifests do not determine, with the reason as a clause.
-    Unknown(Sentence),
+    Unknown(Message),
 }
 
 /// The keys that identify the role of a config file. Keys that several roles read are omitted.
@@ -161,14 +161,14 @@ impl ConfigMap {
     /// Returns true for an object that has the fields of a `ConfigMap`, but no `kind`.
     pub(crate) fn lacks_kind(node: &Node) -> bool {
         let is_field = |key: &str| ["apiVersion", "kind", "metadata", "data", BINARY, "immutable"].contains(&key);
-        let is_text = |entry: &crate::yaml::Entry| entry.value.as_word().is_some();
+        let is_text = |entry: &crate::yaml::Entry| entry.value.scalar_to_string().is_some();
         node.get("kind").and_then(Node::as_str).is_none_or(str::is_empty)
             && node.get("data").and_then(Node::as_mapping).is_some_and(|data| data.iter().all(is_text))
             && node.as_mapping().is_some_and(|fields| fields.iter().all(|entry| is_field(&entry.key)))
     }
 
     /// Reads a `ConfigMap`.
-    pub fn of(place: Place, identity: Identity, node: &Node) -> Self {
+    pub fn new(place: ObjectPath, identity: Identity, node: &Node) -> Self {
         let entries = |field: &str| node.get(field).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
         let text = |field: &'static str, entry: &crate::yaml::Entry, value: String| {
             let location = entry.value.location;
@@ -179,7 +179,7 @@ impl ConfigMap {
         // `kubectl create configmap --from-file` uses `binaryData` for a file that is not UTF-8, even if only a comment
         // is not.
         let decoded = |entry: &crate::yaml::Entry| {
-            let bytes = base64(entry.value.as_str()?).filter(|bytes| !bytes.contains(&0))?;
+            let bytes = from_base64(entry.value.as_str()?).filter(|bytes| !bytes.contains(&0))?;
             Some(text(BINARY, entry, String::from_utf8_lossy(&bytes).into_owned()))
         };
         let binary = |entry: &crate::yaml::Entry| Some((entry.key.clone(), entry.value.as_str()?.to_owned()));
@@ -263,7 +263,7 @@ impl ConfigText {
         }
         let line = |key: &str| first_lines.get(key).copied().unwrap_or(1);
         let entries = node.iter().filter_map(Node::as_mapping).flat_map(Mapping::iter);
-        let value = |node: &Node| node.as_word().unwrap_or_else(|| "{}".to_owned());
+        let value = |node: &Node| node.scalar_to_string().unwrap_or_else(|| "{}".to_owned());
         entries.map(|entry| (line(&entry.key), entry.key.clone(), value(&entry.value))).collect()
     }
 
@@ -273,7 +273,7 @@ impl ConfigText {
             Content::Properties(settings) => {
                 settings.iter().rev().find(|setting| setting.key == key).map(|setting| setting.value.clone())
             }
-            Content::Json(node) => node.as_ref().ok()?.get(key)?.as_word(),
+            Content::Json(node) => node.as_ref().ok()?.get(key)?.scalar_to_string(),
         }
     }
 
@@ -283,7 +283,7 @@ impl ConfigText {
     }
 
     /// Returns the role that this config file is for, with the keys that identify it.
-    pub fn telling_keys(&self) -> Option<(Role, Vec<String>)> {
+    pub fn identifying_keys(&self) -> Option<(Role, Vec<String>)> {
         let keys = self.keys();
         let matches_for = |(role, identifying): &(Role, &[&str])| {
             let matches: Vec<String> =
@@ -308,7 +308,7 @@ pub(super) fn is_true(value: &str) -> bool {
     value.eq_ignore_ascii_case("true")
 }
 
-impl Found {
+impl Inventory {
     /// Returns a config file.
     pub fn file(&self, id: FileId) -> Option<&ConfigText> {
         if id == FileId::SHIPPED {
@@ -323,7 +323,7 @@ impl Found {
     }
 
     /// Returns the value of a key if all Pods of a component have the same; `None` if they differ or it is unknown.
-    pub fn common_setting(&self, component: &Part, key: &str) -> Option<String> {
+    pub fn common_setting(&self, component: &DiscoveredComponent, key: &str) -> Option<String> {
         let Config::Files(files) = &component.config else { return None };
         let mut values = files.iter().map(|file| self.setting(*file, key));
         let first = values.next()??;
@@ -334,11 +334,11 @@ impl Found {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::k8s::documents::{has_settings, is_foreign};
+    use crate::k8s::documents::{is_unrelated, may_contain_config_file};
 
     fn identify(text: &str) -> Option<(Role, usize)> {
         let fact = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
-        let identified = ConfigText::new("a", fact).telling_keys()?;
+        let identified = ConfigText::new("a", fact).identifying_keys()?;
         Some((identified.0, identified.1.len()))
     }
 
@@ -368,7 +368,7 @@ mod tests {
             ("YWI9MQ", None),
             ("Y_I9", None),
         ] {
-            assert_eq!(base64(text).as_deref(), want, "{text}");
+            assert_eq!(from_base64(text).as_deref(), want, "{text}");
         }
     }
 
@@ -378,7 +378,10 @@ mod tests {
             for (index, first) in keys.iter().enumerate() {
                 for second in keys.iter().skip(index + 1) {
                     let text = format!("{first}=\n{second}=\n");
-                    assert!(!is_foreign(text.as_bytes()) || has_settings(text.as_bytes()), "{role:?}: {text}");
+                    assert!(
+                        !is_unrelated(text.as_bytes()) || may_contain_config_file(text.as_bytes()),
+                        "{role:?}: {text}"
+                    );
                 }
             }
         }

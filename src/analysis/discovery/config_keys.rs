@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::{Deref, Range};
 
 use super::config::is_true;
-use super::{Config, ConfigText, Found, Part};
+use super::{Config, ConfigText, DiscoveredComponent, Inventory};
 use crate::cluster::model::Known;
 use crate::cluster::{ConfigEntry, Fact};
 use crate::diagnostic::source::{Location, Sources, Span};
@@ -24,26 +24,26 @@ impl Entries {
         self.0.iter().filter(move |entry| entry.key.value == key).map(|entry| &entry.value)
     }
 
-    pub(crate) fn says(&self, key: &str) -> Option<&str> {
+    pub(crate) fn value(&self, key: &str) -> Option<&str> {
         self.get(key).map(|entry| entry.value.trim())
     }
 
     pub(crate) fn number(&self, key: &str) -> Option<u32> {
-        self.says(key)?.parse().ok()
+        self.value(key)?.parse().ok()
     }
 
     /// Returns the entry for a key if its value is `true`.
-    pub(crate) fn switch(&self, key: &str) -> Option<&ConfigEntry> {
+    pub(crate) fn enabled_entry(&self, key: &str) -> Option<&ConfigEntry> {
         self.get(key).filter(|entry| is_true(&entry.value))
     }
 
     pub(crate) fn is_on(&self, key: &str) -> bool {
-        self.switch(key).is_some()
+        self.enabled_entry(key).is_some()
     }
 
     /// Returns true if controllers or DLedger elect the master and decide the replication quorum.
     pub(crate) fn is_elected(&self) -> bool {
-        ELECTING.iter().any(|key| self.is_on(key))
+        ELECTION_KEYS.iter().any(|key| self.is_on(key))
     }
 }
 
@@ -56,7 +56,7 @@ impl Deref for Entries {
 }
 
 /// The keys that enable master election.
-pub(crate) const ELECTING: [&str; 2] = ["enableControllerMode", "enableDLegerCommitLog"];
+pub(crate) const ELECTION_KEYS: [&str; 2] = ["enableControllerMode", "enableDLegerCommitLog"];
 
 /// Returns the distinct entries in the config files of a component. The files of its Pods are mostly identical.
 ///
@@ -65,7 +65,7 @@ pub(crate) const ELECTING: [&str; 2] = ["enableControllerMode", "enableDLegerCom
 /// # Errors
 ///
 /// Why the file is unknown, as a clause.
-pub(crate) fn entries(inventory: &Found, sources: &Sources, component: &Part) -> Known<Entries> {
+pub(crate) fn entries(inventory: &Inventory, sources: &Sources, component: &DiscoveredComponent) -> Known<Entries> {
     let (files, is_template) = (component.likely_files(), matches!(component.config, Config::Unknown(_)));
     if let (Config::Unknown(why), []) = (&component.config, files) {
         return Err(why.clone());

@@ -6,11 +6,11 @@ use super::files::Files;
 use super::home;
 use super::layout;
 use super::shell;
-use super::start::{Program, Start};
+use super::start::{Program, StartCommand};
 use super::variables::Variables;
-use super::volume::{self, Mount, Mounted, POD, Volume};
+use super::volume::{self, FileSource, Mount, POD_NAME_PLACEHOLDER, Volume};
 use super::{Environment, Image, ServicePort, TargetPort, Variable, Workload};
-use crate::cluster::naming::{CONFIG_DIR, JOINED_CONFIG_DIR};
+use crate::cluster::naming::{CONFIG_DIR, MERGED_CONFIG_DIR};
 use crate::cluster::{Fact, Memory, Role};
 use crate::k8s::view::{self, PodSpec};
 use crate::yaml::{FieldPath, Node, Value};
@@ -25,7 +25,7 @@ pub struct Container {
     /// Its image.
     pub image: Option<Fact<Image>>,
     /// Its parsed command.
-    pub start: Start,
+    pub start: StartCommand,
     /// Its arguments and environment variables.
     pub environment: Environment,
     /// The ports that it declares, with their names.
@@ -61,7 +61,7 @@ pub struct Container {
 pub(super) enum ConfigArg {
     /// No config file.
     None,
-    /// Candidate pairs of `ConfigMap` name and key. [`POD`] in a key is a placeholder for the Pod name.
+    /// Candidate pairs of `ConfigMap` name and key. [`POD_NAME_PLACEHOLDER`] in a key is a placeholder for the Pod name.
     Keys(Vec<(String, String)>),
     /// The default `broker.conf` in the official image.
     Shipped,
@@ -87,12 +87,13 @@ pub(super) struct PodContext<'a> {
 impl Container {
     /// Reads the container at `path`.
     pub(super) fn new(node: view::Container<'_>, path: FieldPath, pod: &PodContext<'_>) -> Self {
-        let mut variables = Variables::of(&node);
+        let mut variables = Variables::from_container(&node);
         let name = node.name().unwrap_or_default().to_owned();
         let image_node = node.get("image").filter(|image| image.as_str().is_some());
-        let image = image_node
-            .map(|image| fact(Image::of(image.as_str().unwrap_or_default()), &path.clone().key("image"), image));
-        let start = Start::of(&node, |word| variables.expanded(word));
+        let image = image_node.map(|image| {
+            fact(Image::from_reference(image.as_str().unwrap_or_default()), &path.clone().key("image"), image)
+        });
+        let start = StartCommand::from_container(&node, |word| variables.expanded(word));
         let mounts = volume::mounts(&node, |text| variables.expanded(text));
         let ports = declared_ports(node, &path);
         let installed = layout::installed(node, &mounts, image.as_deref());
@@ -105,7 +106,7 @@ impl Container {
         let image_default =
             || installed.as_deref().or_else(|| variables.get("ROCKETMQ_HOME")).map(|home| format!("{home}/bin"));
         let starts_in = node.get("workingDir").and_then(Node::as_str).map(str::to_owned).or_else(image_default);
-        variables.preset("HOSTNAME", POD);
+        variables.preset("HOSTNAME", POD_NAME_PLACEHOLDER);
         if let Some(installed) = installed {
             variables.preset("ROCKETMQ_HOME", installed);
         }
@@ -165,7 +166,7 @@ impl Container {
     }
 
     /// Returns the container port that a Service port targets.
-    pub(crate) fn port_behind(&self, port: &ServicePort) -> Option<u16> {
+    pub(crate) fn target_port(&self, port: &ServicePort) -> Option<u16> {
         match &port.target {
             TargetPort::Number(number) => Some(*number),
             TargetPort::Name(name) => self.named_port(name),
@@ -173,7 +174,7 @@ impl Container {
     }
 
     /// Returns true for an official image, or a mirror of one with the same name.
-    pub fn is_copy(&self) -> bool {
+    pub fn is_official_or_mirror(&self) -> bool {
         self.image.as_ref().is_some_and(|image| image.is_official() || image.name == "rocketmq")
     }
 
@@ -214,11 +215,11 @@ impl Container {
     }
 
     /// Returns the working directory of a program: that of the container, after any `cd` commands before the program.
-    pub fn folder(&self, program: &Program) -> Option<String> {
+    pub fn working_directory(&self, program: &Program) -> Option<String> {
         let line = self.start.line.as_ref().map_or("", |line| &line.text);
         let commands = shell::read(line).commands;
         let before = commands.iter().take_while(|command| command.range.end <= program.range.start);
-        before.fold(self.starts_in.clone(), |directory, command| volume::entered(directory, &command.words))
+        before.fold(self.starts_in.clone(), |directory, command| volume::directory_after(directory, &command.words))
     }
 
     fn target(&self, program: &Program, variables: &Variables, volumes: &[Volume]) -> ConfigArg {
@@ -237,10 +238,11 @@ impl Container {
         let unknown = |why, can_be_mounted: bool| {
             if can_be_mounted { ConfigArg::Unknown(why) } else { ConfigArg::Elsewhere(why) }
         };
-        let Some(path) = volume::absolute(&path, self.folder(program).as_deref()) else {
+        let Some(path) = volume::absolute(&path, self.working_directory(program).as_deref()) else {
             let can_be_mounted =
                 is_prepared || self.mounts.iter().any(|mount| layout::may_match_mount(&mount.path, &path));
-            let is_default_file = self.is_copy() && program.role == Role::Broker && path.ends_with("conf/broker.conf");
+            let is_default_file =
+                self.is_official_or_mirror() && program.role == Role::Broker && path.ends_with("conf/broker.conf");
             return if is_default_file && !can_be_mounted {
                 ConfigArg::Shipped
             } else {
@@ -248,18 +250,18 @@ impl Container {
             };
         };
         // `rmq` merges Secrets into a copy of the config file. The original is in the ConfigMap, under the same name.
-        let path = path.strip_prefix(JOINED_CONFIG_DIR).map_or(path.clone(), |file| format!("{CONFIG_DIR}{file}"));
+        let path = path.strip_prefix(MERGED_CONFIG_DIR).map_or(path.clone(), |file| format!("{CONFIG_DIR}{file}"));
         match volume::file_at(volumes, &self.mounts, &path) {
-            Mounted::ConfigMaps(maps, file) => {
+            FileSource::ConfigMaps(maps, file) => {
                 let keys = maps.iter().filter_map(|map| Some((map.name.clone(), map.key(&file)?.to_owned())));
                 ConfigArg::Keys(keys.collect())
             }
-            Mounted::Volume(_) => ConfigArg::Unknown(IN_OTHER_VOLUME),
-            Mounted::Image if program.role == Role::Broker && !is_prepared && layout::is_shipped(&path) => {
+            FileSource::Volume(_) => ConfigArg::Unknown(IN_OTHER_VOLUME),
+            FileSource::Image if program.role == Role::Broker && !is_prepared && layout::is_shipped(&path) => {
                 ConfigArg::Shipped
             }
-            Mounted::Image if !is_prepared && self.image_lacks(&path) => ConfigArg::Missing(IN_IMAGE),
-            Mounted::Image => unknown(IN_IMAGE, is_prepared),
+            FileSource::Image if !is_prepared && self.image_lacks(&path) => ConfigArg::Missing(IN_IMAGE),
+            FileSource::Image => unknown(IN_IMAGE, is_prepared),
         }
     }
 }
@@ -277,7 +279,7 @@ fn declared_ports(node: view::Container<'_>, path: &FieldPath) -> Vec<(Option<St
 }
 
 fn host_port(port: &Node) -> Option<(u16, u16)> {
-    let number = |field| port.get(field)?.as_word()?.parse().ok().filter(|number| *number > 0);
+    let number = |field| port.get(field)?.scalar_to_string()?.parse().ok().filter(|number| *number > 0);
     number("containerPort").zip(number("hostPort"))
 }
 

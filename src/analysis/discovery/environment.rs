@@ -42,7 +42,7 @@ impl Environment {
     pub(super) fn new(node: view::Container<'_>, path: &FieldPath) -> Self {
         let path = path.to_string();
         let text = |field: String, node: &Node| {
-            Some(Fact { value: node.as_word()?, field, location: node.location, section: None })
+            Some(Fact { value: node.scalar_to_string()?, field, location: node.location, section: None })
         };
         let words = [("command", node.command()), ("args", node.args())]
             .into_iter()
@@ -51,16 +51,18 @@ impl Environment {
         let variable = |(index, entry): (usize, &Node)| {
             let source = entry.get("valueFrom").and_then(|source| source.get("configMapKeyRef"));
             Some(Variable {
-                name: entry.get("name")?.as_word()?,
+                name: entry.get("name")?.scalar_to_string()?,
                 value: entry.get("value").and_then(|value| text(format!("{path}.env[{index}].value"), value)),
                 location: entry.location,
-                reference: source.and_then(|source| source.get("name")?.as_word().zip(source.get("key")?.as_word())),
+                reference: source.and_then(|source| {
+                    source.get("name")?.scalar_to_string().zip(source.get("key")?.scalar_to_string())
+                }),
             })
         };
         let sources = node.items("envFrom");
         let unprefixed = sources.iter().filter(|source| source.get("prefix").is_none());
         let maps: Vec<String> =
-            unprefixed.filter_map(|source| source.get("configMapRef")?.get("name")?.as_word()).collect();
+            unprefixed.filter_map(|source| source.get("configMapRef")?.get("name")?.scalar_to_string()).collect();
         Self {
             words: words.collect(),
             variables: node.env().iter().enumerate().filter_map(variable).collect(),

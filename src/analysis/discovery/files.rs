@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use super::by_namespace::ByNamespace;
 use super::config::{Config, ConfigMap, ConfigText, FileId};
 use super::container::{ConfigArg, Container};
-use super::volume::{POD, Volume};
+use super::volume::{POD_NAME_PLACEHOLDER, Volume};
 use super::{Role, Workload};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 /// A config file, with its role and the keys that identify the role.
 pub(super) type CandidateFile = (Role, FileId, Vec<String>);
@@ -42,7 +42,7 @@ impl<'a> Files<'a> {
         let candidates = |(map, config_map): (usize, &ConfigMap)| {
             let entries = config_map.entries.iter().enumerate();
             let file = |(entry, text): (usize, &ConfigText)| {
-                text.telling_keys().map(|(role, keys)| (role, FileId { map, entry }, keys))
+                text.identifying_keys().map(|(role, keys)| (role, FileId { map, entry }, keys))
             };
             entries.filter_map(file).collect()
         };
@@ -60,7 +60,7 @@ impl<'a> Files<'a> {
         let mut mounted: Vec<MountedKeys> = Vec::new();
         for mount in container.mounts.iter().chain(&container.init_mounts) {
             for source in workload.volume(mount).into_iter().flat_map(Volume::config_maps) {
-                let keys = source.shown(mount).map(|keys| keys.into_iter().map(str::to_owned).collect());
+                let keys = source.exposed_keys(mount).map(|keys| keys.into_iter().map(str::to_owned).collect());
                 mounted.push((workload.identity.namespace.clone(), source.name.clone(), keys));
             }
         }
@@ -112,21 +112,23 @@ impl<'a> Files<'a> {
             }
             ConfigArg::Keys(keys) => keys,
         };
-        let is_per_pod = keys.iter().any(|(_, key)| key.contains(POD));
+        let is_per_pod = keys.iter().any(|(_, key)| key.contains(POD_NAME_PLACEHOLDER));
         if is_per_pod && !workload.is_stateful() {
             return Config::Unknown("it is named like the Pod, and these Pods have no names that stay".into());
         }
         let pods = if is_per_pod { workload.pods() } else { 1 };
         let file = |ordinal: u32| {
-            let for_pod = |key: &str| key.replace(POD, &workload.pod_name(ordinal));
+            let for_pod = |key: &str| key.replace(POD_NAME_PLACEHOLDER, &workload.pod_name(ordinal));
             keys.iter().find_map(|(map, key)| self.file(workload, map, &for_pod(key)))
         };
         let missing = || {
             let exists = |(name, _): &&(String, String)| self.names.count(name) > 0;
             let names: Vec<&str> = keys.iter().map(|(map, _)| map.as_str()).collect();
             Config::Unknown(match keys.iter().find(exists) {
-                Some((map, key)) => say!("ConfigMap {} has no `{}`", map, key.replace(POD, &workload.pod_name(0))),
-                None => say!("ConfigMap {} is not in the stream", names.join(", ")),
+                Some((map, key)) => {
+                    msg!("ConfigMap {} has no `{}`", map, key.replace(POD_NAME_PLACEHOLDER, &workload.pod_name(0)))
+                }
+                None => msg!("ConfigMap {} is not in the stream", names.join(", ")),
             })
         };
         (0..pods).map(file).collect::<Option<Vec<FileId>>>().map_or_else(missing, Config::Files)

@@ -1,11 +1,11 @@
 //! Determines which Pods are replicas of one another.
 
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::config::is_true;
-use super::volume::POD;
-use super::{Config, ELECTING, FileId, Found, Part, Role, Workload};
+use super::volume::POD_NAME_PLACEHOLDER;
+use super::{Config, DiscoveredComponent, ELECTION_KEYS, FileId, Inventory, Role, Workload};
 
 /// The namespace and name of a broker group. The name is `None` if it is unknown.
 type GroupKey = (Option<String>, Option<String>);
@@ -14,7 +14,7 @@ const SAME_IDENTITY: &str = "its Pods read one file with one `brokerId`, so that
 
 /// A broker group whose replicas are split across several workloads.
 #[derive(Clone, Debug)]
-pub struct Spread<'a> {
+pub struct SplitGroup<'a> {
     /// The workloads, in input order.
     pub workloads: Vec<&'a Workload>,
     /// False if their `brokerName` is unknown, so that they only may be one group.
@@ -29,12 +29,12 @@ pub enum Membership {
     /// Each Pod has its own group name. `None` means that the name defaults to the Pod name.
     Each(Vec<Option<String>>),
     /// Unknown, with the reason as a clause.
-    Unknown(Sentence),
+    Unknown(Message),
 }
 
-impl Found {
+impl Inventory {
     /// Returns the groups that the Pods of a broker belong to.
-    pub fn membership(&self, broker: &Part, workload: &Workload) -> Membership {
+    pub fn membership(&self, broker: &DiscoveredComponent, workload: &Workload) -> Membership {
         if self.is_whole_raft_group(broker, workload) {
             return Membership::Together(workload.identity.key());
         }
@@ -51,15 +51,16 @@ impl Found {
             },
             Config::Unknown(why) => match self.name_without_config(broker) {
                 Some(name) => Membership::Together(name),
-                None => Membership::Unknown(say!("the config file with `brokerName` is not known: {}", why)),
+                None => Membership::Unknown(msg!("the config file with `brokerName` is not known: {}", why)),
             },
         }
     }
 
     /// Returns the `brokerName` from an environment variable or a config template, for an unknown config file.
-    fn name_without_config(&self, broker: &Part) -> Option<String> {
+    fn name_without_config(&self, broker: &DiscoveredComponent) -> Option<String> {
         let container = broker.container.as_ref()?;
-        let is_literal = |name: &String| !name.is_empty() && !name.contains(['{', '$', '<', '%', '@', POD]);
+        let is_literal =
+            |name: &String| !name.is_empty() && !name.contains(['{', '$', '<', '%', '@', POD_NAME_PLACEHOLDER]);
         if container.broker_name.is_some() {
             return container.broker_name.clone().filter(is_literal);
         }
@@ -70,9 +71,9 @@ impl Found {
     }
 
     /// Returns true if the config file or environment variables make this Pod a slave.
-    pub fn is_replica(&self, broker: &Part, ordinal: u32) -> bool {
+    pub fn is_replica(&self, broker: &DiscoveredComponent, ordinal: u32) -> bool {
         let setting = |key| {
-            let from_env = broker.told(key).map(str::to_owned);
+            let from_env = broker.env_setting(key).map(str::to_owned);
             from_env
                 .or_else(|| self.pod_setting(broker, ordinal, key))
                 .or_else(|| broker.templates().iter().find_map(|file| self.setting(*file, key)))
@@ -92,12 +93,14 @@ impl Found {
     }
 
     /// As [`Self::group`], with a translatable error.
-    pub(crate) fn group_of<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, Sentence> {
-        if self.parts_of(workload).any(|component| matches!(component.role, Role::NameServer | Role::Controller)) {
+    pub(crate) fn group_of<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, Message> {
+        if self.components_of(workload).any(|component| matches!(component.role, Role::NameServer | Role::Controller)) {
             return Ok(vec![workload]);
         }
-        let broker =
-            self.parts_of(workload).find(|component| component.role == Role::Broker).ok_or("it runs no brokers")?;
+        let broker = self
+            .components_of(workload)
+            .find(|component| component.role == Role::Broker)
+            .ok_or("it runs no brokers")?;
         if self.is_whole_raft_group(broker, workload) {
             return Ok(vec![workload]);
         }
@@ -105,10 +108,10 @@ impl Found {
     }
 
     /// Returns a key for the cluster and the group that all Pods of a broker belong to.
-    pub(super) fn group_name(&self, broker: &Part) -> Result<String, Sentence> {
+    pub(super) fn group_name(&self, broker: &DiscoveredComponent) -> Result<String, Message> {
         match &broker.config {
             Config::None => Err("no config file sets `brokerName`, so that each Pod is a group of its own".into()),
-            Config::Unknown(why) => Err(say!("the config file with `brokerName` is not known: {}", why)),
+            Config::Unknown(why) => Err(msg!("the config file with `brokerName` is not known: {}", why)),
             Config::Files(files) => match self.common_setting(broker, "brokerName") {
                 Some(_) if self.shares_one_identity(broker, files) => Err(SAME_IDENTITY.into()),
                 Some(name) => Ok(format!("{:?} {name}", self.common_setting(broker, "brokerClusterName"))),
@@ -118,13 +121,14 @@ impl Found {
     }
 
     /// Several Pods that share one config file have the same broker identity, unless they elect their master.
-    fn shares_one_identity(&self, broker: &Part, files: &[FileId]) -> bool {
-        let is_elected = ELECTING.iter().any(|key| self.common_setting(broker, key).is_some_and(|flag| is_true(&flag)));
+    fn shares_one_identity(&self, broker: &DiscoveredComponent, files: &[FileId]) -> bool {
+        let is_elected =
+            ELECTION_KEYS.iter().any(|key| self.common_setting(broker, key).is_some_and(|flag| is_true(&flag)));
         files.len() == 1 && self.workload(broker).is_some_and(|workload| workload.count() > 1) && !is_elected
     }
 
     /// Returns true if all Pods of a broker register with the same `brokerName` and `brokerId`.
-    pub fn is_repeated(&self, broker: &Part, workload: &Workload) -> bool {
+    pub fn has_duplicate_identity(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
         let Config::Files(files) = &broker.config else { return false };
         let Some(start) = broker.container.as_ref().map(|container| &container.start) else { return false };
         // A script can choose between files, or write into one.
@@ -132,7 +136,7 @@ impl Found {
         let is_same_start =
             start.programs.len() == 1 && !["brokerId", "brokerName"].iter().any(|key| line.contains(key));
         // A broker in the same Pod as a name server may register with only that one.
-        let has_own_name_server = self.parts_of(workload).any(|component| component.role == Role::NameServer);
+        let has_own_name_server = self.components_of(workload).any(|component| component.role == Role::NameServer);
         let has_name = self.common_setting(broker, "brokerName").is_some_and(|name| !name.trim().is_empty());
         self.shares_one_identity(broker, files) && has_name && is_same_start && !has_own_name_server
     }
@@ -140,7 +144,7 @@ impl Found {
     /// Returns the broker groups that span several of the matching workloads. A workload can appear in several groups.
     ///
     /// Workloads with an unknown `brokerName` are combined, because they may belong to one group.
-    pub fn spread(&self, matches: impl Fn(&Workload) -> bool) -> Vec<Spread<'_>> {
+    pub fn split_groups(&self, matches: impl Fn(&Workload) -> bool) -> Vec<SplitGroup<'_>> {
         let mut groups: BTreeMap<GroupKey, Vec<&Workload>> = BTreeMap::new();
         for component in self.parts.iter().filter(|component| self.runs_broker(component)) {
             let Some(workload) = self.workload(component).filter(|workload| matches(workload)) else { continue };
@@ -152,13 +156,13 @@ impl Found {
         let spread = groups.into_iter().map(|((_, name), mut workloads)| {
             let mut seen = BTreeSet::new();
             workloads.retain(|workload| seen.insert(workload.identity.key()));
-            Spread { workloads, is_sure: name.is_some() }
+            SplitGroup { workloads, is_sure: name.is_some() }
         });
         spread.filter(|group| group.workloads.len() > 1).collect()
     }
 
     /// Returns the `brokerName` of each config file, with `None` for an unknown name.
-    fn group_names(&self, broker: &Part, workload: &Workload) -> Vec<Option<String>> {
+    fn group_names(&self, broker: &DiscoveredComponent, workload: &Workload) -> Vec<Option<String>> {
         if self.is_whole_raft_group(broker, workload) {
             return Vec::new();
         }
@@ -175,7 +179,7 @@ impl Found {
     /// Returns true if `dLegerPeers` has as many entries as the workload has Pods, so that the Pods are the Raft group.
     ///
     /// This also applies to a config template that a startup script completes.
-    fn is_whole_raft_group(&self, broker: &Part, workload: &Workload) -> bool {
+    fn is_whole_raft_group(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
         let files = broker.likely_files();
         let peers = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| peers.split(';').count());
         let mut counts = files.iter().map(peers);

@@ -1,4 +1,4 @@
-//! Queries on [`Found`] for the objects related to a workload. An index keeps each query sublinear.
+//! Queries on [`Inventory`] for the objects related to a workload. An index keeps each query sublinear.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,11 +6,11 @@ use super::by_namespace::ByNamespace;
 use super::labels::{Labels, POD_NAME, Selector};
 use super::large_group::LargeGroups;
 use super::workload::index_by_mounted_map;
-use super::{Budget, ConfigMap, FileId, Found, Part, Place, Role, Service, Workload};
+use super::{ConfigMap, DiscoveredComponent, DisruptionBudget, FileId, Inventory, ObjectPath, Role, Service, Workload};
 use crate::cluster::Fact;
 use crate::k8s::documents::Identity;
 
-/// Lookup tables into [`Found`], built on the first query.
+/// Lookup tables into [`Inventory`], built on the first query.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Index {
     /// Workloads by their [`lookup_keys`].
@@ -49,7 +49,7 @@ struct Selection {
 
 /// The workloads and Pods that a selector matches.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Counted<'a> {
+pub struct SelectedPods<'a> {
     /// The first matching workload.
     pub first: Option<&'a Workload>,
     /// The first matching workload that has a different selector of its own.
@@ -77,7 +77,7 @@ fn lookup_keys(workload: &Workload) -> Vec<String> {
 }
 
 impl Index {
-    fn new<'a>(inventory: &'a Found) -> Self {
+    fn new<'a>(inventory: &'a Inventory) -> Self {
         let mut index = Self { mounting: index_by_mounted_map(inventory.workloads.iter()), ..Self::default() };
         for (position, workload) in inventory.workloads.iter().enumerate() {
             for key in lookup_keys(workload) {
@@ -114,13 +114,13 @@ impl Index {
     }
 
     /// Indexes the Services, Ingresses and `PodDisruptionBudgets`.
-    fn add_selectors(&mut self, inventory: &Found) {
+    fn add_selectors(&mut self, inventory: &Inventory) {
         for (position, service) in inventory.services.iter().enumerate() {
             let namespace = namespace_of(&service.identity);
             self.service_names.add(namespace, &service.identity.name, position);
             let key = self.service_key(service);
             self.services.add(namespace, &key, position);
-            if service.is_outside() {
+            if service.is_external() {
                 self.external.add(namespace, &key, position);
             }
         }
@@ -139,7 +139,13 @@ impl Index {
         }
     }
 
-    fn add_component(&mut self, inventory: &Found, position: usize, component: &Part, seen: &mut BTreeSet<String>) {
+    fn add_component(
+        &mut self,
+        inventory: &Inventory,
+        position: usize,
+        component: &DiscoveredComponent,
+        seen: &mut BTreeSet<String>,
+    ) {
         for file in component.files() {
             self.readers.add(None, &file_key(*file), position);
         }
@@ -161,7 +167,7 @@ impl Index {
     }
 
     /// Counts the Pods that the selector of a workload matches.
-    fn count(&self, inventory: &Found, workload: &Workload, selector: &Selector) -> Selection {
+    fn count(&self, inventory: &Inventory, workload: &Workload, selector: &Selector) -> Selection {
         let mut selection = Selection::default();
         for (position, other) in self.selected(inventory, workload, selector) {
             selection.first = selection.first.or(Some(position));
@@ -190,7 +196,7 @@ impl Index {
     /// Returns the distinct workloads in the namespace of `workload` that a selector matches, with their indexes.
     fn selected<'a>(
         &'a self,
-        inventory: &'a Found,
+        inventory: &'a Inventory,
         workload: &Workload,
         selector: &'a Selector,
     ) -> impl Iterator<Item = (usize, &'a Workload)> {
@@ -207,20 +213,20 @@ fn namespace_of(identity: &Identity) -> Option<&str> {
 }
 
 /// Finds the item at a position by binary search. The items are in input order.
-fn find_at<'a, T>(all: &'a [T], place: &Place, place_of: impl Fn(&T) -> &Place) -> Option<(usize, &'a T)> {
+fn find_at<'a, T>(all: &'a [T], place: &ObjectPath, place_of: impl Fn(&T) -> &ObjectPath) -> Option<(usize, &'a T)> {
     let position = all.partition_point(|item| place_of(item) < place);
     all.get(position).filter(|item| place_of(item) == place).map(|item| (position, item))
 }
 
-impl Found {
+impl Inventory {
     fn index(&self) -> &Index {
         self.index.get_or_init(|| Index::new(self))
     }
 
     /// Returns true if a document has a RocketMQ workload, a `ConfigMap` that one uses, or a Service that may select
     /// one.
-    pub fn is_in(&self, document: usize) -> bool {
-        fn has<T>(all: &[T], document: usize, place_of: impl Fn(&T) -> &Place) -> bool {
+    pub fn has_document(&self, document: usize) -> bool {
+        fn has<T>(all: &[T], document: usize, place_of: impl Fn(&T) -> &ObjectPath) -> bool {
             let position = all.partition_point(|item| place_of(item).document < document);
             all.get(position).is_some_and(|item| place_of(item).document == document)
         }
@@ -230,7 +236,7 @@ impl Found {
     }
 
     /// Returns the components of the workload at this position.
-    pub fn parts_at<'a>(&'a self, place: &Place) -> impl Iterator<Item = &'a Part> + use<'a> {
+    pub fn components_at<'a>(&'a self, place: &ObjectPath) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
         let position = find_at(&self.workloads, place, |workload| &workload.place).map(|(position, _)| position);
         let start = self.parts.partition_point(|component| Some(component.workload) < position);
         let parts = self.parts.get(start..).unwrap_or_default().iter();
@@ -238,8 +244,8 @@ impl Found {
     }
 
     /// Returns the components of a workload.
-    pub fn parts_of<'a>(&'a self, workload: &Workload) -> impl Iterator<Item = &'a Part> + use<'a> {
-        self.parts_at(&workload.place)
+    pub fn components_of<'a>(&'a self, workload: &Workload) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
+        self.components_at(&workload.place)
     }
 
     /// Returns the workloads in the namespace of `workload` that a selector matches.
@@ -253,12 +259,12 @@ impl Found {
     }
 
     /// Returns what the `spec.selector` of a workload matches.
-    pub fn counted(&self, workload: &Workload) -> Counted<'_> {
+    pub fn selected_pods(&self, workload: &Workload) -> SelectedPods<'_> {
         let entry = find_at(&self.workloads, &workload.place, |workload| &workload.place);
         let selection = entry.and_then(|(position, _)| self.index().counted.get(position));
         let Selection { first, other, pods } = selection.copied().unwrap_or_default();
         let get = |position: Option<usize>| self.workloads.get(position?);
-        Counted { first: get(first), other: get(other), pods }
+        SelectedPods { first: get(first), other: get(other), pods }
     }
 
     /// Returns the workloads of a broker group in the namespace of `workload`. Of duplicates, the first is returned.
@@ -279,7 +285,7 @@ impl Found {
     }
 
     /// Returns the `ConfigMap` at this position, with its index.
-    pub fn config_map_at(&self, place: &Place) -> Option<(usize, &ConfigMap)> {
+    pub fn config_map_at(&self, place: &ObjectPath) -> Option<(usize, &ConfigMap)> {
         find_at(&self.config_maps, place, |map| &map.place)
     }
 
@@ -292,17 +298,17 @@ impl Found {
     }
 
     /// Returns the distinct components that read a config file.
-    pub fn readers(&self, id: FileId) -> impl Iterator<Item = &Part> {
+    pub fn readers(&self, id: FileId) -> impl Iterator<Item = &DiscoveredComponent> {
         self.index().readers.get(None, [file_key(id)]).filter_map(|position| self.parts.get(position))
     }
 
     /// Returns the first component that mounts a config file for its own role.
-    pub fn holder(&self, id: FileId) -> Option<&Part> {
+    pub fn first_mounting_component(&self, id: FileId) -> Option<&DiscoveredComponent> {
         self.parts.get(self.index().mounted_by.get(None, [file_key(id)]).next()?)
     }
 
     /// Returns the Service at this position.
-    pub fn service_at(&self, place: &Place) -> Option<&Service> {
+    pub fn service_at(&self, place: &ObjectPath) -> Option<&Service> {
         find_at(&self.services, place, |service| &service.place).map(|(_, service)| service)
     }
 
@@ -323,7 +329,7 @@ impl Found {
     }
 
     /// Returns a NodePort or `LoadBalancer` Service for the workload, preferring one that selects only this Pod.
-    pub fn outside_service<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a Service> {
+    pub fn external_service<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a Service> {
         let external = |keys| self.selecting_services(&self.index().external, workload, keys);
         let mut per_pod = external(vec![label_key(POD_NAME, &workload.identity.name)]);
         per_pod
@@ -355,12 +361,12 @@ impl Found {
     }
 
     /// Returns the first broker that a Service selects.
-    pub fn broker_behind(&self, service: &Service) -> Option<&Part> {
+    pub fn broker_selected_by(&self, service: &Service) -> Option<&DiscoveredComponent> {
         let index = self.index();
         let workloads = index.workloads.get(namespace_of(&service.identity), [index.service_key(service)]);
         let workloads = workloads.filter_map(|position| self.workloads.get(position));
         let mut parts =
-            workloads.filter(|workload| service.selects(workload)).flat_map(|workload| self.parts_of(workload));
+            workloads.filter(|workload| service.selects(workload)).flat_map(|workload| self.components_of(workload));
         parts.find(|component| component.role == Role::Broker)
     }
 
@@ -371,7 +377,7 @@ impl Found {
     }
 
     /// Returns the PodDisruptionBudget that has the same name as the workload.
-    pub fn namesake(&self, workload: &Workload) -> Option<&Budget> {
+    pub fn budget_with_same_name(&self, workload: &Workload) -> Option<&DisruptionBudget> {
         let mut named =
             self.index().budget_names.get(namespace_of(&workload.identity), [workload.identity.name.clone()]);
         self.budgets.get(named.next()?)

@@ -32,7 +32,7 @@ pub struct Expression {
 
 impl Selector {
     /// Reads a selector with `matchLabels` and `matchExpressions`. Returns `None` for null, which selects nothing.
-    pub fn of(node: &Node) -> Option<Self> {
+    pub fn from_node(node: &Node) -> Option<Self> {
         node.as_mapping()?;
         let expressions = node.items("matchExpressions");
         let expressions = expressions.iter().filter_map(Expression::from_node).collect();
@@ -109,7 +109,7 @@ mod tests {
             (r#"{"matchExpressions": [{"key": "group", "operator": "DoesNotExist"}]}"#, true),
         ] {
             let node: Node = serde_json::from_str(json).unwrap();
-            assert_eq!(Selector::of(&node).unwrap().matches(&labels), want, "{json}");
+            assert_eq!(Selector::from_node(&node).unwrap().matches(&labels), want, "{json}");
         }
     }
 }

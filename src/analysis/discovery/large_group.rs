@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::labels::{Labels, Selector};
-use super::{Found, Workload};
+use super::{Inventory, Workload};
 
 /// Up to this many workloads in a group are compared individually.
 const MAX_SMALL_GROUP: usize = 20;
@@ -50,10 +50,10 @@ impl LargeGroups {
     }
 }
 
-impl Found {
+impl Inventory {
     /// Returns the group of a broker workload if the group is large; `None` otherwise.
     pub fn large_group(&self, workload: &Workload) -> Option<&LargeGroup> {
-        let broker = self.parts_of(workload).find(|component| self.runs_broker(component))?;
+        let broker = self.components_of(workload).find(|component| self.runs_broker(component))?;
         self.large_groups().get(workload, self.group_name(broker).ok()?)
     }
 }

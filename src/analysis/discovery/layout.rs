@@ -1,7 +1,7 @@
 //! Locates the RocketMQ installation in a container. Official images and their mirrors all use the same directory.
 
 use super::Image;
-use super::variables::texts;
+use super::variables::launch_strings;
 use super::volume::Mount;
 use crate::k8s::view::Container;
 use crate::rocketmq::Version;
@@ -15,8 +15,11 @@ const UNKNOWN_VERSION: &str = "?";
 pub(super) fn installed(container: Container<'_>, mounts: &[Mount], image: Option<&Image>) -> Option<String> {
     let is_official = image.is_some_and(Image::is_official);
     let from_version = image.filter(|_| is_official).and_then(Image::version).map(Version::image_home);
-    let mentioned =
-        || texts(container.node()).chain(mounts.iter().map(|mount| mount.path.as_str())).find_map(mentioned_directory);
+    let mentioned = || {
+        launch_strings(container.node())
+            .chain(mounts.iter().map(|mount| mount.path.as_str()))
+            .find_map(mentioned_directory)
+    };
     from_version.or_else(mentioned).or_else(|| is_official.then(|| format!("{INSTALL_PREFIX}{UNKNOWN_VERSION}")))
 }
 

@@ -2,19 +2,19 @@
 
 use super::config::{self, Config, FileId};
 use super::start::Program;
-use super::{Found, Part};
+use super::{DiscoveredComponent, Inventory};
 use crate::cluster::{Listener, Role};
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::rocketmq::{Version, ports};
 
 /// The ports of one Pod.
-pub type Listens = Vec<(Listener, u16)>;
+pub type ListenPorts = Vec<(Listener, u16)>;
 
-impl Found {
+impl Inventory {
     /// Returns every port that the Pod with this ordinal listens on; `None` if its config is unknown.
     ///
     /// The ordinal matters only if each Pod has its own config file.
-    pub fn listens(&self, component: &Part, ordinal: u32) -> Option<Listens> {
+    pub fn listen_ports(&self, component: &DiscoveredComponent, ordinal: u32) -> Option<ListenPorts> {
         let version = component.image().and_then(super::Image::version);
         let get = |key: &str| self.pod_setting(component, ordinal, key);
         let is_known = match &component.config {
@@ -38,23 +38,23 @@ impl Found {
     }
 
     /// Returns the value of a key in the config file of one Pod.
-    pub fn pod_setting(&self, component: &Part, ordinal: u32, key: &str) -> Option<String> {
+    pub fn pod_setting(&self, component: &DiscoveredComponent, ordinal: u32, key: &str) -> Option<String> {
         self.setting(pod_file(component, ordinal)?, key)
     }
 }
 
-impl Part {
-    /// Returns why [`Found::listens`] has no answer for this broker, as a clause.
-    pub(crate) fn why_ports_are_unknown(&self) -> Sentence {
+impl DiscoveredComponent {
+    /// Returns why [`Inventory::listen_ports`] has no answer for this broker, as a clause.
+    pub(crate) fn why_ports_are_unknown(&self) -> Message {
         match &self.config {
-            Config::Unknown(why) => say!("the config file of the broker is not known: {}", why),
+            Config::Unknown(why) => msg!("the config file of the broker is not known: {}", why),
             _ => "the config file of the broker does not tell its ports".into(),
         }
     }
 }
 
 /// Returns the config file of one Pod.
-pub(super) fn pod_file(component: &Part, ordinal: u32) -> Option<FileId> {
+pub(super) fn pod_file(component: &DiscoveredComponent, ordinal: u32) -> Option<FileId> {
     match component.files() {
         [shared] => Some(*shared),
         files => files.get(usize::try_from(ordinal).ok()?).copied(),
@@ -76,7 +76,7 @@ fn is_true(value: Option<String>) -> bool {
     value.is_some_and(|text| config::is_true(&text))
 }
 
-fn broker_ports(version: Option<Version>, get: &dyn Fn(&str) -> Option<String>) -> Option<Listens> {
+fn broker_ports(version: Option<Version>, get: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> {
     let main = parse_port(get("listenPort"), ports::BROKER)?;
     let mut listens = vec![(Listener::Main, main)];
     listens.extend(ports::vip(main).map(|port| (Listener::Vip, port)));
@@ -99,7 +99,7 @@ fn raft_port(peers: &str, self_id: &str) -> Option<u16> {
     peer.trim().rsplit_once(':')?.1.parse().ok()
 }
 
-fn proxy_ports(get: &dyn Fn(&str) -> Option<String>) -> Option<Listens> {
+fn proxy_ports(get: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> {
     let grpc = parse_port(get("grpcServerPort"), ports::PROXY_GRPC)?;
     let remoting = parse_port(get("remotingListenPort"), ports::PROXY_REMOTING)?;
     let mut listens = vec![(Listener::Grpc, grpc), (Listener::Main, remoting)];

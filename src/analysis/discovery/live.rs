@@ -29,16 +29,16 @@ impl Live {
     pub(super) fn add(&mut self, Object { identity, node: object, .. }: &Object<'_>) {
         let at = |path: [&str; 2]| object.at(&FieldPath::from(path));
         if identity.is_kind("", "Pod") {
-            let is_terminating = at(["metadata", "deletionTimestamp"]).is_some_and(|time| !time.is_blank());
+            let is_terminating = at(["metadata", "deletionTimestamp"]).is_some_and(|time| !time.is_omitted());
             self.pods.push(LivePod {
                 namespace: identity.namespace.clone(),
                 name: identity.name.clone(),
                 owner: owner(object),
-                node: at(["spec", "nodeName"]).and_then(Node::as_word).filter(|name| !name.is_empty()),
+                node: at(["spec", "nodeName"]).and_then(Node::scalar_to_string).filter(|name| !name.is_empty()),
                 is_ready: if is_terminating { Some(false) } else { object.get("status").and_then(is_pod_ready) },
             });
         } else if identity.is_kind("", "Node") {
-            let label = |key: &&str| at(["metadata", "labels"])?.get(key)?.as_word();
+            let label = |key: &&str| at(["metadata", "labels"])?.get(key)?.scalar_to_string();
             self.nodes.push(NodeStatus {
                 name: identity.name.clone(),
                 domains: DOMAINS.iter().filter_map(label).collect(),

@@ -1,7 +1,7 @@
 //! Finds the RocketMQ components in third-party manifests, and records the source location of each fact.
 //!
 //! A [`Cluster`](crate::cluster::Cluster) is complete, because values have a default for every field. Third-party
-//! manifests leave much unspecified, so they have their own model: [`Found`] holds only what was read, never a guess.
+//! manifests leave much unspecified, so they have their own model: [`Inventory`] holds only what was read, never a guess.
 //! Config files are kept as text, and unknown facts are explicit ([`Config::Unknown`], no version, no replica count).
 //! A test checks for every example that discovery recovers the groups, replicas, listeners and addresses of a
 //! `Cluster` from its rendered manifests.
@@ -48,27 +48,29 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use config::{Config, ConfigMap, ConfigText, FileId};
-pub(crate) use config_keys::{ELECTING, Entries, Locator, entries, entries_of};
+pub(crate) use config_keys::{ELECTION_KEYS, Entries, Locator, entries, entries_of};
 pub use container::Container;
 pub use environment::{Environment, Variable, refers_to};
-pub use evidence::{Evidence, Sign};
+pub use evidence::{Evidence, EvidenceKind};
 pub(crate) use finder::Detail;
 pub use finder::Finder;
-pub use group::{Membership, Spread};
-pub use index::Counted;
+pub use group::{Membership, SplitGroup};
+pub use index::SelectedPods;
 pub(crate) use labels::is_rendered;
 pub use labels::{Expression, Labels, POD_NAME, Selector, includes};
 pub use large_group::LargeGroup;
-pub use listen::Listens;
+pub use listen::ListenPorts;
 pub use memory::java_size;
-pub use network::{Budget, Ingress, Service, ServicePort, TargetPort};
-pub use operator::Operated;
+pub use network::{DisruptionBudget, Ingress, Service, ServicePort, TargetPort};
+pub use operator::OperatorManaged;
 pub use scripts::Scripts;
-pub use start::{Call, Line, Program, Start, calls_for_stop, hook, is_shell, unquoted};
-pub(crate) use store::DISKS;
-pub use store::LOSS;
-pub use variables::{Variables, texts};
-pub use workload::{MOST_PODS, Nodes, Workload, required};
+pub use start::{
+    LaunchMethod, Program, ShellLine, StartCommand, has_shutdown_hook, is_shell, pre_stop_command, split_unquoted,
+};
+pub(crate) use store::BLOCK_PROVISIONERS;
+pub use store::DATA_LOSS_PREFIX;
+pub use variables::{Variables, launch_strings};
+pub use workload::{MAX_PODS, NodeConstraint, Workload, required_anti_affinity};
 
 pub use crate::cluster::Listener;
 use crate::cluster::{Fact, Role};
@@ -78,7 +80,7 @@ use crate::yaml::FieldPath;
 
 /// The position of an object in the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place {
+pub struct ObjectPath {
     /// The index of its document, as passed to [`Finder::look`].
     pub document: usize,
     /// Its path in the document: the root, or an item of a `List`.
@@ -87,11 +89,11 @@ pub struct Place {
 
 /// The RocketMQ components in a set of manifests, with the objects related to them.
 #[derive(Clone, Debug, Default)]
-pub struct Found {
+pub struct Inventory {
     /// The components, in input order.
-    pub parts: Vec<Part>,
+    pub parts: Vec<DiscoveredComponent>,
     /// The RocketMQ containers whose role could not be determined.
-    pub unsure: Vec<Unsure>,
+    pub unsure: Vec<Unclassified>,
     /// The workloads that run the components.
     pub workloads: Vec<Workload>,
     /// All Services in the input, including those of other applications.
@@ -103,26 +105,26 @@ pub struct Found {
     /// The names of the storage classes that provision block volumes. A new block volume is owned by root.
     pub disks: BTreeSet<String>,
     /// All `PodDisruptionBudgets` in the input.
-    pub budgets: Vec<Budget>,
+    pub budgets: Vec<DisruptionBudget>,
     /// The `ConfigMaps` that the components mount or read variables from.
     pub config_maps: Vec<ConfigMap>,
     /// The positions of the `ConfigMaps` that no component mounts.
-    pub unmounted: Vec<Place>,
+    pub unmounted: Vec<ObjectPath>,
     /// The node ports in the input, each with the first Service that uses it.
     pub node_ports: BTreeMap<u16, Identity>,
     node_volumes: pinned::NodeVolumes,
     /// Keyed by the position of each workload.
-    workload_facts: BTreeMap<Place, workload_facts::WorkloadFacts>,
+    workload_facts: BTreeMap<ObjectPath, workload_facts::WorkloadFacts>,
     live: live::Live,
     index: OnceCell<index::Index>,
 }
 
 /// A RocketMQ component: one program in one container.
 #[derive(Clone, Debug)]
-pub struct Part {
+pub struct DiscoveredComponent {
     /// Its role, such as broker or name server.
     pub role: Role,
-    /// The index of its workload in [`Found::workloads`].
+    /// The index of its workload in [`Inventory::workloads`].
     pub workload: usize,
     /// The container; `None` for a custom resource of the RocketMQ operator, which generates the Pods.
     pub container: Option<Container>,
@@ -134,13 +136,13 @@ pub struct Part {
     pub mounted: Vec<FileId>,
     /// True if the file that it reads is unknown, but may be generated from one of `mounted`.
     pub can_read_mounted: bool,
-    /// The index of its program in [`Start::programs`], if the command names the program.
+    /// The index of its program in [`StartCommand::programs`], if the command names the program.
     pub program: Option<usize>,
 }
 
 /// A RocketMQ container whose role could not be determined.
 #[derive(Clone, Debug)]
-pub struct Unsure {
+pub struct Unclassified {
     /// Its workload.
     pub identity: Identity,
     /// The Helm template that the workload came from, if known.
@@ -151,7 +153,7 @@ pub struct Unsure {
     pub evidence: Vec<Evidence>,
 }
 
-impl Found {
+impl Inventory {
     /// Removes every workload whose index is not in a sorted list.
     pub(crate) fn retain_workloads(&mut self, indexes: &[usize]) {
         self.parts.retain_mut(|component| {
@@ -165,16 +167,16 @@ impl Found {
     /// Returns the first broker workload among these indexes. Messages use it to name the cluster.
     pub(crate) fn first_broker(&self, indexes: &[usize]) -> Option<&Workload> {
         let mut workloads = indexes.iter().filter_map(|index| self.workloads.get(*index));
-        workloads.find(|workload| self.parts_of(workload).any(|component| component.role == Role::Broker))
+        workloads.find(|workload| self.components_of(workload).any(|component| component.role == Role::Broker))
     }
 
     /// Returns the workload of a component.
-    pub fn workload(&self, component: &Part) -> Option<&Workload> {
+    pub fn workload(&self, component: &DiscoveredComponent) -> Option<&Workload> {
         self.workloads.get(component.workload)
     }
 
     /// Returns the files of all `ConfigMaps` that a component mounts; `None` if it mounts files that the input lacks.
-    pub fn files_in(&self, component: &Part) -> Option<Vec<&ConfigText>> {
+    pub fn files_in(&self, component: &DiscoveredComponent) -> Option<Vec<&ConfigText>> {
         let (workload, container) = (self.workload(component)?, component.container.as_ref()?);
         let mut files = Vec::new();
         for mount in &container.mounts {
@@ -190,7 +192,7 @@ impl Found {
     }
 
     /// Returns true if a mounted file of the RocketMQ Dashboard requires a login, or if its files are unknown.
-    pub fn can_ask_for_login(&self, component: &Part) -> bool {
+    pub fn may_require_login(&self, component: &DiscoveredComponent) -> bool {
         let requires_login = |line: &str| {
             let line = line.trim().to_ascii_lowercase();
             line.starts_with(['l', 'r'])
@@ -203,7 +205,7 @@ impl Found {
     }
 }
 
-impl Part {
+impl DiscoveredComponent {
     /// Returns the program that its command starts.
     pub fn program(&self) -> Option<&Program> {
         self.container.as_ref()?.start.programs.get(self.program?)
@@ -215,7 +217,7 @@ impl Part {
     }
 
     /// Returns the value that an environment variable gives a config key. Applies only if the config file is unknown.
-    pub fn told(&self, key: &str) -> Option<&str> {
+    pub fn env_setting(&self, key: &str) -> Option<&str> {
         if !matches!(self.config, Config::Unknown(_)) {
             return None;
         }

@@ -2,7 +2,7 @@
 
 use super::fact::fact;
 use super::labels::{self, Labels, POD_NAME, Selector};
-use super::{Place, Workload};
+use super::{ObjectPath, Workload};
 use crate::cluster::Fact;
 use crate::diagnostic::source::Location;
 use crate::k8s::documents::Identity;
@@ -12,7 +12,7 @@ use crate::yaml::{FieldPath, Mapping, Node, Value};
 #[derive(Clone, Debug)]
 pub struct Service {
     /// Its position in the input.
-    pub place: Place,
+    pub place: ObjectPath,
     /// Its namespace and name.
     pub identity: Identity,
     /// Its `spec.selector`. If empty, the Service selects no Pods.
@@ -59,7 +59,7 @@ pub enum TargetPort {
 #[derive(Clone, Debug)]
 pub struct Ingress {
     /// Its position in the input.
-    pub place: Place,
+    pub place: ObjectPath,
     /// Its kind, namespace and name.
     pub identity: Identity,
     /// The names of its backend Services. Empty if it requires authentication.
@@ -68,7 +68,7 @@ pub struct Ingress {
 
 /// A PodDisruptionBudget.
 #[derive(Clone, Debug)]
-pub struct Budget {
+pub struct DisruptionBudget {
     /// Its namespace and name.
     pub identity: Identity,
     /// Its selector. Without one it selects no Pods.
@@ -76,7 +76,7 @@ pub struct Budget {
 }
 
 impl Service {
-    pub(super) fn new(place: Place, identity: Identity, node: &Node) -> Self {
+    pub(super) fn new(place: ObjectPath, identity: Identity, node: &Node) -> Self {
         let spec = node.get("spec");
         let text = |key: &str| spec.and_then(|spec| spec.get(key)).and_then(Node::as_str);
         let ports = spec.and_then(|spec| spec.get("ports")).and_then(Node::as_sequence).unwrap_or_default();
@@ -93,7 +93,7 @@ impl Service {
             selector_at: spec.and_then(|spec| spec.get("selector")?.location),
             kind,
             external: external
-                .and_then(|node| Some(fact(node.as_word()?, &FieldPath::from(["spec", "externalIPs"]), node))),
+                .and_then(|node| Some(fact(node.scalar_to_string()?, &FieldPath::from(["spec", "externalIPs"]), node))),
             is_headless: text("clusterIP") == Some("None"),
             publishes_unready: flag.is_some_and(|flag| flag.value == Value::Bool(true)),
             ports: ports.iter().enumerate().filter_map(port).collect(),
@@ -101,13 +101,13 @@ impl Service {
     }
 
     /// Returns true for a NodePort or `LoadBalancer` Service.
-    pub fn is_outside(&self) -> bool {
+    pub fn is_external(&self) -> bool {
         matches!(self.kind.as_str(), "NodePort" | "LoadBalancer")
     }
 
     /// Returns the field that exposes it to external clients: its type, or an external IP.
-    pub fn door(&self) -> Option<&Fact<String>> {
-        if self.is_outside() { Some(&self.kind) } else { self.external.as_ref() }
+    pub fn external_exposure(&self) -> Option<&Fact<String>> {
+        if self.is_external() { Some(&self.kind) } else { self.external.as_ref() }
     }
 
     /// Returns true if it selects Pods of the workload.
@@ -134,7 +134,7 @@ impl Ingress {
 
     /// A route that requires authentication does not count as exposing its Services. Each kind configures that in other
     /// fields, so it is detected by keywords such as `auth`.
-    pub(super) fn new(place: Place, identity: Identity, node: &Node) -> Self {
+    pub(super) fn new(place: ObjectPath, identity: Identity, node: &Node) -> Self {
         let annotations = FieldPath::from(["metadata", "annotations"]);
         let entries = node.at(&annotations).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
         // Traefik names the authentication middleware in the annotation's value.
@@ -205,9 +205,12 @@ impl ServicePort {
     }
 }
 
-impl Budget {
+impl DisruptionBudget {
     pub(super) fn new(identity: Identity, node: &Node) -> Self {
-        Self { identity, selector: node.get("spec").and_then(|spec| spec.get("selector")).and_then(Selector::of) }
+        Self {
+            identity,
+            selector: node.get("spec").and_then(|spec| spec.get("selector")).and_then(Selector::from_node),
+        }
     }
 
     /// Returns true if it selects Pods of the workload.

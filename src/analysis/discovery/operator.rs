@@ -23,7 +23,7 @@ const KINDS: [(&str, Role, &str); 4] = [
 
 /// The Pods of a resource of the operator.
 #[derive(Clone, Debug)]
-pub struct Operated {
+pub struct OperatorManaged {
     /// Their role.
     pub role: Role,
     /// The number of broker groups.
@@ -42,7 +42,7 @@ pub struct Operated {
     pub memory: Memory,
 }
 
-impl Operated {
+impl OperatorManaged {
     pub(super) fn from_object(object: &Object<'_>) -> Option<Self> {
         let (_, role, image) = KINDS.into_iter().find(|(kind, ..)| object.identity.is_kind(OPERATOR, kind))?;
         let (path, spec) = (FieldPath::from(["spec"]), object.node.get("spec").unwrap_or(object.node));
@@ -62,7 +62,7 @@ impl Operated {
             store: fact(store, &path.clone().key("storageMode"), mode.unwrap_or(spec)),
             image: spec
                 .get(image)
-                .and_then(|node| Some(fact(Image::of(node.as_str()?), &path.clone().key(image), node))),
+                .and_then(|node| Some(fact(Image::from_reference(node.as_str()?), &path.clone().key(image), node))),
             environment: Environment::new(view::Container::new(spec), &path),
             memory: Memory::from_resources(spec, &path),
         })

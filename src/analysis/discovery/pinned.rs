@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::volume::{Volume, VolumeSource};
-use super::{Found, Workload};
+use super::{Inventory, Workload};
 use crate::k8s::view::PodSpec;
 use crate::yaml::{FieldPath, Node};
 
@@ -68,7 +68,7 @@ fn listed_nodes(selector: &Node) -> Option<Vec<String>> {
     Some(nodes.into_iter().map(str::to_owned).collect())
 }
 
-impl Found {
+impl Inventory {
     /// Returns the node on which a Pod of a workload runs, where there is only one for it.
     pub fn node_of<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a str> {
         if workload.node.is_some() {

@@ -1,7 +1,7 @@
 //! The shell scripts that run before a server, and the lines that they write into its config file.
 
-use super::volume::{self, Mounted};
-use super::{ConfigText, Found, Part, is_shell, shell};
+use super::volume::{self, FileSource};
+use super::{ConfigText, DiscoveredComponent, Inventory, is_shell, shell};
 use crate::cluster::{ConfigEntry, Fact};
 use crate::diagnostic::source::{Location, Sources, Span};
 use crate::k8s::view::{self, PodSpec};
@@ -17,9 +17,9 @@ pub struct Scripts {
     pub started: Option<Fact<String>>,
 }
 
-impl Found {
+impl Inventory {
     /// Returns the scripts of a component. `pod` is its Pod spec.
-    pub fn scripts(&self, component: &Part, pod: &Node) -> Scripts {
+    pub fn scripts(&self, component: &DiscoveredComponent, pod: &Node) -> Scripts {
         let (Some(workload), Some(container)) = (self.workload(component), &component.container) else {
             return Scripts::default();
         };
@@ -27,7 +27,12 @@ impl Found {
         let init = pod.init_containers().flat_map(view::Container::command_line);
         let hooks = pod.containers().filter_map(|any| any.node().get("lifecycle")?.get("postStart")?.get("exec"));
         let words = init.chain(hooks.flat_map(|exec| exec.items("command"))).filter_map(|word| {
-            Some(Fact { value: word.as_word()?, field: "command".to_owned(), location: word.location, section: None })
+            Some(Fact {
+                value: word.scalar_to_string()?,
+                field: "command".to_owned(),
+                location: word.location,
+                section: None,
+            })
         });
         let maps = workload.volumes.iter().flat_map(volume::Volume::config_maps);
         let files = maps.filter_map(|source| self.config_map(workload, &source.name)).flat_map(|map| &map.entries);
@@ -35,7 +40,8 @@ impl Found {
         let mounted = files.filter(is_script).map(|file| file.text.clone());
         let file = |path: &str| {
             let path = volume::absolute(path, container.starts_in.as_deref())?;
-            let Mounted::ConfigMaps(maps, file) = volume::file_at(&workload.volumes, &container.mounts, &path) else {
+            let FileSource::ConfigMaps(maps, file) = volume::file_at(&workload.volumes, &container.mounts, &path)
+            else {
                 return None;
             };
             maps.iter().find_map(|source| {

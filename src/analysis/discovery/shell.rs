@@ -21,12 +21,12 @@ pub struct Command {
     /// Its byte range in the script.
     pub range: Range<usize>,
     /// The operator that ends it.
-    pub end: End,
+    pub end: Terminator,
 }
 
 /// The operator after a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum End {
+pub enum Terminator {
     /// A newline, a semicolon or the end of the script.
     #[default]
     Line,
@@ -50,7 +50,7 @@ pub fn read(text: &str) -> Script {
     while let Some(character) = parser.peek() {
         parser.step(character);
     }
-    parser.end(End::Line);
+    parser.end(Terminator::Line);
     parser.script
 }
 
@@ -104,28 +104,28 @@ impl Parser<'_> {
             }
             '\n' | ';' => {
                 self.offset += 1;
-                self.end(End::Line);
+                self.end(Terminator::Line);
             }
-            '&' if self.skip("&&") => self.end(End::Condition),
-            '|' if self.skip("||") => self.end(End::Condition),
+            '&' if self.skip("&&") => self.end(Terminator::Condition),
+            '|' if self.skip("||") => self.end(Terminator::Condition),
             '&' if !self.rest().starts_with("&>") => {
                 self.offset += 1;
-                self.end(End::Background);
+                self.end(Terminator::Background);
             }
             '|' => {
                 self.offset += 1;
-                self.end(End::Pipe);
+                self.end(Terminator::Pipe);
             }
             '(' | ')' => {
                 self.offset += 1;
                 self.script.is_plain = false;
-                self.end(End::Line);
+                self.end(Terminator::Line);
             }
             _ => self.word(),
         }
     }
 
-    fn end(&mut self, end: End) {
+    fn end(&mut self, end: Terminator) {
         if let Some(command) = self.current.take() {
             self.script.commands.push(Command { end, ..command });
         }
@@ -237,10 +237,10 @@ mod tests {
         let script = read(text);
         let command = |command: &Command| {
             let end = match command.end {
-                End::Line => "",
-                End::Condition => " &&",
-                End::Pipe => " |",
-                End::Background => " &",
+                Terminator::Line => "",
+                Terminator::Condition => " &&",
+                Terminator::Pipe => " |",
+                Terminator::Background => " &",
             };
             format!("{}{end}", command.words.join("_"))
         };

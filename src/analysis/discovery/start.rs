@@ -3,17 +3,17 @@
 use std::ops::Range;
 
 use super::Role;
-use super::shell::{self, Command, End};
+use super::shell::{self, Command, Terminator};
 use crate::k8s::view::Container;
 use crate::yaml::{FieldPath, Node};
 
 /// What a container runs, according to its `command` and `args`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Start {
+pub struct StartCommand {
     /// The RocketMQ programs, in the order in which they are started.
     pub programs: Vec<Program>,
     /// The script of `sh -c`, if the container runs one.
-    pub line: Option<Line>,
+    pub line: Option<ShellLine>,
     /// True when there is a `command`; without one the image decides what runs.
     pub has_command: bool,
     /// The `args` of a container without a `command`, which are passed to the image's entrypoint.
@@ -24,7 +24,7 @@ pub struct Start {
 
 /// The script argument of `sh -c`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Line {
+pub struct ShellLine {
     /// Its path in the container, such as `command[2]`.
     pub field: FieldPath,
     /// The text.
@@ -47,7 +47,7 @@ pub struct Program {
     /// The arguments after `word`.
     pub arguments: Vec<String>,
     /// How it is started.
-    pub call: Call,
+    pub call: LaunchMethod,
     /// True if it replaces its shell with `exec`.
     pub is_exec: bool,
     /// True if it is the last command and runs in the foreground.
@@ -62,7 +62,7 @@ pub struct Program {
 
 /// How a program is started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Call {
+pub enum LaunchMethod {
     /// Directly with `java`.
     Java,
     /// With a RocketMQ start script, which remains the parent of the JVM.
@@ -90,9 +90,9 @@ const CLASSES: [(&str, Role); 4] = [
 const JARS: [(&str, Role); 3] =
     [("rocketmq-dashboard", Role::Console), ("rocketmq-console", Role::Console), ("rocketmq-exporter", Role::Exporter)];
 
-impl Start {
+impl StartCommand {
     /// Reads the `command` and `args` of a container. `expanded` substitutes the variable references in an argument.
-    pub fn of(container: &Node, expanded: impl Fn(&str) -> String) -> Self {
+    pub fn from_container(container: &Node, expanded: impl Fn(&str) -> String) -> Self {
         let container = Container::new(container);
         let words: Vec<(FieldPath, String)> = [("command", container.command()), ("args", container.args())]
             .into_iter()
@@ -108,13 +108,13 @@ impl Start {
         }
     }
 
-    fn from_script(line: Line, has_command: bool) -> Self {
+    fn from_script(line: ShellLine, has_command: bool) -> Self {
         let script = shell::read(&line.text);
         let last = script.commands.len().saturating_sub(1);
-        let has_background = script.commands.iter().any(|command| command.end == End::Background);
+        let has_background = script.commands.iter().any(|command| command.end == Terminator::Background);
         let program = |(index, command): (usize, &Command)| {
             let program = parse_program(&command.words)?;
-            let is_last = index == last && command.end == End::Line;
+            let is_last = index == last && command.end == Terminator::Line;
             // The last words are the arguments.
             let word = command.words.len().checked_sub(program.arguments.len() + 1)?;
             let behind = command.places.get(word)?.end;
@@ -122,7 +122,7 @@ impl Start {
         };
         let programs = script.commands.iter().enumerate().filter_map(program).collect();
         let is_idle = script.is_plain && script.commands.iter().all(|command| is_idle(&command.words));
-        let line = Line { is_plain: script.is_plain, has_background, ..line };
+        let line = ShellLine { is_plain: script.is_plain, has_background, ..line };
         Self { programs, line: Some(line), has_command, entrypoint_words: Vec::new(), is_idle }
     }
 
@@ -156,10 +156,10 @@ impl Start {
 impl Program {
     /// Splits its arguments at whitespace, as RocketMQ's start scripts do.
     fn split_arguments(self) -> Self {
-        if self.call != Call::Script {
+        if self.call != LaunchMethod::Script {
             return self;
         }
-        Self { arguments: self.arguments.iter().flat_map(|argument| unquoted(argument)).collect(), ..self }
+        Self { arguments: self.arguments.iter().flat_map(|argument| split_unquoted(argument)).collect(), ..self }
     }
 
     /// Returns the value of an option that is written as `-c FILE`, `--configFile FILE` or `--configFile=FILE`.
@@ -194,7 +194,7 @@ impl Program {
 }
 
 /// Splits an argument as an unquoted `$@` does. RocketMQ's start scripts pass their arguments that way.
-pub fn unquoted(argument: &str) -> Vec<String> {
+pub fn split_unquoted(argument: &str) -> Vec<String> {
     // The result of `$(…)` is unknown, so it is not split.
     let mut depth = 0_usize;
     let is_separator = |character: char| {
@@ -209,14 +209,14 @@ pub fn unquoted(argument: &str) -> Vec<String> {
 }
 
 /// Returns the command of a container's `preStop` hook.
-pub fn hook(container: &Node) -> impl Iterator<Item = &str> {
+pub fn pre_stop_command(container: &Node) -> impl Iterator<Item = &str> {
     let exec = Container::new(container).pre_stop().and_then(|hook| hook.get("exec"));
     exec.into_iter().flat_map(|exec| exec.items("command")).filter_map(Node::as_str)
 }
 
 /// Returns true if the `preStop` hook stops the JVM, so that the shell need not forward SIGTERM.
-pub fn calls_for_stop(container: &Node) -> bool {
-    hook(container).any(|word| word.contains("mqshutdown") || word.contains("kill"))
+pub fn has_shutdown_hook(container: &Node) -> bool {
+    pre_stop_command(container).any(|word| word.contains("mqshutdown") || word.contains("kill"))
 }
 
 /// Returns the last segment of a path.
@@ -230,7 +230,7 @@ pub fn is_shell(word: &str) -> bool {
 }
 
 /// Returns the script of `sh -c SCRIPT`. The options may be combined or separate: `-ec`, `-e -c`.
-fn shell_script(words: &[(FieldPath, String)]) -> Option<Line> {
+fn shell_script(words: &[(FieldPath, String)]) -> Option<ShellLine> {
     let (first, rest) = words.split_first()?;
     if !is_shell(&first.1) {
         return None;
@@ -241,7 +241,7 @@ fn shell_script(words: &[(FieldPath, String)]) -> Option<Line> {
         return None;
     }
     let (field, text) = rest.get(options)?;
-    Some(Line { field: field.clone(), text: text.clone(), ..Line::default() })
+    Some(ShellLine { field: field.clone(), text: text.clone(), ..ShellLine::default() })
 }
 
 fn is_idle(words: &[String]) -> bool {
@@ -272,7 +272,7 @@ fn parse_program(words: &[String]) -> Option<Program> {
         word: word.to_owned(),
         before: before.to_vec(),
         arguments: arguments.to_vec(),
-        call: if is_wrapped { Call::Wrapped } else { call },
+        call: if is_wrapped { LaunchMethod::Wrapped } else { call },
         is_exec,
         is_last: false,
         range: 0..0,
@@ -280,11 +280,11 @@ fn parse_program(words: &[String]) -> Option<Program> {
         has_assignments: before.iter().any(|word| is_assignment(word)),
     };
     if let Some(role) = lookup_role(&SCRIPTS, basename(first)) {
-        return Some(build(role, basename(first), &[], after, Call::Script));
+        return Some(build(role, basename(first), &[], after, LaunchMethod::Script));
     }
     let is_java = basename(first) == "java" || first.starts_with("$JAVA") || first.starts_with("${JAVA");
     let is_runner = matches!(basename(first), "runserver.sh" | "runbroker.sh");
-    let call = if is_java { Call::Java } else { Call::Script };
+    let call = if is_java { LaunchMethod::Java } else { LaunchMethod::Script };
     let mut class = after.iter().enumerate().filter(|_| is_java || is_runner);
     let (index, role, word) = class.find_map(|(index, word)| Some((index, role_of_main(word)?, word)))?;
     let (java, arguments) = rest.split_at_checked(index + 1)?;
@@ -302,11 +302,11 @@ fn role_of_main(word: &str) -> Option<Role> {
 mod tests {
     use super::*;
 
-    fn start(json: &str) -> Start {
-        Start::of(&serde_json::from_str(json).unwrap(), str::to_owned)
+    fn start(json: &str) -> StartCommand {
+        StartCommand::from_container(&serde_json::from_str(json).unwrap(), str::to_owned)
     }
 
-    fn summaries(start: &Start) -> Vec<String> {
+    fn summaries(start: &StartCommand) -> Vec<String> {
         let flags = |program: &Program| {
             let marks = [(program.is_exec, " exec"), (program.is_last, " last")];
             marks.iter().filter(|(is_set, _)| *is_set).map(|(_, mark)| *mark).collect::<String>()

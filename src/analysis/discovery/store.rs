@@ -7,10 +7,10 @@ use super::Image;
 use super::config::is_true;
 use super::home::{IMAGE_HOME, ROOT_HOME};
 use super::listen::pod_file;
-use super::volume::{self, Mount, POD, Volume, VolumeSource};
-use super::workload::Nodes;
-use super::{Config, Container, FileId, Found, Part, Role, Workload};
-use crate::diagnostic::{Sentence, say};
+use super::volume::{self, Mount, POD_NAME_PLACEHOLDER, Volume, VolumeSource};
+use super::workload::NodeConstraint;
+use super::{Config, Container, DiscoveredComponent, FileId, Inventory, Role, Workload};
+use crate::diagnostic::{Message, msg};
 use crate::rocketmq::Version;
 use crate::values::PersistenceType;
 
@@ -21,10 +21,11 @@ const CONTROLLER_STORES: [&str; 2] = ["DLedgerController", "jRaftController"];
 const NON_STORE_DIRECTORIES: [&str; 7] = ["conf", "config", "etc", "log", "logs", "rocketmqlogs", "zoneinfo"];
 
 /// Substrings in the names of provisioners that create block volumes, as opposed to directories on a file share.
-pub(crate) const DISKS: [&str; 8] = ["ebs", "pd.csi", "disk", "cbs", "rbd", "cinder", "vsphere", "longhorn"];
+pub(crate) const BLOCK_PROVISIONERS: [&str; 8] =
+    ["ebs", "pd.csi", "disk", "cbs", "rbd", "cinder", "vsphere", "longhorn"];
 
 /// The prefix of every reason why a workload must not restart.
-pub const LOSS: &str = "a restart can cost ";
+pub const DATA_LOSS_PREFIX: &str = "a restart can cost ";
 
 /// The store of a broker or controller, with its container and workload.
 #[derive(Clone, Copy)]
@@ -36,11 +37,11 @@ struct Store<'a> {
     home: Option<&'a str>,
 }
 
-impl Found {
+impl Inventory {
     /// Returns why a restart loses a broker's messages or a controller's metadata, as a clause that includes the fix.
     ///
     /// Returns `None` if the store is persistent, and for other roles.
-    pub(super) fn loss(&self, component: &Part, workload: &Workload) -> Option<Sentence> {
+    pub(super) fn loss(&self, component: &DiscoveredComponent, workload: &Workload) -> Option<Message> {
         let is_controller = !self.runs_broker(component);
         if is_controller && !self.runs_controller(component) {
             return None;
@@ -60,9 +61,9 @@ impl Found {
         }
         let cause = directories.into_iter().find_map(|directory| store.loss_reason(directory, is_known))?;
         Some(if is_controller {
-            say!("a restart can cost what its controller knows, and then no broker could register again: {}", cause)
+            msg!("a restart can cost what its controller knows, and then no broker could register again: {}", cause)
         } else {
-            say!("a restart can cost its messages: {}", cause)
+            msg!("a restart can cost its messages: {}", cause)
         })
     }
 
@@ -71,12 +72,15 @@ impl Found {
     /// # Errors
     ///
     /// Why the manifests do not determine it, as a clause.
-    pub fn store(&self, component: &Part) -> Result<(PersistenceType, Option<&Volume>), String> {
+    pub fn store(&self, component: &DiscoveredComponent) -> Result<(PersistenceType, Option<&Volume>), String> {
         self.store_of(component).map_err(String::from)
     }
 
     /// As [`Self::store`], with a translatable error.
-    pub(crate) fn store_of(&self, component: &Part) -> Result<(PersistenceType, Option<&Volume>), Sentence> {
+    pub(crate) fn store_of(
+        &self,
+        component: &DiscoveredComponent,
+    ) -> Result<(PersistenceType, Option<&Volume>), Message> {
         let container = component.container.as_ref().ok_or("the operator makes its Pods")?;
         let workload = self.workload(component).ok_or("nothing makes its Pods")?;
         let (file, unknown) = match &component.config {
@@ -103,7 +107,7 @@ impl Found {
                 Ok((PersistenceType::EmptyDir, None))
             }
             (_, why) => store.common_ephemeral_type(workload).ok_or_else(|| match why {
-                Some(why) => say!("the config file with its path is not known: {}", why),
+                Some(why) => msg!("the config file with its path is not known: {}", why),
                 None => "`storePathRootDir` does not say where its messages lie, and the home of its user is not known"
                     .into(),
             }),
@@ -113,7 +117,7 @@ impl Found {
     /// Returns the persistent directories with a Pod's messages and consumer offsets.
     ///
     /// Each is identified by its backing storage and its path there, regardless of volume name and mount path.
-    pub(crate) fn kept_folders(&self, component: &Part, ordinal: u32) -> Vec<String> {
+    pub(crate) fn persistent_directories(&self, component: &DiscoveredComponent, ordinal: u32) -> Vec<String> {
         let (Some(container), Some(workload)) = (&component.container, self.workload(component)) else {
             return Vec::new();
         };
@@ -130,7 +134,7 @@ impl Found {
     }
 
     /// Returns a persistent volume that is mounted where the broker does not write, and the actual store directory.
-    pub fn misplaced<'a>(&self, component: &'a Part) -> Option<(&'a Mount, String)> {
+    pub fn misplaced_volume<'a>(&self, component: &'a DiscoveredComponent) -> Option<(&'a Mount, String)> {
         let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
         let store = Store::new(container, workload, false);
         let file = component.files().first();
@@ -142,15 +146,16 @@ impl Found {
         if root.contains('$') || "/home/rocketmq/rocketmq".starts_with(&format!("{root}/")) {
             return None;
         }
-        let is_persistent =
-            |mount: &&Mount| store.could_be_store(mount) && store.source(mount).is_some_and(VolumeSource::lasts);
+        let is_persistent = |mount: &&Mount| {
+            store.could_be_store(mount) && store.source(mount).is_some_and(VolumeSource::is_persistent)
+        };
         let mount = container.mounts.iter().find(is_persistent)?;
         volume::mount_of(&container.mounts, &directory).is_none().then_some((mount, root))
     }
 
     /// Returns the mount of the only volume that could hold a broker's messages.
     /// For use when the config file is unknown.
-    pub fn likely_store<'a>(&self, component: &'a Part) -> Option<&'a Mount> {
+    pub fn likely_store<'a>(&self, component: &'a DiscoveredComponent) -> Option<&'a Mount> {
         let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
         let store = Store::new(container, workload, false);
         let mut mounts = container.mounts.iter().filter(|mount| store.could_be_store(mount));
@@ -159,7 +164,7 @@ impl Found {
     }
 
     /// Returns true for a broker, and for a proxy with an embedded broker (local mode).
-    pub(super) fn runs_broker(&self, component: &Part) -> bool {
+    pub(super) fn runs_broker(&self, component: &DiscoveredComponent) -> bool {
         let is_local = || {
             let mode = self.common_setting(component, "proxyMode");
             mode.is_some_and(|mode| mode.eq_ignore_ascii_case("local"))
@@ -169,12 +174,12 @@ impl Found {
     }
 
     /// Returns true for a component that needs its files after a restart: a broker or a controller.
-    pub fn keeps_files(&self, component: &Part) -> bool {
+    pub fn needs_persistent_store(&self, component: &DiscoveredComponent) -> bool {
         self.runs_broker(component) || self.runs_controller(component)
     }
 
     /// Returns true for a controller, and for a name server with an embedded controller.
-    fn runs_controller(&self, component: &Part) -> bool {
+    fn runs_controller(&self, component: &DiscoveredComponent) -> bool {
         let is_on = |file: &FileId| self.setting(*file, "enableControllerInNamesrv").is_some_and(|flag| is_true(&flag));
         component.role == Role::Controller
             || (component.role == Role::NameServer && component.likely_files().iter().any(is_on))
@@ -187,14 +192,14 @@ fn is_ephemeral(kind: PersistenceType) -> bool {
 }
 
 /// Returns the storage type and the volume of a mount.
-fn storage_type<'a>(workload: &'a Workload, mount: &Mount) -> Result<(PersistenceType, Option<&'a Volume>), Sentence> {
+fn storage_type<'a>(workload: &'a Workload, mount: &Mount) -> Result<(PersistenceType, Option<&'a Volume>), Message> {
     let volume = workload.volume(mount);
     let kind = match volume.map(|volume| &volume.source) {
         Some(VolumeSource::Claim(_) | VolumeSource::Remote) => PersistenceType::Claim,
-        Some(VolumeSource::HostPath(_)) if workload.nodes == Nodes::Chosen => PersistenceType::Local,
+        Some(VolumeSource::HostPath(_)) if workload.nodes == NodeConstraint::Chosen => PersistenceType::Local,
         Some(VolumeSource::HostPath(_)) => PersistenceType::HostPath,
         Some(VolumeSource::EmptyDir) => PersistenceType::EmptyDir,
-        _ => return Err(say!("nothing can be written to its volume `{}`", mount.volume)),
+        _ => return Err(msg!("nothing can be written to its volume `{}`", mount.volume)),
     };
     Ok((kind, volume))
 }
@@ -255,7 +260,7 @@ impl<'a> Store<'a> {
     }
 
     /// Returns why a directory does not survive a Pod restart.
-    fn loss_reason(&self, directory: Option<String>, is_known: bool) -> Option<Sentence> {
+    fn loss_reason(&self, directory: Option<String>, is_known: bool) -> Option<Message> {
         let is_known = is_known && directory.is_some();
         let candidates = directory.map_or_else(|| self.default_directories(), |directory| vec![directory]);
         let mounted = candidates
@@ -265,7 +270,7 @@ impl<'a> Store<'a> {
             Some((directory, mount)) => self.mount_loss_reason(mount, directory),
             None if is_known => {
                 let directory = candidates.first().map(String::as_str).unwrap_or_default();
-                Some(say!(
+                Some(msg!(
                     "{} lies in no volume, so it goes with the Pod; give the store a persistent volume first",
                     directory
                 ))
@@ -275,7 +280,7 @@ impl<'a> Store<'a> {
     }
 
     /// Returns why the store may not survive a restart, when no volume is mounted at a default path.
-    fn loss_reason_without_default_mount(&self) -> Option<Sentence> {
+    fn loss_reason_without_default_mount(&self) -> Option<Message> {
         let mut candidates = self.container.mounts.iter().filter(|mount| self.could_be_store(mount)).peekable();
         let Some(first) = candidates.peek().copied() else {
             return Some(
@@ -285,7 +290,7 @@ impl<'a> Store<'a> {
         };
         if candidates.any(|mount| self.mount_loss_reason(mount, "").is_none()) {
             let key = if self.is_controller { "controllerStorePath" } else { "storePathRootDir" };
-            return Some(say!(
+            return Some(msg!(
                 "nothing says that its store lies in a volume; name its folder there by `{}` first",
                 key
             ));
@@ -302,21 +307,21 @@ impl<'a> Store<'a> {
     }
 
     /// Returns why the files of a mount do not survive a restart. `directory` is the store directory to name.
-    fn mount_loss_reason(&self, mount: &Mount, directory: &str) -> Option<Sentence> {
+    fn mount_loss_reason(&self, mount: &Mount, directory: &str) -> Option<Message> {
         let name = &mount.volume;
-        let changes_with_pod =
-            mount.sub_path.as_ref().is_some_and(|path| path.contains(POD)) && !self.workload.is_stateful();
+        let changes_with_pod = mount.sub_path.as_ref().is_some_and(|path| path.contains(POD_NAME_PLACEHOLDER))
+            && !self.workload.is_stateful();
         match self.source(mount)? {
-            VolumeSource::EmptyDir => Some(say!(
+            VolumeSource::EmptyDir => Some(msg!(
                 "{} lies in volume `{}`, which goes with the Pod; give the store a persistent volume first",
                 directory,
                 name
             )),
-            VolumeSource::HostPath(_) if self.workload.nodes == Nodes::Any => Some(say!(
+            VolumeSource::HostPath(_) if self.workload.nodes == NodeConstraint::Any => Some(msg!(
                 "{} lies on its node, and the next Pod may get another; bind the Pods to their nodes first",
                 directory
             )),
-            _ if changes_with_pod => Some(say!(
+            _ if changes_with_pod => Some(msg!(
                 "{} lies in a folder of volume `{}` that is named like the Pod; give it a fixed name first",
                 directory,
                 name
@@ -331,7 +336,8 @@ impl<'a> Store<'a> {
 
     /// Returns true for a writable mount that could hold messages.
     fn could_be_store(&self, mount: &Mount) -> bool {
-        let is_disk = self.source(mount).is_some_and(|source| source.lasts() || *source == VolumeSource::EmptyDir);
+        let is_disk =
+            self.source(mount).is_some_and(|source| source.is_persistent() || *source == VolumeSource::EmptyDir);
         let is_other =
             mount.path == "/tmp" || mount.path.split('/').any(|segment| NON_STORE_DIRECTORIES.contains(&segment));
         is_disk && !is_other && !mount.is_read_only

@@ -1,24 +1,24 @@
 //! Tests of discovery on small manifests.
 
-use super::{Config, Finder, Found, Part};
+use super::{Config, DiscoveredComponent, Finder, Inventory};
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
 
-fn discover(stream: &str) -> Found {
+fn discover(stream: &str) -> Inventory {
     let source = Sources::new().add("a.yaml", stream);
     let documents = documents::split(source, stream).unwrap();
     let mut finder = Finder::default();
     for (number, document) in documents.iter().enumerate() {
         let node = document.read().unwrap();
-        finder.look(number, document, &node);
+        finder.add_document(number, document, &node);
     }
     finder.finish(&mut |number| documents.get(number)?.read().ok())
 }
 
-fn summary(inventory: &Found, component: &Part) -> String {
+fn summary(inventory: &Inventory, component: &DiscoveredComponent) -> String {
     let workload = inventory.workload(component).unwrap();
-    let kinds: Vec<&str> = component.evidence.iter().map(|evidence| evidence.sign.word()).collect();
-    format!("{} {}: {}", component.role.word(), workload.identity, kinds.join(", "))
+    let kinds: Vec<&str> = component.evidence.iter().map(|evidence| evidence.sign.as_str()).collect();
+    format!("{} {}: {}", component.role.as_str(), workload.identity, kinds.join(", "))
 }
 
 /// Returns a Deployment with one container, which is given in YAML flow style.
@@ -168,9 +168,9 @@ fn each_pod_of_a_stateful_set_can_have_a_file_of_its_own() {
     let component = &inventory.parts[0];
     assert_eq!(inventory.pod_setting(component, 1, "listenPort").as_deref(), Some("2"));
     assert_eq!(inventory.common_setting(component, "listenPort"), None);
-    let ports: Vec<u16> = inventory.listens(component, 1).unwrap().iter().map(|(_, port)| *port).collect();
+    let ports: Vec<u16> = inventory.listen_ports(component, 1).unwrap().iter().map(|(_, port)| *port).collect();
     assert_eq!(ports, [2, 3], "no VIP port below 3");
-    assert_eq!(inventory.listens(component, 2), None, "there is no such Pod");
+    assert_eq!(inventory.listen_ports(component, 2), None, "there is no such Pod");
 }
 
 #[test]

@@ -2,22 +2,22 @@
 
 use std::collections::BTreeMap;
 
-use super::volume::POD;
+use super::volume::POD_NAME_PLACEHOLDER;
 use crate::k8s::view::Container;
 use crate::yaml::Node;
 
-/// The variable values that a manifest determines. [`POD`] in a value is a placeholder for the Pod name.
+/// The variable values that a manifest determines. [`POD_NAME_PLACEHOLDER`] in a value is a placeholder for the Pod name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Variables(BTreeMap<String, String>);
 
 impl Variables {
     /// Reads the `env` of a container. Later entries can refer to earlier ones.
-    pub fn of(container: &Node) -> Self {
+    pub fn from_container(container: &Node) -> Self {
         let mut variables = Self::default();
         for entry in Container::new(container).env() {
             let Some(name) = entry.get("name").and_then(Node::as_str) else { continue };
             let text = entry.get("value").and_then(Node::as_str).map(|text| variables.expanded(text));
-            match text.or_else(|| is_pod_name(entry).then(|| POD.to_string())) {
+            match text.or_else(|| is_pod_name(entry).then(|| POD_NAME_PLACEHOLDER.to_string())) {
                 Some(value) => variables.0.insert(name.to_owned(), value),
                 None => variables.0.remove(name),
             };
@@ -80,7 +80,7 @@ impl Variables {
 }
 
 /// Returns the strings of a container that can contain JVM options: its command, arguments and `env` values.
-pub fn texts(container: &Node) -> impl Iterator<Item = &str> {
+pub fn launch_strings(container: &Node) -> impl Iterator<Item = &str> {
     let container = Container::new(container);
     let values = container.env().iter().filter_map(|entry| entry.get("value"));
     container.command_line().chain(values).filter_map(Node::as_str)
@@ -109,7 +109,7 @@ mod tests {
                 {"name": "IP", "valueFrom": {"fieldRef": {"fieldPath": "status.podIP"}}}]}"#,
         )
         .unwrap();
-        let variables = Variables::of(&container);
+        let variables = Variables::from_container(&container);
         for (text, kubelet, shell) in [
             ("$(FILE)", "/etc/mq/a.conf", None),
             ("$(DIR)/$(POD_NAME).conf", "/etc/mq/\u{e000}.conf", None),

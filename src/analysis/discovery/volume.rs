@@ -7,7 +7,7 @@ use crate::k8s::view::{Container, PodSpec};
 use crate::yaml::{Mapping, Node};
 
 /// A placeholder for the Pod name, in strings that differ for each Pod of a workload.
-pub const POD: char = '\u{e000}';
+pub const POD_NAME_PLACEHOLDER: char = '\u{e000}';
 
 /// A volume of a Pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,7 +59,7 @@ pub struct Mount {
     pub volume: String,
     /// The absolute `mountPath`.
     pub path: String,
-    /// The `subPath`, or the expanded `subPathExpr`, in which [`POD`] is a placeholder for the Pod name.
+    /// The `subPath`, or the expanded `subPathExpr`, in which [`POD_NAME_PLACEHOLDER`] is a placeholder for the Pod name.
     pub sub_path: Option<String>,
     /// True for a `readOnly` mount.
     pub is_read_only: bool,
@@ -69,7 +69,7 @@ pub struct Mount {
 
 /// The source of the file at a container path.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Mounted<'a> {
+pub enum FileSource<'a> {
     /// A file of one of these `ConfigMaps`, by its path in the volume.
     ConfigMaps(&'a [ConfigMapSource], String),
     /// A file of a volume with other contents.
@@ -80,7 +80,7 @@ pub enum Mounted<'a> {
 
 impl VolumeSource {
     /// Returns true when the files outlive the Pod.
-    pub fn lasts(&self) -> bool {
+    pub fn is_persistent(&self) -> bool {
         matches!(self, Self::Claim(_) | Self::HostPath(_) | Self::Remote)
     }
 }
@@ -113,9 +113,13 @@ impl ConfigMapSource {
     }
 
     /// Returns the keys that a mount exposes; `None` if it may expose all of them.
-    pub fn shown<'a>(&'a self, mount: &'a Mount) -> Option<Vec<&'a str>> {
+    pub fn exposed_keys<'a>(&'a self, mount: &'a Mount) -> Option<Vec<&'a str>> {
         // A subpath with a variable differs for each Pod, or is unknown.
-        let sub_path = mount.sub_path.as_deref().filter(|sub_path| !sub_path.contains([POD, '$'])).unwrap_or_default();
+        let sub_path = mount
+            .sub_path
+            .as_deref()
+            .filter(|sub_path| !sub_path.contains([POD_NAME_PLACEHOLDER, '$']))
+            .unwrap_or_default();
         if self.items.is_empty() {
             return (!sub_path.is_empty()).then(|| vec![sub_path]);
         }
@@ -187,7 +191,8 @@ fn address(volume: &Node) -> String {
     const FIELDS: [&str; 10] =
         ["server", "endpoints", "shareName", "iqn", "lun", "image", "volumeID", "pdName", "diskURI", "path"];
     let sources = volume.as_mapping().into_iter().flat_map(Mapping::iter);
-    let words = sources.flat_map(|source| FIELDS.iter().filter_map(|field| source.value.get(field)?.as_word()));
+    let words =
+        sources.flat_map(|source| FIELDS.iter().filter_map(|field| source.value.get(field)?.scalar_to_string()));
     words.map(|word| word + "/").collect()
 }
 
@@ -226,15 +231,15 @@ pub(super) fn relative_to<'a>(directory: &str, path: &'a str) -> Option<&'a str>
 }
 
 /// Returns the source of the file at an absolute container path.
-pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> Mounted<'a> {
-    let Some(mount) = mount_of(mounts, path) else { return Mounted::Image };
-    let Some(volume) = volumes.iter().find(|volume| volume.name == mount.volume) else { return Mounted::Image };
+pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> FileSource<'a> {
+    let Some(mount) = mount_of(mounts, path) else { return FileSource::Image };
+    let Some(volume) = volumes.iter().find(|volume| volume.name == mount.volume) else { return FileSource::Image };
     let rest = relative_to(&mount.path, path).unwrap_or_default();
     let segments = [mount.sub_path.as_deref().unwrap_or_default(), rest];
     let in_volume: Vec<&str> = segments.into_iter().filter(|segment| !segment.is_empty()).collect();
     match &volume.source {
-        VolumeSource::ConfigMaps(maps) => Mounted::ConfigMaps(maps, in_volume.join("/")),
-        _ => Mounted::Volume(volume),
+        VolumeSource::ConfigMaps(maps) => FileSource::ConfigMaps(maps, in_volume.join("/")),
+        _ => FileSource::Volume(volume),
     }
 }
 
@@ -253,15 +258,17 @@ pub fn absolute(path: &str, directory: Option<&str>) -> Option<String> {
 }
 
 /// Returns the working directory after a command, which may be a `cd`.
-pub fn entered(directory: Option<String>, command: &[String]) -> Option<String> {
+pub fn directory_after(directory: Option<String>, command: &[String]) -> Option<String> {
     match command {
-        [first, to, ..] if first == "cd" => absolute(to, directory.as_deref()).filter(|directory| is_plain(directory)),
+        [first, to, ..] if first == "cd" => {
+            absolute(to, directory.as_deref()).filter(|directory| is_literal_path(directory))
+        }
         _ => directory,
     }
 }
 
 /// Returns true for a literal path, without variables or shell syntax.
-pub fn is_plain(path: &str) -> bool {
+pub fn is_literal_path(path: &str) -> bool {
     path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte))
 }
 
@@ -293,7 +300,7 @@ mod tests {
                 is_read_only: false,
                 location: None,
             };
-            assert_eq!(source.shown(&mount), want, "{sub_path:?}");
+            assert_eq!(source.exposed_keys(&mount), want, "{sub_path:?}");
         }
     }
 
@@ -327,12 +334,12 @@ mod tests {
             ("/etc/allother/x", "image"),
         ] {
             let actual = match file_at(&volumes, &mounts, path) {
-                Mounted::ConfigMaps(maps, file) => {
+                FileSource::ConfigMaps(maps, file) => {
                     let map = maps.first().unwrap();
                     format!("{} {}", map.name, map.key(&file).unwrap_or("nothing"))
                 }
-                Mounted::Volume(volume) => format!("volume {}", volume.name),
-                Mounted::Image => "image".to_owned(),
+                FileSource::Volume(volume) => format!("volume {}", volume.name),
+                FileSource::Image => "image".to_owned(),
             };
             assert_eq!(actual, want, "{path}");
         }

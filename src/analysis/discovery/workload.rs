@@ -4,9 +4,9 @@ use super::by_namespace::ByNamespace;
 use super::fact::fact;
 use super::labels::{self, Labels, Selector};
 use super::volume::{Mount, Volume};
-use super::{Operated, Place, operator, pinned};
+use super::{ObjectPath, OperatorManaged, operator, pinned};
 use crate::cluster::{Fact, Role};
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 use crate::diagnostic::source::Location;
 use crate::k8s::documents::{Identity, Object};
 use crate::k8s::view::{PodSpec, WorkloadKind};
@@ -16,7 +16,7 @@ use crate::yaml::{FieldPath, Mapping, Node, Value};
 #[derive(Clone, Debug)]
 pub struct Workload {
     /// Its position in the input.
-    pub place: Place,
+    pub place: ObjectPath,
     /// Its kind, namespace and name.
     pub identity: Identity,
     /// The location of its name.
@@ -42,7 +42,7 @@ pub struct Workload {
     /// The `ConfigMaps` that its containers read environment variables from.
     pub variables: Vec<String>,
     /// Whether its Pods are restricted to certain nodes.
-    pub nodes: Nodes,
+    pub nodes: NodeConstraint,
     /// The node that all its Pods are pinned to, if any.
     pub node: Option<String>,
     /// The selectors of its required Pod anti-affinity.
@@ -56,14 +56,14 @@ pub struct Workload {
     /// The location of the `HorizontalPodAutoscaler` that targets it, if any.
     pub scaler: Option<Location>,
     /// Set if it is a custom resource of the RocketMQ operator.
-    pub operated: Option<Operated>,
+    pub operated: Option<OperatorManaged>,
     /// Why a restart can lose its stored data, as a clause that includes the fix; `None` if a restart is safe.
-    pub loss: Option<Sentence>,
+    pub loss: Option<Message>,
 }
 
 /// The nodes on which Pods may run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Nodes {
+pub enum NodeConstraint {
     /// Any node with enough capacity.
     Any,
     /// Only the nodes that `nodeName`, `nodeSelector` or node affinity select, or fixed nodes as for a `DaemonSet`.
@@ -71,7 +71,7 @@ pub enum Nodes {
 }
 
 /// At most this many Pods of one workload are analysed individually.
-pub const MOST_PODS: u32 = 1000;
+pub const MAX_PODS: u32 = 1000;
 
 /// The path to the Pod spec in a `Console` of the RocketMQ operator.
 const CONSOLE_POD_SPEC: [&str; 5] = ["spec", "consoleDeployment", "spec", "template", "spec"];
@@ -113,10 +113,10 @@ impl Workload {
     /// Reads a workload. `pod` is its Pod template.
     pub(super) fn new(
         object: &Object<'_>,
-        place: Place,
+        place: ObjectPath,
         pod: &Node,
         volumes: Vec<Volume>,
-        operated: Option<Operated>,
+        operated: Option<OperatorManaged>,
     ) -> Self {
         let (kind, spec) = (WorkloadKind::from_name(&object.identity.kind), object.node.get("spec"));
         let field = |key: &str| spec.and_then(|spec| spec.get(key));
@@ -138,15 +138,18 @@ impl Workload {
             template: None,
             replicas,
             labels: labels::labels(pod.get("metadata").and_then(|metadata| metadata.get("labels"))),
-            selector: field("selector").filter(|_| kind != Some(WorkloadKind::Pod)).and_then(Selector::of),
+            selector: field("selector").filter(|_| kind != Some(WorkloadKind::Pod)).and_then(Selector::from_node),
             service_name,
             is_on_host_network: pod_spec.and_then(PodSpec::host_network).is_some(),
             has_cluster_dns: has_cluster_dns(pod),
             volumes,
             variables: Vec::new(),
             node: pod_spec.and_then(pinned::node),
-            nodes: if kind == Some(WorkloadKind::DaemonSet) { Nodes::Chosen } else { node_constraint(pod) },
-            apart: required(pod_spec.map(PodSpec::node)).iter().filter_map(anti_affinity_selector).collect(),
+            nodes: if kind == Some(WorkloadKind::DaemonSet) { NodeConstraint::Chosen } else { node_constraint(pod) },
+            apart: required_anti_affinity(pod_spec.map(PodSpec::node))
+                .iter()
+                .filter_map(anti_affinity_selector)
+                .collect(),
             avoided: preferred_anti_affinity(pod)
                 .iter()
                 .filter_map(|term| anti_affinity_selector(term.get("podAffinityTerm")?))
@@ -182,14 +185,14 @@ impl Workload {
 
     /// Returns true if its Pods never share a node with those of `other`: by required anti-affinity, or as a
     /// `DaemonSet`.
-    pub fn keeps_apart(&self, other: &Self) -> bool {
+    pub fn has_anti_affinity(&self, other: &Self) -> bool {
         self.kind() == Some(WorkloadKind::DaemonSet)
             || self.apart.iter().any(|selector| selector.matches(&other.labels))
     }
 
-    /// As [`Self::keeps_apart`], but preferred anti-affinity counts too.
-    pub fn avoids(&self, other: &Self) -> bool {
-        self.keeps_apart(other) || self.avoided.iter().any(|selector| selector.matches(&other.labels))
+    /// As [`Self::has_anti_affinity`], but preferred anti-affinity counts too.
+    pub fn has_any_anti_affinity(&self, other: &Self) -> bool {
+        self.has_anti_affinity(other) || self.avoided.iter().any(|selector| selector.matches(&other.labels))
     }
 
     /// Returns the number of Pods, which defaults to 1.
@@ -197,9 +200,9 @@ impl Workload {
         self.replicas.as_ref().map_or(1, |replicas| replicas.value)
     }
 
-    /// Returns the number of Pods to analyse individually: at most [`MOST_PODS`].
+    /// Returns the number of Pods to analyse individually: at most [`MAX_PODS`].
     pub fn pods(&self) -> u32 {
-        self.count().min(MOST_PODS)
+        self.count().min(MAX_PODS)
     }
 
     /// Returns the name of a Pod of a StatefulSet.
@@ -220,7 +223,7 @@ const NODE_TOPOLOGY_KEYS: [&str; 3] =
     ["kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
 
 /// Returns the required Pod anti-affinity terms of a Pod spec.
-pub fn required(spec: Option<&Node>) -> &[Node] {
+pub fn required_anti_affinity(spec: Option<&Node>) -> &[Node] {
     let field = FieldPath::from(["affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]);
     spec.and_then(|spec| spec.at(&field)).and_then(Node::as_sequence).unwrap_or_default()
 }
@@ -238,7 +241,7 @@ fn anti_affinity_selector(term: &Node) -> Option<Selector> {
     let is_narrowed = ["namespaces", "namespaceSelector", "matchLabelKeys", "mismatchLabelKeys"]
         .iter()
         .any(|field| term.get(field).is_some_and(|value| value.value != Value::Null));
-    if separates_nodes && !is_narrowed { term.get("labelSelector").and_then(Selector::of) } else { None }
+    if separates_nodes && !is_narrowed { term.get("labelSelector").and_then(Selector::from_node) } else { None }
 }
 
 fn has_cluster_dns(pod: &Node) -> bool {
@@ -258,12 +261,12 @@ fn is_reloaded(node: &Node) -> bool {
 /// Labels that every node has, so selecting by them does not pin a Pod.
 const ON_EVERY_NODE: [&str; 2] = ["kubernetes.io/os", "kubernetes.io/arch"];
 
-fn node_constraint(pod: &Node) -> Nodes {
+fn node_constraint(pod: &Node) -> NodeConstraint {
     let at = |path: &[&str]| pod.at(&path.iter().fold(FieldPath::from(["spec"]), |path, name| path.key(*name)));
     let mut labels = at(&["nodeSelector"]).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
     let rules: [&[&str]; 2] =
         [&["nodeName"], &["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]];
     let is_restricted = labels.any(|label| !ON_EVERY_NODE.contains(&label.key.as_str()))
         || rules.iter().any(|rule| at(rule).is_some_and(|rule| rule.value != Value::Null));
-    if is_restricted { Nodes::Chosen } else { Nodes::Any }
+    if is_restricted { NodeConstraint::Chosen } else { NodeConstraint::Any }
 }

@@ -1,7 +1,7 @@
 //! Additional facts about a workload that affect the outcome of a failure.
 
 use super::pinned::{self, HOSTNAME};
-use super::{Found, Selector, Workload, agent, is_rendered};
+use super::{Inventory, Selector, Workload, agent, is_rendered};
 use crate::k8s::view::{Container, PodSpec};
 use crate::rocketmq::Version;
 use crate::yaml::{FieldPath, Node};
@@ -27,7 +27,7 @@ impl WorkloadFacts {
         let version = object.at(&FieldPath::from(["metadata", "labels", "app.kubernetes.io/version"]));
         Self {
             allowed_nodes: pinned::allowed(spec),
-            neighbours: by_node.filter_map(|term| Selector::of(term.get("labelSelector")?)).collect(),
+            neighbours: by_node.filter_map(|term| Selector::from_node(term.get("labelSelector")?)).collect(),
             has_coordinator: spec.containers().any(is_coordinator),
             rendered_version: version.filter(|_| is_rendered(object)).and_then(|label| Version::parse(label.as_str()?)),
             ready: object.get("status").and_then(ready_replicas),
@@ -47,14 +47,14 @@ fn is_coordinator(container: Container<'_>) -> bool {
 
 /// The API server omits `readyReplicas` when it is 0. Generators write a `status` too, but no `observedGeneration`.
 fn ready_replicas(status: &Node) -> Option<u32> {
-    let number = |field| status.get(field)?.as_word()?.parse::<u32>().ok();
+    let number = |field| status.get(field)?.scalar_to_string()?.parse::<u32>().ok();
     let is_observed = number("observedGeneration").is_some_and(|generation| generation > 0);
     // A DaemonSet counts its Pods in other fields.
     let is_counted = is_observed && status.get("numberReady").is_none();
     number("readyReplicas").or(is_counted.then_some(0))
 }
 
-impl Found {
+impl Inventory {
     /// Returns the nodes to which node affinity restricts the Pods by name; none if it does not.
     pub(crate) fn allowed_nodes(&self, workload: &Workload) -> &[String] {
         self.workload_facts

@@ -9,7 +9,7 @@ use crate::diagnostic::source::{Location, SourceId};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics};
 
 /// Removes duplicate findings, and those that are only a consequence of another finding.
-pub fn causes(findings: &Diagnostics) -> Diagnostics {
+pub fn root_causes(findings: &Diagnostics) -> Diagnostics {
     let is_consequence = is_consequence(findings.iter().map(|finding| (finding.code, finding.location)));
     let mut reported = BTreeSet::new();
     let causes = findings.iter().filter(|&finding| {
@@ -33,8 +33,8 @@ pub(crate) fn is_about_address(finding: &Diagnostic) -> bool {
         || (finding.code == config_line::CODE && subject(finding) == Some("brokerIP1"))
 }
 
-/// Returns a filter like that of [`causes`], with one finding for each code and location. Call it for each, in order.
-pub(crate) fn is_root_cause<I: Iterator<Item = (Code, Option<Location>)>>(
+/// Returns a filter like that of [`root_causes`], with one finding for each code and location. Call it for each, in order.
+pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl FnMut(Code, Option<Location>) -> bool + use<I> {
     let (is_consequence, mut reported) = (is_consequence(findings), BTreeSet::new());

@@ -8,7 +8,6 @@ pub(crate) const MESSAGE_LOSS: [Code; 3] =
     [rules::sync_waits_for_nobody::CODE, rules::unclean_master::CODE, rules::store_shared::CODE];
 
 /// Rules whose errors prevent every client from finding a broker.
-#[expect(dead_code, reason = "`output::diagram` has its own list")]
 pub(crate) const NO_CLIENT_CONNECTS: [Code; 2] = [rules::name_server_address::CODE, rules::loopback_address::CODE];
 
 /// Rules about node ports that the API server rejects.

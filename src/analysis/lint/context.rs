@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::kind::{config_role, may_hold_passwords};
 use super::server::Server;
 use super::settings::Settings;
-use crate::analysis::discovery::{ConfigMap, ConfigText, Found, Place, Service, ServicePort, Workload};
+use crate::analysis::discovery::{ConfigMap, ConfigText, Inventory, ObjectPath, Service, ServicePort, Workload};
 use crate::cluster::Role;
 use crate::diagnostic::source::{Location, Sources};
-use crate::k8s::documents::{Identity, Object, has_settings, is_foreign, objects};
+use crate::k8s::documents::{Identity, Object, is_unrelated, may_contain_config_file, objects};
 use crate::rocketmq::Version;
 use crate::yaml::{Mapping, Node};
 
@@ -19,7 +19,7 @@ const MAX_PEERS: usize = 64;
 type Namespaced<'a, T> = (Option<&'a str>, T);
 
 pub(super) struct LintContext<'a> {
-    pub(super) inventory: &'a Found,
+    pub(super) inventory: &'a Inventory,
     pub(super) sources: &'a Sources,
     pub(super) servers: Vec<Server<'a>>,
     /// The `ConfigMaps` with RocketMQ content that no Pod mounts.
@@ -29,7 +29,7 @@ pub(super) struct LintContext<'a> {
     documents: &'a [Node],
     /// Indexes into `servers`, by workload, Service, role and namespace. An input can have thousands of each.
     by_workload: BTreeMap<usize, Vec<usize>>,
-    by_service: BTreeMap<&'a Place, (&'a Service, Vec<usize>)>,
+    by_service: BTreeMap<&'a ObjectPath, (&'a Service, Vec<usize>)>,
     by_role: BTreeMap<Role, Vec<usize>>,
     by_namespace: BTreeMap<Namespaced<'a, Role>, Vec<usize>>,
     /// Each object has two keys: with its namespace, and with `None`.
@@ -45,12 +45,12 @@ pub(super) struct UnmountedConfigMap {
 
 impl<'a> LintContext<'a> {
     pub(super) fn new(
-        inventory: &'a Found,
+        inventory: &'a Inventory,
         sources: &'a Sources,
         documents: &'a [Node],
         files: &[(Role, ConfigText)],
     ) -> Self {
-        let object = |path: &Place| documents.get(path.document)?.at(&path.path);
+        let object = |path: &ObjectPath| documents.get(path.document)?.at(&path.path);
         let servers = inventory
             .parts
             .iter()
@@ -103,7 +103,7 @@ impl<'a> LintContext<'a> {
         Self { servers, ..context }
     }
 
-    pub(super) fn object(&self, path: &Place) -> Option<&'a Node> {
+    pub(super) fn object(&self, path: &ObjectPath) -> Option<&'a Node> {
         self.documents.get(path.document)?.at(&path.path)
     }
 
@@ -194,15 +194,16 @@ fn find_by_name<'a, 'k, T>(
 }
 
 impl UnmountedConfigMap {
-    fn new(sources: &Sources, path: &Place, object: &Node, version: Option<Version>) -> Option<Self> {
+    fn new(sources: &Sources, path: &ObjectPath, object: &Node, version: Option<Version>) -> Option<Self> {
         let data = object.get("data").and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
         let mut texts = data.flat_map(|entry| [entry.key.as_str()].into_iter().chain(entry.value.as_str()));
-        if !texts.any(|text| !is_foreign(text.as_bytes()) || has_settings(text.as_bytes()) || may_hold_passwords(text))
-            && object.get("binaryData").is_none()
+        if !texts.any(|text| {
+            !is_unrelated(text.as_bytes()) || may_contain_config_file(text.as_bytes()) || may_hold_passwords(text)
+        }) && object.get("binaryData").is_none()
         {
             return None;
         }
-        let map = ConfigMap::of(path.clone(), Identity::of(object), object);
+        let map = ConfigMap::new(path.clone(), Identity::from_object(object), object);
         let files = map
             .entries
             .iter()

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::lookup::{find_code, nearest_name};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents::{self, Document};
 
 const COMMENT: &str = "rmq:ignore";
@@ -26,7 +26,7 @@ struct Ignore<'a> {
 ///
 /// # Diagnostics
 /// `ignore-without-effect`.
-pub fn known(sources: &Sources, files: &[SourceId], findings: &Diagnostics) -> Diagnostics {
+pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnostics) -> Diagnostics {
     let key = |code: Code, source: SourceId, offset: u32| [code.number.into(), source.index(), offset as usize];
     let finding_key = |finding: &Diagnostic| finding.location.map(|at| key(finding.code, at.source, at.span.start));
     let mut is_suppressed = BTreeMap::new();
@@ -56,9 +56,9 @@ pub fn known(sources: &Sources, files: &[SourceId], findings: &Diagnostics) -> D
 
 /// Returns the warning for a suppression that names no existing code.
 pub(crate) fn unknown_code(token: &str) -> Diagnostic {
-    let message = say!("`{}` is neither a code nor a rule name, so it ignores nothing", token);
+    let message = msg!("`{}` is neither a code nor a rule name, so it ignores nothing", token);
     let help = nearest_name(token)
-        .map_or_else(|| say!("use a code or name from a finding, such as `RMQ510`"), Sentence::suggestion);
+        .map_or_else(|| msg!("use a code or name from a finding, such as `RMQ510`"), Message::suggestion);
     Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).help(help)
 }
 

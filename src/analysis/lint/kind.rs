@@ -4,11 +4,11 @@ use std::borrow::Cow;
 
 use super::relevance::has_signature;
 use super::settings::config_file_kind;
-use crate::analysis::discovery::{ConfigMap, ConfigText, Place};
+use crate::analysis::discovery::{ConfigMap, ConfigText, ObjectPath};
 use crate::cluster::{Fact, Role};
-use crate::diagnostic::shell::shell_word;
+use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::source::{Location, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents;
 use crate::k8s::view::{Container, POD_SPEC, PodSpec, WorkloadKind};
 use crate::rocketmq::keys::versions_with;
@@ -17,7 +17,7 @@ use crate::yaml::{FieldPath, Mapping, Node};
 
 /// A file that cannot be linted as it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Left {
+pub enum SkippedFile {
     /// A Helm template.
     Template,
     /// Values of another chart, or unrecognized YAML.
@@ -30,9 +30,9 @@ pub enum Left {
     Settings,
 }
 
-impl Left {
+impl SkippedFile {
     /// Classifies a file that cannot be linted directly. `node` is its only document, if that is valid YAML.
-    pub fn of(text: &str, node: Option<&Node>) -> Option<Self> {
+    pub fn classify(text: &str, node: Option<&Node>) -> Option<Self> {
         const ACTIONS: [&str; 8] =
             [".Values.", ".Release.", ".Chart.", ".Files.", "{{- define", "{{- include", "{{ include", "{{- end"];
         if text.contains("{{") && ACTIONS.iter().any(|action| text.contains(action)) {
@@ -57,38 +57,38 @@ impl Left {
     }
 
     /// Returns the message and the help for a file of this kind.
-    pub fn say(self, name: &str) -> (Sentence, Sentence) {
+    pub fn message_and_help(self, name: &str) -> (Message, Message) {
         match self {
             Self::Template => (
-                say!("`{}` is a template of a chart, and no manifest yet", name),
+                msg!("`{}` is a template of a chart, and no manifest yet", name),
                 "lint what it renders: `helm template . | rmq lint -`".into(),
             ),
             Self::ChartValues => (
-                say!("`{}` holds neither manifests nor values of `rmq`", name),
-                say!(
+                msg!("`{}` holds neither manifests nor values of `rmq`", name),
+                msg!(
                     "values of another chart become manifests first: `helm template . -f {} | rmq lint -`",
-                    shell_word(name)
+                    shell_quote(name)
                 ),
             ),
             Self::Settings => (
-                say!("`{}` is no config file of RocketMQ", name),
+                msg!("`{}` is no config file of RocketMQ", name),
                 "name manifests, values of `rmq`, or a file such as `broker.conf`".into(),
             ),
             Self::Compose => (
-                say!("`{}` is a Docker Compose file: `rmq` checks manifests of Kubernetes", name),
+                msg!("`{}` is a Docker Compose file: `rmq` checks manifests of Kubernetes", name),
                 "lint the manifests with which RocketMQ runs on Kubernetes".into(),
             ),
             Self::Kustomization => (
-                say!("`{}` tells kustomize what to build, and is no manifest yet", name),
+                msg!("`{}` tells kustomize what to build, and is no manifest yet", name),
                 "lint what it builds: `kubectl kustomize . | rmq lint -`".into(),
             ),
         }
     }
 
     /// Returns the error for a file that the user named explicitly.
-    pub fn refuse(self, sources: &Sources, at: Location) -> Diagnostic {
+    pub fn to_error(self, sources: &Sources, at: Location) -> Diagnostic {
         let name = sources.get(at.source).map_or("", |source| source.name.as_str());
-        let (message, help) = self.say(name);
+        let (message, help) = self.message_and_help(name);
         Diagnostic::error(code::OTHER_FORMAT, message).at(Location { span: Span::new(0, 0), ..at }).help(help)
     }
 }
@@ -132,7 +132,7 @@ pub(super) fn is_values_key(name: &str) -> bool {
 ///
 /// # Diagnostics
 /// `NOT_UTF8` for any other file that is not valid UTF-8.
-pub fn text_of(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
+pub fn decode_file(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
     match String::from_utf8_lossy(&bytes) {
         Cow::Owned(text) if !text.contains('\0') && is_config(name, &text) => Ok(text),
         _ => documents::utf8(name, bytes),
@@ -141,12 +141,12 @@ pub fn text_of(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
 
 pub(super) fn is_config(name: &str, text: &str) -> bool {
     let content = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
-    config_alone(&ConfigText::new(name, content)).is_some()
+    standalone_config_role(&ConfigText::new(name, content)).is_some()
 }
 
 /// Returns the role that a standalone config file configures. Without distinctive keys, most of its keys must belong to
 /// that role.
-pub fn config_alone(text: &ConfigText) -> Option<Role> {
+pub fn standalone_config_role(text: &ConfigText) -> Option<Role> {
     config_role(text).or_else(|| {
         let content = text.text.value.trim_start();
         let is_setting =
@@ -179,7 +179,7 @@ pub(super) fn config_role(text: &ConfigText) -> Option<Role> {
     if is_object || is_nested || content.contains("\"apiVersion\"") {
         None
     } else {
-        text.telling_keys().map(|(role, _)| role).or_else(|| misspelt_config_role(text))
+        text.identifying_keys().map(|(role, _)| role).or_else(|| misspelt_config_role(text))
     }
 }
 
@@ -204,13 +204,13 @@ fn misspelt_config_role(text: &ConfigText) -> Option<Role> {
 
 /// Returns true for a `ConfigMap` without `kind` that holds a config file of RocketMQ.
 pub(crate) fn is_config_map_without_kind(node: &Node) -> bool {
-    let is_known = |file: &ConfigText| config_role(file).is_some() || is_accounts_file(&file.text);
+    let is_known = |file: &ConfigText| config_role(file).is_some() || is_acl_file(&file.text);
     ConfigMap::lacks_kind(node)
-        && ConfigMap::of(Place::default(), documents::Identity::default(), node).entries.iter().any(is_known)
+        && ConfigMap::new(ObjectPath::default(), documents::Identity::default(), node).entries.iter().any(is_known)
 }
 
 /// Returns true for the content of a `plain_acl.yml`.
-pub fn is_accounts_file(text: &str) -> bool {
+pub fn is_acl_file(text: &str) -> bool {
     let begins = |prefix: &str| text.contains(prefix) && text.lines().any(|line| line.starts_with(prefix));
     (begins("accounts:") && text.contains("accessKey")) || begins("globalWhiteRemoteAddresses:")
 }

@@ -32,10 +32,10 @@ mod tests {
     #[test]
     fn every_spelling_finds_the_code() {
         for text in ["RMQ510", "rmq510", "510", "RMQ-510", "RMQ0510", "error[RMQ510]:", "Loopback_Address"] {
-            assert_eq!(find_code(text).map(|code| code.number), Some(510), "{word}");
+            assert_eq!(find_code(text).map(|code| code.number), Some(510), "{text}");
         }
         for text in ["", "RMQ", "RMQ9999", "RMQ51", "loopback"] {
-            assert_eq!(find_code(text), None, "{word}");
+            assert_eq!(find_code(text), None, "{text}");
         }
     }
 

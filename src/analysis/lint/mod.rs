@@ -10,8 +10,6 @@
 //! - `kind` and `relevance` classify input files.
 
 mod causes;
-pub mod checks;
-pub(crate) mod code;
 pub(crate) mod code_sets;
 mod context;
 mod ignore;
@@ -29,32 +27,32 @@ mod settings;
 mod shared;
 mod tables;
 
-use crate::analysis::discovery::{Config, ConfigText, Found};
+use crate::analysis::discovery::{Config, ConfigText, Inventory};
 use crate::cluster::Role;
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, msg};
 use crate::yaml::Node;
 
-pub use causes::causes;
-pub(crate) use causes::{is_about_address, is_root_cause};
+pub use causes::root_causes;
+pub(crate) use causes::{is_about_address, root_cause_filter};
 pub(crate) use code_sets::MESSAGE_LOSS;
 use context::LintContext;
-pub use ignore::known;
+pub use ignore::apply_ignores;
 #[cfg(feature = "cli")]
 pub(crate) use ignore::unknown_code;
 pub(crate) use kind::is_config_map_without_kind;
-pub use kind::{Left, config_alone, is_accounts_file, is_patch, text_of};
+pub use kind::{SkippedFile, decode_file, is_acl_file, is_patch, standalone_config_role};
 #[cfg(feature = "cli")]
 pub(crate) use lookup::{find_code, nearest_name};
 pub use model::{ModelCheck, ModelRule, check_cluster, check_model};
-pub use relevance::belongs;
 pub(crate) use relevance::has_signature;
+pub use relevance::is_relevant;
 #[cfg(feature = "cli")]
 pub(crate) use relevance::{Relevance, is_ambiguous, relevance};
-pub use rules::acl_file_unreadable::accounts_file;
+pub use rules::acl_file_unreadable::check_acl_file;
 pub(crate) use rules::broker_value_type::describe_expected;
-pub use rules::object_twice::stands_twice;
-pub use rules::removed_api::without_version;
+pub use rules::object_twice::duplicate_workload_finding;
+pub use rules::removed_api::check_missing_api_version;
 pub(crate) use rules::unknown_broker_key::describe_absence;
 use settings::Completeness;
 pub(crate) use shared::config_keys::redacted_key;
@@ -62,36 +60,41 @@ pub use tables::{CODES, MODEL_RULES};
 
 /// The result of the manifest checks.
 #[derive(Clone, Debug)]
-pub struct Judged {
+pub struct LintResult {
     /// The findings.
     pub findings: Diagnostics,
     /// The number of config files in `ConfigMaps` that no Pod mounts.
     pub unmounted: usize,
     /// The brokers whose config file is unknown, each with the reason.
-    pub unseen: Vec<Sentence>,
+    pub unseen: Vec<Message>,
 }
 
 /// Runs the manifest checks on the discovered objects and on the standalone config files in `files`.
 ///
 /// # Diagnostics
 /// Those of [`CODES`], and of the [`MODEL_RULES`] that also have a manifest check.
-pub fn judge(inventory: &Found, sources: &Sources, documents: &[Node], files: &[(Role, ConfigText)]) -> Judged {
+pub fn check_manifests(
+    inventory: &Inventory,
+    sources: &Sources,
+    documents: &[Node],
+    files: &[(Role, ConfigText)],
+) -> LintResult {
     let context = LintContext::new(inventory, sources, documents, files);
     let unmounted = context.unmounted.iter().map(|map| map.files.len()).sum();
     let unknown =
         context.with_role(Role::Broker).filter(|server| server.settings.completeness == Completeness::Unknown);
     let unseen = unknown.filter_map(|server| match &server.part.config {
-        Config::Unknown(reason) => Some(say!("{}: {}", server.workload.identity, reason)),
+        Config::Unknown(reason) => Some(msg!("{}: {}", server.workload.identity, reason)),
         _ => None,
     });
     let mut findings = Diagnostics::new();
     manifests::run(&context, &mut |finding| findings.push(finding));
-    Judged { findings, unmounted, unseen: unseen.collect() }
+    LintResult { findings, unmounted, unseen: unseen.collect() }
 }
 
-/// Like [`judge`] without standalone config files, but streams the findings so that the caller need not keep them.
+/// Like [`check_manifests`] without standalone config files, but streams the findings so that the caller need not keep them.
 pub(crate) fn for_each_finding(
-    inventory: &Found,
+    inventory: &Inventory,
     sources: &Sources,
     documents: &[Node],
     report: &mut dyn FnMut(Diagnostic),

@@ -1,7 +1,7 @@
 //! Decides whether to lint a file that was found in a directory.
 
 use super::kind::{
-    Left, is_accounts_file, is_config, is_config_map_without_kind, is_third_party_values, is_values_key,
+    SkippedFile, is_acl_file, is_config, is_config_map_without_kind, is_third_party_values, is_values_key,
 };
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
@@ -25,7 +25,7 @@ pub(crate) enum Relevance {
 
 /// Returns true for a file in a directory that is worth checking: one that mentions RocketMQ, values of `rmq`, or
 /// manifests that can belong to either.
-pub fn belongs(text: &str) -> bool {
+pub fn is_relevant(text: &str) -> bool {
     matches!(relevance("", text), Relevance::RocketMq | Relevance::Context)
 }
 
@@ -33,15 +33,15 @@ pub(crate) fn relevance(name: &str, text: &str) -> Relevance {
     if text.trim().is_empty() {
         return Relevance::Empty;
     }
-    let has_settings = || documents::has_settings(text.as_bytes());
+    let has_settings = || documents::may_contain_config_file(text.as_bytes());
     let is_named =
         name.rsplit(['/', '\\']).next().is_some_and(|file| file.contains("proxy") || file.contains("broker"));
     let is_config = || (is_named || has_settings()) && is_config(name, text);
-    if !documents::is_foreign(text.as_bytes()) || is_accounts_file(text) || is_config() {
+    if !documents::is_unrelated(text.as_bytes()) || is_acl_file(text) || is_config() {
         return Relevance::RocketMq;
     }
     let has_objects = ["apiVersion", "kind"].iter().any(|key| text.contains(key));
-    if !has_objects && text.len() > crate::values::SIZE_LIMIT {
+    if !has_objects && text.len() > crate::values::MAX_INPUT_BYTES {
         return Relevance::Unrelated;
     }
     let documents = documents::split(Sources::new().add("", ""), text).ok();
@@ -53,7 +53,7 @@ pub(crate) fn relevance(name: &str, text: &str) -> Relevance {
         Some(nodes) if nodes.iter().any(documents::is_manifest) => Relevance::Context,
         Some(_) if has_settings() && has_config_map_without_kind(text) => Relevance::RocketMq,
         Some(nodes) if nodes.iter().any(is_values) => Relevance::RocketMq,
-        None if Left::of(text, None).is_some() => Relevance::Context,
+        None if SkippedFile::classify(text, None).is_some() => Relevance::Context,
         None if has_values_keys(text) => Relevance::RocketMq,
         None if has_objects => Relevance::Invalid,
         _ => Relevance::Unrelated,

@@ -3,7 +3,8 @@
 use super::settings::Settings;
 use crate::analysis::discovery::volume::{Mount, Volume};
 use crate::analysis::discovery::{
-    Call, Container, Environment, Found, Image, Part, Program, Scripts, ServicePort, Workload, is_rendered,
+    Container, DiscoveredComponent, Environment, Image, Inventory, LaunchMethod, Program, Scripts, ServicePort,
+    Workload, is_rendered,
 };
 use crate::cluster::Role;
 use crate::diagnostic::source::{Location, Sources};
@@ -13,7 +14,7 @@ use crate::yaml::Node;
 
 pub(super) struct Server<'a> {
     pub(super) role: Role,
-    pub(super) part: &'a Part,
+    pub(super) part: &'a DiscoveredComponent,
     pub(super) workload: &'a Workload,
     /// The manifest of the workload.
     pub(super) object: &'a Node,
@@ -27,7 +28,12 @@ pub(super) struct Server<'a> {
 }
 
 impl<'a> Server<'a> {
-    pub(super) fn new(inventory: &'a Found, sources: &Sources, part: &'a Part, object: &'a Node) -> Option<Self> {
+    pub(super) fn new(
+        inventory: &'a Inventory,
+        sources: &Sources,
+        part: &'a DiscoveredComponent,
+        object: &'a Node,
+    ) -> Option<Self> {
         let (workload, container) = (inventory.workload(part)?, part.container.as_ref()?);
         let mut path = container.path.clone();
         path.pop().and(path.pop())?;
@@ -113,12 +119,12 @@ impl<'a> Server<'a> {
         let is_plain = self.container.start.line.as_ref().is_none_or(|line| line.is_plain);
         is_plain
             && !self.has_custom_scripts()
-            && self.program().is_some_and(|program| program.call != Call::Java && program.before.is_empty())
+            && self.program().is_some_and(|program| program.call != LaunchMethod::Java && program.before.is_empty())
     }
 
     /// Like [`Self::is_started_by_script`], in an official image or a mirror with the same name and layout.
     pub(super) fn uses_official_scripts(&self) -> bool {
-        self.container.is_copy() && self.container.has_usual_layout && self.is_started_by_script()
+        self.container.is_official_or_mirror() && self.container.has_usual_layout && self.is_started_by_script()
     }
 
     /// Returns the location of `command`, or else of `args`, `image` or the container.
@@ -153,13 +159,13 @@ impl<'a> Server<'a> {
 
     /// Returns the container port that a Service port targets.
     pub(super) fn target_port(&self, port: &ServicePort) -> Option<u16> {
-        self.container.port_behind(port)
+        self.container.target_port(port)
     }
 
     /// Returns true for a Deployment whose rolling update starts the new Pod before the old one has terminated.
     pub(super) fn has_overlapping_rollout(&self) -> bool {
         let strategy = self.object.get("spec").and_then(|spec| spec.get("strategy"));
-        let surge = strategy.and_then(|strategy| strategy.get("rollingUpdate")?.get("maxSurge")?.as_word());
+        let surge = strategy.and_then(|strategy| strategy.get("rollingUpdate")?.get("maxSurge")?.scalar_to_string());
         self.is_kind(WorkloadKind::Deployment)
             && strategy.and_then(|strategy| strategy.get("type")?.as_str()) != Some("Recreate")
             && !matches!(surge.as_deref(), Some("0" | "0%"))

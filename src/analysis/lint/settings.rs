@@ -5,7 +5,7 @@ use std::ops::Deref;
 
 use crate::analysis::discovery::volume::{Mount, Volume};
 use crate::analysis::discovery::{
-    Config, ConfigText, Container, Entries, Found, Locator, Part, Scripts, entries, entries_of,
+    Config, ConfigText, Container, DiscoveredComponent, Entries, Inventory, Locator, Scripts, entries, entries_of,
 };
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::source::{Location, Sources};
@@ -56,12 +56,18 @@ impl Settings {
     }
 
     /// Reads the config of a discovered server, including the lines that its scripts write.
-    pub(super) fn from_component(inventory: &Found, sources: &Sources, part: &Part, scripts: &Scripts) -> Self {
+    pub(super) fn from_component(
+        inventory: &Inventory,
+        sources: &Sources,
+        part: &DiscoveredComponent,
+        scripts: &Scripts,
+    ) -> Self {
         let (version, known) =
             (part.image().and_then(Image::likely_version), entries(inventory, sources, part).map(|all| all.0));
         let has_table = version.is_some_and(|version| keys::for_version(version).table().is_some());
-        let mut is_checked_by_model =
-            part.role == Role::Broker && has_table && part.container.as_ref().is_some_and(Container::is_copy);
+        let mut is_checked_by_model = part.role == Role::Broker
+            && has_table
+            && part.container.as_ref().is_some_and(Container::is_official_or_mirror);
         let (mut entries, completeness) = match (&part.config, known) {
             (Config::Files(files), Ok(entries)) if files.len() > 1 => (entries, Completeness::PerPod),
             (Config::Files(_) | Config::None, Ok(entries)) => (entries, Completeness::Complete),
@@ -88,7 +94,7 @@ impl Settings {
     pub(super) fn lacks(&self, key: &str) -> bool {
         match &self.completeness {
             _ if self.json_error.is_some() => false,
-            Completeness::Complete | Completeness::PerPod => self.says(key).is_none_or(str::is_empty),
+            Completeness::Complete | Completeness::PerPod => self.value(key).is_none_or(str::is_empty),
             Completeness::Scripted(sources) => sources.as_ref().is_some_and(|text| !text.contains(&normalize(key))),
             Completeness::Unknown => false,
         }
@@ -96,7 +102,7 @@ impl Settings {
 
     /// Returns the value of `key`, or `default` if it is certainly unset. Returns `None` if that is unknown.
     pub(super) fn value_or<'s>(&'s self, key: &str, default: &'s str) -> Option<&'s str> {
-        if self.lacks(key) { Some(default) } else { self.says(key) }
+        if self.lacks(key) { Some(default) } else { self.value(key) }
     }
 
     pub(super) fn is_complete(&self) -> bool {
@@ -155,7 +161,7 @@ fn apply_scripts(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts
 }
 
 /// Returns a `brokerRole` entry for each variable from which a script reads the role.
-fn role_from_variables(part: &Part, scripts: &Scripts) -> Vec<ConfigEntry> {
+fn role_from_variables(part: &DiscoveredComponent, scripts: &Scripts) -> Vec<ConfigEntry> {
     let variables = part.container.iter().flat_map(|container| &container.environment.variables);
     let read = variables
         .filter(|variable| normalize(&variable.name).ends_with("brokerrole") && scripts.mention(&[&variable.name]));
@@ -165,11 +171,11 @@ fn role_from_variables(part: &Part, scripts: &Scripts) -> Vec<ConfigEntry> {
 
 /// Returns the normalized text of everything that a script can take keys from, or `None` if some of it is not in the
 /// input.
-fn key_sources(inventory: &Found, part: &Part, scripts: &Scripts) -> Option<String> {
+fn key_sources(inventory: &Inventory, part: &DiscoveredComponent, scripts: &Scripts) -> Option<String> {
     const IMAGE_CONFIG_KEYS: &str = "brokerClusterName brokerName brokerId brokerRole";
     let (container, workload) = (part.container.as_ref()?, inventory.workload(part)?);
     let is_persistent = |mount: &Mount| {
-        mount.path.contains("conf") && workload.volume(mount).is_some_and(|volume| volume.source.lasts())
+        mount.path.contains("conf") && workload.volume(mount).is_some_and(|volume| volume.source.is_persistent())
     };
     let is_started = part.program().is_some() || scripts.started.is_some();
     if !is_started || container.environment.has_more || container.mounts.iter().any(is_persistent) {

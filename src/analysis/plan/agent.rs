@@ -8,7 +8,7 @@ use super::json::Lookup;
 use super::verdict::{Verdict, unknown};
 use crate::analysis::discovery::agent;
 use crate::cluster::naming::{AGENT_DIR, AGENT_JAR, AGENT_VOLUME, SCRIPTLESS_SUFFIX};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use crate::k8s::digest;
 
 const SAME_WORK: &str = "the agent does the work of the scripts";
@@ -59,7 +59,7 @@ pub(super) fn pod(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option
 
 fn volume(pair: &Pair<'_>, config_map: &str) -> Option<Verdict> {
     let Some(object) = pair.new.side.named("ConfigMap", config_map).next() else {
-        return Some(unknown(say!("{} `{}` may have changed, and it is not in the input", "ConfigMap", config_map)));
+        return Some(unknown(msg!("{} `{}` may have changed, and it is not in the input", "ConfigMap", config_map)));
     };
     is_config_map(&object.value()).then_some(Verdict::Harmless("the new Pods run this build of the agent"))
 }
@@ -69,7 +69,7 @@ fn option(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict
     match path {
         ["args", "--copy-offsets"] => {
             let [_, version] = pair.versions();
-            let is_unneeded = version.is_some_and(|version| !version.replicas_miss_positions());
+            let is_unneeded = version.is_some_and(|version| !version.replicas_miss_consumer_offsets());
             (change.is_addition() || is_unneeded)
                 .then_some(Verdict::Harmless("replicas keep getting the consumer offsets"))
         }

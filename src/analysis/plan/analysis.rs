@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 
 use super::findings::{Collector, Finding};
 use crate::analysis::connectivity::{self, BlockedConnection};
-use crate::analysis::discovery::{Found, Part, Workload};
+use crate::analysis::discovery::{DiscoveredComponent, Inventory, Workload};
 use crate::analysis::lint;
-use crate::analysis::lint::checks;
-use crate::analysis::survival::{self, Loss, Outcome};
+use crate::analysis::survival::{self, Failure, Outcome};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::cluster::reach::{Position, Verdict};
@@ -83,7 +82,7 @@ fn pod_key(workload: &Workload, pod: &str) -> String {
 
 impl Analysis {
     /// `trees` holds one object per element.
-    pub(super) fn new(inventory: &Found, sources: &Sources, trees: Vec<Node>) -> Self {
+    pub(super) fn new(inventory: &Inventory, sources: &Sources, trees: Vec<Node>) -> Self {
         let mut findings = Collector::default();
         lint::for_each_finding(inventory, sources, &trees, &mut |finding| findings.add(&finding));
         let reaches = connectivity::verdicts(inventory, &trees).into_iter().flatten();
@@ -102,13 +101,13 @@ impl Analysis {
         // The trees are the largest allocation, so they are freed before the model is built.
         let starts: Vec<_> =
             trees.into_iter().map(|tree| tree.location.map(|at| (at.source, at.span.range().start))).collect();
-        let model = Model::of_manifests(inventory, sources);
-        checks::judge(&model).iter().for_each(|finding| findings.add(finding));
+        let model = Model::from_manifests(inventory, sources);
+        lint::check_model(&model).iter().for_each(|finding| findings.add(finding));
         analysis.findings = findings.finish(&starts);
-        analysis.node_failure = survival::outcome(&model, &Loss::OneNode).ok();
-        let has_login = |component: &Part| {
+        analysis.node_failure = survival::outcome(&model, &Failure::OneNode).ok();
+        let has_login = |component: &DiscoveredComponent| {
             component.container.as_ref().is_none_or(|container| container.asks_for_login)
-                || inventory.can_ask_for_login(component)
+                || inventory.may_require_login(component)
         };
         analysis.open_dashboards =
             inventory.parts.iter().filter(|component| component.role == Role::Console && !has_login(component)).count();
@@ -123,7 +122,7 @@ impl Analysis {
         analysis
     }
 
-    fn add_groups(&mut self, inventory: &Found, model: &Model) {
+    fn add_groups(&mut self, inventory: &Inventory, model: &Model) {
         let workloads = inventory
             .parts
             .iter()

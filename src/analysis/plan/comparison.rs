@@ -8,7 +8,7 @@ use super::config::WRITE;
 use super::diff::{self, Change};
 use super::live;
 use super::side::{Object, Side};
-use crate::analysis::discovery::{Entries, Image, Part, Workload, entries};
+use crate::analysis::discovery::{DiscoveredComponent, Entries, Image, Workload, entries};
 use crate::cluster::Role;
 use crate::k8s::schema;
 use crate::rocketmq::Version;
@@ -68,7 +68,7 @@ impl<'a> Comparison<'a> {
 
     /// Returns true if some broker that can be a master has the write permission afterwards.
     pub(super) fn has_writable_group(&self) -> bool {
-        let is_writable = |(workload, component): (&Workload, &Part)| {
+        let is_writable = |(workload, component): (&Workload, &DiscoveredComponent)| {
             let pod = workload.pod_name(0);
             let can_be_master = self
                 .new
@@ -120,11 +120,11 @@ impl<'a> View<'a> {
         self.side.workload(self.object)
     }
 
-    pub(super) fn components(&self) -> impl Iterator<Item = &'a Part> + use<'a> {
-        self.side.inventory.parts_at(&self.object.place)
+    pub(super) fn components(&self) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
+        self.side.inventory.components_at(&self.object.place)
     }
 
-    pub(super) fn component(&self, role: Role) -> Option<&'a Part> {
+    pub(super) fn component(&self, role: Role) -> Option<&'a DiscoveredComponent> {
         self.components().find(|component| component.role == role)
     }
 
@@ -135,7 +135,8 @@ impl<'a> View<'a> {
 
     /// Returns true for the dashboard, the exporter, the toolbox and their objects: no message passes through them.
     pub(super) fn is_auxiliary(&self) -> bool {
-        let is_auxiliary = |component: &Part| matches!(component.role, Role::Console | Role::Exporter | Role::Toolbox);
+        let is_auxiliary =
+            |component: &DiscoveredComponent| matches!(component.role, Role::Console | Role::Exporter | Role::Toolbox);
         match self.workload() {
             Some(_) => self.components().all(is_auxiliary),
             None => matches!(self.component_label(), Some("console" | "metrics" | "toolbox" | "smoke-test")),
@@ -163,7 +164,7 @@ impl<'a> Pair<'a> {
         Some([self.old.workload()?, self.new.workload()?])
     }
 
-    pub(super) fn components(&self, role: Role) -> Option<[&'a Part; 2]> {
+    pub(super) fn components(&self, role: Role) -> Option<[&'a DiscoveredComponent; 2]> {
         Some([self.old.component(role)?, self.new.component(role)?])
     }
 

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::defaults::{default, is_free_form};
 use super::json::{ABSENT, Lookup, scalar};
 use crate::analysis::discovery::agent;
-use crate::diagnostic::redact::{self, Text, hide};
+use crate::diagnostic::redact::{self, TextKind, hide};
 use crate::k8s::Quantity;
 use crate::k8s::view::POD_SPEC;
 
@@ -122,8 +122,8 @@ impl Change<'_> {
 /// Formats a change. Each side is absent (`None`), present but not printable (`Some(None)`), or a value.
 #[expect(clippy::option_option, reason = "the three cases are documented")]
 pub(super) fn describe(name: &str, old: Option<Option<&str>>, new: Option<Option<&str>>) -> String {
-    let is_secret = name.rsplit('.').next().is_some_and(|key| redact::is_name(key) && key != "secretName");
-    let show = |value: Option<&str>| value.filter(|_| !is_secret).map(|text| abbreviate(&hide(text, Text::Value)));
+    let is_secret = name.rsplit('.').next().is_some_and(|key| redact::is_secret_name(key) && key != "secretName");
+    let show = |value: Option<&str>| value.filter(|_| !is_secret).map(|text| abbreviate(&hide(text, TextKind::Value)));
     match (old.map(show), new.map(show)) {
         (Some(Some(old)), Some(Some(new))) => format!("{name}: {old} → {new}"),
         (None, Some(Some(new))) => format!("+ {name}: {new}"),
@@ -269,7 +269,7 @@ fn arguments(items: &[Value]) -> Vec<(String, &Value)> {
         let value = if OPTIONS_WITH_VALUE.contains(&text) { rest.next() } else { None };
         // What follows `--password` is a value, even if it looks like an option.
         let name = option_name(text).filter(|_| !is_secret);
-        is_secret = text.starts_with('-') && !text.contains('=') && redact::is_name(text);
+        is_secret = text.starts_with('-') && !text.contains('=') && redact::is_secret_name(text);
         keyed.push(match (value, name) {
             (Some(value), _) => (text.to_owned(), value),
             (None, Some(name)) => (name.to_owned(), item),

@@ -4,10 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::Severity;
-use crate::analysis::lint::checks;
-use crate::analysis::lint::{self, code};
+use crate::analysis::lint::{self, rules};
 use crate::diagnostic::source::{Location, SourceId};
-use crate::diagnostic::{self, Code, Diagnostic, Sentence};
+use crate::diagnostic::{self, Code, Diagnostic, Message};
 
 /// A warning or error of lint.
 #[derive(Clone)]
@@ -15,7 +14,7 @@ pub(super) struct Finding {
     pub(super) code: Code,
     pub(super) is_error: bool,
     /// Shared, because large inputs repeat few messages.
-    pub(super) message: Arc<Sentence>,
+    pub(super) message: Arc<Message>,
     /// The index of the object that contains it.
     pub(super) object: Option<usize>,
 }
@@ -25,32 +24,33 @@ impl Finding {
     pub(super) fn severity(&self, is_auxiliary: bool) -> Severity {
         match self.code {
             _ if !self.is_error => Severity::Behind,
-            code::REMOVED_API | code::SELECTOR_MISMATCH | code::OBJECT_REFUSED | checks::REQUEST_ABOVE_LIMIT => {
-                Severity::Refused
-            }
-            checks::CONSOLE_WITHOUT_LOGIN | code::DEFAULT_LOGIN => Severity::Stop,
+            rules::removed_api::CODE
+            | rules::selector_mismatch::CODE
+            | rules::object_refused::CODE
+            | rules::request_above_limit::CODE => Severity::Refused,
+            rules::console_without_login::CODE | rules::default_login::CODE => Severity::Stop,
             _ if is_auxiliary => Severity::Behind,
-            checks::DLEDGER_MESSAGE_LOSS
-            | checks::STORAGE_EPHEMERAL
-            | code::STORE_SHARED
-            | code::UNCLEAN_MASTER
-            | checks::UNPROVEN_KEY => Severity::Loss,
-            checks::RAFT_GROUP_SIZE
-            | checks::COPIES_MISSING
-            | checks::VERSION_UNFIT
-            | code::SYNC_WAITS_FOR_NOBODY
-            | code::SHELL_IN_FRONT
-            | code::TIME_TO_STOP => Severity::Restart,
-            checks::UNKNOWN_KEY
-            | checks::BROKER_VALUE_TYPE
-            | checks::INEFFECTIVE_KEY
-            | code::IGNORED_WORD
-            | code::IGNORED_VARIABLE
-            | code::OVERRIDDEN_OPTION
-            | code::HOOK_FAILS
-            | code::METRICS_ADDRESS
-            | code::ACL_WITHOUT_EFFECT
-            | code::OBJECT_TWICE => Severity::Behind,
+            rules::dledger_message_loss::CODE
+            | rules::storage_ephemeral::CODE
+            | rules::store_shared::CODE
+            | rules::unclean_master::CODE
+            | rules::unproven_broker_key::CODE => Severity::Loss,
+            rules::raft_group_size::CODE
+            | rules::copies_missing::CODE
+            | rules::version_unfit::CODE
+            | rules::sync_waits_for_nobody::CODE
+            | rules::shell_in_front::CODE
+            | rules::time_to_stop::CODE => Severity::Restart,
+            rules::unknown_broker_key::CODE
+            | rules::broker_value_type::CODE
+            | rules::ineffective_broker_key::CODE
+            | rules::ignored_word::CODE
+            | rules::ignored_variable::CODE
+            | rules::overridden_option::CODE
+            | rules::hook_fails::CODE
+            | rules::metrics_address::CODE
+            | rules::acl_without_effect::CODE
+            | rules::object_twice::CODE => Severity::Behind,
             _ => Severity::Stop,
         }
     }
@@ -61,7 +61,7 @@ impl Finding {
 pub(super) struct Collector {
     /// An info diagnostic has no `Finding`, but it can be the root cause of one.
     reported: Vec<(Code, Option<Location>, Option<Finding>)>,
-    messages: BTreeSet<Arc<Sentence>>,
+    messages: BTreeSet<Arc<Message>>,
 }
 
 impl Collector {
@@ -80,7 +80,7 @@ impl Collector {
     pub(super) fn finish(self, starts: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
         let mut objects = BTreeMap::new();
         objects.extend(starts.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));
-        let mut is_cause = lint::is_root_cause(self.reported.iter().map(|(code, location, _)| (*code, *location)));
+        let mut is_cause = lint::root_cause_filter(self.reported.iter().map(|(code, location, _)| (*code, *location)));
         let (mut seen, mut findings) = (BTreeSet::new(), Vec::new());
         for (code, location, finding) in &self.reported {
             let (true, Some(finding)) = (is_cause(*code, *location), finding) else { continue };

@@ -57,7 +57,7 @@ fn decode_secret(secret: &mut Value) {
         |key: &str| if let Some(Value::Object(map)) = fields.remove(key) { map } else { serde_json::Map::new() };
     let (mut data, plain) = (take("data"), take("stringData"));
     for value in data.values_mut() {
-        if let Some(text) = value.as_str().and_then(yaml::base64).and_then(|bytes| String::from_utf8(bytes).ok()) {
+        if let Some(text) = value.as_str().and_then(yaml::from_base64).and_then(|bytes| String::from_utf8(bytes).ok()) {
             *value = text.into();
         }
     }

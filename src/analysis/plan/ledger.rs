@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::verdict::Verdict;
-use super::{Assessment, Effect, Remark, Severity};
-use crate::diagnostic::{Sentence, say};
+use super::{Assessment, ChangeNote, Effect, Severity};
+use crate::diagnostic::{Message, msg};
 
 /// Orders effects of equal severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -36,7 +36,7 @@ pub(super) struct Ledger {
     /// How many objects are removed or could not be compared.
     pub(super) other_differences: usize,
     entries: Vec<Entry>,
-    index: BTreeMap<(Severity, Sentence, Option<&'static str>), usize>,
+    index: BTreeMap<(Severity, Message, Option<&'static str>), usize>,
 }
 
 impl Ledger {
@@ -46,7 +46,7 @@ impl Ledger {
 
     /// Records the verdict on one change of an object. `change` is empty for the object as a whole.
     pub(super) fn record(&mut self, object: &str, change: String, verdict: Verdict) {
-        let note = |change, reason| Remark { object: object.to_owned(), change, reason };
+        let note = |change, reason| ChangeNote { object: object.to_owned(), change, reason };
         match verdict {
             Verdict::Harmless(reason) => self.result.harmless.push(note(change, Some(reason.into()))),
             Verdict::NotAssessed(reason) => self.result.not_assessed.push(note(change, reason)),
@@ -86,19 +86,19 @@ impl Ledger {
         }
         let named: BTreeSet<&String> = self.entries.iter().flat_map(|entry| &entry.effect.objects).collect();
         self.result.plan.changed = self.changed.iter().filter(|object| !named.contains(object)).count();
-        self.result.plan.unknown = self.result.not_assessed.iter().map(Remark::message).collect();
+        self.result.plan.unknown = self.result.not_assessed.iter().map(ChangeNote::message).collect();
         self.result.plan.effects = self.entries.into_iter().map(|entry| entry.effect).collect();
         self.result
     }
 }
 
-impl Remark {
-    fn message(&self) -> Sentence {
+impl ChangeNote {
+    fn message(&self) -> Message {
         let segments = [self.object.as_str(), self.change.as_str()].into_iter().filter(|segment| !segment.is_empty());
         let subject = segments.collect::<Vec<_>>().join(": ");
         match &self.reason {
             Some(reason) if subject.is_empty() => reason.clone(),
-            Some(reason) => say!("{}: {}", subject, reason),
+            Some(reason) => msg!("{}: {}", subject, reason),
             None => subject.into(),
         }
     }

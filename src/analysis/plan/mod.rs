@@ -32,14 +32,14 @@ mod workload;
 
 use serde::Serialize;
 
-use crate::diagnostic::Sentence;
-use crate::macros::words;
+use crate::diagnostic::Message;
+use crate::macros::string_enum;
 
 use comparison::Comparison;
 use ledger::Ledger;
 pub use side::Side;
 
-words! {
+string_enum! {
     /// How harmful an effect is, in ascending order.
     Severity {
         /// Clients are not affected.
@@ -67,13 +67,13 @@ pub struct Effect {
     /// How harmful it is.
     pub severity: Severity,
     /// What happens.
-    pub message: Sentence,
+    pub message: Message,
     /// The affected objects.
     pub objects: Vec<String>,
     /// The changes that cause it.
     pub changes: Vec<String>,
     /// What to do about it.
-    pub help: Vec<Sentence>,
+    pub help: Vec<Message>,
     /// Always empty: procedures are in the guides, whose commands the end-to-end tests run.
     pub commands: Vec<String>,
     /// The file name of the procedure in docs/guides.
@@ -93,7 +93,7 @@ pub struct Plan {
     /// How many objects are unchanged.
     pub same: usize,
     /// The changes that are not assessed. Unless this is empty, `effects` may be incomplete.
-    pub unknown: Vec<Sentence>,
+    pub unknown: Vec<Message>,
 }
 
 /// A [`Plan`] with the evidence for it.
@@ -105,9 +105,9 @@ pub struct Assessment {
     #[serde(flatten)]
     pub plan: Plan,
     /// The entries of [`Plan::unknown`], with object, change and reason as separate fields.
-    pub not_assessed: Vec<Remark>,
+    pub not_assessed: Vec<ChangeNote>,
     /// The changes that are known to have no effect, apart from a restart that [`Plan::effects`] reports.
-    pub harmless: Vec<Remark>,
+    pub harmless: Vec<ChangeNote>,
     /// The RocketMQ workloads whose Pods are replaced.
     pub restarts: Vec<String>,
     /// How many changed, added or removed objects are unrelated to RocketMQ.
@@ -122,20 +122,23 @@ pub struct Assessment {
 /// A change without a known effect: either harmless or not assessed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
-pub struct Remark {
+pub struct ChangeNote {
     /// The kind and name of the object; empty if the note is about the whole cluster.
     pub object: String,
     /// The changed field; empty if the note is about the whole object.
     pub change: String,
     /// Why the change is harmless, or what its effect depends on.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub reason: Option<Sentence>,
+    pub reason: Option<Message>,
 }
 
 impl From<Plan> for Assessment {
     fn from(plan: Plan) -> Self {
-        let note =
-            |reason: &Sentence| Remark { object: String::new(), change: String::new(), reason: Some(reason.clone()) };
+        let note = |reason: &Message| ChangeNote {
+            object: String::new(),
+            change: String::new(),
+            reason: Some(reason.clone()),
+        };
         Self { not_assessed: plan.unknown.iter().map(note).collect(), plan, ..Self::default() }
     }
 }

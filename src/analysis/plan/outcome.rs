@@ -13,7 +13,7 @@ use crate::analysis::connectivity::BlockedConnection;
 use crate::analysis::survival::{CutOff, Messages, Sending};
 use crate::cluster::Role;
 use crate::cluster::reach::{self, Position};
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 
 pub(super) fn assess(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
     connections(sides, ledger);
@@ -38,14 +38,14 @@ fn add_for_brokers(sides: &Comparison<'_>, rank: Rank, effect: &Effect, ledger: 
 fn authentication(sides: &Comparison<'_>, ledger: &mut Ledger) {
     if let Some(is_required) = sides.acl_switch() {
         let effect = if is_required {
-            Effect::new(Severity::Stop, say!("Clients without ACL credentials can no longer send or receive"))
+            Effect::new(Severity::Stop, msg!("Clients without ACL credentials can no longer send or receive"))
                 .guide("renew.md")
         } else {
             Effect::new(
                 Severity::Stop,
-                say!("Access control is off: every client can send and read messages without credentials"),
+                msg!("Access control is off: every client can send and read messages without credentials"),
             )
-            .help(say!("Set `authenticationEnabled=true` and `authorizationEnabled=true`, with their providers"))
+            .help(msg!("Set `authenticationEnabled=true` and `authorizationEnabled=true`, with their providers"))
         };
         add_for_brokers(sides, Rank::Direct, &effect, ledger);
     }
@@ -54,7 +54,7 @@ fn authentication(sides: &Comparison<'_>, ledger: &mut Ledger) {
         for (workload, _) in sides.new.servers(Role::Console) {
             let effect = Effect::new(
                 Severity::Stop,
-                say!("The dashboard no longer requires a login: anyone who reaches it can delete topics"),
+                msg!("The dashboard no longer requires a login: anyone who reaches it can delete topics"),
             );
             ledger.add(Rank::Direct, &label(&workload.identity.kind, &workload.identity.name), effect);
         }
@@ -94,22 +94,22 @@ fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger
         }
         let is_auxiliary = holder.is_some_and(|holder| View::new(sides.new, holder).is_auxiliary());
         let message = if finding.is_error {
-            say!("New lint error {}: {}", finding.code, *finding.message)
+            msg!("New lint error {}: {}", finding.code, *finding.message)
         } else {
-            say!("New lint warning {}: {}", finding.code, *finding.message)
+            msg!("New lint warning {}: {}", finding.code, *finding.message)
         };
         let effect = Effect::new(finding.severity(is_auxiliary), message)
-            .help(say!("`rmq explain {}` describes the fix", finding.code));
+            .help(msg!("`rmq explain {}` describes the fix", finding.code));
         ledger.add(Rank::Regression, &holder.map(Object::label).unwrap_or_default(), effect);
     }
 }
 
-fn clients_at(position: Position) -> Sentence {
+fn clients_at(position: Position) -> Message {
     match position {
-        Position::SameNamespace => say!("Clients in the same namespace"),
-        Position::OtherNamespace => say!("Clients in other namespaces"),
-        Position::OtherCluster => say!("Clients in other Kubernetes clusters"),
-        Position::Outside => say!("External clients"),
+        Position::SameNamespace => msg!("Clients in the same namespace"),
+        Position::OtherNamespace => msg!("Clients in other namespaces"),
+        Position::OtherCluster => msg!("Clients in other Kubernetes clusters"),
+        Position::Outside => msg!("External clients"),
     }
 }
 
@@ -119,12 +119,12 @@ fn access(sides: &Comparison<'_>, ledger: &mut Ledger) {
     // Clients in other Kubernetes clusters are external clients.
     for (old, new) in positions.filter(|(old, _)| old.position != Position::OtherCluster && old.verdict != Fails) {
         let clients = clients_at(new.position);
-        let help = say!("`rmq addresses --from {}` gives the reason", new.position.word());
+        let help = msg!("`rmq addresses --from {}` gives the reason", new.position.as_str());
         let message = match (old.verdict, new.verdict) {
-            (_, Fails) => say!("{} can no longer connect", clients),
-            (Works, WorksWithNames) => say!("{} cannot connect until the broker names resolve for them", clients),
+            (_, Fails) => msg!("{} can no longer connect", clients),
+            (Works, WorksWithNames) => msg!("{} cannot connect until the broker names resolve for them", clients),
             _ if new.is_uncertain && !old.is_uncertain => {
-                ledger.record("", String::new(), unknown(say!("{} may no longer connect; {}", clients, help)));
+                ledger.record("", String::new(), unknown(msg!("{} may no longer connect; {}", clients, help)));
                 continue;
             }
             _ => continue,
@@ -149,15 +149,15 @@ fn connections(sides: &Comparison<'_>, ledger: &mut Ledger) {
         .filter(|blocked| !known.contains(&format!("{} {}", describe(blocked), blocked.is_certain)))
     {
         let verdict: Verdict = match blocked.from_role {
-            _ if !blocked.is_certain => unknown(say!("the policy may deny this connection")),
+            _ if !blocked.is_certain => unknown(msg!("the policy may deny this connection")),
             Role::Console | Role::Exporter => Effect::new(
                 Severity::Behind,
-                say!("A NetworkPolicy cuts the dashboard or exporter off from the servers"),
+                msg!("A NetworkPolicy cuts the dashboard or exporter off from the servers"),
             )
             .into(),
             _ => Effect::new(
                 Severity::Stop,
-                say!("A NetworkPolicy denies connections that the servers need among themselves"),
+                msg!("A NetworkPolicy denies connections that the servers need among themselves"),
             )
             .into(),
         };
@@ -169,7 +169,7 @@ fn node_failure(sides: &Comparison<'_>, ledger: &mut Ledger) {
     let Some(old) = &sides.old.analysis.node_failure else { return };
     let Some(new) = &sides.new.analysis.node_failure else {
         if sides.new.servers(Role::Broker).any(|(workload, _)| workload.count() > 0) {
-            ledger.record("", String::new(), unknown(say!("the new manifests do not show what a node failure does")));
+            ledger.record("", String::new(), unknown(msg!("the new manifests do not show what a node failure does")));
         }
         return;
     };
@@ -180,23 +180,23 @@ fn node_failure(sides: &Comparison<'_>, ledger: &mut Ledger) {
     };
     let message = match new.messages {
         Messages::Lost if old.messages < new.messages => {
-            say!("Fault tolerance is lost: afterwards, the failure of one node can lose acknowledged messages")
+            msg!("Fault tolerance is lost: afterwards, the failure of one node can lose acknowledged messages")
         }
         _ if old.sending == Sending::GoesOn && new.sending == Sending::Stops => {
-            say!("Fault tolerance is lost: afterwards, the failure of one node stops sending")
+            msg!("Fault tolerance is lost: afterwards, the failure of one node stops sending")
         }
-        _ if old.messages < new.messages => say!(
+        _ if old.messages < new.messages => msg!(
             "Fault tolerance is lost: afterwards, the failure of one node makes some messages unreadable until it returns"
         ),
         _ if new.cut_off.iter().any(is_newly_cut_off) => {
-            say!("Fault tolerance is lost: afterwards, the failure of one node cuts off some clients")
+            msg!("Fault tolerance is lost: afterwards, the failure of one node cuts off some clients")
         }
         _ => return,
     };
     add_for_brokers(
         sides,
         Rank::Regression,
-        &Effect::new(Severity::Restart, message).help(say!("`rmq survives` gives the reason")),
+        &Effect::new(Severity::Restart, message).help(msg!("`rmq survives` gives the reason")),
         ledger,
     );
 }

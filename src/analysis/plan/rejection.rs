@@ -6,7 +6,7 @@ use super::comparison::{Pair, View};
 use super::diff::Change;
 use super::json::{Lookup, count};
 use super::{Effect, Severity};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use crate::k8s::documents::Identity;
 
 /// The mutable fields of a StatefulSet's spec.
@@ -76,28 +76,28 @@ pub(super) fn explain(pair: &Pair<'_>, rejected: &[Change<'_>]) -> Effect {
     let touches = |field: &str| rejected.iter().any(|change| change.path().get(1) == Some(&field));
     match pair.new.kind() {
         "StatefulSet" | "PersistentVolumeClaim" if rejected.iter().all(|change| is_size(change) && !change.is_raised()) => {
-            rejection(say!("Kubernetes will reject this: a PVC cannot shrink")).help(say!("Keep the current size"))
+            rejection(msg!("Kubernetes will reject this: a PVC cannot shrink")).help(msg!("Keep the current size"))
         }
         "StatefulSet" if rejected.iter().all(is_size) => {
-            rejection(say!("Kubernetes will reject this: a StatefulSet does not resize its PVCs")).guide("grow-volume.md")
+            rejection(msg!("Kubernetes will reject this: a StatefulSet does not resize its PVCs")).guide("grow-volume.md")
         }
         "StatefulSet" | "Deployment" | "DaemonSet" if touches("selector") => {
-            rejection(say!("Kubernetes will reject this: the selector of a workload is immutable")).help(say!(
+            rejection(msg!("Kubernetes will reject this: the selector of a workload is immutable")).help(msg!(
                 "Keep the selector. A workload recreated after `--cascade=orphan` does not adopt Pods with the old labels, so it never updates or replaces them"
             ))
         }
         "StatefulSet" if touches("volumeClaimTemplates") => {
-            rejection(say!("Kubernetes will reject this: the PVC templates of a StatefulSet are immutable"))
-                .help(say!("Existing PVCs keep their storage, and no message moves. To change the storage, migrate to a new cluster"))
+            rejection(msg!("Kubernetes will reject this: the PVC templates of a StatefulSet are immutable"))
+                .help(msg!("Existing PVCs keep their storage, and no message moves. To change the storage, migrate to a new cluster"))
                 .guide("move.md")
         }
-        "PersistentVolumeClaim" => rejection(say!("Kubernetes will reject this: the spec of a PVC is immutable"))
-            .help(say!("Keep the PVC: deleting it deletes its data")),
-        "PersistentVolume" if touches("nodeAffinity") && !touches("local") => rejection(say!("Kubernetes will reject this: the node of a PersistentVolume is immutable"))
-            .help(say!("No message moves with a volume. Replace at most one node at a time, and only while its groups have other in-sync replicas"))
+        "PersistentVolumeClaim" => rejection(msg!("Kubernetes will reject this: the spec of a PVC is immutable"))
+            .help(msg!("Keep the PVC: deleting it deletes its data")),
+        "PersistentVolume" if touches("nodeAffinity") && !touches("local") => rejection(msg!("Kubernetes will reject this: the node of a PersistentVolume is immutable"))
+            .help(msg!("No message moves with a volume. Replace at most one node at a time, and only while its groups have other in-sync replicas"))
             .guide("replace-node.md"),
-        "PersistentVolume" => rejection(say!("Kubernetes will reject this: the source of a PersistentVolume is immutable")).help(say!("Keep the current path: the data is stored there")),
-        _ => rejection(say!("Kubernetes will reject this: these fields are immutable")),
+        "PersistentVolume" => rejection(msg!("Kubernetes will reject this: the source of a PersistentVolume is immutable")).help(msg!("Keep the current path: the data is stored there")),
+        _ => rejection(msg!("Kubernetes will reject this: these fields are immutable")),
     }
 }
 
@@ -108,7 +108,7 @@ pub(super) fn schema(old: Option<&View<'_>>, new: &View<'_>) -> Option<Effect> {
         .schema_error
         .as_deref()
         .filter(|error| old.is_none_or(|old| old.object.schema_error.as_deref() != Some(error)))?;
-    Some(Effect::new(Severity::Refused, say!("Kubernetes will reject this: {}", error)))
+    Some(Effect::new(Severity::Refused, msg!("Kubernetes will reject this: {}", error)))
 }
 
 /// The node ports in use while Services are applied in order. Removed Services are pruned only afterwards.
@@ -132,7 +132,7 @@ impl NodePorts {
         {
             let effect = Effect::new(
                 Severity::Refused,
-                say!("Kubernetes will reject this: another Service still holds the node port"),
+                msg!("Kubernetes will reject this: another Service still holds the node port"),
             );
             return Some(effect.with_changes(vec![format!("nodePort {port}: Service {}", holder.name)]));
         }

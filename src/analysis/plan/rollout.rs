@@ -15,7 +15,7 @@ use super::side::label;
 use super::{Effect, Severity};
 use crate::analysis::discovery::Workload;
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 
 /// How a workload replaces its Pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ pub(super) struct Rollout<'a> {
     changes: Vec<String>,
     is_upgrade: bool,
     /// What the new Pods need and the manifests cannot show.
-    conditions: Vec<Sentence>,
+    conditions: Vec<Message>,
     /// True if both versions of the brokers are configured as in the measurement of docs/modes.md.
     is_measured: bool,
 }
@@ -83,8 +83,8 @@ impl<'a> Rollout<'a> {
             .iter()
             .any(|change| change.path().contains(&"requests") && (change.is_raised() || change.is_addition()));
         let conditions = [
-            has_new_image.then(|| say!("The rollout stalls at the first Pod if the image cannot be pulled")),
-            is_larger.then(|| say!("The rollout stalls at the first Pod if no node has room for the new requests")),
+            has_new_image.then(|| msg!("The rollout stalls at the first Pod if the image cannot be pulled")),
+            is_larger.then(|| msg!("The rollout stalls at the first Pod if no node has room for the new requests")),
         ];
         Self {
             old,
@@ -158,7 +158,7 @@ impl<'a> Outage<'a> {
         }
         for rollout in rollouts {
             let down = rollout.down(sides);
-            for component in sides.new.inventory.parts_of(rollout.new) {
+            for component in sides.new.inventory.components_of(rollout.new) {
                 let (_, total) = outage.totals.entry(component.role).or_default();
                 *total = total.saturating_add(down);
             }
@@ -193,7 +193,7 @@ impl<'a> Outage<'a> {
         self.totals.get(&role).map_or((0, 0), |(total, down)| (*total, total.saturating_sub(*down)))
     }
 
-    fn brokers(&self, rollout: &Rollout<'_>, quotes_pause: bool) -> (Severity, Sentence) {
+    fn brokers(&self, rollout: &Rollout<'_>, quotes_pause: bool) -> (Severity, Message) {
         let (new, unready) = (rollout.new, rollout.unready(self.sides));
         if rollout.strategy.unavailable() == 0 {
             return surge(self.sides, new);
@@ -202,11 +202,11 @@ impl<'a> Outage<'a> {
             (0..new.pods()).map(|ordinal| self.sides.new.analysis.group(new, &new.pod_name(ordinal))).collect();
         let Some(groups) = groups else {
             return if self.remaining(Role::Broker).1 == 0 {
-                (Severity::Stop, say!("Sending stops while brokers restart"))
+                (Severity::Stop, msg!("Sending stops while brokers restart"))
             } else {
                 (
                     Severity::Restart,
-                    say!("Brokers restart; the manifests do not show whether others accept messages meanwhile"),
+                    msg!("Brokers restart; the manifests do not show whether others accept messages meanwhile"),
                 )
             };
         };
@@ -215,74 +215,74 @@ impl<'a> Outage<'a> {
         match (is_stopped, self.writable.contains(&new.identity.namespace.as_ref())) {
             (true, false) if unready > 0 => (
                 Severity::Stop,
-                say!("Sending stops while brokers restart, because some are not ready now. Wait until all are ready"),
+                msg!("Sending stops while brokers restart, because some are not ready now. Wait until all are ready"),
             ),
-            (true, false) => (Severity::Stop, say!("Sending stops while brokers restart")),
+            (true, false) => (Severity::Stop, msg!("Sending stops while brokers restart")),
             (true, true) => (
                 Severity::Restart,
-                say!(
+                msg!(
                     "These broker groups accept no messages while their brokers restart; producers use other groups that have the topic"
                 ),
             ),
             (false, _) if !has_failover => {
-                (Severity::Restart, say!("Broker replicas restart; their master keeps accepting messages"))
+                (Severity::Restart, msg!("Broker replicas restart; their master keeps accepting messages"))
             }
             (false, _) if quotes_pause && rollout.is_measured && rollout.down(self.sides) == 1 => (
                 Severity::Restart,
-                say!(
+                msg!(
                     "Brokers restart one at a time. Sending pauses when the master restarts: about 2 s, at times up to 14 s, with the recommended client settings"
                 ),
             ),
             (false, _) => (
                 Severity::Restart,
-                say!(
+                msg!(
                     "Brokers restart in a rolling update. Sending pauses when the master restarts; the pause was not measured for this configuration"
                 ),
             ),
         }
     }
 
-    fn others(&self, role: Role) -> (Severity, Sentence) {
+    fn others(&self, role: Role) -> (Severity, Message) {
         match (role, self.remaining(role)) {
             (Role::NameServer, (_, 0)) => (
                 Severity::Restart,
-                say!(
+                msg!(
                     "No name server is up during the restart: running clients use their cached routes, and new clients wait"
                 ),
             ),
             (Role::NameServer, _) => {
-                (Severity::Restart, say!("Name servers restart in a rolling update; clients use the others meanwhile"))
+                (Severity::Restart, msg!("Name servers restart in a rolling update; clients use the others meanwhile"))
             }
             (Role::Controller, (total, up)) if up <= total / 2 => (
                 Severity::Restart,
-                say!("Controllers restart and lose their quorum: no failover is possible meanwhile"),
+                msg!("Controllers restart and lose their quorum: no failover is possible meanwhile"),
             ),
             (Role::Controller, _) => {
-                (Severity::Restart, say!("Controllers restart in a rolling update; brokers keep running"))
+                (Severity::Restart, msg!("Controllers restart in a rolling update; brokers keep running"))
             }
-            (_, (_, 0)) => (Severity::Stop, say!("No proxy is up during the restart, so clients of the proxies wait")),
-            _ => (Severity::Restart, say!("Proxies restart in a rolling update; their clients reconnect")),
+            (_, (_, 0)) => (Severity::Stop, msg!("No proxy is up during the restart, so clients of the proxies wait")),
+            _ => (Severity::Restart, msg!("Proxies restart in a rolling update; their clients reconnect")),
         }
     }
 }
 
 /// Assesses a rollout that starts a new broker before it stops the old one.
-fn surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity, Sentence) {
+fn surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity, Message) {
     let shares_store = sides
         .new
         .component(workload, Role::Broker)
-        .is_some_and(|component| !sides.new.inventory.kept_folders(component, 0).is_empty());
+        .is_some_and(|component| !sides.new.inventory.persistent_directories(component, 0).is_empty());
     if shares_store {
         return (
             Severity::Stop,
-            say!(
+            msg!(
                 "The rollout stalls: the new broker starts before the old one stops, and cannot get the volume or the lock of the store"
             ),
         );
     }
     (
         Severity::Stop,
-        say!("Old and new brokers run at the same time, and messages sent to an old one may never be consumed"),
+        msg!("Old and new brokers run at the same time, and messages sent to an old one may never be consumed"),
     )
 }
 

@@ -7,9 +7,9 @@ use super::ledger::{Ledger, Rank};
 use super::side::{Side, label};
 use super::transition::Transition;
 use super::{Effect, Severity};
-use crate::analysis::discovery::{Part, Service, ServicePort, Workload};
+use crate::analysis::discovery::{DiscoveredComponent, Service, ServicePort, Workload};
 use crate::cluster::{Listener, Role};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut Ledger) {
     for component in
@@ -48,7 +48,7 @@ struct Route<'a> {
     sides: &'a Comparison<'a>,
     service: &'a Service,
     workloads: [&'a Workload; 2],
-    components: [&'a Part; 2],
+    components: [&'a DiscoveredComponent; 2],
     ordinal: u32,
     /// True if the Pods keep their old template.
     is_rejected: bool,
@@ -59,12 +59,12 @@ impl Route<'_> {
         let (sides, service) = (self.sides, self.service);
         let ([old, new], [component, _]) = (self.workloads, self.components);
         let is_advertised = component.role == Role::Broker
-            && service.is_outside()
+            && service.is_external()
             && service.ports.iter().any(|port| self.is_served(port));
         let Some(successor) =
             sides.new.counterpart(&service.identity).and_then(|object| sides.new.inventory.service_at(&object.place))
         else {
-            let message = say!(
+            let message = msg!(
                 "Clients lose the running brokers if these Services are pruned: the brokers advertise their addresses until they restart"
             );
             return is_advertised.then(|| Effect::new(Severity::Stop, message));
@@ -85,19 +85,19 @@ impl Route<'_> {
         };
         let effect = match self.workloads.map(selects) {
             [false, _] if self.is_rejected => {
-                let message = say!(
+                let message = msg!(
                     "These Services select no Pod: they require labels that the running Pods never get, because Kubernetes rejects their workload"
                 );
                 Effect::new(Severity::Unread, message)
-                    .help(say!("Keep the selectors, and add new labels beside the old ones"))
+                    .help(msg!("Keep the selectors, and add new labels beside the old ones"))
             }
             [_, false] if !self.is_rejected => Effect::new(
                 Severity::Stop,
-                say!("These Services no longer select the servers behind them, so connections through them fail"),
+                msg!("These Services no longer select the servers behind them, so connections through them fail"),
             ),
             [false, true] => Effect::new(
                 Severity::Stop,
-                say!("These Services switch to new labels at once, and select no Pod until it has restarted"),
+                msg!("These Services switch to new labels at once, and select no Pod until it has restarted"),
             ),
             _ => return None,
         };
@@ -107,13 +107,15 @@ impl Route<'_> {
 
     /// Returns the container port that a Service port reaches in the old (0) or new (1) Pods.
     fn target(&self, side: usize, port: &ServicePort) -> Option<u16> {
-        self.components.get(side)?.container.as_ref()?.port_behind(port)
+        self.components.get(side)?.container.as_ref()?.target_port(port)
     }
 
     /// Returns whether the old (0) or new (1) server accepts clients on a port; `None` if its config is unknown.
     fn listens(&self, side: usize, port: Option<u16>) -> Option<bool> {
-        let listeners =
-            [self.sides.old, self.sides.new].get(side)?.inventory.listens(self.components.get(side)?, self.ordinal)?;
+        let listeners = [self.sides.old, self.sides.new]
+            .get(side)?
+            .inventory
+            .listen_ports(self.components.get(side)?, self.ordinal)?;
         Some(listeners.iter().any(|(listener, listening)| *listener != Listener::Metrics && Some(*listening) == port))
     }
 
@@ -126,7 +128,7 @@ impl Route<'_> {
         let switched = || {
             Effect::new(
                 Severity::Stop,
-                say!(
+                msg!(
                     "These Services switch ports at once: new connections to a server fail until it has restarted with its new port"
                 ),
             )
@@ -135,7 +137,8 @@ impl Route<'_> {
         let Some(kept) = successor.ports.iter().find(|other| other.port == port.port) else {
             // `lost_addresses` reports the ports of name servers and proxies.
             return (is_broker
-                && (self.service.is_outside() || self.sides.old.references().is_dialled(&self.service.identity.name)))
+                && (self.service.is_external()
+                    || self.sides.old.references().is_dialled(&self.service.identity.name)))
             .then(switched);
         };
         let is_moved = port.node_port.as_deref().zip(kept.node_port.as_deref()).is_some_and(|(old, new)| old != new);
@@ -144,10 +147,10 @@ impl Route<'_> {
         {
             return Some(Effect::new(
                 Severity::Stop,
-                say!("These Services forward to a port on which the server does not listen"),
+                msg!("These Services forward to a port on which the server does not listen"),
             ));
         }
-        let is_withdrawn = is_broker && self.service.is_outside() && (is_moved || !successor.is_outside());
+        let is_withdrawn = is_broker && self.service.is_external() && (is_moved || !successor.is_external());
         (is_withdrawn
             || (self.target(0, kept) != self.target(0, port) && self.listens(0, self.target(0, kept)) == Some(false)))
         .then(switched)
@@ -233,15 +236,15 @@ fn lost_addresses(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledge
             let effect = match (working.is_empty(), is_outside) {
                 (true, true) => Effect::new(
                     Severity::Stop,
-                    say!("External clients can no longer connect: all of these addresses stop working"),
+                    msg!("External clients can no longer connect: all of these addresses stop working"),
                 ),
                 (true, false) => Effect::new(
                     Severity::Stop,
-                    say!("Clients can no longer connect: all of these addresses stop working"),
+                    msg!("Clients can no longer connect: all of these addresses stop working"),
                 ),
                 (false, _) => Effect::new(
                     Severity::Clients,
-                    say!("These addresses stop working, so clients that use them must change"),
+                    msg!("These addresses stop working, so clients that use them must change"),
                 ),
             };
             for address in lost {
@@ -249,7 +252,7 @@ fn lost_addresses(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledge
                 ledger.add(
                     Rank::Direct,
                     &address.text,
-                    effect.clone().help(say!("`rmq addresses` lists the new ones")),
+                    effect.clone().help(msg!("`rmq addresses` lists the new ones")),
                 );
             }
         }

@@ -11,10 +11,10 @@ use super::input::{comparable_json, for_each_object, remove_status};
 use super::json::Lookup;
 use super::live::{self, Status};
 use super::related::References;
-use crate::analysis::discovery::{Detail, Finder, Found, Part, Place, Workload};
+use crate::analysis::discovery::{Detail, DiscoveredComponent, Finder, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
 use crate::diagnostic::source::{SourceId, Sources};
-use crate::diagnostic::{Diagnostics, Sentence};
+use crate::diagnostic::{Diagnostics, Message};
 use crate::k8s::documents::Identity;
 use crate::k8s::schema;
 use crate::yaml::{FieldPath, Node};
@@ -22,7 +22,7 @@ use crate::yaml::{FieldPath, Node};
 /// A cluster, as manifests describe it.
 pub struct Side<'a> {
     /// The discovered components. Their `document` numbers are indexes into `objects`.
-    pub(super) inventory: Found,
+    pub(super) inventory: Inventory,
     pub(super) sources: &'a Sources,
     pub(super) objects: Vec<Object>,
     /// True if an API server returned the objects.
@@ -47,11 +47,11 @@ type Objects<'a> = Box<dyn DoubleEndedIterator<Item = &'a Object> + 'a>;
 #[derive(Debug)]
 pub(super) struct Object {
     pub(super) identity: Identity,
-    pub(super) place: Place,
+    pub(super) place: ObjectPath,
     /// The object without its status, as compact JSON: a tree takes ten times the memory.
     pub(super) json: Box<str>,
     /// The first way in which the object violates the schema of its kind.
-    pub(super) schema_error: Option<Box<Sentence>>,
+    pub(super) schema_error: Option<Box<Message>>,
 }
 
 impl Object {
@@ -107,7 +107,7 @@ impl<'a> Side<'a> {
     ) -> Result<Self, Diagnostics> {
         let Counts { objects, workloads, services } = analysis.counts;
         let mut side = Self {
-            inventory: Found::default(),
+            inventory: Inventory::default(),
             sources,
             objects: Vec::with_capacity(objects),
             is_live: false,
@@ -121,11 +121,11 @@ impl<'a> Side<'a> {
             has_rendered: false,
             references: OnceCell::new(),
         };
-        let (mut finder, mut maps) = (Finder::with(Detail::Comparison), Vec::with_capacity(objects));
+        let (mut finder, mut maps) = (Finder::with_detail(Detail::Comparison), Vec::with_capacity(objects));
         finder.reserve(workloads, services);
         for_each_object(sources, files, &mut |document, mut tree| {
             if let Some(identity) = side.add(&mut tree, desired) {
-                finder.look(maps.len(), document, &tree);
+                finder.add_document(maps.len(), document, &tree);
                 maps.push(identity.is_kind("", "ConfigMap").then(|| Box::new(tree.clone())));
             }
         })?;
@@ -137,7 +137,7 @@ impl<'a> Side<'a> {
 
     /// Adds an object and removes its status. Returns `None` for an object that is not compared.
     fn add(&mut self, tree: &mut Node, desired: Option<&Side<'_>>) -> Option<&Identity> {
-        let (identity, value) = (Identity::of(tree), serde_json::to_value(&*tree).unwrap_or(Value::Null));
+        let (identity, value) = (Identity::from_object(tree), serde_json::to_value(&*tree).unwrap_or(Value::Null));
         let is_live = is_live(&value);
         self.is_live |= is_live;
         self.kinds.insert(identity.kind.clone());
@@ -155,7 +155,7 @@ impl<'a> Side<'a> {
             schema::check(tree).iter().find_map(|error| error.said.first().cloned().map(Box::new))
         };
         let (place, json) =
-            (Place { document: self.objects.len(), path: FieldPath::root() }, comparable_json(&identity, value));
+            (ObjectPath { document: self.objects.len(), path: FieldPath::root() }, comparable_json(&identity, value));
         self.objects.push(Object { identity, place, json, schema_error });
         self.objects.last().map(|object| &object.identity)
     }
@@ -183,7 +183,7 @@ impl<'a> Side<'a> {
     }
 
     /// Returns true if both sides have a RocketMQ workload with the same kind and name.
-    pub fn meets(&self, other: &Self) -> bool {
+    pub fn shares_workload_with(&self, other: &Self) -> bool {
         let names = |side: &Self| -> BTreeSet<String> {
             let mut names = BTreeSet::new();
             names.extend(
@@ -230,15 +230,15 @@ impl<'a> Side<'a> {
 
     /// Returns the RocketMQ workload that an object defines.
     pub(super) fn workload(&self, object: &Object) -> Option<&Workload> {
-        self.inventory.workload(self.inventory.parts_at(&object.place).next()?)
+        self.inventory.workload(self.inventory.components_at(&object.place).next()?)
     }
 
-    pub(super) fn component(&self, workload: &Workload, role: Role) -> Option<&Part> {
-        self.inventory.parts_of(workload).find(|component| component.role == role)
+    pub(super) fn component(&self, workload: &Workload, role: Role) -> Option<&DiscoveredComponent> {
+        self.inventory.components_of(workload).find(|component| component.role == role)
     }
 
     /// Returns the workloads of a role, each with its component.
-    pub(super) fn servers(&self, role: Role) -> impl Iterator<Item = (&Workload, &Part)> {
+    pub(super) fn servers(&self, role: Role) -> impl Iterator<Item = (&Workload, &DiscoveredComponent)> {
         self.inventory
             .parts
             .iter()
@@ -260,11 +260,11 @@ impl<'a> Side<'a> {
 
 /// Analyses the objects that [`Side::read_within`] keeps. This needs all their trees at once, so it is a separate pass.
 fn analyse(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Analysis, Diagnostics> {
-    let (mut finder, mut trees) = (Finder::with(Detail::Analysis), Vec::new());
+    let (mut finder, mut trees) = (Finder::with_detail(Detail::Analysis), Vec::new());
     for_each_object(sources, files, &mut |document, mut tree| {
-        if is_compared(&Identity::of(&tree), &serde_json::to_value(&tree).unwrap_or(Value::Null), desired) {
+        if is_compared(&Identity::from_object(&tree), &serde_json::to_value(&tree).unwrap_or(Value::Null), desired) {
             remove_status(&mut tree);
-            finder.look(trees.len(), document, &tree);
+            finder.add_document(trees.len(), document, &tree);
             // A clone has no spare capacity.
             trees.push(tree.clone());
         }

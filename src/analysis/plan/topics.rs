@@ -15,7 +15,7 @@ use super::side::Side;
 use super::verdict::{UNKNOWN, Verdict, harmful};
 use super::{Effect, Severity};
 use crate::analysis::discovery::agent;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::k8s::digest;
 
 /// The [`digest::hex`] of the script that the Job of the last release without the agent runs.
@@ -86,7 +86,7 @@ pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut Ledger) {
         }
     }
     for name in old.keys().filter(|name| !new.contains_key(*name)) {
-        let message = say!("These topics and consumer groups stay on the brokers: the topics Job never deletes any");
+        let message = msg!("These topics and consumer groups stay on the brokers: the topics Job never deletes any");
         ledger.record(name, String::new(), harmful(Severity::Behind, message));
     }
 }
@@ -110,15 +110,15 @@ fn display_value(field: &str, value: &str) -> String {
     .to_owned()
 }
 
-fn restricted() -> Sentence {
-    say!("The topic's permission rejects either its producers or its consumers")
+fn restricted() -> Message {
+    msg!("The topic's permission rejects either its producers or its consumers")
 }
 
 fn verdict(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
     let ignored = || {
         Effect::new(
             Severity::Behind,
-            say!("This does not take effect: the topics Job does not make this change to an existing topic or group"),
+            msg!("This does not take effect: the topics Job does not make this change to an existing topic or group"),
         )
         .into()
     };
@@ -127,13 +127,13 @@ fn verdict(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
             (Ok(old), Ok(new)) if new < old => ignored(),
             (Ok(_), Ok(_)) if is_fifo => harmful(
                 Severity::Clients,
-                say!(
+                msg!(
                     "Queues are added to a FIFO topic: message groups move to other queues, which breaks their order once"
                 ),
             ),
             (Ok(_), Ok(_)) => harmful(
                 Severity::Small,
-                say!("Queues are added; producers that select a queue by key select a different one afterwards"),
+                msg!("Queues are added; producers that select a queue by key select a different one afterwards"),
             ),
             _ => UNKNOWN,
         },
@@ -144,7 +144,7 @@ fn verdict(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
         ("allow", _, "2" | "4") => harmful(Severity::Stop, restricted()),
         ("ordered", "", _) => harmful(
             Severity::Clients,
-            say!(
+            msg!(
                 "The consumer group becomes ordered: its gRPC consumers receive one message of a message group at a time"
             ),
         ),

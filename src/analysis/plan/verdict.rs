@@ -1,7 +1,7 @@
 //! The verdict on a single change.
 
 use super::{Effect, Severity};
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 
 /// What a table says about one change.
 #[derive(Clone, Debug)]
@@ -13,17 +13,17 @@ pub(super) enum Verdict {
     /// A check of the whole workload or cluster reports its effect.
     Covered,
     /// Its effect is unknown. The message says what the effect depends on.
-    NotAssessed(Option<Sentence>),
+    NotAssessed(Option<Message>),
 }
 
 /// The last row of every table.
 pub(super) const UNKNOWN: Verdict = Verdict::NotAssessed(None);
 
-pub(super) fn harmful(severity: Severity, message: Sentence) -> Verdict {
+pub(super) fn harmful(severity: Severity, message: Message) -> Verdict {
     Effect::new(severity, message).into()
 }
 
-pub(super) fn unknown(reason: Sentence) -> Verdict {
+pub(super) fn unknown(reason: Message) -> Verdict {
     Verdict::NotAssessed(Some(reason))
 }
 
@@ -44,12 +44,12 @@ impl From<Effect> for Verdict {
 }
 
 impl Effect {
-    pub(super) fn new(severity: Severity, message: Sentence) -> Self {
+    pub(super) fn new(severity: Severity, message: Message) -> Self {
         let (objects, changes, help, commands) = Default::default();
         Self { severity, message, objects, changes, help, commands, guide: None }
     }
 
-    pub(super) fn help(mut self, help: Sentence) -> Self {
+    pub(super) fn help(mut self, help: Message) -> Self {
         self.help.push(help);
         self
     }

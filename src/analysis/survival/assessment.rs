@@ -33,7 +33,7 @@ impl Assessment {
     }
 
     /// Returns the median pause, if it was measured.
-    pub fn usual_pause(&self) -> Option<u32> {
+    pub fn median_pause(&self) -> Option<u32> {
         pause::median(self.outcome.pause).filter(|_| self.is_pause_measured)
     }
 }
@@ -52,7 +52,10 @@ impl Assumption {
     }
 
     /// Returns an assumption about these objects, or `None` if there are none.
-    pub(crate) fn about<S: Into<String>>(premise: Premise, subjects: impl IntoIterator<Item = S>) -> Option<Self> {
+    pub(crate) fn with_subjects<S: Into<String>>(
+        premise: Premise,
+        subjects: impl IntoIterator<Item = S>,
+    ) -> Option<Self> {
         let subjects: Vec<String> = subjects.into_iter().map(Into::into).collect();
         (!subjects.is_empty()).then_some(Self { premise, subjects })
     }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::analysis::lint::checks;
+use crate::analysis::lint::rules;
 use crate::cluster::Advertised;
 use crate::cluster::model::Brokers;
 use crate::diagnostic::Code;
@@ -31,10 +31,10 @@ impl Cause {
     /// Returns the finding that reports it.
     pub(crate) fn code(self) -> Option<Code> {
         match self {
-            Self::EphemeralStore => Some(checks::STORAGE_EPHEMERAL),
-            Self::DledgerRecovery => Some(checks::DLEDGER_MESSAGE_LOSS),
-            Self::ReplicationDefect => Some(checks::VERSION_UNFIT),
-            Self::IncompleteReplicas => Some(checks::UNPROVEN_KEY),
+            Self::EphemeralStore => Some(rules::storage_ephemeral::CODE),
+            Self::DledgerRecovery => Some(rules::dledger_message_loss::CODE),
+            Self::ReplicationDefect => Some(rules::version_unfit::CODE),
+            Self::IncompleteReplicas => Some(rules::unproven_broker_key::CODE),
             Self::Unreplicated | Self::Unflushed => None,
         }
     }
@@ -54,7 +54,7 @@ pub(super) enum Flush {
 
 pub(super) fn flush(brokers: &Brokers) -> Flush {
     let mut types = values(brokers, "flushDiskType").peekable();
-    if brokers.is_in(Mode::Dledger) {
+    if brokers.has_mode(Mode::Dledger) {
         Flush::Dledger
     } else if brokers.config.is_err() {
         Flush::Unknown
@@ -81,16 +81,16 @@ fn runs_version(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
 
 /// Returns the known defects of these brokers; a finding reports each of them.
 pub(super) fn defects(brokers: &Brokers) -> impl Iterator<Item = Cause> + use<> {
-    let has_replicas = brokers.is_in(Mode::Controller) || brokers.is_in(Mode::Replicated);
+    let has_replicas = brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Replicated);
     let has_long_name = brokers.advertised.as_deref() == Ok(&Advertised::Service);
-    let never_replicates = brokers.is_in(Mode::Controller)
+    let never_replicates = brokers.has_mode(Mode::Controller)
         && has_long_name
-        && runs_version(brokers, |version| version.is_v5() && !version.copies_under_long_names());
+        && runs_version(brokers, |version| version.is_v5() && !version.replicates_with_long_addresses());
     let all = [
         (Cause::EphemeralStore, brokers.store.as_deref() == Ok(&PersistenceType::EmptyDir)),
         (
             Cause::DledgerRecovery,
-            brokers.is_in(Mode::Dledger) && runs_version(brokers, Version::dledger_loses_messages),
+            brokers.has_mode(Mode::Dledger) && runs_version(brokers, Version::dledger_loses_messages),
         ),
         (
             Cause::ReplicationDefect,

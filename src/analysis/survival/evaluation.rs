@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::group::Group;
 use super::scenario::{Scenario, count, pod_placements};
-use super::{Cause, CutOff, Fate, Loss, Messages, Outcome, Sending, Status};
-use crate::cluster::model::{Brokers, Known, Model, Team};
+use super::{Cause, CutOff, Failure, GroupOutcome, Messages, Outcome, Sending, Status};
+use crate::cluster::model::{Brokers, Known, Model, PodGroup};
 use crate::cluster::{Advertised, Role};
 use crate::values::Exposure;
 
@@ -22,15 +22,15 @@ pub(super) struct Evaluation {
 const MAX_STEPS: usize = 200_000;
 
 /// Returns the worst outcome of a failure. The Pods of `colocated` share a node despite preferred anti-affinity.
-pub(super) fn worst(model: &Model, status: &Status, failure: &Loss, colocated: Option<Role>) -> Known<Evaluation> {
+pub(super) fn worst(model: &Model, status: &Status, failure: &Failure, colocated: Option<Role>) -> Known<Evaluation> {
     let fail = |names: &[String], nodes| evaluate(model, &Scenario::new(model, status, (names, nodes), colocated));
     let nodes = match failure {
-        Loss::OneNode => 1,
-        Loss::TwoNodes => 2,
-        Loss::Named(names) => {
+        Failure::OneNode => 1,
+        Failure::TwoNodes => 2,
+        Failure::Named(names) => {
             let mut nodes = BTreeSet::new();
             nodes.extend(names.iter().map(String::as_str));
-            for pod in model.teams().flat_map(|pod_group| &pod_group.pods) {
+            for pod in model.pod_groups().flat_map(|pod_group| &pod_group.pods) {
                 nodes.remove(pod.as_str());
             }
             return fail(names, count(nodes.len()));
@@ -50,11 +50,13 @@ pub(super) fn worst(model: &Model, status: &Status, failure: &Loss, colocated: O
 /// Returns the sets of known nodes to try. Pods without a known node may be on any of them, so no other node is worse.
 fn node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
     let mut known = BTreeSet::new();
-    known.extend(model.teams().flat_map(|pod_group| pod_placements(pod_group, status)).filter_map(|(_, node)| node));
+    known.extend(
+        model.pod_groups().flat_map(|pod_group| pod_placements(pod_group, status)).filter_map(|(_, node)| node),
+    );
     if !known.is_empty() {
         known.extend(model.proxies.iter().filter_map(|proxies| proxies.entrance.as_deref()));
     }
-    let pods: usize = model.teams().map(|pod_group| pod_group.pods.len()).sum();
+    let pods: usize = model.pod_groups().map(|pod_group| pod_group.pods.len()).sum();
     if known.len().saturating_pow(size).saturating_mul(pods) > MAX_STEPS {
         return Vec::new();
     }
@@ -91,7 +93,7 @@ impl Evaluation {
 }
 
 /// A broker group with its outcome, and the cause of its message loss.
-type Row<'a> = (Group<'a>, (Fate, Option<Cause>));
+type Row<'a> = (Group<'a>, (GroupOutcome, Option<Cause>));
 
 fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     let has_controller_quorum = has_controller_quorum(model, scenario);
@@ -99,13 +101,13 @@ fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     let mut rows: Vec<Row<'_>> = Vec::new();
     for brokers in &model.brokers {
         let is_address_lost = is_address_lost(brokers, scenario);
-        for team in brokers.known_teams()? {
+        for team in brokers.known_pod_groups()? {
             let group = Group { brokers, team, has_controller_quorum, has_name_server, is_address_lost };
             rows.push((group, group.outcome(scenario.impact(team, Role::Broker))?));
         }
     }
     limit_to_failed_nodes(&mut rows, scenario)?;
-    let (mut groups, mut causes): (Vec<Fate>, Vec<Cause>) = (Vec::new(), Vec::new());
+    let (mut groups, mut causes): (Vec<GroupOutcome>, Vec<Cause>) = (Vec::new(), Vec::new());
     for (_, (outcome, cause)) in rows {
         causes.extend(cause.filter(|cause| !causes.contains(cause)));
         match groups.iter_mut().find(|known| has_same_effect(known, &outcome)) {
@@ -129,8 +131,9 @@ fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     Ok(Evaluation { outcome, causes, nodes: Vec::new() })
 }
 
-fn has_same_effect(left: &Fate, right: &Fate) -> bool {
-    let effect = |group: &Fate| (group.brokers, group.left, group.sending, group.pause, group.messages, group.reason);
+fn has_same_effect(left: &GroupOutcome, right: &GroupOutcome) -> bool {
+    let effect =
+        |group: &GroupOutcome| (group.brokers, group.left, group.sending, group.pause, group.messages, group.reason);
     effect(left) == effect(right)
 }
 
@@ -190,7 +193,7 @@ fn cut_off(model: &Model, scenario: &Scenario<'_>, has_name_server: bool) -> Vec
 }
 
 /// Returns true when there is at least one Pod group, and all of their Pods are down.
-fn are_all_down<'a>(pod_groups: impl Iterator<Item = &'a Team>, role: Role, scenario: &Scenario<'_>) -> bool {
+fn are_all_down<'a>(pod_groups: impl Iterator<Item = &'a PodGroup>, role: Role, scenario: &Scenario<'_>) -> bool {
     let mut pod_groups = pod_groups.peekable();
     pod_groups.peek().is_some()
         && pod_groups.all(|pod_group| scenario.impact(pod_group, role).lost() == count(pod_group.pods.len()))

@@ -2,16 +2,16 @@
 
 use super::durability::{self, Cause, Flush};
 use super::scenario::{Impact, count};
-use super::{Fate, Messages, Reason, Sending, pause};
+use super::{GroupOutcome, Messages, Reason, Sending, pause};
 use crate::cluster::Advertised;
-use crate::cluster::model::{Acknowledged, Brokers, Known, Team};
+use crate::cluster::model::{Brokers, Known, PodGroup, WriteQuorum};
 use crate::values::Mode;
 
 /// A broker group, and what it can still rely on after the failure.
 #[derive(Clone, Copy)]
 pub(super) struct Group<'a> {
     pub(super) brokers: &'a Brokers,
-    pub(super) team: &'a Team,
+    pub(super) team: &'a PodGroup,
     pub(super) has_controller_quorum: bool,
     pub(super) has_name_server: bool,
     /// True when the brokers may advertise the address of a failed node.
@@ -20,7 +20,7 @@ pub(super) struct Group<'a> {
 
 impl Group<'_> {
     /// Returns the outcome for the group, and the cause of any message loss.
-    pub(super) fn outcome(&self, impact: Impact) -> Known<(Fate, Option<Cause>)> {
+    pub(super) fn outcome(&self, impact: Impact) -> Known<(GroupOutcome, Option<Cause>)> {
         let (mode, quorum) = (self.brokers.mode.clone()?, self.brokers.acknowledged.clone()?);
         let brokers = count(self.team.pods.len());
         let left = brokers - impact.lost();
@@ -41,11 +41,11 @@ impl Group<'_> {
         };
         let (messages, cause) = self.messages(impact, mode, quorum.holders, local_reason)?;
         let group = self.team.name.clone();
-        Ok((Fate { group, count: 1, brokers, left, sending, pause, messages, reason }, cause))
+        Ok((GroupOutcome { group, count: 1, brokers, left, sending, pause, messages, reason }, cause))
     }
 
     /// Returns the reason for the group's outcome, ignoring whether its advertised address is reachable.
-    fn reason(&self, impact: Impact, mode: Mode, quorum: Acknowledged, left: u32) -> Reason {
+    fn reason(&self, impact: Impact, mode: Mode, quorum: WriteQuorum, left: u32) -> Reason {
         // A group that is scaled to zero accepts nothing, even if none of its Pods fails.
         if impact.lost() == 0 && left > 0 {
             return Reason::Untouched;

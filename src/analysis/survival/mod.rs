@@ -21,12 +21,12 @@ pub(crate) use pause::is_measured;
 pub use setup::Setup;
 pub(crate) use status::{NodeStatus, Shortfall, Status};
 
-use crate::cluster::model::{Known, Model, Road, Team};
-use crate::macros::words;
+use crate::cluster::model::{Known, Model, ModelSource, PodGroup};
+use crate::macros::string_enum;
 
 /// The nodes or Pods that fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Loss {
+pub enum Failure {
     /// Any one node.
     OneNode,
     /// Any two nodes at once.
@@ -35,7 +35,7 @@ pub enum Loss {
     Named(Vec<String>),
 }
 
-words! {
+string_enum! {
     /// The effect on producers, from best to worst.
     Sending {
         /// Sending continues, possibly after a pause.
@@ -78,13 +78,13 @@ pub struct Outcome {
     /// Why some clients may be unable to connect even if brokers accept messages.
     pub cut_off: Vec<CutOff>,
     /// The effect on each broker group. Groups with the same outcome share one entry.
-    pub groups: Vec<Fate>,
+    pub groups: Vec<GroupOutcome>,
 }
 
 /// The effect of a failure on a broker group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Fate {
+pub struct GroupOutcome {
     /// The name of the group's workload.
     pub group: String,
     /// The number of groups with this outcome.
@@ -103,7 +103,7 @@ pub struct Fate {
     pub reason: Reason,
 }
 
-words! {
+string_enum! {
     /// The reason for a broker group's outcome.
     Reason {
         /// The failure does not affect the group.
@@ -132,12 +132,12 @@ words! {
 /// # Errors
 ///
 /// The manifests do not determine the outcome. The error is a clause that gives the reason.
-pub fn survive(model: &Model, failure: &Loss) -> Result<Outcome, String> {
+pub fn survive(model: &Model, failure: &Failure) -> Result<Outcome, String> {
     outcome(model, failure).map_err(String::from)
 }
 
 /// As [`survive`], with an error that can be translated.
-pub(crate) fn outcome(model: &Model, failure: &Loss) -> Known<Outcome> {
+pub(crate) fn outcome(model: &Model, failure: &Failure) -> Known<Outcome> {
     Ok(evaluation::worst(model, &Status::default(), failure, None)?.outcome)
 }
 
@@ -148,8 +148,8 @@ impl Outcome {
     }
 
     /// Returns the median pause. It was measured only for controller mode as `rmq` renders it.
-    pub fn usual_pause(&self, model: &Model) -> Option<u32> {
-        pause::median(self.pause).filter(|_| model.road == Road::Values && pause::is_measured(model))
+    pub fn median_pause(&self, model: &Model) -> Option<u32> {
+        pause::median(self.pause).filter(|_| model.road == ModelSource::Values && pause::is_measured(model))
     }
 
     /// Returns true when no broker fails.
@@ -159,7 +159,7 @@ impl Outcome {
 }
 
 impl Model {
-    pub(crate) fn teams(&self) -> impl Iterator<Item = &Team> {
+    pub(crate) fn pod_groups(&self) -> impl Iterator<Item = &PodGroup> {
         let brokers = self.brokers.iter().flat_map(|brokers| &brokers.teams);
         let controllers = self.controllers.iter().map(|controllers| &controllers.team);
         brokers.chain(controllers).chain(&self.registries).chain(self.proxies.iter().map(|proxies| &proxies.team))
@@ -172,6 +172,6 @@ impl Model {
 
     /// Returns the names of nodes and Pods.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        self.nodes.iter().chain(self.teams().flat_map(|team| &team.pods)).map(String::as_str)
+        self.nodes.iter().chain(self.pod_groups().flat_map(|team| &team.pods)).map(String::as_str)
     }
 }

@@ -1,7 +1,7 @@
 //! The failover pauses of docs/modes.md, and the configuration in which they were measured.
 
 use crate::cluster::ConfigEntry;
-use crate::cluster::model::{Brokers, Model, Road};
+use crate::cluster::model::{Brokers, Model, ModelSource};
 use crate::rocketmq::{FAILOVER_TIMERS, Version};
 use crate::values::Mode;
 
@@ -37,7 +37,7 @@ pub(crate) fn is_measured(model: &Model) -> bool {
     let is_embedded = model.registries.iter().any(|pod_group| pod_group.name == controllers.team.name);
     let is_as_measured = |brokers: &Brokers| {
         let versions = Version::new(5, 5, 0)..Version::new(5, 6, 0);
-        brokers.is_in(Mode::Controller)
+        brokers.has_mode(Mode::Controller)
             && brokers.version.as_ref().is_ok_and(|version| versions.contains(&version.value))
             && brokers.teams.iter().all(|pod_group| pod_group.pods.len() == 3)
             && brokers.config.as_ref().is_ok_and(|config| has_measured_timers(config, model.road))
@@ -46,10 +46,11 @@ pub(crate) fn is_measured(model: &Model) -> bool {
 }
 
 /// Returns true for the failover timers of the measurement. Values list only overridden keys; manifests list all.
-fn has_measured_timers(config: &[ConfigEntry], input_kind: Road) -> bool {
+fn has_measured_timers(config: &[ConfigEntry], input_kind: ModelSource) -> bool {
     let is_unchanged = |(key, value): &(&str, &str)| {
         let mut entries = config.iter().filter(|entry| entry.key.value == *key).peekable();
-        (input_kind == Road::Values || entries.peek().is_some()) && entries.all(|entry| entry.value.trim() == *value)
+        (input_kind == ModelSource::Values || entries.peek().is_some())
+            && entries.all(|entry| entry.value.trim() == *value)
     };
     FAILOVER_TIMERS.iter().all(is_unchanged) && !config.iter().any(|entry| DEFAULT_TIMERS.contains(&entry.key.as_str()))
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Status;
 use crate::cluster::Role;
-use crate::cluster::model::{Model, Team};
+use crate::cluster::model::{Model, PodGroup};
 
 /// One failure of nodes and Pods.
 pub(super) struct Scenario<'a> {
@@ -53,7 +53,7 @@ impl<'a> Scenario<'a> {
         }
         // In the worst case, the unready Pods are the ones that this failure does not affect.
         let mut failed = BTreeSet::new();
-        failed.extend(model.teams().flat_map(|pod_group| scenario.named_pods(pod_group)).map(|(pod, _)| pod));
+        failed.extend(model.pod_groups().flat_map(|pod_group| scenario.named_pods(pod_group)).map(|(pod, _)| pod));
         for shortfall in &status.shortfalls {
             let pods = shortfall.candidates.iter().map(String::as_str);
             let known = pods.clone().filter(|pod| scenario.down.contains(pod)).count();
@@ -70,7 +70,7 @@ impl<'a> Scenario<'a> {
     }
 
     /// Returns true when any Pod of a group may be on a failed node.
-    pub(super) fn may_affect_any_pod(&self, pod_group: &Team) -> bool {
+    pub(super) fn may_affect_any_pod(&self, pod_group: &PodGroup) -> bool {
         self.nodes > 0
             && (self.names.is_empty() || pod_placements(pod_group, self.status).all(|(_, node)| node.is_none()))
     }
@@ -78,7 +78,7 @@ impl<'a> Scenario<'a> {
     /// Returns the Pods that fail by their own name or that of their node.
     pub(super) fn named_pods<'t>(
         &'t self,
-        pod_group: &'a Team,
+        pod_group: &'a PodGroup,
     ) -> impl Iterator<Item = (&'a str, Option<&'a str>)> + 't {
         pod_placements(pod_group, self.status)
             .filter(|(pod, node)| self.is_named(pod) || node.is_some_and(|it| self.is_named(it)))
@@ -89,17 +89,17 @@ impl<'a> Scenario<'a> {
     }
 
     /// Returns the worst-case impact on a Pod group.
-    pub(super) fn impact(&self, pod_group: &Team, role: Role) -> Impact {
+    pub(super) fn impact(&self, pod_group: &PodGroup, role: Role) -> Impact {
         let is_ignored = self.colocated == Some(role) && pod_group.circle.is_none();
         self.impact_of(self.nodes, pod_group, pod_group.is_apart && !is_ignored)
     }
 
     /// Returns the impact on a Pod group if the failed nodes run only other groups.
-    pub(super) fn impact_without_node_failure(&self, pod_group: &Team) -> Impact {
+    pub(super) fn impact_without_node_failure(&self, pod_group: &PodGroup) -> Impact {
         self.impact_of(0, pod_group, pod_group.is_apart)
     }
 
-    fn impact_of(&self, nodes: u32, pod_group: &Team, has_anti_affinity: bool) -> Impact {
+    fn impact_of(&self, nodes: u32, pod_group: &PodGroup, has_anti_affinity: bool) -> Impact {
         let (mut impact, mut unplaced, mut per_node) = (Impact::default(), 0, BTreeMap::new());
         for (index, (pod, node)) in pod_placements(pod_group, self.status).enumerate() {
             let is_on_failed_node = node.is_some_and(|node| self.is_named(node));
@@ -130,7 +130,7 @@ impl<'a> Scenario<'a> {
 
 /// Returns each Pod with its node, where the live status or the manifests name it.
 pub(super) fn pod_placements<'a>(
-    pod_group: &'a Team,
+    pod_group: &'a PodGroup,
     status: &'a Status,
 ) -> impl Iterator<Item = (&'a str, Option<&'a str>)> {
     let node = |index: usize, pod| status.placement.get(pod).or(pod_group.nodes.get(index)).map(String::as_str);
@@ -138,7 +138,7 @@ pub(super) fn pod_placements<'a>(
 }
 
 /// Returns the Pod groups that never run two Pods on one node.
-pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator<Item = &Team> {
+pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator<Item = &PodGroup> {
     let brokers = model.brokers.iter().flat_map(|brokers| &brokers.teams);
     let strict = brokers.chain(model.controllers.iter().map(|controllers| &controllers.team));
     let others = model.registries.iter().chain(model.proxies.iter().map(|proxies| &proxies.team));

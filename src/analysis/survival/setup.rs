@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use super::durability::{self, Flush};
 use super::evaluation::worst;
 use super::scenario::{Scenario, groups_with_required_anti_affinity, pod_placements, unschedulable};
-use super::{Assessment, Assumption, Loss, Messages, NodeStatus, Outcome, Premise, Reason, Status, pause};
-use crate::analysis::lint::checks;
-use crate::cluster::model::{Known, Model, Team};
-use crate::cluster::{Cluster, Entrance, Role, naming};
+use super::{Assessment, Assumption, Failure, Messages, NodeStatus, Outcome, Premise, Reason, Status, pause};
+use crate::analysis::lint::rules;
+use crate::cluster::model::{Known, Model, PodGroup};
+use crate::cluster::{Cluster, ExternalAddress, Role, naming};
 use crate::diagnostic::{Code, Diagnostics, Severity};
 use crate::values::{Mode, ServiceType};
 
@@ -64,7 +64,7 @@ impl From<&Cluster> for Setup {
                 && process.workload.affinity.as_mapping().is_some_and(|rules| rules.iter().next().is_some())
         });
         let unread = [(!cluster.patches.is_empty()).then_some("patches"), has_affinity.then_some("affinity")];
-        setup.assumptions.extend(Assumption::about(Premise::UnreadValues, unread.into_iter().flatten()));
+        setup.assumptions.extend(Assumption::with_subjects(Premise::UnreadValues, unread.into_iter().flatten()));
         setup
     }
 }
@@ -103,26 +103,27 @@ impl Setup {
             modelled.entrance = declared.entrance;
         }
         self.assumptions.retain(|assumption| assumption.premise != Premise::ProxyAddress);
-        let is_listed = |external: &Entrance| cluster.nodes.iter().any(|node| node.address.value == external.address);
+        let is_listed =
+            |external: &ExternalAddress| cluster.nodes.iter().any(|node| node.address.value == external.address);
         let unlisted = cluster.proxies.iter().filter(|proxies| {
             *proxies.service == ServiceType::NodePort && !proxies.entrance.as_ref().is_some_and(is_listed)
         });
         let unlisted = unlisted.map(|_| naming::proxies(&cluster.release.name));
-        self.assumptions.extend(Assumption::about(Premise::ProxyAddress, unlisted));
+        self.assumptions.extend(Assumption::with_subjects(Premise::ProxyAddress, unlisted));
         // As RMQ310 reports, brokers beyond the number of nodes stay Pending.
         let pod_groups = self.model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
         pod_groups
             .filter(|pod_group| pod_group.is_apart && pod_group.pods.len() > nodes.len())
-            .for_each(|pod_group| pod_group.confine(&nodes));
+            .for_each(|pod_group| pod_group.restrict_to_nodes(&nodes));
         self.model.nodes = nodes;
         self
     }
 
     /// Records the lint findings that qualify an outcome: those with a code of `message_loss`, and other errors.
-    pub(crate) fn consider(&mut self, findings: &Diagnostics, message_loss: &[Code]) {
+    pub(crate) fn add_findings(&mut self, findings: &Diagnostics, message_loss: &[Code]) {
         let mut errors = Vec::new();
         for finding in findings.iter() {
-            if message_loss.contains(&finding.code) || finding.code == checks::STORAGE_EPHEMERAL {
+            if message_loss.contains(&finding.code) || finding.code == rules::storage_ephemeral::CODE {
                 push_unique(&mut self.risks, finding.code);
             } else if finding.severity == Severity::Error
                 && finding.code.number < FIRST_SECURITY_CODE
@@ -131,7 +132,7 @@ impl Setup {
                 push_unique(&mut errors, finding.code.to_string());
             }
         }
-        self.assumptions.extend(Assumption::about(Premise::LintErrors, errors));
+        self.assumptions.extend(Assumption::with_subjects(Premise::LintErrors, errors));
     }
 
     /// Returns true for a Pod, a node or a zone that the input names.
@@ -140,7 +141,7 @@ impl Setup {
     }
 
     fn classify(&self, name: &str) -> Premise {
-        let pods = || self.model.teams().flat_map(|pod_group| pod_placements(pod_group, &self.status));
+        let pods = || self.model.pod_groups().flat_map(|pod_group| pod_placements(pod_group, &self.status));
         if pods().any(|(pod, _)| pod == name) {
             Premise::Pod
         } else if self.model.has(name)
@@ -164,7 +165,7 @@ impl Setup {
     /// # Errors
     ///
     /// Why the outcome cannot be determined, as a clause.
-    pub fn assess(&self, failure: &Loss) -> Known<Assessment> {
+    pub fn assess(&self, failure: &Failure) -> Known<Assessment> {
         let (failure, assumptions) = self.resolve(failure);
         if self.clusters.is_empty() {
             return self.evaluate(&failure, assumptions);
@@ -177,11 +178,11 @@ impl Setup {
             let is_relevant =
                 |name: &&String| single.classify(name) == Premise::Pod || self.classify(name) != Premise::Pod;
             let in_cluster = match &failure {
-                Loss::Named(names) => Loss::Named(names.iter().filter(is_relevant).cloned().collect()),
+                Failure::Named(names) => Failure::Named(names.iter().filter(is_relevant).cloned().collect()),
                 other => other.clone(),
             };
             let mut assessment = single.evaluate(&in_cluster, assumptions.clone())?;
-            assessment.assumptions.extend(Assumption::about(Premise::WorstCluster, [name]));
+            assessment.assumptions.extend(Assumption::with_subjects(Premise::WorstCluster, [name]));
             all.push(assessment);
         }
         // On a tie, the first cluster is reported.
@@ -192,7 +193,7 @@ impl Setup {
     }
 
     /// Assesses a failure whose names are resolved.
-    fn evaluate(&self, failure: &Loss, mut assumptions: Vec<Assumption>) -> Known<Assessment> {
+    fn evaluate(&self, failure: &Failure, mut assumptions: Vec<Assumption>) -> Known<Assessment> {
         let evaluation = worst(&self.model, &self.status, failure, None)?;
         let outcome = evaluation.outcome;
         let are_only_pods =
@@ -209,7 +210,7 @@ impl Setup {
             is_pause_measured: self.has_coordinator && !is_degraded && pause::is_measured(&self.model),
             causes: evaluation.causes,
             risks: self.risks.clone(),
-            pending: self.pending(if let Loss::Named(names) = failure { names } else { &evaluation.nodes }),
+            pending: self.pending(if let Failure::Named(names) = failure { names } else { &evaluation.nodes }),
             worst_nodes: if outcome.is_survived() { Vec::new() } else { evaluation.nodes },
             assumptions,
             outcome,
@@ -217,8 +218,8 @@ impl Setup {
     }
 
     /// Replaces each zone with its nodes, and records how each name was interpreted.
-    fn resolve(&self, failure: &Loss) -> (Loss, Vec<Assumption>) {
-        let Loss::Named(given) = failure else { return (failure.clone(), Vec::new()) };
+    fn resolve(&self, failure: &Failure) -> (Failure, Vec<Assumption>) {
+        let Failure::Named(given) = failure else { return (failure.clone(), Vec::new()) };
         let (mut names, mut assumptions) = (Vec::new(), Vec::new());
         for premise in [Premise::Pod, Premise::Node, Premise::Zone, Premise::UnknownName] {
             let mut matching = Vec::new();
@@ -229,22 +230,23 @@ impl Setup {
                 }
             }
             names.extend(matching.iter().cloned());
-            assumptions.extend(Assumption::about(premise, matching));
+            assumptions.extend(Assumption::with_subjects(premise, matching));
         }
-        (Loss::Named(names), assumptions)
+        (Failure::Named(names), assumptions)
     }
 
     /// Returns the preferred anti-affinity rules without which the outcome would be worse.
-    fn preferences(&self, failure: &Loss, outcome: &Outcome) -> Known<Vec<Assumption>> {
+    fn preferences(&self, failure: &Failure, outcome: &Outcome) -> Known<Vec<Assumption>> {
         let proxies = self.model.proxies.iter().map(|proxies| &proxies.team);
-        let all: [(_, _, Vec<&Team>); 2] = [
+        let all: [(_, _, Vec<&PodGroup>); 2] = [
             (Role::NameServer, Premise::NameServersSpread, self.model.registries.iter().collect()),
             (Role::Proxy, Premise::ProxiesSpread, proxies.collect()),
         ];
         let mut assumptions = Vec::new();
         for (role, premise, pod_groups) in all {
             let preferred = pod_groups.into_iter().filter(|pod_group| pod_group.is_apart && pod_group.circle.is_none());
-            let Some(assumption) = Assumption::about(premise, preferred.map(|pod_group| &pod_group.name)) else {
+            let Some(assumption) = Assumption::with_subjects(premise, preferred.map(|pod_group| &pod_group.name))
+            else {
                 continue;
             };
             if worst(&self.model, &self.status, failure, Some(role))?.outcome.cut_off != outcome.cut_off {
@@ -258,17 +260,18 @@ impl Setup {
     fn unknowns(&self, outcome: &Outcome) -> impl Iterator<Item = Assumption> + use<> {
         let Model { brokers, controllers, registries, .. } = &self.model;
         let has_failover = outcome.groups.iter().any(|group| group.reason == Reason::TakenOver);
-        let lacks_controllers = controllers.is_empty() && brokers.iter().any(|brokers| brokers.is_in(Mode::Controller));
+        let lacks_controllers =
+            controllers.is_empty() && brokers.iter().any(|brokers| brokers.has_mode(Mode::Controller));
         let may_have_defect = !outcome.spares_brokers() && outcome.messages != Messages::Lost;
         let unknown = brokers.iter().filter(|brokers| {
             may_have_defect
                 && brokers.version.is_err()
-                && (brokers.is_in(Mode::Controller) || brokers.is_in(Mode::Dledger))
+                && (brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Dledger))
         });
         let all = [
             registries.is_empty().then(|| Assumption::new(Premise::NameServersElsewhere)),
             (has_failover && lacks_controllers).then(|| Assumption::new(Premise::ControllersElsewhere)),
-            Assumption::about(Premise::UnknownVersion, unknown.map(|brokers| &brokers.label)),
+            Assumption::with_subjects(Premise::UnknownVersion, unknown.map(|brokers| &brokers.label)),
         ];
         all.into_iter().flatten()
     }
@@ -278,10 +281,13 @@ impl Setup {
         let status = &self.status;
         let cordoned = status.nodes.iter().filter(|node| node.is_cordoned);
         let all = [
-            Assumption::about(Premise::Unready, &status.unready),
-            Assumption::about(Premise::UnreadyUnnamed, status.shortfalls.iter().map(|shortfall| &shortfall.workload)),
-            Assumption::about(Premise::Unschedulable, unschedulable(&self.model, status)),
-            Assumption::about(Premise::Cordoned, cordoned.map(|node| &node.name)),
+            Assumption::with_subjects(Premise::Unready, &status.unready),
+            Assumption::with_subjects(
+                Premise::UnreadyUnnamed,
+                status.shortfalls.iter().map(|shortfall| &shortfall.workload),
+            ),
+            Assumption::with_subjects(Premise::Unschedulable, unschedulable(&self.model, status)),
+            Assumption::with_subjects(Premise::Cordoned, cordoned.map(|node| &node.name)),
             (!status.placement.is_empty()).then(|| Assumption::new(Premise::LivePlacement)),
             Some(Assumption::new(Premise::InSync)),
         ];
@@ -309,7 +315,7 @@ impl Setup {
         let scenario = Scenario::new(&self.model, &self.status, (names, 0), None);
         let mut exclusive = BTreeSet::new();
         exclusive.extend(groups_with_required_anti_affinity(&self.model).map(|pod_group| pod_group.name.as_str()));
-        for pod_group in self.model.teams() {
+        for pod_group in self.model.pod_groups() {
             let failed: Vec<&str> = scenario.named_pods(pod_group).map(|(pod, _)| pod).collect();
             let mut occupied = BTreeSet::new();
             if exclusive.contains(pod_group.name.as_str()) {

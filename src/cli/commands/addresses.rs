@@ -7,9 +7,9 @@ use crate::cli::emit::Session;
 use crate::cli::{io, language};
 use crate::clients::addresses::addresses;
 use crate::cluster::reach::Position;
-use crate::diagnostic::{Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostics, Message, msg};
 use crate::output;
-use crate::output::diagram::{self, Look, Picture, Width};
+use crate::output::diagram::{self, Diagram, SvgOptions, Width};
 use crate::pipeline;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
@@ -31,13 +31,13 @@ fn define(command: Command) -> Command {
     let formats = ["table", "csv", "json", "firewalld", "svg"];
     let output = flags::output("FORMAT", &formats, "Output format");
     let from = "Print only what a client in this place needs, or why it cannot connect";
-    let from = flags::choice("from", "POSITION", Position::WORDS, from);
+    let from = flags::choice("from", "POSITION", Position::NAMES, from);
     inputs::define(command).args([output.hide_default_value(true), from])
 }
 
-fn validate(matches: &ArgMatches) -> Option<Sentence> {
+fn validate(matches: &ArgMatches) -> Option<Message> {
     let format = text(matches, "output").filter(|format| ["csv", "firewalld", "svg"].contains(format))?;
-    matches.contains_id("from").then(|| say!("`--from` is printed as table or json, not as {}", format))
+    matches.contains_id("from").then(|| msg!("`--from` is printed as table or json, not as {}", format))
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
@@ -65,11 +65,11 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 fn print_diagram(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load_cluster(matches, session)?;
     let release = inputs::release(matches, session);
-    let report = pipeline::known(&session.sources, &session.inputs, &release);
+    let report = pipeline::cluster_without_notes(&session.sources, &session.inputs, &release);
     let connectivity = pipeline::connectivity(&session.sources, &session.inputs, &release).value;
     let diagnostics = report.diagnostics.clone();
     let cluster = session.check(report)?;
-    let options = Look { width: Width::Wide, language: io::language(), is_alone: true };
-    let model = connectivity.iter().fold(Picture::of(&cluster, &diagnostics), Picture::checked);
+    let options = SvgOptions { width: Width::Wide, language: io::language(), is_alone: true };
+    let model = connectivity.iter().fold(Diagram::from_cluster(&cluster, &diagnostics), Diagram::with_connectivity);
     io::write_stdout(&diagram::svg(&model, options))
 }

@@ -9,7 +9,7 @@ use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::clients::code::{self, File};
 use crate::cluster::reach::Position;
-use crate::diagnostic::{Diagnostic, Diagnostics, code as codes, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code as codes, msg};
 use crate::output::files::ManifestFile;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
@@ -35,7 +35,7 @@ fn define(command: Command) -> Command {
     let directory = "Write the files into this folder instead of stdout";
     inputs::define(command).args([
         flags::choice("lang", "LANGUAGE", &languages, language).required(true),
-        flags::choice("from", "POSITION", Position::WORDS, from).required(true),
+        flags::choice("from", "POSITION", Position::NAMES, from).required(true),
         paths::output_directory(flags::option("output-dir", "DIR", directory)),
         flags::option("file", "NAME", "Print only this file, e.g. main.go").conflicts_with("output-dir"),
     ])
@@ -67,6 +67,6 @@ fn print_file(files: &[File], name: &str) -> Result<(), Diagnostics> {
         return io::write_stdout(&file.text);
     }
     let names: Vec<&str> = files.iter().map(|file| file.name).collect();
-    let message = say!("the program has no file `{}`", name.escape_debug());
-    Err(Diagnostic::error(codes::NOTHING_SELECTED, message).help(say!("its files are {}", names.join(", "))).into())
+    let message = msg!("the program has no file `{}`", name.escape_debug());
+    Err(Diagnostic::error(codes::NOTHING_SELECTED, message).help(msg!("its files are {}", names.join(", "))).into())
 }

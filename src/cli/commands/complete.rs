@@ -75,7 +75,7 @@ fn values(arg: &Arg, prefix: &str) -> String {
     let known = arg.get_possible_values().into_iter().map(|value| value.get_name().to_owned());
     let mut names: Vec<String> = known.collect();
     if arg.get_id() == "only" {
-        names.extend(Component::words().map(str::to_owned));
+        names.extend(Component::names().map(str::to_owned));
     }
     candidates(names.into_iter().map(|name| (name, String::new())), prefix) + DIRECTIVE_NO_FILES
 }

@@ -7,8 +7,8 @@ use crate::cli::emit::Session;
 use crate::cli::{io, pages};
 
 use crate::analysis::lint;
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, nearest, say};
-use crate::i18n::{Language, Said};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
+use crate::i18n::{Language, Localized};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, ConfigFile, DefaultValue, Key, KeyType, Table};
 
@@ -45,7 +45,7 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     let (arguments, language) = (texts(matches, "word"), io::language());
     let about = match arguments.as_slice() {
         [file, key] => explain_key(&[parse_file(file)?], key, version(matches)?, language)?,
-        [word] => match pages::about(word, language) {
+        [word] => match pages::documentation(word, language) {
             Some(page) => page,
             None => explain_key(&FILES, word, version(matches)?, language)?,
         },
@@ -56,15 +56,15 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
 
 fn version(matches: &ArgMatches) -> Result<Option<Version>, Diagnostics> {
     let Some(text) = text(matches, "version") else { return Ok(None) };
-    let invalid = || Diagnostic::error(code::INVALID_VALUE, say!("`{}` is no version of RocketMQ", text));
+    let invalid = || Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is no version of RocketMQ", text));
     Version::parse(text).map(Some).ok_or_else(|| invalid().help("write three numbers, such as `5.5.0`").into())
 }
 
 fn parse_file(name: &str) -> Result<(&'static str, ConfigFile), Diagnostics> {
     FILES.into_iter().find(|(known, _)| *known == name).ok_or_else(|| {
         let names = FILES.map(|(known, _)| format!("`{known}`")).join(", ");
-        let message = say!("`{}` is no config file of RocketMQ", name);
-        Diagnostic::error(code::INVALID_VALUE, message).help(say!("name one of {}", names)).into()
+        let message = msg!("`{}` is no config file of RocketMQ", name);
+        Diagnostic::error(code::INVALID_VALUE, message).help(msg!("name one of {}", names)).into()
     })
 }
 
@@ -95,40 +95,40 @@ fn explain_key(
     }
     let all = table.into_iter().flat_map(|table| files.iter().flat_map(move |(_, kind)| table.keys(*kind)));
     let error =
-        Diagnostic::error(code::INVALID_VALUE, say!("`{}` is neither a code nor a config key of RocketMQ", name));
+        Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is neither a code nor a config key of RocketMQ", name));
     let suggestion = nearest(name, all.map(|key| key.name)).or_else(|| lint::nearest_name(name));
-    let examples = || say!("give a code (`RMQ510`), a rule name (`loopback-address`) or a config key (`brokerIP1`)");
-    Err(error.help(suggestion.map_or_else(examples, Sentence::suggestion)).into())
+    let examples = || msg!("give a code (`RMQ510`), a rule name (`loopback-address`) or a config key (`brokerIP1`)");
+    Err(error.help(suggestion.map_or_else(examples, Message::suggestion)).into())
 }
 
 fn describe_key(file: &str, kind: ConfigFile, key: &Key, table: Option<Table>, language: Language) -> String {
     let mut lines = vec![format!("{} ({file})", key.name)];
     if let Some([english, chinese]) = keys::about(key.name) {
-        lines.push(Said(english, chinese).text(language).to_owned());
+        lines.push(Localized(english, chinese).text(language).to_owned());
     }
     let value_type = match key.kind {
-        KeyType::Bool => Said("true or false", "true 或 false").text(language).to_owned(),
-        KeyType::Int | KeyType::Long => Said("a whole number", "整数").text(language).to_owned(),
-        KeyType::Double => Said("a number", "数字").text(language).to_owned(),
-        KeyType::Enum(choices) => choices.words().collect::<Vec<_>>().join(", "),
-        KeyType::String => Said("text", "文本").text(language).to_owned(),
+        KeyType::Bool => Localized("true or false", "true 或 false").text(language).to_owned(),
+        KeyType::Int | KeyType::Long => Localized("a whole number", "整数").text(language).to_owned(),
+        KeyType::Double => Localized("a number", "数字").text(language).to_owned(),
+        KeyType::Enum(choices) => choices.names().collect::<Vec<_>>().join(", "),
+        KeyType::String => Localized("text", "文本").text(language).to_owned(),
     };
     let default = match key.default {
-        DefaultValue::Value("") | DefaultValue::Null => Said("none", "无").text(language),
+        DefaultValue::Value("") | DefaultValue::Null => Localized("none", "无").text(language),
         DefaultValue::Value(text) => text,
-        DefaultValue::Computed => Said("from the machine", "取自机器").text(language),
+        DefaultValue::Computed => Localized("from the machine", "取自机器").text(language),
     };
     let end = |version: Option<Version>| version.map(|version| version.to_string()).unwrap_or_default();
     let versions = keys::versions_with(kind, key.name).into_iter().map(|range| match (range.first, range.last) {
-        (None, None) => Said("all that are known", "所有已知版本").text(language).to_owned(),
+        (None, None) => Localized("all that are known", "所有已知版本").text(language).to_owned(),
         (first, last) => format!("{} – {}", end(first), end(last)),
     });
     let versions: Vec<String> = versions.collect();
-    lines.push(Said("value: {}", "值: {}").with(language, &[&value_type]));
+    lines.push(Localized("value: {}", "值: {}").format(language, &[&value_type]));
     if let Some(table) = table {
-        let line = Said("default in {}: {}", "默认值，版本 {}: {}");
-        lines.push(line.with(language, &[&table.version().to_string(), default]));
+        let line = Localized("default in {}: {}", "默认值，版本 {}: {}");
+        lines.push(line.format(language, &[&table.version().to_string(), default]));
     }
-    lines.push(Said("versions: {}\n", "版本: {}\n").with(language, &[&versions.join(", ")]));
+    lines.push(Localized("versions: {}\n", "版本: {}\n").format(language, &[&versions.join(", ")]));
     lines.join("\n")
 }

@@ -8,7 +8,7 @@ use super::{Subcommand, flags, inputs, paths, text};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::clients::hosts::{self, Form, Os};
-use crate::diagnostic::{Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostics, Message, msg};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "hosts",
@@ -27,22 +27,22 @@ Run this on each machine, and again whenever the nodes change:
 };
 
 fn define(command: Command) -> Command {
-    let os = flags::choice("os", "OS", Os::WORDS, "Operating system of the machine with the hosts file");
+    let os = flags::choice("os", "OS", Os::NAMES, "Operating system of the machine with the hosts file");
     let block = "Put marker lines around the names, so that --apply can replace them later";
     let apply = "Read this hosts file, or - for stdin, and print it with the names added or brought up to date";
     let remove = "With --apply: print the hosts file without the names";
     inputs::define(command).args([
-        os.default_value(Os::Linux.word()).conflicts_with("apply"),
+        os.default_value(Os::Linux.as_str()).conflicts_with("apply"),
         flags::switch("block", block).conflicts_with("apply"),
         paths::read(flags::option("apply", "FILE", apply)),
         flags::switch("remove", remove).requires("apply"),
     ])
 }
 
-fn validate(matches: &ArgMatches) -> Option<Sentence> {
+fn validate(matches: &ArgMatches) -> Option<Message> {
     let is_stdin = |name| matches.get_many::<PathBuf>(name).into_iter().flatten().any(|path| inputs::is_stdin(path));
     (is_stdin("apply") && is_stdin("values"))
-        .then(|| say!("`-f -` and `--apply -` both read stdin, which can be read only once"))
+        .then(|| msg!("`-f -` and `--apply -` both read stdin, which can be read only once"))
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
@@ -56,9 +56,9 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let file = session.sources.add(name, text);
     let changed = cluster.and_then(|cluster| {
         if matches.get_flag("remove") {
-            return hosts::take_out(&cluster, &session.sources, file);
+            return hosts::remove(&cluster, &session.sources, file);
         }
-        hosts::put(&cluster, &session.sources, file).into()
+        hosts::upsert(&cluster, &session.sources, file).into()
     });
     io::write_stdout_as(encoding, [session.check(changed)?.as_str()])
 }

@@ -28,14 +28,15 @@ fn define(command: Command) -> Command {
     let script = "Print commands that copy the images with this tool";
     let to = "Registry to copy to; default: image.registry in the values";
     inputs::define(command).args([
-        flags::choice("script", "TOOL", CopyTool::WORDS, script),
+        flags::choice("script", "TOOL", CopyTool::NAMES, script),
         flags::option("to", "REGISTRY", to).requires("script"),
     ])
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load(matches, session)?;
-    let cluster = pipeline::known(&session.sources, &session.inputs, &inputs::release(matches, session));
+    let cluster =
+        pipeline::cluster_without_notes(&session.sources, &session.inputs, &inputs::release(matches, session));
     let uses = session.check(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
     let Some(tool) = text(matches, "script").and_then(CopyTool::parse) else {
         io::write_stdout(&images::table(&uses, language::translator().text))?;

@@ -7,7 +7,7 @@ use clap::{Arg, ArgAction, ArgMatches, Command};
 use super::{Subcommand, flags, inputs, paths, text};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::pipeline::import::{Imported, import};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
@@ -42,8 +42,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     if let Some(path) = target {
         if path.as_os_str() == "-" {
             let error =
-                Diagnostic::error(code::INVALID_VALUE, say!("`--secrets` cannot be `-`: passwords are never printed"));
-            return Err(error.help(say!("pass the name of a new file, such as `secrets.yaml`")).into());
+                Diagnostic::error(code::INVALID_VALUE, msg!("`--secrets` cannot be `-`: passwords are never printed"));
+            return Err(error.help(msg!("pass the name of a new file, such as `secrets.yaml`")).into());
         }
         io::ensure_absent(path, "give another name, or remove this file")?;
     }
@@ -63,13 +63,13 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         _ => {}
     }
     if !secrets.is_empty() {
-        session.hint_message(&say!(
+        session.hint_message(&msg!(
             "RocketMQ 5.5.0 lets every account change broker settings and consumer groups. \
              ACL 1.0 required `admin: true` for both."
         ));
     }
     if values.is_empty() {
-        session.hint_message(&say!("These files have no topics, consumer groups or accounts that can be imported."));
+        session.hint_message(&msg!("These files have no topics, consumer groups or accounts that can be imported."));
     }
     io::write_stdout(&values)
 }

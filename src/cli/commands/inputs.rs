@@ -7,10 +7,10 @@ use crate::clients::connectivity::Connectivity;
 use crate::cluster::RequestedRelease;
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::{Location, SourceId, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, msg};
 use crate::k8s::documents::{self, Encoding};
 use crate::pipeline;
-use crate::render::shell_word;
+use crate::render::shell_quote;
 use crate::values::Input;
 use crate::values::schema::set;
 use clap::{Arg, ArgMatches, Command};
@@ -69,7 +69,7 @@ pub(super) fn format_args(matches: &ArgMatches) -> String {
     let files = files.iter().map(|path| ("-f ", path.display().to_string()));
     let word = |flag, name| text(matches, name).map(|word| (flag, word.to_owned()));
     let words = word("", "name").into_iter().chain(word("-n ", "namespace")).chain(files);
-    words.flat_map(|(flag, word)| [" ".to_owned(), flag.to_owned(), shell_word(&word)]).collect()
+    words.flat_map(|(flag, word)| [" ".to_owned(), flag.to_owned(), shell_quote(&word)]).collect()
 }
 
 /// Reads all inputs into the session. The library merges them later, in the same order as Helm.
@@ -90,8 +90,8 @@ pub(super) fn warn_if_default(session: &Session, inputs: &[Input]) {
         let Input::File(file) = input else { return None };
         let source = session.sources.get(*file)?;
         let is_empty = documents::is_empty(source.text.as_bytes()) || matches!(source.text.trim(), "null" | "~");
-        let message = say!("`{}` is empty, so the default cluster of `rmq` is described", source.name);
-        let help = say!("check the command that wrote the file; to ask for the defaults, write `{}` into it", "{}");
+        let message = msg!("`{}` is empty, so the default cluster of `rmq` is described", source.name);
+        let help = msg!("check the command that wrote the file; to ask for the defaults, write `{}` into it", "{}");
         is_empty.then(|| Diagnostic::warning(code::EMPTY_STREAM, message).help(help))
     };
     if let Some(warnings) = inputs.iter().map(empty).collect::<Option<Diagnostics>>().filter(|all| !all.is_empty()) {
@@ -138,7 +138,7 @@ type AddedSource = (SourceId, Diagnostics);
 /// Empty stdin is an error: it usually means that the previous command failed, and it would select all defaults.
 fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Result<AddedSource, Diagnostics> {
     let (name, bytes) = io::read(path, limits)?;
-    let text = lint::text_of(&name, bytes)?;
+    let text = lint::decode_file(&name, bytes)?;
     if is_stdin(path) && text.is_empty() {
         let error = Diagnostic::error(code::EMPTY_STREAM, "nothing came from stdin");
         return Err(error.help("run the command before the pipe alone: it has probably failed").into());
@@ -160,7 +160,7 @@ fn print_notices(session: &Session, (source, diagnostics): AddedSource) -> Resul
 pub(super) fn read_stream(session: &mut Session, path: &Path) -> Result<AddedSource, Diagnostics> {
     let (source, notices) = read_text(session, path, &io::STREAM)?;
     let text = session.sources.text(source);
-    let location = if text.is_empty() { Some(0..0) } else { documents::switched_off(text) };
+    let location = if text.is_empty() { Some(0..0) } else { documents::disabled_template_comment(text) };
     match location {
         Some(location) => Err(no_object(Location { source, span: Span::new(location.start, location.end) })),
         None => Ok((source, notices)),
@@ -181,7 +181,7 @@ pub(super) fn with_pasted_hint<T>(session: &Session, input: SourceId, report: Re
             && diagnostic.code != code::EMPTY_STREAM
             && diagnostic.location.is_none_or(|at| at.source == input)
     });
-    if is_failure { report.after(documents::pasted_errors(&session.sources, input)) } else { report }
+    if is_failure { report.prepend(documents::pasted_errors(&session.sources, input)) } else { report }
 }
 
 fn no_object(location: Location) -> Diagnostics {

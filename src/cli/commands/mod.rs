@@ -21,7 +21,7 @@ mod schema;
 mod survives;
 mod version;
 
-use crate::diagnostic::{Diagnostics, Sentence};
+use crate::diagnostic::{Diagnostics, Message};
 use clap::{ArgMatches, Command};
 
 use crate::cli::emit::Session;
@@ -36,7 +36,7 @@ pub(crate) struct Subcommand {
     /// Adds the arguments to the clap definition.
     pub(crate) define: fn(Command) -> Command,
     /// Returns an error message if the combination of arguments is invalid.
-    pub(crate) validate: fn(&ArgMatches) -> Option<Sentence>,
+    pub(crate) validate: fn(&ArgMatches) -> Option<Message>,
     pub(crate) run: fn(&ArgMatches, &mut Session) -> Result<(), Diagnostics>,
     /// The members of a group, in the order in which `--help` lists them. A group itself is never run.
     pub(crate) subcommands: &'static [&'static Self],

@@ -8,7 +8,7 @@ use super::{Subcommand, flags, inputs, paths, text};
 use crate::analysis::plan::Severity;
 use crate::cli::emit::Session;
 use crate::cli::io;
-use crate::diagnostic::{Diagnostics, Sentence};
+use crate::diagnostic::{Diagnostics, Message};
 use crate::output;
 use crate::pipeline;
 use crate::values::Input;
@@ -42,12 +42,12 @@ fn define(command: Command) -> Command {
         flags::option("name", "NAME", "Name of the cluster, if the values do not say it"),
         flags::option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
         flags::output("FORMAT", &["text", "markdown", "json"], "Output format"),
-        flags::choice("fail-on", "SEVERITY", Severity::WORDS, fail),
+        flags::choice("fail-on", "SEVERITY", Severity::NAMES, fail),
         flags::switch("fail-on-unknown", "Exit with 1 if any change is not assessed"),
     ])
 }
 
-fn validate(matches: &ArgMatches) -> Option<Sentence> {
+fn validate(matches: &ArgMatches) -> Option<Message> {
     let files = ["old", "new"].map(|name| matches.get_one::<PathBuf>(name));
     let are_both = files.iter().all(|path| path.is_some_and(|path| inputs::is_stdin(path)));
     are_both.then(|| "stdin can be only one of the two files".into())

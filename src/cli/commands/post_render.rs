@@ -138,7 +138,7 @@ fn pass_through(
         None => Config::default(),
     };
     let config = with_flags(config, matches);
-    Some((pipeline::pass_by(bytes, &config)?, config.harden))
+    Some((pipeline::try_pass_through(bytes, &config)?, config.harden))
 }
 
 fn with_flags(config: Config, matches: &ArgMatches) -> Config {

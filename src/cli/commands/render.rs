@@ -2,11 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::output::{files, manifest};
 use crate::pipeline::{self, Manifests};
-use crate::render::install_notes::Typed;
-use crate::render::{Component, shell_word};
+use crate::render::install_notes::ApplyCommands;
+use crate::render::{Component, shell_quote};
 use crate::values;
 use clap::{ArgMatches, Command};
 
@@ -36,7 +36,7 @@ Examples:
 fn define(command: Command) -> Command {
     let output = "Output format: YAML documents, a JSON List, or only the names of the objects";
     let directory = "Write one file per object, KIND-NAME.yaml, into this folder instead of stdout";
-    let components: Vec<&str> = Component::words().collect();
+    let components: Vec<&str> = Component::names().collect();
     let only = "Print only these objects, such as broker-g1 for one broker group. Components";
     let only = format!("{only}: {}", components.join(", "));
     let show = "Print the merged values and where each comes from, instead of manifests";
@@ -48,17 +48,17 @@ fn define(command: Command) -> Command {
     ])
 }
 
-fn validate(matches: &ArgMatches) -> Option<Sentence> {
+fn validate(matches: &ArgMatches) -> Option<Message> {
     let format = text(matches, "output").unwrap_or("yaml");
     if matches.contains_id("output-dir") && format != "yaml" {
-        return Some(say!("`--output-dir` writes YAML; it cannot be used with `-o {}`", format));
+        return Some(msg!("`--output-dir` writes YAML; it cannot be used with `-o {}`", format));
     }
     let others = [("output-dir", "--output-dir"), ("only", "--only")];
     let other = others.into_iter().find(|(name, _)| matches.contains_id(name)).map(|(_, flag)| flag);
     let flag = other.or((format != "yaml").then_some("-o"))?;
     matches
         .get_flag("show-values")
-        .then(|| say!("`--show-values` prints no manifests; it cannot be used with `{}`", flag))
+        .then(|| msg!("`--show-values` prints no manifests; it cannot be used with `{}`", flag))
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
@@ -86,10 +86,13 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     Ok(())
 }
 
-fn suggested_commands(matches: &ArgMatches, session: &Session) -> Typed {
-    let piped = Typed::piped(format!("{} render{}", session.caller.program, inputs::format_args(matches)));
+fn suggested_commands(matches: &ArgMatches, session: &Session) -> ApplyCommands {
+    let piped = ApplyCommands::piped(format!("{} render{}", session.caller.program, inputs::format_args(matches)));
     let Some(directory) = matches.get_one::<PathBuf>("output-dir") else { return piped };
-    Typed { apply: format!("kubectl apply --server-side -f {}", shell_word(&directory.display().to_string())), ..piped }
+    ApplyCommands {
+        apply: format!("kubectl apply --server-side -f {}", shell_quote(&directory.display().to_string())),
+        ..piped
+    }
 }
 
 fn print(manifests: &Manifests, format: Option<&str>) -> Result<(), Diagnostics> {
@@ -103,13 +106,13 @@ fn print(manifests: &Manifests, format: Option<&str>) -> Result<(), Diagnostics>
 fn write_manifests(directory: &Path, manifests: &Manifests, session: &Session) -> Result<Vec<String>, Diagnostics> {
     let files = files::files(&manifests.objects);
     let stale = io::write_directory(directory, &files)?;
-    session.hint_message_on_terminal(&say!("{} files are written to {}", files.len(), directory.display()));
+    session.hint_message_on_terminal(&msg!("{} files are written to {}", files.len(), directory.display()));
     Ok(stale)
 }
 
 fn stale_files_warning(directory: &Path, stale: &[String]) -> Diagnostics {
     let names = stale.join(", ");
-    let message = say!("`{}` still holds manifests that are not part of the cluster: {}", directory.display(), names);
+    let message = msg!("`{}` still holds manifests that are not part of the cluster: {}", directory.display(), names);
     let warning = Diagnostic::warning(code::STALE_FILE, message);
     warning.help("remove them if they are not wanted: `kubectl apply -f` on the folder takes them as well").into()
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, text, texts};
-use crate::analysis::survival::Loss;
+use crate::analysis::survival::Failure;
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::diagnostic::Diagnostics;
@@ -62,7 +62,7 @@ fn split_names(lists: &[String]) -> Vec<String> {
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load(matches, session)?;
     let names = split_names(&texts(matches, "without"));
-    let losses = if names.is_empty() { vec![Loss::OneNode, Loss::TwoNodes] } else { vec![Loss::Named(names)] };
+    let losses = if names.is_empty() { vec![Failure::OneNode, Failure::TwoNodes] } else { vec![Failure::Named(names)] };
     let release = inputs::release(matches, session);
     let all = session.check(pipeline::assessments(&session.sources, &session.inputs, &release, &losses))?;
     session.is_denied = !all.first().is_some_and(|first| first.outcome().is_survived());

@@ -5,9 +5,9 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::output::files::ManifestFile;
-use crate::output::manifest::MARK;
+use crate::output::manifest::TEMPLATE_SOURCE_PREFIX;
 
 use super::temp_file::{self, TempFile};
 use super::{describe, io_error, read_file, unwritable};
@@ -58,13 +58,13 @@ fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> 
     if failed.is_empty() {
         return Ok(());
     }
-    let help = say!(
+    let help = msg!(
         "the old file is untouched, and {} of {} files are new; once it can be replaced, run `rmq` again",
         total - failed.len(),
         total
     );
     let diagnostic = |(path, error): (PathBuf, io::Error)| {
-        let message = say!("cannot replace `{}`: {}", path.display(), describe(&error));
+        let message = msg!("cannot replace `{}`: {}", path.display(), describe(&error));
         Diagnostic::error(code::UNREADABLE_FILE, message).help(&help)
     };
     Err(failed.into_iter().map(diagnostic).collect())
@@ -81,14 +81,14 @@ fn ensure_replaceable(path: &Path, is_replaceable: impl FnOnce(&Path) -> bool, w
         Ok(_) if is_replaceable(path) => return Ok(()),
         Ok(_) => why,
     };
-    let message = say!("`{}` is already there, and {}", path.display(), why);
+    let message = msg!("`{}` is already there, and {}", path.display(), why);
     Err(io_error(message, "move it away, or give another folder"))
 }
 
 fn is_rendered_manifest(path: &Path) -> bool {
     let mut start = String::new();
-    let file = File::open(path).map(|file| file.take(MARK.len() as u64));
-    file.and_then(|mut file| file.read_to_string(&mut start)).is_ok() && start == MARK
+    let file = File::open(path).map(|file| file.take(TEMPLATE_SOURCE_PREFIX.len() as u64));
+    file.and_then(|mut file| file.read_to_string(&mut start)).is_ok() && start == TEMPLATE_SOURCE_PREFIX
 }
 
 /// Returns the manifests from earlier runs that this run did not write. `kubectl apply -f DIR` would apply them too.

@@ -4,22 +4,22 @@ use std::fs::{self, File, OpenOptions};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::Path;
 
-use crate::diagnostic::{Diagnostics, say};
+use crate::diagnostic::{Diagnostics, msg};
 
 use super::temp_file::{self, TempFile};
 use super::{io_error, unwritable};
-use crate::sys::place;
+use crate::sys::atomic_write;
 
 /// Fails if `path` exists or its directory does not. Commands call this before long work or prompts.
 pub(crate) fn ensure_absent(path: &Path, help: &'static str) -> Result<(), Diagnostics> {
     if fs::symlink_metadata(path).is_ok() {
         return Err(already_exists(path, help));
     }
-    fs::metadata(place::folder_of(path)).map(drop).map_err(|error| unwritable(path, &error))
+    fs::metadata(atomic_write::parent_dir(path)).map(drop).map_err(|error| unwritable(path, &error))
 }
 
 fn already_exists(path: &Path, help: &str) -> Diagnostics {
-    io_error(say!("`{}` is already there", path.display()), help)
+    io_error(msg!("`{}` is already there", path.display()), help)
 }
 
 /// Creates a file that must not exist yet. If two processes race, exactly one succeeds.
@@ -64,14 +64,14 @@ pub(crate) fn overwrite_file(path: &Path, text: &str) -> Result<(), Diagnostics>
 }
 
 fn write_temp<'a>(path: &Path, text: &'a str) -> io::Result<TempFile<'a>> {
-    let directory = place::folder_of(path);
+    let directory = atomic_write::parent_dir(path);
     temp_file::remove_stale(directory);
     TempFile::write(directory, text)
 }
 
 /// Renames the temporary file to `path`. If that fails, as it does for a bind mount, writes the text in place.
 fn replace_with(temp_file: TempFile<'_>, path: &Path, text: &str) -> io::Result<()> {
-    match temp_file.persist(path, place::replace) {
+    match temp_file.persist(path, atomic_write::replace) {
         Err(error) if !is_out_of_space(&error) => write_in_place(path, text),
         result => result,
     }

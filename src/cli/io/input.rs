@@ -5,7 +5,7 @@ use std::io::{self, BufRead, IsTerminal, Read};
 use std::path::Path;
 
 use super::{describe, help_for, io_error, no_file_access_for};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents;
 use crate::sys::closed::{Stream, is_closed};
 
@@ -20,7 +20,7 @@ pub(crate) struct InputLimits {
 
 /// Values, a Corefile or a hosts file. The limit is far above their real size, and too low to exhaust memory.
 pub(crate) const TEXT: InputLimits = InputLimits {
-    max_bytes: crate::values::SIZE_LIMIT as u64,
+    max_bytes: crate::values::MAX_INPUT_BYTES as u64,
     too_large: "check that it is the file that you mean",
     at_terminal: (
         "`-` reads stdin, and stdin is a terminal",
@@ -90,7 +90,7 @@ fn read_path(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>), Dia
     let file = File::open(path).map_err(|error| unreadable(&name, &error))?;
     let metadata = file.metadata().ok();
     if metadata.as_ref().is_some_and(Metadata::is_dir) {
-        return Err(io_error(say!("cannot read `{}`: it is a folder", name), "name a file in it"));
+        return Err(io_error(msg!("cannot read `{}`: it is a folder", name), "name a file in it"));
     }
     read_limited(name, file, metadata.map_or(0, |metadata| metadata.len()), limits)
 }
@@ -106,7 +106,7 @@ fn read_limited(
     let mut bytes = Vec::with_capacity(usize::try_from(size.min(limits.max_bytes) + 1).unwrap_or(0));
     input.take(limits.max_bytes + 1).read_to_end(&mut bytes).map_err(|error| unreadable(&name, &error))?;
     if bytes.len() as u64 > limits.max_bytes {
-        let message = say!("`{}` is larger than {} MiB", name, limits.max_bytes >> 20);
+        let message = msg!("`{}` is larger than {} MiB", name, limits.max_bytes >> 20);
         return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(limits.too_large).into());
     }
     Ok((name, bytes))
@@ -114,7 +114,7 @@ fn read_limited(
 
 fn unreadable(name: &str, error: &io::Error) -> Diagnostics {
     if let Some(messages) = no_file_access_for(name) {
-        return io_error(say!("cannot read `{}`: {}", name, messages.reason), messages.read);
+        return io_error(msg!("cannot read `{}`: {}", name, messages.reason), messages.read);
     }
-    io_error(say!("cannot read `{}`: {}", name, describe(error)), &help_for(name, error))
+    io_error(msg!("cannot read `{}`: {}", name, describe(error)), &help_for(name, error))
 }

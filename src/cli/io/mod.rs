@@ -16,7 +16,7 @@ use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 use std::path::Path;
 use std::sync::OnceLock;
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::i18n::Language;
 use crate::k8s::documents::Encoding;
 use crate::sys::closed::{Stream, is_closed};
@@ -31,7 +31,7 @@ const STDOUT_BUFFER_BYTES: usize = 64 << 10;
 
 /// The messages for a WebAssembly host that gives the program no file system access.
 #[derive(Clone, Copy, Debug)]
-pub struct Sealed {
+pub struct NoFileAccess {
     /// Why files cannot be opened.
     pub reason: &'static str,
     /// The help for a failed read: how to pass input instead.
@@ -42,15 +42,15 @@ pub struct Sealed {
     pub note: &'static str,
 }
 
-static NO_FILE_ACCESS: OnceLock<Sealed> = OnceLock::new();
+static NO_FILE_ACCESS: OnceLock<NoFileAccess> = OnceLock::new();
 
 /// Declares that the host provides no file system access. Only the first call has an effect.
-pub fn seal(messages: Sealed) {
+pub fn declare_no_file_access(messages: NoFileAccess) {
     NO_FILE_ACCESS.get_or_init(|| messages);
 }
 
-/// Returns the messages passed to [`seal`]; `None` if the program has file system access.
-pub(crate) fn no_file_access() -> Option<Sealed> {
+/// Returns the messages passed to [`declare_no_file_access`]; `None` if the program has file system access.
+pub(crate) fn no_file_access() -> Option<NoFileAccess> {
     NO_FILE_ACCESS.get().copied()
 }
 
@@ -115,7 +115,7 @@ pub(crate) fn write_stdout_as<'a>(
     encoding: Encoding,
     texts: impl IntoIterator<Item = &'a str>,
 ) -> Result<(), Diagnostics> {
-    write_all([encoding.mark().into()].into_iter().chain(texts.into_iter().map(|text| encoding.encode(text))))
+    write_all([encoding.bom().into()].into_iter().chain(texts.into_iter().map(|text| encoding.encode(text))))
 }
 
 pub(crate) fn write_stdout_bytes(bytes: &[u8]) -> Result<(), Diagnostics> {
@@ -143,20 +143,20 @@ pub(crate) fn write_stderr(text: &str) {
 fn unwritable(path: &Path, error: &io::Error) -> Diagnostics {
     let name = &path.display().to_string();
     if let Some(messages) = no_file_access_for(name) {
-        return io_error(say!("cannot write `{}`: {}", name, messages.reason), messages.write);
+        return io_error(msg!("cannot write `{}`: {}", name, messages.reason), messages.write);
     }
     if error.kind() == ErrorKind::NotFound {
-        return io_error(say!("cannot write `{}`: there is no such folder", name), "make the folder first");
+        return io_error(msg!("cannot write `{}`: there is no such folder", name), "make the folder first");
     }
-    io_error(say!("cannot write `{}`: {}", name, describe(error)), &help_for(name, error))
+    io_error(msg!("cannot write `{}`: {}", name, describe(error)), &help_for(name, error))
 }
 
 /// Like [`no_file_access`], but `None` for the standard streams, which every host provides.
-fn no_file_access_for(name: &str) -> Option<Sealed> {
+fn no_file_access_for(name: &str) -> Option<NoFileAccess> {
     if name.starts_with("<std") { None } else { no_file_access() }
 }
 
-fn io_error(message: impl Into<Sentence>, help: &str) -> Diagnostics {
+fn io_error(message: impl Into<Message>, help: &str) -> Diagnostics {
     Diagnostic::error(code::UNREADABLE_FILE, message).help(help).into()
 }
 

@@ -8,7 +8,7 @@ use std::hash::{BuildHasher as _, RandomState};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
-use crate::sys::place;
+use crate::sys::atomic_write;
 
 /// Limits the retries after a concurrent run has removed our temporary file. Each run cleans up once, at its start.
 const MAX_ATTEMPTS: usize = 100;
@@ -23,7 +23,7 @@ impl<'a> TempFile<'a> {
     pub(super) fn write(directory: &Path, text: &'a str) -> io::Result<Self> {
         // The name is random. If a name were reused after a cleanup, its first owner could rename our file.
         let number = RandomState::new().hash_one(0);
-        let path = directory.join(format!(".{number:016x}{}", place::ENDING));
+        let path = directory.join(format!(".{number:016x}{}", atomic_write::TEMP_SUFFIX));
         let mut file = OpenOptions::new().write(true).create_new(true).open(&path)?;
         let temp_file = Self { path, text };
         file.write_all(text.as_bytes()).map(|()| temp_file)
@@ -34,7 +34,7 @@ impl<'a> TempFile<'a> {
         for _ in 1..MAX_ATTEMPTS {
             match rename(&self.path, to) {
                 Err(error) if error.kind() == ErrorKind::NotFound => {
-                    self = Self::write(place::folder_of(&self.path), self.text)?;
+                    self = Self::write(atomic_write::parent_dir(&self.path), self.text)?;
                 }
                 result => return result,
             }
@@ -52,7 +52,7 @@ impl Drop for TempFile<'_> {
 /// Removes temporary files left by killed runs. A concurrent run that loses its file writes it again.
 pub(super) fn remove_stale(directory: &Path) {
     for entry in fs::read_dir(directory).into_iter().flatten().flatten() {
-        if entry.file_name().to_str().is_some_and(place::is_part) {
+        if entry.file_name().to_str().is_some_and(atomic_write::is_temp_file) {
             let _ = fs::remove_file(entry.path());
         }
     }

@@ -4,7 +4,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::diagnostic::{Diagnostics, say};
+use crate::diagnostic::{Diagnostics, msg};
 
 use super::{describe, io_error};
 
@@ -38,13 +38,13 @@ pub(crate) fn search(root: &Path) -> Result<Tree, Diagnostics> {
     let (mut tree, mut directories, mut links) = (Tree::default(), vec![root.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
         let entries = entries(&directory).map_err(|error| {
-            io_error(say!("cannot read `{}`: {}", directory.display(), describe(&error)), "check its permissions")
+            io_error(msg!("cannot read `{}`: {}", directory.display(), describe(&error)), "check its permissions")
         })?;
         for (path, kind) in entries {
             directories.extend(tree.add(path, kind, false, &mut links));
         }
         if tree.files.len() + tree.linked_files.len() > MAX_FILES {
-            let message = say!("there are more than {} files below `{}`", MAX_FILES, root.display());
+            let message = msg!("there are more than {} files below `{}`", MAX_FILES, root.display());
             return Err(io_error(message, "name a folder with fewer of them"));
         }
     }
@@ -68,7 +68,7 @@ fn search_link(link: &Path, budget: &mut usize) -> Result<Tree, String> {
     let (mut tree, mut directories, mut links) = (Tree::default(), vec![link.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
         let entries = entries(&directory).map_err(|error| describe(&error))?;
-        let too_many = || say!("linked directories hold more than {} entries", MAX_LINKED_ENTRIES).to_string();
+        let too_many = || msg!("linked directories hold more than {} entries", MAX_LINKED_ENTRIES).to_string();
         *budget = budget.checked_sub(entries.len()).ok_or_else(too_many)?;
         for (path, kind) in entries {
             directories.extend(tree.add(path, kind, true, &mut links));

@@ -10,8 +10,8 @@ mod template;
 
 use super::connectivity::{Answer, Connectivity};
 use crate::cluster::naming;
-use crate::cluster::reach::{Access, Name, Outside, Position, Reach, Tls, Verdict};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
+use crate::cluster::reach::{Access, ExternalEndpoint, Name, Position, Reach, Tls, Verdict};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 
 pub use languages::ALL;
 use template::Context;
@@ -149,22 +149,22 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     let reach = if is_blocked { language.protocol.reach(access, position) } else { answer.reach };
     if is_blocked || reach.is_unsure {
         let message = if is_blocked {
-            say!("the program cannot connect from {} until the manifests change", position.word())
+            msg!("the program cannot connect from {} until the manifests change", position.as_str())
         } else {
-            say!("the program may be unable to connect from {}", position.word())
+            msg!("the program may be unable to connect from {}", position.as_str())
         };
         let warning = Diagnostic::warning(code::OUTCOME_UNKNOWN, message);
         let warning =
-            answer.objects.iter().fold(warning, |warning, object| warning.note(say!("the cause is in {}", object)));
-        warnings.push(warning.help(say!("`rmq addresses --from {}` gives the reason", position.word())));
+            answer.objects.iter().fold(warning, |warning, object| warning.note(msg!("the cause is in {}", object)));
+        warnings.push(warning.help(msg!("`rmq addresses --from {}` gives the reason", position.as_str())));
     }
     let mut hosts = reach.name_servers.iter().filter_map(|server| server.split(':').next());
-    if let Some(host) = hosts.find(|host| [Outside::NODE, Outside::LOAD_BALANCER].contains(host)) {
-        let message = say!("the program has the placeholder `{}`: the input does not contain that address", host);
-        let help = say!("set `{}` to the real addresses when you run it", language.protocol.env_variable());
+    if let Some(host) = hosts.find(|host| [ExternalEndpoint::NODE, ExternalEndpoint::LOAD_BALANCER].contains(host)) {
+        let message = msg!("the program has the placeholder `{}`: the input does not contain that address", host);
+        let help = msg!("set `{}` to the real addresses when you run it", language.protocol.env_variable());
         warnings.push(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(help));
     }
-    generate(access, language, &reach).map_or_else(Report::failed, |files| Report::done(files).after(warnings))
+    generate(access, language, &reach).map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
 }
 
 fn generate(cluster: &Access, language: &Language, reach: &Reach) -> Result<Vec<File>, Diagnostics> {
@@ -200,14 +200,14 @@ pub fn topic_command(cluster: &Access, topic: &str) -> Option<String> {
 
 fn unreachable_error(cluster: &Access, language: &Language, reach: &Reach) -> Diagnostics {
     let position = reach.position;
-    let message = say!("a program in `{}` cannot connect from {}: {}", language.word, position.word(), reach.reason);
+    let message = msg!("a program in `{}` cannot connect from {}: {}", language.word, position.as_str(), reach.reason);
     let finding = match language.protocol {
         Protocol::Grpc => Diagnostic::error(code::OUT_OF_REACH, message),
         Protocol::Remoting | Protocol::OldRemoting => cluster.external.advertise.error(code::OUT_OF_REACH, message),
     };
     let can_connect = |other: &&&Language| other.protocol.reach(cluster, position).verdict != Verdict::Fails;
     let others: Vec<&str> = ALL.iter().filter(can_connect).map(|other| other.word).collect();
-    let finding = if others.is_empty() { finding } else { finding.note(say!("these can: {}", others.join(", "))) };
+    let finding = if others.is_empty() { finding } else { finding.note(msg!("these can: {}", others.join(", "))) };
     reach.remedy.into_iter().fold(finding, Diagnostic::help).into()
 }
 
@@ -217,8 +217,8 @@ fn uses_tls(cluster: &Access, language: &Language) -> bool {
 
 fn tls_unsupported_error(cluster: &Access, language: &Language) -> Diagnostics {
     let message =
-        say!("no client in `{}` gets through: its library speaks no TLS, and `tls.mode` is `required`", language.word);
-    let help = say!("use `--lang {}-grpc`, which needs `proxy.enabled: true`", language.word);
+        msg!("no client in `{}` gets through: its library speaks no TLS, and `tls.mode` is `required`", language.word);
+    let help = msg!("use `--lang {}-grpc`, which needs `proxy.enabled: true`", language.word);
     cluster.external.advertise.error(code::OUT_OF_REACH, message).help(help).into()
 }
 

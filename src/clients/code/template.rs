@@ -5,7 +5,7 @@ use minijinja::value::Serde;
 use minijinja::{Environment, Error, ErrorKind, Output, State, UndefinedBehavior, Value};
 use serde::Serialize;
 
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The values available to a template.
 #[derive(Default, Serialize)]
@@ -57,7 +57,7 @@ fn comment(text: &str) -> Value {
 
 fn render_error(name: &str, error: &Error) -> Diagnostics {
     let line = error.line().unwrap_or(0);
-    Diagnostic::error(code::TEMPLATE_FAILURE, say!("{}:{} cannot be made: {}", name, line, error.kind()))
+    Diagnostic::error(code::TEMPLATE_FAILURE, msg!("{}:{} cannot be made: {}", name, line, error.kind()))
         .help("this is a defect of rmq: please report it together with the values, without secrets")
         .into()
 }

@@ -13,13 +13,13 @@ mod snippet;
 
 use crate::cluster::Release;
 use crate::cluster::reach::Access;
-use crate::i18n::{Language, Said};
-use crate::macros::words;
+use crate::i18n::{Language, Localized};
+use crate::macros::string_enum;
 
-pub use record::{Record, addressed, records};
-pub use snippet::{Snippet, printed, snippet};
+pub use record::{Record, records, records_with_addresses};
+pub use snippet::{Snippet, snippet, snippet_with_comments};
 
-words! {
+string_enum! {
     /// How CoreDNS is configured to resolve the names of a cluster.
     Strategy {
         /// Entries for the `hosts` plugin in the default server block.
@@ -33,13 +33,13 @@ words! {
 
 impl Strategy {
     /// Returns the strategy that the values specify, if any.
-    pub fn of(cluster: &Access) -> Option<Self> {
-        Self::parse(cluster.dns_strategy.word())
+    pub fn configured(cluster: &Access) -> Option<Self> {
+        Self::parse(cluster.dns_strategy.as_str())
     }
 
     /// Returns the strategy that the values specify. Defaults to `hosts`.
-    pub fn of_values(cluster: &Access) -> Self {
-        Self::of(cluster).unwrap_or(Self::Hosts)
+    pub fn configured_or_default(cluster: &Access) -> Self {
+        Self::configured(cluster).unwrap_or(Self::Hosts)
     }
 }
 
@@ -48,8 +48,8 @@ pub const PORT: u16 = 53;
 
 /// Returns the comment that says which cluster the names belong to.
 fn title(release: &Release, language: Language) -> String {
-    let title = Said("rmq: names of the RocketMQ cluster {}/{}", "rmq：RocketMQ 集群 {}/{} 的域名");
-    title.with(language, &[&release.namespace, &release.name])
+    let title = Localized("rmq: names of the RocketMQ cluster {}/{}", "rmq：RocketMQ 集群 {}/{} 的域名");
+    title.format(language, &[&release.namespace, &release.name])
 }
 
 /// Formats texts as `#` comments.

@@ -3,7 +3,7 @@
 //! A distribution may build CoreDNS with extra plugins, so an unknown name is never an error.
 //! `cargo xtask test corefile-words` compares these lists with the real CoreDNS.
 
-use crate::diagnostic::{Diagnostic, Sentence, code, nearest, say};
+use crate::diagnostic::{Diagnostic, Message, code, msg, nearest};
 
 /// The CoreDNS version that these lists describe.
 pub const VERSION: &str = "1.15";
@@ -51,30 +51,30 @@ pub fn is_plugin(name: &str) -> bool {
 
 /// Returns a diagnostic if the plugin is not built into CoreDNS.
 pub fn plugin(name: &str) -> Option<Diagnostic> {
-    check_name(name, name, &say!("plugin `{}`", name), PLUGINS)
+    check_name(name, name, &msg!("plugin `{}`", name), PLUGINS)
 }
 
 /// Returns a diagnostic if a built-in plugin does not accept the option.
 pub fn option(plugin: &str, name: &str) -> Option<Diagnostic> {
     let known = OPTIONS.iter().find_map(|line| line.strip_prefix(plugin)?.strip_prefix(' '))?;
-    check_name(name, &format!("{plugin} {name}"), &say!("option `{}` in `{}`", name, plugin), known)
+    check_name(name, &format!("{plugin} {name}"), &msg!("option `{}` in `{}`", name, plugin), known)
 }
 
-fn check_name(name: &str, full: &str, subject: &Sentence, known: &str) -> Option<Diagnostic> {
+fn check_name(name: &str, full: &str, subject: &Message, known: &str) -> Option<Diagnostic> {
     let known = || known.split(' ');
     if known().any(|known| known == name) {
         return None;
     }
     if let Some((_, since, help)) = REMOVED.iter().find(|(removed, ..)| *removed == full) {
-        let message = say!("CoreDNS {} and later do not load this Corefile: the {} is gone", since, subject);
+        let message = msg!("CoreDNS {} and later do not load this Corefile: the {} is gone", since, subject);
         return Some(Diagnostic::warning(code::COREFILE_SYNTAX, message).help(*help));
     }
     let Some(suggestion) = nearest(name, known()) else {
-        let message = say!("CoreDNS itself has no {}: only one that was built with it loads this Corefile", subject);
+        let message = msg!("CoreDNS itself has no {}: only one that was built with it loads this Corefile", subject);
         let help = "leave it if the cluster DNS runs with it, else take it out";
         return Some(Diagnostic::info(code::COREFILE_SYNTAX, message).help(help));
     };
-    let message = say!("CoreDNS has no {}, so it does not load this Corefile", subject);
-    let help = say!("did you mean `{}`? Leave it only if your CoreDNS was built with `{}`", suggestion, name);
+    let message = msg!("CoreDNS has no {}, so it does not load this Corefile", subject);
+    let help = msg!("did you mean `{}`? Leave it only if your CoreDNS was built with `{}`", suggestion, name);
     Some(Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help))
 }

@@ -2,9 +2,9 @@
 
 use std::net::Ipv4Addr;
 
-use crate::cluster::reach::{Access, Endpoint, Outside};
+use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
 use crate::cluster::{ClusterNode, Role, naming};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The DNS record of a name server or broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,13 +40,13 @@ pub fn records(cluster: &Access) -> Result<Vec<Record>, Diagnostics> {
 /// # Errors
 ///
 /// RMQ029 as in [`records`]; RMQ030 if a node's address is a host name, or is missing from the manifests.
-pub fn addressed(cluster: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
+pub fn records_with_addresses(cluster: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
     let all = records(cluster)?;
     let is_unknown = |endpoint: &Endpoint| {
         endpoint.outside.as_ref().is_some_and(|outside| outside.name.is_some() && outside.is_placeholder())
     };
     if let Some(endpoint) = cluster.endpoints.iter().find(|endpoint| is_unknown(endpoint)) {
-        let message = say!("the input does not contain the external IP address of `{}`", endpoint.pod);
+        let message = msg!("the input does not contain the external IP address of `{}`", endpoint.pod);
         let help = "pass the values, which list the addresses of nodes and load balancers";
         return Err(Diagnostic::error(code::NODE_WITHOUT_ADDRESS, message).help(help).into());
     }
@@ -60,13 +60,13 @@ pub fn addressed(cluster: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostic
 
 fn host_name_error(node: &ClusterNode) -> Diagnostic {
     let message =
-        say!("a hosts line needs an address, but node `{}` is given by the name `{}`", *node.name, *node.address);
+        msg!("a hosts line needs an address, but node `{}` is given by the name `{}`", *node.name, *node.address);
     let help = "write its IPv4 address, or let CoreDNS lead the names to Services: `rmq coredns rewrite`";
     node.address.error(code::NODE_WITHOUT_ADDRESS, message).help(help)
 }
 
 fn record(cluster: &Access, endpoint: &Endpoint) -> Option<Record> {
-    let Outside { name, address, port, .. } = endpoint.outside.clone()?;
+    let ExternalEndpoint { name, address, port, .. } = endpoint.outside.clone()?;
     let service = naming::service_fqdn(&endpoint.service, &cluster.release.namespace, &cluster.cluster_domain);
     Some(Record {
         role: endpoint.role,
@@ -81,7 +81,7 @@ fn record(cluster: &Access, endpoint: &Endpoint) -> Option<Record> {
 
 fn no_names_error(cluster: &Access) -> Diagnostics {
     let advertise = &cluster.external.advertise;
-    let message = say!("there is no name to resolve: brokers are advertised by `{}`", advertise.word());
+    let message = msg!("there is no name to resolve: brokers are advertised by `{}`", advertise.as_str());
     let help = "clients need no change of DNS or hosts files; for names set `external.type: nodePort` and `external.advertise: name`";
     advertise.error(code::NOTHING_TO_RESOLVE, message).help(help).into()
 }

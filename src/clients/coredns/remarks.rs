@@ -2,7 +2,7 @@
 
 use super::Strategy;
 use crate::cluster::reach::Access;
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// Public suffixes, under which anyone can register names.
 const PUBLIC_SUFFIXES: [&str; 24] = [
@@ -11,16 +11,16 @@ const PUBLIC_SUFFIXES: [&str; 24] = [
 ];
 
 /// Returns diagnostics about a cluster's names, for the commands that configure the cluster DNS.
-pub fn remarks(cluster: &Access, strategy: Strategy) -> Diagnostics {
+pub fn check_names(cluster: &Access, strategy: Strategy) -> Diagnostics {
     let domain = &cluster.external.domain;
     let diagnostics =
         if domain.is_empty() { Some(single_label_info(cluster)) } else { check_domain(cluster, strategy) };
     diagnostics.into_iter().collect()
 }
 
-/// Like [`remarks`], and adds the reminder from [`node_local`].
+/// Like [`check_names`], and adds the reminder from [`node_local`].
 pub fn with_node_local(cluster: &Access, strategy: Strategy) -> Diagnostics {
-    let mut diagnostics = remarks(cluster, strategy);
+    let mut diagnostics = check_names(cluster, strategy);
     if !diagnostics.has_errors() {
         diagnostics.push(node_local(cluster, "merge"));
     }
@@ -28,7 +28,7 @@ pub fn with_node_local(cluster: &Access, strategy: Strategy) -> Diagnostics {
 }
 
 /// General notes for a user who is about to change the cluster DNS.
-pub const AFTERWARDS: &str = "\
+pub const POST_CHANGE_NOTES: &str = "\
 Afterwards:
   CoreDNS with the plugin reload reads it within two minutes; no restart is needed.
   A name that was asked for before stays unknown for up to 30 s in CoreDNS, and for 10 s in a Java program.
@@ -37,12 +37,12 @@ Afterwards:
 
 /// Returns a reminder that `NodeLocal` `DNSCache` needs the names too; `command` is the one that adds them.
 pub fn node_local(cluster: &Access, command: &str) -> Diagnostic {
-    let message = say!(
+    let message = msg!(
         "NodeLocal DNSCache would not ask CoreDNS for these names, as they lie outside of `{}`",
         cluster.cluster_domain
     );
     let help =
-        say!("if the nodes run it, add the names to its configuration too: `rmq coredns {} --nodelocaldns`", command);
+        msg!("if the nodes run it, add the names to its configuration too: `rmq coredns {} --nodelocaldns`", command);
     Diagnostic::info(code::NODE_LOCAL_BYPASS, message).help(help)
 }
 
@@ -50,18 +50,18 @@ fn check_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
     let (domain, services) = (&cluster.external.domain, cluster.cluster_domain.as_str());
     if is_within(domain, services) {
         let message =
-            say!("the domain `{}` lies in `{}`, where CoreDNS knows the names of Services", **domain, services);
+            msg!("the domain `{}` lies in `{}`, where CoreDNS knows the names of Services", **domain, services);
         let help = "choose a domain outside of it; Services have their names without anybody's help";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
     if strategy == Strategy::Zone && is_within(services, domain) {
-        let message = say!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, services);
+        let message = msg!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, services);
         let help = "choose a longer domain, or another strategy";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
     let last = domain.rsplit('.').next().unwrap_or_default();
     if last.eq_ignore_ascii_case("local") {
-        let message = say!(
+        let message = msg!(
             "`{}` ends in `.local`, which many machines ask of their neighbours (mDNS) and of no DNS server",
             **domain
         );
@@ -70,7 +70,7 @@ fn check_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
         return Some(domain.warning(code::FOREIGN_DOMAIN, message).help(help));
     }
     if PUBLIC_SUFFIXES.iter().any(|public| domain.eq_ignore_ascii_case(public)) {
-        let message = say!(
+        let message = msg!(
             "the domain `{}` is everybody's: whoever registers the name of a broker there gets it outside",
             **domain
         );

@@ -1,22 +1,22 @@
 //! The lines that each strategy puts into a Corefile.
 
-use super::{Record, Strategy, addressed, commented, records, title};
+use super::{Record, Strategy, commented, records, records_with_addresses, title};
 use crate::cluster::reach::Access;
 use crate::diagnostic::Diagnostics;
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 
 // Instructions on where to paste the lines of each strategy.
-const HOSTS_INSTRUCTIONS: Said = Said(
+const HOSTS_INSTRUCTIONS: Localized = Localized(
     "This goes into the server block that answers all other names, `.:53 {`. A server block takes one hosts\n\
      block: if there is one already, its lines go in there (`rmq coredns merge` does that).",
     "放入应答其余所有域名的 server block，即 `.:53 {`。每个 server block 只能有一个 hosts 块；\n\
      已有时请把这些行加进去（`rmq coredns merge` 会自动处理）。",
 );
-const ZONE_INSTRUCTIONS: Said = Said(
+const ZONE_INSTRUCTIONS: Localized = Localized(
     "This goes beside the other server blocks, at the end of the Corefile; it is asked for these names alone.",
     "放在 Corefile 末尾，与其他 server block 并列；只用于解析下列名称。",
 );
-const REWRITE_INSTRUCTIONS: Said = Said(
+const REWRITE_INSTRUCTIONS: Localized = Localized(
     "This goes into the server block that has the plugin `kubernetes`, `.:53 {`. Names lead to Services, so no\n\
      address is to be maintained; name servers then have port {}, not their node ports.",
     "放入带有 `kubernetes` 插件的 server block，即 `.:53 {`。名称指向 Service，无需维护地址；\n\
@@ -46,7 +46,7 @@ pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippe
         return Ok(Snippet { lines: records(cluster)?.into_iter().map(rule).collect(), entries: Vec::new() });
     }
     let entries: Vec<String> =
-        addressed(cluster)?.iter().map(|(address, record)| format!("{address} {}", record.name)).collect();
+        records_with_addresses(cluster)?.iter().map(|(address, record)| format!("{address} {}", record.name)).collect();
     let mut lines = hosts_block(&entries);
     if strategy == Strategy::Zone {
         // Other names in the domain are forwarded to the node's resolver, as they are without this block.
@@ -61,7 +61,12 @@ pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippe
 /// # Errors
 ///
 /// Those of [`snippet`].
-pub fn printed(cluster: &Access, strategy: Strategy, port: u16, language: Language) -> Result<String, Diagnostics> {
+pub fn snippet_with_comments(
+    cluster: &Access,
+    strategy: Strategy,
+    port: u16,
+    language: Language,
+) -> Result<String, Diagnostics> {
     let Snippet { lines, .. } = snippet(cluster, strategy, port)?;
     let instructions = match strategy {
         Strategy::Hosts => HOSTS_INSTRUCTIONS,
@@ -69,7 +74,7 @@ pub fn printed(cluster: &Access, strategy: Strategy, port: u16, language: Langua
         Strategy::Rewrite => REWRITE_INSTRUCTIONS,
     };
     let name_server = records(cluster)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
-    let comments = commented(&[title(&cluster.release, language), instructions.with(language, &[&name_server])]);
+    let comments = commented(&[title(&cluster.release, language), instructions.format(language, &[&name_server])]);
     Ok(lines.iter().fold(comments, |text, line| text + line + "\n"))
 }
 

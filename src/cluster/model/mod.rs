@@ -8,24 +8,28 @@
 mod values;
 
 use super::{Advertised, ConfigEntry, Fact, KnownKeys, Memory, Role};
-use crate::diagnostic::{Diagnostic, Sentence};
+use crate::diagnostic::{Diagnostic, Message};
 use crate::rocketmq::Version;
 use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType};
 
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::cluster_model::*;
+
 /// A value, or a clause that explains why it is unknown.
-pub type Known<T> = Result<T, Sentence>;
+pub type Known<T> = Result<T, Message>;
 
 /// All RocketMQ components in one input.
 #[derive(Clone, Debug)]
 pub struct Model {
     /// Whether the input is values or manifests.
-    pub road: Road,
+    pub road: ModelSource,
     /// True when the user accepts configurations that are known to lose acknowledged messages.
     pub accepts_data_loss: bool,
     /// The number of name servers in each cluster.
     pub name_servers: Vec<Fact<u32>>,
     /// The name server Pods.
-    pub registries: Vec<Team>,
+    pub registries: Vec<PodGroup>,
     /// The controllers that elect masters.
     pub controllers: Vec<Controllers>,
     /// The brokers, in sets that share their settings.
@@ -46,7 +50,7 @@ pub struct Model {
 
 impl Model {
     /// Returns `label: reason` for each set of brokers whose config keys could not be checked.
-    pub fn unseen(&self) -> Vec<String> {
+    pub fn unchecked_configs(&self) -> Vec<String> {
         let reason = |brokers: &Brokers| brokers.config.as_ref().err().or(brokers.keys.as_ref().err()).cloned();
         self.brokers.iter().filter_map(|brokers| Some(format!("{}: {}", brokers.label, reason(brokers)?))).collect()
     }
@@ -54,21 +58,21 @@ impl Model {
 
 /// The kind of input that describes a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Road {
+pub enum ModelSource {
     /// `rmq` values.
     Values,
     /// Kubernetes manifests, including third-party ones.
     Manifests,
 }
 
-impl Road {
+impl ModelSource {
     /// Returns the text for this kind of input, because values and manifests name the same setting differently.
-    pub fn words(self, values: impl Into<String>, manifests: impl Into<String>) -> String {
+    pub fn select_text(self, values: impl Into<String>, manifests: impl Into<String>) -> String {
         if self == Self::Values { values.into() } else { manifests.into() }
     }
 
-    /// Like [`Self::words`], for translatable messages.
-    pub(crate) fn sentence(self, values: impl Into<Sentence>, manifests: impl Into<Sentence>) -> Sentence {
+    /// Like [`Self::select_text`], for translatable messages.
+    pub(crate) fn select_message(self, values: impl Into<Message>, manifests: impl Into<Message>) -> Message {
         if self == Self::Values { values.into() } else { manifests.into() }
     }
 }
@@ -81,12 +85,12 @@ pub struct Controllers {
     /// The kind of volume that stores the Raft log.
     pub store: Known<Fact<PersistenceType>>,
     /// The controller Pods.
-    pub team: Team,
+    pub team: PodGroup,
 }
 
 /// A group of Pods that are replicas of each other.
 #[derive(Clone, Debug, Default)]
-pub struct Team {
+pub struct PodGroup {
     /// The name of the workload that owns the Pods, or of the first one if there are several.
     pub name: String,
     /// The Pod names.
@@ -101,9 +105,9 @@ pub struct Team {
     pub circle: Option<String>,
 }
 
-impl Team {
+impl PodGroup {
     /// Records that the Pods can run only on these nodes, if that determines how many of them share a node.
-    pub(crate) fn confine(&mut self, nodes: &[String]) {
+    pub(crate) fn restrict_to_nodes(&mut self, nodes: &[String]) {
         let is_crowded = nodes.len() == 1 || (self.is_apart && nodes.len() < self.pods.len());
         if self.nodes.is_empty() && is_crowded {
             self.nodes = nodes.iter().cycle().take(self.pods.len()).cloned().collect();
@@ -115,7 +119,7 @@ impl Team {
 #[derive(Clone, Debug)]
 pub struct Proxies {
     /// The proxy Pods. Their names are placeholders, because a Deployment generates the real ones.
-    pub team: Team,
+    pub team: PodGroup,
     /// The node that external clients connect to, if their address belongs to exactly one node.
     pub entrance: Option<String>,
 }
@@ -148,16 +152,16 @@ pub struct Brokers {
     /// How the brokers are exposed to external clients.
     pub exposure: Exposure,
     /// The Pods of each broker group. A group that spans several sets is listed in only one of them.
-    pub teams: Vec<Team>,
+    pub teams: Vec<PodGroup>,
     /// The reason why the groups are unknown. If set, `teams` is empty.
-    pub unknown_teams: Option<Sentence>,
+    pub unknown_teams: Option<Message>,
     /// The replicas required to acknowledge a message.
-    pub acknowledged: Known<Acknowledged>,
+    pub acknowledged: Known<WriteQuorum>,
 }
 
 /// The replicas required to acknowledge a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Acknowledged {
+pub struct WriteQuorum {
     /// The minimum number of available brokers for a group to accept messages.
     pub needs: u32,
     /// The number of brokers that store an acknowledged message while all are available.
@@ -166,12 +170,12 @@ pub struct Acknowledged {
 
 impl Brokers {
     /// Returns the Pods of each broker group, or the reason why they are unknown.
-    pub(crate) fn known_teams(&self) -> Known<&[Team]> {
+    pub(crate) fn known_pod_groups(&self) -> Known<&[PodGroup]> {
         self.unknown_teams.clone().map_or(Ok(&self.teams), Err)
     }
 
     /// Returns true if the brokers are known to use this replication mode.
-    pub fn is_in(&self, mode: Mode) -> bool {
+    pub fn has_mode(&self, mode: Mode) -> bool {
         self.mode.as_ref() == Ok(&mode)
     }
 }
@@ -224,7 +228,7 @@ pub struct Console {
 
 /// A finding and the workloads that it affects.
 #[derive(Clone, Debug)]
-pub struct Fault {
+pub struct WorkloadFinding {
     /// The finding.
     pub finding: Diagnostic,
     /// The line number of the finding.

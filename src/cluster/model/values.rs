@@ -1,13 +1,15 @@
 //! Builds a [`Model`] from a [`Cluster`].
 
-use super::{Acknowledged, Brokers, Console, Container, Controllers, Group, Member, Model, Proxies, Road, Team};
+use super::{
+    Brokers, Console, Container, Controllers, Group, Member, Model, ModelSource, PodGroup, Proxies, WriteQuorum,
+};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Login, Process, Replication, Role, naming};
 use crate::values::{Acknowledge, AntiAffinity, Exposure, Mode, PersistenceType};
 
 impl From<&Cluster> for Model {
     fn from(cluster: &Cluster) -> Self {
         Self {
-            road: Road::Values,
+            road: ModelSource::Values,
             accepts_data_loss: *cluster.accepts_data_loss,
             name_servers: vec![cluster.name_servers.replicas.clone()],
             registries: vec![name_servers(cluster)],
@@ -26,7 +28,7 @@ impl From<&Cluster> for Model {
 fn brokers(cluster: &Cluster) -> Brokers {
     let brokers = &cluster.brokers;
     Brokers {
-        label: Role::Broker.word().to_owned(),
+        label: Role::Broker.as_str().to_owned(),
         version: Ok(cluster.version.clone()),
         keys: Ok(cluster.keys),
         config: Ok(brokers.config.clone()),
@@ -49,21 +51,21 @@ fn pod_names(stateful_set: &str, count: u32) -> Vec<String> {
 }
 
 /// Pins Pods to the node that their `nodeSelector` names.
-fn apply_node_selector(mut pod_group: Team, process: &Process) -> Team {
+fn apply_node_selector(mut pod_group: PodGroup, process: &Process) -> PodGroup {
     if let Some(node) = process.workload.node_selector.get("kubernetes.io/hostname") {
-        pod_group.confine(std::slice::from_ref(node));
+        pod_group.restrict_to_nodes(std::slice::from_ref(node));
     }
     pod_group
 }
 
 /// Name servers have preferred anti-affinity, or that of the brokers when they embed the controllers.
-fn name_servers(cluster: &Cluster) -> Team {
+fn name_servers(cluster: &Cluster) -> PodGroup {
     let name = naming::name_servers(&cluster.release.name);
     let pods = pod_names(&name, *cluster.name_servers.replicas);
     let rule =
         if cluster.has_embedded_controllers() { *cluster.brokers.anti_affinity } else { AntiAffinity::Preferred };
     let circle = (rule == AntiAffinity::Required).then(|| name.clone());
-    let pod_group = Team { name, pods, nodes: Vec::new(), is_apart: rule != AntiAffinity::None, circle };
+    let pod_group = PodGroup { name, pods, nodes: Vec::new(), is_apart: rule != AntiAffinity::None, circle };
     apply_node_selector(pod_group, &cluster.name_servers.process)
 }
 
@@ -76,7 +78,7 @@ fn proxies(cluster: &Cluster, resolved: &crate::cluster::Proxies) -> Proxies {
     let pods = pod_names(&name, *resolved.replicas);
     Proxies {
         team: apply_node_selector(
-            Team { name, pods, nodes: Vec::new(), is_apart: true, circle: None },
+            PodGroup { name, pods, nodes: Vec::new(), is_apart: true, circle: None },
             &resolved.process,
         ),
         entrance: entrance.map(|node| node.name.value.clone()),
@@ -88,10 +90,10 @@ fn requires_anti_affinity(cluster: &Cluster) -> bool {
 }
 
 /// Returns the Pods of a broker group. A local volume pins a broker to its node.
-fn broker_pods(cluster: &Cluster, group: &BrokerGroup) -> Team {
+fn broker_pods(cluster: &Cluster, group: &BrokerGroup) -> PodGroup {
     let is_pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
     let nodes = group.members.iter().filter_map(|member| cluster.nodes.get(member.node?));
-    let pod_group = Team {
+    let pod_group = PodGroup {
         name: group.stateful_set.clone(),
         pods: group.members.iter().map(|member| member.pod.clone()).collect(),
         nodes: nodes.filter(|_| is_pinned).map(|node| node.name.value.clone()).collect(),
@@ -101,7 +103,7 @@ fn broker_pods(cluster: &Cluster, group: &BrokerGroup) -> Team {
     apply_node_selector(pod_group, &cluster.brokers.process)
 }
 
-impl From<&Cluster> for Acknowledged {
+impl From<&Cluster> for WriteQuorum {
     fn from(cluster: &Cluster) -> Self {
         let members = *cluster.brokers.replicas;
         let min_replicas = match *cluster.brokers.acknowledge {
@@ -130,7 +132,7 @@ fn advertised(cluster: &Cluster) -> Fact<Advertised> {
 
 fn controllers(cluster: &Cluster, resolved: &crate::cluster::Controllers) -> Controllers {
     let persistence = &cluster.brokers.persistence;
-    let pod_group = Team {
+    let pod_group = PodGroup {
         name: resolved.stateful_set.clone(),
         pods: pod_names(&resolved.stateful_set, *resolved.replicas),
         nodes: Vec::new(),

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{Endpoint, Outside};
+use super::{Endpoint, ExternalEndpoint};
 use crate::cluster::Listener;
-use crate::cluster::model::Road;
+use crate::cluster::model::ModelSource;
 use crate::cluster::{
-    Advertised, Cluster, ClusterNode, Controllers, Entrance, External, Fact, Member, Metrics, Release, Role, naming,
+    Advertised, Cluster, ClusterNode, Controllers, External, ExternalAddress, Fact, Member, Metrics, Release, Role,
+    naming,
 };
 use crate::rocketmq::ports;
 use crate::values::{DnsStrategy, Exposure, MessageType, ServiceType};
@@ -15,7 +16,7 @@ use crate::values::{DnsStrategy, Exposure, MessageType, ServiceType};
 #[derive(Clone, Debug)]
 pub struct Access {
     /// Whether the cluster was described by values or by manifests.
-    pub road: Road,
+    pub road: ModelSource,
     /// The release name and the namespace.
     pub release: Release,
     /// RocketMQ's `brokerClusterName`.
@@ -60,11 +61,11 @@ impl From<&Cluster> for Access {
         let name_servers = (0..*cluster.name_servers.replicas).map(|ordinal| name_server(cluster, ordinal));
         let members = cluster.groups.iter().flat_map(|group| group.members.iter().map(move |member| (group, member)));
         let brokers = members.map(|(group, member)| {
-            let topics = group.topic_port(member).map(|port| (Listener::Vip, port));
+            let topics = group.vip_port(member).map(|port| (Listener::Vip, port));
             broker(cluster, member, topics.into_iter().chain(group.copy_port()).collect())
         });
         Self {
-            road: Road::Values,
+            road: ModelSource::Values,
             release: cluster.release.clone(),
             cluster_name: cluster.cluster_name.clone(),
             cluster_domain: cluster.cluster_domain.clone(),
@@ -83,7 +84,7 @@ impl From<&Cluster> for Access {
             has_accounts: cluster.acl.is_some(),
             tls: match cluster.tls {
                 None => Tls::Nowhere,
-                Some(_) if cluster.refuses_plaintext() => Tls::Required,
+                Some(_) if cluster.requires_tls() => Tls::Required,
                 Some(_) => Tls::Offered,
             },
             topic: first_normal_topic(cluster),
@@ -140,14 +141,14 @@ fn name_server(cluster: &Cluster, ordinal: u32) -> Endpoint {
 }
 
 /// Every node serves a name server's node port, so name servers share nodes if there are too few.
-fn name_server_at_node(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<Outside> {
+fn name_server_at_node(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<ExternalEndpoint> {
     let node = usize::try_from(ordinal).ok().and_then(|ordinal| cluster.nodes.iter().cycle().nth(ordinal))?;
     let first = u32::from(**cluster.name_servers.first_node_port.as_ref()?);
     Some(external_address(cluster, pod, &node_address(node), first + ordinal))
 }
 
-fn node_address(node: &ClusterNode) -> Entrance {
-    Entrance { at: node.name.value.clone(), address: node.address.value.clone(), is_node: true }
+fn node_address(node: &ClusterNode) -> ExternalAddress {
+    ExternalAddress { at: node.name.value.clone(), address: node.address.value.clone(), is_node: true }
 }
 
 fn controllers(cluster: &Cluster) -> Vec<Endpoint> {
@@ -178,20 +179,20 @@ fn broker(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> En
 }
 
 /// Returns the external address of a Pod. It includes the Pod's DNS name if the cluster advertises names.
-fn external_address(cluster: &Cluster, pod: &str, entrance: &Entrance, port: u32) -> Outside {
+fn external_address(cluster: &Cluster, pod: &str, entrance: &ExternalAddress, port: u32) -> ExternalEndpoint {
     let is_named = *cluster.external.advertise == Advertised::Name;
-    let name = is_named.then(|| naming::outside(pod, &cluster.external.domain));
-    Outside { name, ..Outside::at(entrance.clone(), port) }
+    let name = is_named.then(|| naming::external_name(pod, &cluster.external.domain));
+    ExternalEndpoint { name, ..ExternalEndpoint::at(entrance.clone(), port) }
 }
 
 /// Returns one endpoint for gRPC and one for the remoting protocol.
 fn proxies(cluster: &Cluster) -> Vec<Endpoint> {
     let Some(proxies) = &cluster.proxies else { return Vec::new() };
     let name = naming::proxies(&cluster.release.name);
-    let port_outside = |port: u16| Some(Outside::at(proxies.entrance.clone()?, u32::from(port)));
+    let port_outside = |port: u16| Some(ExternalEndpoint::at(proxies.entrance.clone()?, u32::from(port)));
     let grpc = (ports::PROXY_GRPC, port_outside(proxies.node_port.as_ref().map_or(ports::PROXY_GRPC, |port| **port)));
     let remoting = (*proxies.remoting_port, port_outside(*proxies.remoting_port));
-    let endpoint = |(port, outside): (u16, Option<Outside>)| Endpoint {
+    let endpoint = |(port, outside): (u16, Option<ExternalEndpoint>)| Endpoint {
         outside,
         ..service(cluster, Role::Proxy, name.clone(), port)
     };
@@ -203,7 +204,7 @@ fn console(cluster: &Cluster) -> Option<Endpoint> {
     let name = naming::console(&cluster.release.name);
     let outside = match (&console.ingress, *console.service) {
         (Some(ingress), _) => {
-            let entrance = Entrance { at: name.clone(), address: ingress.host.clone(), is_node: false };
+            let entrance = ExternalAddress { at: name.clone(), address: ingress.host.clone(), is_node: false };
             Some((entrance, ingress.port()))
         }
         (None, ServiceType::ClusterIp) => None,
@@ -214,7 +215,7 @@ fn console(cluster: &Cluster) -> Option<Endpoint> {
             cluster.external.load_balancer_at(&name).map(|entrance| (entrance, console.port))
         }
     };
-    let outside = outside.map(|(entrance, port)| Outside::at(entrance, u32::from(port)));
+    let outside = outside.map(|(entrance, port)| ExternalEndpoint::at(entrance, u32::from(port)));
     Some(Endpoint { outside, ..service(cluster, Role::Console, name, console.port) })
 }
 

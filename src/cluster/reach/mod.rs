@@ -6,11 +6,15 @@ mod proxies;
 mod reasons;
 
 use super::Listener;
-use super::{Entrance, Role};
+use super::{ExternalAddress, Role};
 use crate::rocketmq::ports;
 
 pub use access::{Access, Tls};
 pub use position::{Connection, Name, Position, Reach, Resolver, Verdict};
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::cluster_reach::*;
 
 /// A server port that clients connect to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +32,7 @@ pub struct Endpoint {
     /// The ports that only peers in the same group connect to. For a proxy with a non-default port, its protocol.
     pub inner: Vec<(Listener, u32)>,
     /// The external address; `None` if the endpoint is not exposed.
-    pub outside: Option<Outside>,
+    pub outside: Option<ExternalEndpoint>,
 }
 
 impl Endpoint {
@@ -41,7 +45,7 @@ impl Endpoint {
 
 /// The address at which external clients reach an endpoint.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outside {
+pub struct ExternalEndpoint {
     /// The advertised DNS name; `None` if the cluster advertises addresses.
     pub name: Option<String>,
     /// The name of the node, or of the `LoadBalancer` Service.
@@ -54,13 +58,13 @@ pub struct Outside {
     pub is_node: bool,
 }
 
-impl Outside {
+impl ExternalEndpoint {
     /// The placeholder for a node address, which manifests do not contain.
     pub const NODE: &str = "NODE";
     /// The placeholder for a load balancer address.
     pub const LOAD_BALANCER: &str = "LOAD-BALANCER";
 
-    fn at(Entrance { at, address, is_node }: Entrance, port: u32) -> Self {
+    fn at(ExternalAddress { at, address, is_node }: ExternalAddress, port: u32) -> Self {
         Self { name: None, at, address, port, is_node }
     }
 

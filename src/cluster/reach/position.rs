@@ -8,14 +8,14 @@ use std::net::IpAddr;
 
 use serde::Serialize;
 
-use super::{Access, Endpoint, Outside, reasons};
-use crate::cluster::model::Road;
+use super::{Access, Endpoint, ExternalEndpoint, reasons};
+use crate::cluster::model::ModelSource;
 use crate::cluster::{Advertised, Role, naming};
-use crate::i18n::Said;
-use crate::macros::words;
+use crate::i18n::Localized;
+use crate::macros::string_enum;
 use crate::values::{DnsStrategy, Exposure};
 
-words! {
+string_enum! {
     /// Where a client runs, ordered from nearest to farthest.
     Position {
         /// In a Pod in the RocketMQ cluster's namespace.
@@ -115,7 +115,7 @@ pub struct Connection {
 
 impl Reach {
     /// Creates a result without addresses, names or connections.
-    pub(super) fn new(position: Position, verdict: Verdict, reason: Said, remedy: Option<Said>) -> Self {
+    pub(super) fn new(position: Position, verdict: Verdict, reason: Localized, remedy: Option<Localized>) -> Self {
         Self {
             position,
             verdict,
@@ -175,16 +175,20 @@ impl Access {
     }
 
     /// Returns the verdict for brokers that advertise addresses which only Pods can reach.
-    fn internal_verdict(&self, position: Position) -> (Verdict, Said, Option<Said>) {
+    fn internal_verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
         match (self.road, position.is_in_cluster()) {
-            (Road::Values, true) => (Verdict::Works, reasons::POD_FQDNS, None),
-            (Road::Values, false) => (Verdict::Fails, reasons::POD_FQDNS_UNREACHABLE, Some(reasons::EXPOSE_BROKERS)),
-            (Road::Manifests, true) => (Verdict::Works, reasons::POD_ADDRESSES, None),
-            (Road::Manifests, false) => (Verdict::Fails, reasons::POD_ADDRESSES_UNREACHABLE, Some(reasons::RUN_LINT)),
+            (ModelSource::Values, true) => (Verdict::Works, reasons::POD_FQDNS, None),
+            (ModelSource::Values, false) => {
+                (Verdict::Fails, reasons::POD_FQDNS_UNREACHABLE, Some(reasons::EXPOSE_BROKERS))
+            }
+            (ModelSource::Manifests, true) => (Verdict::Works, reasons::POD_ADDRESSES, None),
+            (ModelSource::Manifests, false) => {
+                (Verdict::Fails, reasons::POD_ADDRESSES_UNREACHABLE, Some(reasons::RUN_LINT))
+            }
         }
     }
 
-    fn verdict(&self, position: Position) -> (Verdict, Said, Option<Said>) {
+    fn verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
         use Position::{OtherCluster, OtherNamespace, Outside, SameNamespace};
         use Verdict::{Fails, Works, WorksWithNames};
         let advertise = *self.external.advertise;
@@ -193,7 +197,7 @@ impl Access {
         }
         let uses_load_balancer = *self.external.exposure == Exposure::LoadBalancer;
         let lacks_address = |endpoint: &Endpoint| endpoint.role == Role::Broker && endpoint.outside.is_none();
-        if self.road == Road::Values && uses_load_balancer && self.endpoints.iter().any(lacks_address) {
+        if self.road == ModelSource::Values && uses_load_balancer && self.endpoints.iter().any(lacks_address) {
             return if position.is_in_cluster() {
                 (Works, reasons::POD_FQDNS, None)
             } else {
@@ -221,7 +225,7 @@ impl Access {
                 (Works, reasons::LOAD_BALANCERS, None)
             }
             (Advertised::Address, SameNamespace | OtherNamespace) => (Works, reasons::NODE_ADDRESSES_FROM_PODS, None),
-            (Advertised::Address, OtherCluster | Outside) if self.road == Road::Manifests => {
+            (Advertised::Address, OtherCluster | Outside) if self.road == ModelSource::Manifests => {
                 (Works, reasons::NODE_PLACEHOLDER, None)
             }
             (Advertised::Address, OtherCluster | Outside) => (Works, reasons::NODE_ADDRESSES, None),
@@ -294,7 +298,7 @@ pub(super) fn cluster_dns_name(name: &str, leads_to: &str) -> Name {
 }
 
 /// Returns the DNS name of a node or load balancer, if the values specify a name instead of an IP address.
-pub(super) fn network_dns_name(outside @ Outside { at, address, .. }: &Outside) -> Option<Name> {
+pub(super) fn network_dns_name(outside @ ExternalEndpoint { at, address, .. }: &ExternalEndpoint) -> Option<Name> {
     let is_name = address.parse::<IpAddr>().is_err() && !outside.is_placeholder();
     is_name.then(|| Name { name: address.clone(), leads_to: at.clone(), by: Resolver::NetworkDns })
 }
@@ -312,8 +316,8 @@ fn name_server_endpoints(endpoints: &[Endpoint]) -> impl Iterator<Item = &Endpoi
 /// Returns `host:port` of a name server. External clients get its address, which needs no DNS setup.
 fn name_server_address(server: &Endpoint, position: Position) -> String {
     match &server.outside {
-        Some(Outside { address, port, .. }) if !position.is_in_cluster() => format!("{address}:{port}"),
-        None if !position.is_in_cluster() => format!("{}:PORT", Outside::NODE),
+        Some(ExternalEndpoint { address, port, .. }) if !position.is_in_cluster() => format!("{address}:{port}"),
+        None if !position.is_in_cluster() => format!("{}:PORT", ExternalEndpoint::NODE),
         _ => format!("{}:{}", server.fqdn, server.port),
     }
 }

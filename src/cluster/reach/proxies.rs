@@ -3,13 +3,13 @@
 use super::position::{cluster_dns_name, network_dns_name};
 use super::{Access, Connection, Endpoint, Position, Reach, Verdict, reasons};
 use crate::cluster::Role;
-use crate::i18n::Said;
+use crate::i18n::Localized;
 
 impl Access {
     /// Returns the requirements of a gRPC client at a position. Only proxies support gRPC.
     pub fn reach_by_grpc(&self, position: Position) -> Reach {
         let unreachable_because =
-            |reason: Said, remedy: Said| Reach::new(position, Verdict::Fails, reason, Some(remedy));
+            |reason: Localized, remedy: Localized| Reach::new(position, Verdict::Fails, reason, Some(remedy));
         let Some(proxy) = self.proxy(true) else {
             return unreachable_because(reasons::NO_PROXY, reasons::ENABLE_PROXIES);
         };
@@ -20,7 +20,7 @@ impl Access {
     /// Returns the requirements of a remoting client that uses a proxy; `None` if no proxy is reachable.
     pub(crate) fn reach_by_proxy(&self, position: Position) -> Option<Reach> {
         let reach = reach_through(self.proxy(false)?, position)?;
-        let Said(reason, reason_zh) = reasons::REMOTING_THROUGH_PROXY;
+        let Localized(reason, reason_zh) = reasons::REMOTING_THROUGH_PROXY;
         Some(Reach { reason, reason_zh, ..reach })
     }
 

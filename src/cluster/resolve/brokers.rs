@@ -2,8 +2,8 @@
 
 use super::{Input, process};
 use crate::cluster::{
-    Advertised, BrokerGroup, Brokers, ConfigEntry, Entrance, External, Fact, Image, Member, Release, Replication, Role,
-    naming,
+    Advertised, BrokerGroup, Brokers, ConfigEntry, External, ExternalAddress, Fact, Image, Member, Release,
+    Replication, Role, naming,
 };
 use crate::rocketmq::ports;
 use crate::values::{Exposure, GroupOverride, Mode, PersistenceType};
@@ -135,7 +135,7 @@ impl GroupBuilder<'_> {
         Member {
             ordinal,
             advertised: match (*self.external.advertise, &entrance) {
-                (Advertised::Name, _) => naming::outside(&pod, &self.external.domain),
+                (Advertised::Name, _) => naming::external_name(&pod, &self.external.domain),
                 (Advertised::Address, Some(entrance)) => entrance.address.clone(),
                 (Advertised::Service | Advertised::Address, _) => fqdn.clone(),
             },
@@ -147,12 +147,12 @@ impl GroupBuilder<'_> {
         }
     }
 
-    fn external_address(&self, pod: &str, node: Option<usize>) -> Option<Entrance> {
+    fn external_address(&self, pod: &str, node: Option<usize>) -> Option<ExternalAddress> {
         match *self.external.exposure {
             Exposure::Inside => None,
             Exposure::NodePort | Exposure::HostNetwork => {
                 let node = self.input.values.nodes.get(node?)?;
-                Some(Entrance { at: node.name.clone(), address: node.address.clone(), is_node: true })
+                Some(ExternalAddress { at: node.name.clone(), address: node.address.clone(), is_node: true })
             }
             Exposure::LoadBalancer => self.external.load_balancer_at(pod),
         }
@@ -160,8 +160,8 @@ impl GroupBuilder<'_> {
 
     fn port(&self, group: u32, ordinal: u32) -> u32 {
         let (broker, exposure) = (&self.input.values.broker, &self.external.exposure);
-        let group = if exposure.is_open() { group } else { 0 };
-        let ordinal = if exposure.numbers_members() { ordinal } else { 0 };
+        let group = if exposure.is_exposed() { group } else { 0 };
+        let ordinal = if exposure.has_port_per_replica() { ordinal } else { 0 };
         let offset = |count: u32, step: u16| count.saturating_mul(u32::from(step));
         self.first_port
             .saturating_add(offset(group, broker.group_port_stride))

@@ -3,7 +3,7 @@
 use super::images::mirrored;
 use super::{Input, addresses, process};
 use crate::cluster::{
-    Console, Entrance, Exporter, External, Fact, Image, Login, Logs, Metrics, Monitoring, NameServers, Process,
+    Console, Exporter, External, ExternalAddress, Fact, Image, Login, Logs, Metrics, Monitoring, NameServers, Process,
     Proxies, Release, Role, SmokeTest, naming,
 };
 use crate::rocketmq::{Version, ports};
@@ -57,10 +57,10 @@ pub(super) fn proxies(input: &Input<'_>, image: &Image, release: &Release, exter
 }
 
 /// Returns `address`, or else the address of the first node. Every node serves a node port, so any node will do.
-fn node_port_address(input: &Input<'_>, address: &str) -> Option<Entrance> {
+fn node_port_address(input: &Input<'_>, address: &str) -> Option<ExternalAddress> {
     let first = input.values.nodes.first().map_or("", |node| &node.address);
     let address = [address, first].into_iter().find(|address| !address.is_empty())?;
-    Some(Entrance { at: "any node".to_owned(), address: address.to_owned(), is_node: true })
+    Some(ExternalAddress { at: "any node".to_owned(), address: address.to_owned(), is_node: true })
 }
 
 pub(super) fn logs(input: &Input<'_>) -> Logs {

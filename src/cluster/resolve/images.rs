@@ -2,21 +2,21 @@
 
 use super::Input;
 use crate::cluster::{Fact, Image, image_reference};
-use crate::diagnostic::{Diagnostic, code, say};
+use crate::diagnostic::{Diagnostic, code, msg};
 use crate::rocketmq::{self, Version};
 
 /// Reports an image tag that contradicts `version`. The installation directory is named after the version, so the class
 /// path would be wrong.
 pub(super) fn check_tag_version(input: &Input<'_>, version: &Fact<Version>) -> Option<Diagnostic> {
     let image = &input.values.image;
-    let tag_version = rocketmq::Image::of(&format!("{}:{}", image.repository, image.tag)).version()?;
+    let tag_version = rocketmq::Image::from_reference(&format!("{}:{}", image.repository, image.tag)).version()?;
     if tag_version == version.value || !image.home.is_empty() {
         return None;
     }
-    let message = say!("`image.tag` holds RocketMQ {}, but `version` is {}", tag_version, version.value);
+    let message = msg!("`image.tag` holds RocketMQ {}, but `version` is {}", tag_version, version.value);
     let error = input.fact("image.tag", ()).error(code::CONTRADICTION, message).label(version.location, "the version");
     Some(
-        error.help(say!(
+        error.help(msg!(
             "set `version: {}`; for an image with RocketMQ in another folder, set `image.home`",
             tag_version
         )),
@@ -34,7 +34,7 @@ pub(super) fn image(input: &Input<'_>, version: &Fact<Version>) -> Image {
         reference: mirrored(input, &origin),
         origin,
         home: if image.home.is_empty() { version.image_home() } else { image.home.clone() },
-        pull_policy: image.pull_policy.word().to_owned(),
+        pull_policy: image.pull_policy.as_str().to_owned(),
         pull_secrets: image.pull_secrets.clone(),
     }
 }

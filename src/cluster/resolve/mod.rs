@@ -21,7 +21,7 @@ use crate::cluster::{
     Advertised, Cluster, ClusterNode, External, Fact, Jvm, Memory, Process, Release, Resources, Role, naming,
 };
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::k8s::Quantity;
 use crate::k8s::patch;
 use crate::values::{self, Advertise, Exposure, Loaded, Mode, Values};
@@ -55,7 +55,7 @@ impl<'a> Input<'a> {
     }
 
     /// Returns an error about the value of a field.
-    fn invalid(&self, field: &str, message: impl Into<Sentence>) -> Diagnostic {
+    fn invalid(&self, field: &str, message: impl Into<Message>) -> Diagnostic {
         self.fact(field, ()).error(code::INVALID_VALUE, message)
     }
 
@@ -80,7 +80,8 @@ impl Cluster {
     /// Returns true if brokers need the coordinator sidecar: in controller mode, or if this version fails to replicate
     /// consumer offsets.
     fn needs_coordinator(&self) -> bool {
-        *self.mode == Mode::Controller || (*self.mode == Mode::Replicated && self.version.replicas_miss_positions())
+        *self.mode == Mode::Controller
+            || (*self.mode == Mode::Replicated && self.version.replicas_miss_consumer_offsets())
     }
 
     /// Returns true if the coordinator sidecar is needed and enabled.
@@ -91,7 +92,7 @@ impl Cluster {
     /// Returns true if a broker's startup config is also mounted as a separate file, for its probes to read.
     ///
     /// A config that is merged with a Secret needs no such mount: an init container has already copied it.
-    pub(crate) fn keeps_own_config(&self) -> bool {
+    pub(crate) fn mounts_startup_config(&self) -> bool {
         let is_merged = self.acl.is_some() || !self.brokers.config_secret.is_empty();
         matches!(*self.mode, Mode::Controller | Mode::Replicated) && !is_merged
     }
@@ -156,7 +157,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     topics::check(&input, &cluster, &mut diagnostics);
     reserved::check(&input, &cluster, &mut diagnostics);
     unused::check(&input, &cluster, &mut diagnostics);
-    Report::done(cluster).after(diagnostics)
+    Report::ok(cluster).prepend(diagnostics)
 }
 
 /// Returns false for kubectl's and kustomize's bookkeeping annotations, which must not propagate to rendered objects.
@@ -179,10 +180,10 @@ fn nodes(input: &Input<'_>) -> Fact<Vec<ClusterNode>> {
 /// broker, a name server or the console.
 fn check_node_addresses(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
     let nodes =
-        cluster.nodes.iter().filter(|node| cluster.external.exposure.leads_to_nodes() && node.address.is_empty());
+        cluster.nodes.iter().filter(|node| cluster.external.exposure.uses_node_addresses() && node.address.is_empty());
     nodes.map(|node| {
         node.address
-            .error(code::INVALID_VALUE, say!("node `{}` has no address at which clients outside come in", *node.name))
+            .error(code::INVALID_VALUE, msg!("node `{}` has no address at which clients outside come in", *node.name))
             .at(node.address.location.or(node.name.location))
             .help("write `address` beside its `name`")
     })

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::Input;
 use crate::cluster::{Release, naming};
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::values::Located;
 
 const DEFAULT_NAMESPACE: &str = "default";
@@ -24,7 +24,7 @@ pub struct RequestedRelease {
 struct Request<'a> {
     text: &'a str,
     origin: &'static str,
-    help: Sentence,
+    help: Message,
 }
 
 impl RequestedRelease {
@@ -55,7 +55,7 @@ impl RequestedRelease {
 
 impl<'a> Request<'a> {
     fn on_command_line(field: &str, text: &'a str) -> Self {
-        let help = say!("leave one of them out, or write the same {} in both", field);
+        let help = msg!("leave one of them out, or write the same {} in both", field);
         Self { text, origin: "on the command line", help }
     }
 
@@ -99,7 +99,7 @@ fn reconcile(
 ) -> Result<String, Diagnostics> {
     match (request, in_document) {
         (Some(request), Some(in_document)) if request.text != in_document.text => {
-            let message = say!(
+            let message = msg!(
                 "the {} is `{}` {}, but `{}` in the document",
                 field,
                 request.text,
@@ -131,15 +131,15 @@ fn check_label(
     let begin = if must_start_with_letter { "a letter" } else { "a letter or digit" };
     let excerpt: String = value.chars().take(naming::LABEL_LIMIT).flat_map(char::escape_debug).collect();
     let message = match field {
-        "name" => say!("the name `{}` is not a DNS label", excerpt),
-        _ => say!("the namespace `{}` is not a DNS label", excerpt),
+        "name" => msg!("the name `{}` is not a DNS label", excerpt),
+        _ => msg!("the namespace `{}` is not a DNS label", excerpt),
     };
     let is_file =
         Path::new(value).extension().is_some_and(|end| ["json", "yaml", "yml"].iter().any(|known| end == *known));
     let help = if is_file {
         "values are read with `-f FILE`; what stands alone is the name of the cluster".into()
     } else {
-        say!("use at most 63 lower-case letters, digits and `-`, beginning with {}, not ending with `-`", begin)
+        msg!("use at most 63 lower-case letters, digits and `-`, beginning with {}, not ending with `-`", begin)
     };
     Some(
         Diagnostic::error(code::INVALID_NAME, message)
@@ -158,11 +158,11 @@ fn check_lengths(input: &Input<'_>, release: &Release) -> Option<Diagnostic> {
     ];
     let (kind, name, limit) = names.iter().max_by_key(|(_, name, limit)| name.len().saturating_sub(*limit))?;
     let too_long = name.len().checked_sub(*limit).filter(|over| *over > 0)?;
-    let message = say!("the name `{}` makes the {} name `{}` too long", release.name, kind, name);
+    let message = msg!("the name `{}` makes the {} name `{}` too long", release.name, kind, name);
     Some(
         Diagnostic::error(code::INVALID_NAME, message)
             .at(input.loaded.name.as_ref().and_then(|in_document| in_document.location))
-            .note(say!("a {} name may have {} characters here, this one has {}", kind, limit, name.len()))
-            .help(say!("use a name that is at least {} shorter", too_long)),
+            .note(msg!("a {} name may have {} characters here, this one has {}", kind, limit, name.len()))
+            .help(msg!("use a name that is at least {} shorter", too_long)),
     )
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use super::Input;
 use crate::cluster::{Cluster, naming};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The names that `rmq` uses in the Pods of a component.
 struct ReservedNames {
@@ -145,8 +145,8 @@ fn is_joined(cluster: &Cluster) -> bool {
 fn mounts<'a>(cluster: &'a Cluster, names: &ReservedNames) -> Vec<&'a str> {
     let groups = if names.field == "broker" { cluster.groups.as_slice() } else { &[] };
     let stores = groups.iter().map(|group| group.store_path.as_str());
-    let startup_config = (names.field == "broker" && cluster.keeps_own_config()).then_some("/run/broker.conf");
-    names.mounts.iter().copied().chain(stores).chain(startup_config).chain([naming::JOINED_CONFIG_DIR]).collect()
+    let startup_config = (names.field == "broker" && cluster.mounts_startup_config()).then_some("/run/broker.conf");
+    names.mounts.iter().copied().chain(stores).chain(startup_config).chain([naming::MERGED_CONFIG_DIR]).collect()
 }
 
 /// Reports each item of `lists` whose `key` is reserved or duplicates an earlier item.
@@ -171,7 +171,7 @@ fn check_names(
             }
             let path = format!("{field}.{list}[{index}].{key}");
             let owner = if reserved.contains(&name) { "what `rmq` itself uses" } else { "that of an earlier item" };
-            let message = say!("`{}` is `{}`, {}", path, name.escape_debug(), owner);
+            let message = msg!("`{}` is `{}`, {}", path, name.escape_debug(), owner);
             let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location).path(path);
             let error = error.note("Kubernetes takes each of them once in a Pod");
             diagnostics.push(error.help("give another one, or take the item out"));
@@ -187,7 +187,7 @@ fn check_store_paths(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Dia
         let path = group.store_path.trim_end_matches('/');
         if path.is_empty() || taken.contains(&path) {
             let field = format!("broker.groupOverrides.{}.storePath", group.index);
-            let message = say!("`{}` is `{}`, which the Pod needs itself", field, group.store_path);
+            let message = msg!("`{}` is `{}`, which the Pod needs itself", field, group.store_path);
             let help = "write the path of a folder that holds the store alone, such as `/home/rocketmq/store`";
             diagnostics.push(input.invalid(&field, message).help(help));
         }

@@ -2,7 +2,7 @@
 
 use super::Input;
 use crate::cluster::{Fact, Release, naming};
-use crate::diagnostic::{Diagnostics, code, say};
+use crate::diagnostic::{Diagnostics, code, msg};
 use crate::values::Tls;
 
 pub(super) fn tls(input: &Input<'_>, release: &Release, diagnostics: &mut Diagnostics) -> Option<Fact<Tls>> {
@@ -18,7 +18,7 @@ pub(super) fn tls(input: &Input<'_>, release: &Release, diagnostics: &mut Diagno
             diagnostics.push(
                 fact.error(code::INVALID_VALUE, "`tls` has neither a `secret` nor an `issuer`, and so no certificate")
                     .note("without one, RocketMQ signs its own, and no client can verify it")
-                    .help(say!("name an issuer of cert-manager in `tls.issuer`, or a Secret in `tls.secret`, which this makes: {}", command)),
+                    .help(msg!("name an issuer of cert-manager in `tls.issuer`, or a Secret in `tls.secret`, which this makes: {}", command)),
             );
         }
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{Input, process};
 use crate::cluster::{Cluster, Image, Role, Topics};
-use crate::diagnostic::{Diagnostics, code, nearest, say};
+use crate::diagnostic::{Diagnostics, code, msg, nearest};
 use crate::values::Topic;
 
 pub(super) fn topics(input: &Input<'_>, image: &Image) -> Option<Topics> {
@@ -23,19 +23,19 @@ pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diag
     for (index, Topic { name, .. }) in declared.topics.iter().enumerate() {
         let field = format!("topics[{index}].name");
         if !names.insert(name) {
-            let error = input.invalid(&field, say!("the topic `{}` stands twice in `topics`", name));
+            let error = input.invalid(&field, msg!("the topic `{}` stands twice in `topics`", name));
             diagnostics.push(error.help("take one of them out"));
         }
         if let Some(reserved_by) = reserved_by(cluster, name) {
-            let error = input.invalid(&field, say!("RocketMQ uses the topic `{}` itself", name));
-            let note = say!("it makes a topic with the name of each {}", reserved_by);
+            let error = input.invalid(&field, msg!("RocketMQ uses the topic `{}` itself", name));
+            let note = msg!("it makes a topic with the name of each {}", reserved_by);
             diagnostics.push(error.note(note).help("take another name"));
         }
     }
     check_rules(input, cluster, &declared.topics, diagnostics);
     names.clear();
     for (index, group) in declared.groups.iter().enumerate().filter(|(_, group)| !names.insert(&group.name)) {
-        let message = say!("the consumer group `{}` stands twice in `groups`", group.name);
+        let message = msg!("the consumer group `{}` stands twice in `groups`", group.name);
         diagnostics.push(input.invalid(&format!("groups[{index}].name"), message).help("take one of them out"));
     }
 }
@@ -48,11 +48,11 @@ fn check_rules(input: &Input<'_>, cluster: &Cluster, topics: &[Topic], diagnosti
     for (user, (rule_index, rule)) in rules.filter(|(_, (_, rule))| !topics.is_empty() && !is_known(&rule.topic)) {
         let suggestion = nearest(&rule.topic, topics.iter().map(|topic| topic.name.as_str()));
         let help = match suggestion {
-            Some(suggestion) => say!("did you mean `{}`?", suggestion),
+            Some(suggestion) => msg!("did you mean `{}`?", suggestion),
             None => "add it to `topics`; if somebody else makes it, leave the rule as it is".into(),
         };
         let field = input.fact(&format!("acl.users[{user}].rules[{rule_index}].topic"), ());
-        let message = say!("a rule is for the topic `{}`, which is not in `topics`", rule.topic);
+        let message = msg!("a rule is for the topic `{}`, which is not in `topics`", rule.topic);
         diagnostics.push(field.warning(code::CONTRADICTION, message).help(help));
     }
 }

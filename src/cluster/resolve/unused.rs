@@ -2,7 +2,7 @@
 
 use super::Input;
 use crate::cluster::{Advertised, Cluster, Metrics};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType, Values};
 
 /// Reports each key that has no effect, and the setting that causes this.
@@ -29,7 +29,7 @@ impl UnusedKeys<'_> {
     fn report(&mut self, fields: &[&str], reason: &str) {
         let loaded = self.input.loaded;
         for field in fields.iter().filter(|field| loaded.is_set(field)) {
-            let info = Diagnostic::info(code::IGNORED_KEY, say!("`{}` has no effect", field));
+            let info = Diagnostic::info(code::IGNORED_KEY, msg!("`{}` has no effect", field));
             let info = info.at(loaded.key_location(field).or(loaded.location(field))).path(*field).note(reason);
             self.diagnostics.push(info.help("take it out, or change what makes it ineffective"));
         }
@@ -49,11 +49,11 @@ impl UnusedKeys<'_> {
         let Values { external, console, proxy, broker, nodes, .. } = self.values;
         let has = |kind| (console.enabled && console.service == kind) || (proxy.enabled && proxy.service == kind);
         let no_balancer = external.r#type != Exposure::LoadBalancer && !has(ServiceType::LoadBalancer);
-        let has_no_node_ports = !external.r#type.leads_to_nodes() && !has(ServiceType::NodePort);
-        if !external.r#type.is_open() {
+        let has_no_node_ports = !external.r#type.uses_node_addresses() && !has(ServiceType::NodePort);
+        if !external.r#type.is_exposed() {
             self.report(&["broker.groupPortStride"], "with `external.type: none` every broker listens on one port");
         }
-        if !external.r#type.numbers_members() {
+        if !external.r#type.has_port_per_replica() {
             self.report(
                 &["broker.portStep"],
                 "the members of a group listen on one port, each at an address of its own",

@@ -2,16 +2,18 @@
 
 use std::ops::Range;
 
-use super::{Text, is_group, is_name};
+use super::{TextKind, is_secret_name, is_secret_reference_key};
 
 const QUOTES: [char; 3] = ['\\', '"', '\''];
 const WHITESPACE: [char; 2] = [' ', '\t'];
 
 /// Returns the range of the value after `word`, if `word` is the key of a secret.
-pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: Text) -> Option<Range<usize>> {
+pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: TextKind) -> Option<Range<usize>> {
     let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
     let value = value_after_key(name, rest, kind)?;
-    if !(is_name(name) || kind == Text::Lines && name == "value") || is_group(name) && is_collection(value) {
+    if !(is_secret_name(name) || kind == TextKind::Lines && name == "value")
+        || is_secret_reference_key(name) && is_collection(value)
+    {
         return None;
     }
     let start = text.len() - value.len();
@@ -20,7 +22,7 @@ pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: Text) -> Option
         Some(quote) => start + opening + 1..closing_quote(text, start + opening + 1, opening, quote),
         None => start..end_of_block(text, word.start, start),
     };
-    let is_public = !is_name(name) && text.get(secret.clone()).is_some_and(is_jvm_options);
+    let is_public = !is_secret_name(name) && text.get(secret.clone()).is_some_and(is_jvm_options);
     (!is_public).then_some(secret)
 }
 
@@ -36,14 +38,14 @@ fn is_jvm_options(value: &str) -> bool {
 }
 
 /// Returns the text from the start of a key's value, or `None` if no value follows the key.
-fn value_after_key<'a>(name: &str, rest: &'a str, kind: Text) -> Option<&'a str> {
+fn value_after_key<'a>(name: &str, rest: &'a str, kind: TextKind) -> Option<&'a str> {
     let after = rest.trim_start_matches(QUOTES);
     let next = after.trim_start_matches(WHITESPACE);
     if let Some(value) = next.strip_prefix([':', '=']) {
         return Some(value.trim_start_matches(WHITESPACE));
     }
     if !name.starts_with('-') {
-        return Some(next).filter(|next| kind == Text::Lines && name != "value" && next.len() < after.len());
+        return Some(next).filter(|next| kind == TextKind::Lines && name != "value" && next.len() < after.len());
     }
     // The argument of a command-line option may be a separate list item.
     let next = after.trim_start_matches([' ', '\t', '\r', '\n', ',']);

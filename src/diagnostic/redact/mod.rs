@@ -57,7 +57,7 @@ const REFERENCE_SUFFIXES: [&str; 11] = [
 
 /// The kind of text to search, which determines the syntax that is recognised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Text {
+pub enum TextKind {
     /// A single value. A key must be followed by `:` or `=`, unless it is a command-line option.
     Value,
     /// Lines of a file. Whitespace also separates a key from its value, and every `value:` field counts as secret.
@@ -65,7 +65,7 @@ pub enum Text {
 }
 
 /// Returns true if the name of a key, variable or option suggests that its value is secret.
-pub fn is_name(name: &str) -> bool {
+pub fn is_secret_name(name: &str) -> bool {
     let normalized = normalize(name);
     let last = name.rsplit(['_', '-', '.']).next().unwrap_or_default();
     SECRET_LAST_SEGMENTS.iter().any(|word| last.eq_ignore_ascii_case(word))
@@ -74,7 +74,7 @@ pub fn is_name(name: &str) -> bool {
 }
 
 /// Returns true if a mapping under this key is not itself secret, such as `secret: {secretName: a}` in a volume.
-pub fn is_group(name: &str) -> bool {
+pub fn is_secret_reference_key(name: &str) -> bool {
     let normalized = normalize(name);
     ["secret", "secrets", "token", "tokens"].iter().any(|end| normalized.ends_with(end))
 }
@@ -84,7 +84,7 @@ fn normalize(name: &str) -> String {
 }
 
 /// Returns the byte ranges of all secrets in a text, in order.
-pub fn places(text: &str, kind: Text) -> Vec<Range<usize>> {
+pub fn find_secrets(text: &str, kind: TextKind) -> Vec<Range<usize>> {
     let mut secrets = Vec::new();
     let mut from = 0;
     while let Some(word) = next_word(text, from) {
@@ -107,12 +107,12 @@ fn next_word(text: &str, from: usize) -> Option<Range<usize>> {
 }
 
 /// Replaces each secret in a text with [`MASK`].
-pub fn hide(text: &str, kind: Text) -> String {
+pub fn hide(text: &str, kind: TextKind) -> String {
     // In invalid JSON the end of a value is unknown, so everything after the first secret is dropped.
     let is_broken = text.trim_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_err();
     let mut masked = String::new();
     let mut from = 0;
-    for secret in places(text, kind) {
+    for secret in find_secrets(text, kind) {
         masked.push_str(text.get(from..secret.start).unwrap_or_default());
         masked.push_str(MASK);
         from = secret.end;
@@ -129,7 +129,7 @@ pub fn hide_in_quotes(message: &str) -> String {
         return message.to_owned();
     }
     let parts = message.split('`').enumerate();
-    let masked = parts.map(|(at, part)| if at % 2 == 0 { part.to_owned() } else { hide(part, Text::Value) });
+    let masked = parts.map(|(at, part)| if at % 2 == 0 { part.to_owned() } else { hide(part, TextKind::Value) });
     masked.collect::<Vec<_>>().join("`")
 }
 

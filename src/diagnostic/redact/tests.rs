@@ -12,7 +12,7 @@ fn secret_names_are_recognised() {
         "Authorization",
         "stringData",
     ] {
-        assert!(is_name(name), "{name}");
+        assert!(is_secret_name(name), "{name}");
     }
     for name in [
         "flushDiskType",
@@ -26,7 +26,7 @@ fn secret_names_are_recognised() {
         "authorizationEnabled",
         "compass",
     ] {
-        assert!(!is_name(name), "{name}");
+        assert!(!is_secret_name(name), "{name}");
     }
 }
 
@@ -66,8 +66,8 @@ fn secrets_are_found_in_values() {
         ("id AKIAIOSFODNN7EXAMPLE x", "id ******** x"),
         ("a eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.abc-_x", "a ********"),
     ] {
-        assert_eq!(hide(text, Text::Value), want);
-        assert_eq!(hide(want, Text::Value), want, "it is hidden once");
+        assert_eq!(hide(text, TextKind::Value), want);
+        assert_eq!(hide(want, TextKind::Value), want, "it is hidden once");
     }
 }
 
@@ -91,7 +91,7 @@ fn ordinary_settings_stay_readable() {
         "password=",
         "eyJ",
     ] {
-        assert_eq!(hide(text, Text::Value), text);
+        assert_eq!(hide(text, TextKind::Value), text);
     }
 }
 
@@ -113,7 +113,7 @@ fn file_lines_use_stricter_rules() {
         ("values: 1", "values: 1"),
         ("console:\n  auth:\n    existingSecret: a", "console:\n  auth:\n    existingSecret: a"),
     ] {
-        assert_eq!(hide(text, Text::Lines), want);
+        assert_eq!(hide(text, TextKind::Lines), want);
     }
 }
 

@@ -10,7 +10,7 @@ const COMMANDS: &str = "bash cat cd cp echo exec export java mqadmin mqbroker mq
                         nohup sed sh sleep tail broker controller namesrv proxy true false null";
 
 /// Decides which words of free text may be shown.
-pub(crate) struct Words<'a> {
+pub(crate) struct WordFilter<'a> {
     /// Words that the output already shows elsewhere, or that `rmq` generated.
     pub(crate) public: Vec<&'a str>,
     /// Matches the config keys whose values are not secret.
@@ -27,7 +27,7 @@ enum Context {
     Setting,
 }
 
-impl Words<'_> {
+impl WordFilter<'_> {
     /// Returns a text with a mask in place of the words that may be secret.
     pub(crate) fn hide(&self, text: &str) -> String {
         let (mut shown, mut end) = (String::new(), 0);

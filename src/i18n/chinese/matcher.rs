@@ -10,8 +10,8 @@ const MAX_DEPTH: usize = 4;
 
 /// Translates formatted English text; `None` if no template matches it.
 ///
-/// Prefer [`super::said_in_chinese`] if you have the message with its template.
-pub fn sentence(english: &str) -> Option<String> {
+/// Prefer [`super::translate`] if you have the message with its template.
+pub fn translate_formatted(english: &str) -> Option<String> {
     // The post-render report joins the notes about a config file as "line 1: …, line 2: …".
     let notes = english.split(", line ").enumerate().map(|(index, note)| match index {
         0 => match_tables(&TABLES, note, MAX_DEPTH),

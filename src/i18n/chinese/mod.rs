@@ -18,10 +18,10 @@ mod matcher;
 use std::sync::LazyLock;
 
 use crate::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Gap, Sentence};
-pub use matcher::sentence;
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, MessageArg};
 #[cfg(feature = "cli")]
 pub(crate) use matcher::translate_clap;
+pub use matcher::translate_formatted;
 
 const CLAP: &str = include_str!("clap.txt");
 
@@ -48,7 +48,7 @@ static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
 });
 
 /// Translates diagnostics. A text that is not in the catalogue stays in English.
-pub fn findings(diagnostics: &Diagnostics) -> Diagnostics {
+pub fn translate_diagnostics(diagnostics: &Diagnostics) -> Diagnostics {
     diagnostics.iter().cloned().map(translate_diagnostic).collect()
 }
 
@@ -58,7 +58,7 @@ fn translate_diagnostic(mut diagnostic: Diagnostic) -> Diagnostic {
     for text in texts.chain(diagnostic.labels.iter_mut().map(|label| &mut label.text)) {
         // The fields are public, so a text may have been set without a message.
         let message = messages.iter().find(|message| message.as_str() == text.as_str());
-        if let Some(chinese) = message.map_or_else(|| sentence(text), translate_or_match) {
+        if let Some(chinese) = message.map_or_else(|| translate_formatted(text), translate_or_match) {
             *text = chinese;
         }
     }
@@ -68,24 +68,24 @@ fn translate_diagnostic(mut diagnostic: Diagnostic) -> Diagnostic {
 /// Translates a message of a diagnostic. Falls back to the matcher for a message that has lost its template.
 ///
 /// That happens if a library user builds it from a formatted string, or if a masked secret spans two arguments.
-pub(crate) fn translate_or_match(message: &Sentence) -> Option<String> {
-    said_in_chinese(message).or_else(|| sentence(message))
+pub(crate) fn translate_or_match(message: &Message) -> Option<String> {
+    translate(message).or_else(|| translate_formatted(message))
 }
 
 /// Translates a message; `None` if its template is not in the catalogue.
 ///
 /// An argument is translated only if it is a message or a catalogue entry itself, and is not between backticks.
-pub fn said_in_chinese(message: &Sentence) -> Option<String> {
-    let args = message.gaps().iter().map(|arg| match arg {
-        Gap::Sentence(inner) => said_in_chinese(inner).unwrap_or_else(|| inner.to_string()),
-        Gap::Text(text) => text.clone(),
+pub fn translate(message: &Message) -> Option<String> {
+    let args = message.args().iter().map(|arg| match arg {
+        MessageArg::Sentence(inner) => translate(inner).unwrap_or_else(|| inner.to_string()),
+        MessageArg::Text(text) => text.clone(),
     });
     let args: Vec<String> = args.collect();
     Some(substitute(lookup(message.template())?, &args, |arg| lookup(arg).map(str::to_owned)))
 }
 
 /// Returns the Chinese description of a code in the ranges 0xx and 1xx.
-pub fn meaning(code: Code) -> Option<&'static str> {
+pub fn code_description(code: Code) -> Option<&'static str> {
     let (_, description) = INPUT_CODES.iter().chain(MANIFEST_CODES).find(|(known, _)| known.number == code.number)?;
     entries(CODES).find(|(english, _)| *english == description.trim()).map(|(_, chinese)| chinese)
 }

@@ -8,7 +8,7 @@ use crate::yaml::{self, Node};
 const SOURCE: &str = "# Source: ";
 
 /// Returns the range of the first `# Source:` line if the input has no objects, as when a whole template is disabled.
-pub fn switched_off(text: &str) -> Option<Range<usize>> {
+pub fn disabled_template_comment(text: &str) -> Option<Range<usize>> {
     if !is_empty(text.as_bytes()) {
         return None;
     }
@@ -31,7 +31,7 @@ impl Origin {
     pub const FILENAME: &'static str = "postrenderer.helm.sh/postrender-filename";
 
     /// Reads the origin from a document's leading comments and its annotations.
-    pub fn of(document: &Document<'_>, node: &Node) -> Self {
+    pub fn from_document(document: &Document<'_>, node: &Node) -> Self {
         let is_header = |line: &&str| line.is_empty() || line.starts_with('#') || line.starts_with("---");
         // Split at every line break that Kubernetes recognizes. Otherwise the rest would become keys in the output.
         let comments = document.content().split(yaml::is_break).take_while(is_header);
@@ -64,7 +64,7 @@ mod tests {
             let text = format!("# Source: a/b.yaml{line_break}kind: A\n# Source: c\n");
             let source = Sources::new().add("", "");
             let documents = split(source, &text).unwrap();
-            let origin = Origin::of(&documents[0], &documents[0].read().unwrap());
+            let origin = Origin::from_document(&documents[0], &documents[0].read().unwrap());
             assert_eq!(origin.source.as_deref(), Some("a/b.yaml"), "{line_break:?}");
         }
     }

@@ -1,9 +1,9 @@
 //! Finds objects that were concatenated without a `---` line. Kubernetes keeps only the last of two equal keys, so it
 //! silently drops the first object.
 
-use super::{Document, is_passable, split};
+use super::{Document, can_pass_through, split};
 use crate::diagnostic::source::{Location, SourceId, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 
 /// Returns a diagnostic for each document with several objects. It is only a warning if none relates to RocketMQ.
 pub(super) fn diagnostics(source: SourceId, text: &str) -> Diagnostics {
@@ -24,12 +24,12 @@ fn check_document(document: &Document<'_>) -> Option<Diagnostic> {
     };
     repeated("kind:")?;
     let (first, second) = repeated("apiVersion:").filter(|_| repeated("metadata:").or(repeated("items:")).is_some())?;
-    let severity = if is_passable(content) { Severity::Warning } else { Severity::Error };
-    let message = say!("two objects have no `---` between them: Kubernetes and `rmq` would read only the last");
+    let severity = if can_pass_through(content) { Severity::Warning } else { Severity::Error };
+    let message = msg!("two objects have no `---` between them: Kubernetes and `rmq` would read only the last");
     let diagnostic = Diagnostic::new(severity, code::DUPLICATE_KEY, message).at(second);
     Some(
         diagnostic
-            .label(first, say!("the first object"))
-            .help(say!("insert a line with `---` before the second object")),
+            .label(first, msg!("the first object"))
+            .help(msg!("insert a line with `---` before the second object")),
     )
 }

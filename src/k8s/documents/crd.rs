@@ -11,7 +11,7 @@ const POD_SPEC_FIELDS: [&str; 3] = ["containers", "jobTemplate", "template"];
 /// Returns true if the document is certainly just a `CustomResourceDefinition`, regardless of the strings in it.
 ///
 /// Only the conventional block layout is recognized, in which every field of the first two levels starts a line.
-pub fn is_definition(document: &str) -> bool {
+pub fn is_crd(document: &str) -> bool {
     let Some(kind) = memmem::find(document.as_bytes(), KIND.as_bytes()) else { return false };
     let starts_line = document.get(..kind).is_some_and(|before| before.is_empty() || before.ends_with('\n'));
     let mut start = 0;
@@ -69,9 +69,9 @@ mod tests {
 
     #[test]
     fn only_unambiguous_crds_are_recognized() {
-        assert!(is_definition(CRD));
-        assert!(is_definition(&CRD.replace('\n', "\r\n")));
-        assert!(is_definition(CRD.trim_end()));
+        assert!(is_crd(CRD));
+        assert!(is_crd(&CRD.replace('\n', "\r\n")));
+        assert!(is_crd(CRD.trim_end()));
         for (from, to) in [
             ("kind: CustomResourceDefinition", "kind: ConfigMap"),
             ("kind: CustomResourceDefinition", "kind: ConfigMap\ndata:\n  a: |\n    kind: CustomResourceDefinition"),
@@ -92,7 +92,7 @@ mod tests {
             ("metadata:\n", "items:\n- kind: Pod\nmetadata:\n"),
         ] {
             let changed = CRD.replacen(from, to, 1);
-            assert!(changed != CRD && !is_definition(&changed), "{changed}");
+            assert!(changed != CRD && !is_crd(&changed), "{changed}");
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::yaml::{self, Duplicates, Node, write};
 
 /// A document with the text edits that apply a set of changes to it.
 #[derive(Clone, Debug)]
-pub struct Written<'a> {
+pub struct EditedDocument<'a> {
     /// Why the document was reserialized, or `None` if it was edited in place. Reserializing drops all comments except
     /// the leading ones.
     pub anew: Option<edit::CannotEdit>,
@@ -18,7 +18,7 @@ pub struct Written<'a> {
     document: Document<'a>,
 }
 
-impl Written<'_> {
+impl EditedDocument<'_> {
     /// Returns the edited content, without the preceding separator line.
     pub fn content(&self) -> String {
         edit::apply(self.document.content(), &self.edits)
@@ -54,7 +54,11 @@ impl fmt::Display for CannotWrite {
 /// # Errors
 ///
 /// Fails if a change has an invalid path, or if the document can be neither edited nor safely reserialized.
-pub fn rewrite<'a>(document: &Document<'a>, before: &Node, changes: &[Change]) -> Result<Written<'a>, CannotWrite> {
+pub fn rewrite<'a>(
+    document: &Document<'a>,
+    before: &Node,
+    changes: &[Change],
+) -> Result<EditedDocument<'a>, CannotWrite> {
     let mut planned = before.clone();
     changes.iter().try_for_each(|change| change.apply(&mut planned)).map_err(|_| CannotWrite::NotReadBack)?;
     let text = document.content();
@@ -62,7 +66,7 @@ pub fn rewrite<'a>(document: &Document<'a>, before: &Node, changes: &[Change]) -
         Ok(edits) => (edits, None),
         Err(reason) => (vec![(0..text.len(), reserialize(document, &planned)?)], Some(reason)),
     };
-    Ok(Written { anew, edits, document: *document })
+    Ok(EditedDocument { anew, edits, document: *document })
 }
 
 fn reserialize(document: &Document<'_>, planned: &Node) -> Result<String, CannotWrite> {

@@ -7,7 +7,7 @@
 
 use std::borrow::Cow;
 
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The character encoding of an input.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -51,13 +51,13 @@ impl Encoding {
 
     /// Returns the encoding for lines that are embedded in other output, such as a diff: no UTF-16, no byte order mark.
     #[must_use]
-    pub fn of_lines(self) -> Self {
+    pub fn for_embedded_lines(self) -> Self {
         let charset = if self.charset == Charset::Unknown { Charset::Unknown } else { Charset::Utf8 };
         Self { charset, has_bom: false }
     }
 
     /// Returns the byte order mark, which is empty if the input had none.
-    pub fn mark(self) -> &'static [u8] {
+    pub fn bom(self) -> &'static [u8] {
         match self.charset {
             _ if !self.has_bom => b"",
             Charset::Utf8 | Charset::Unknown => b"\xef\xbb\xbf",
@@ -93,7 +93,7 @@ impl Encoding {
 /// `NOT_UTF8` with the position.
 pub fn decode(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), Diagnostics> {
     let encoding = Encoding::detect(&bytes);
-    bytes.drain(..encoding.mark().len());
+    bytes.drain(..encoding.bom().len());
     let text = match encoding.charset {
         Charset::Utf16Le => from_utf16(name, &bytes, u16::from_le_bytes),
         Charset::Utf16Be => from_utf16(name, &bytes, u16::from_be_bytes),
@@ -121,7 +121,7 @@ pub fn decode_any(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), 
     if encoding.charset != Charset::Utf8 || std::str::from_utf8(&bytes).is_ok() || !bytes.iter().all(is_text) {
         return decode(name, bytes);
     }
-    bytes.drain(..encoding.mark().len());
+    bytes.drain(..encoding.bom().len());
     let mut text = String::with_capacity(bytes.len() * 2);
     for chunk in bytes.utf8_chunks() {
         for character in chunk.valid().chars() {
@@ -158,7 +158,7 @@ fn find_embedded_utf16(text: &str) -> Option<usize> {
 /// Converts input in any supported encoding to bytes that can be searched for ASCII strings.
 pub fn searchable(bytes: &[u8]) -> Cow<'_, [u8]> {
     let encoding = Encoding::detect(bytes);
-    let (units, _) = bytes.get(encoding.mark().len()..).unwrap_or_default().as_chunks();
+    let (units, _) = bytes.get(encoding.bom().len()..).unwrap_or_default().as_chunks();
     let ascii = |high: u8, low: u8| if high == 0 && low.is_ascii() { low } else { 0xff };
     without_nul(match encoding.charset {
         Charset::Utf8 | Charset::Unknown => bytes.into(),
@@ -176,7 +176,7 @@ fn without_nul(bytes: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
 }
 
 /// Returns true if the character is the placeholder for an undecodable byte.
-pub fn is_stand_in(character: char) -> bool {
+pub fn is_byte_placeholder(character: char) -> bool {
     placeholder_byte(character).is_some()
 }
 
@@ -221,7 +221,7 @@ fn encoding_help(bytes: &[u8]) -> &'static str {
 fn decode_error(name: &str, valid_prefix: &str, encoding: &str, help: &str) -> Diagnostics {
     let line = valid_prefix.matches('\n').count() + 1;
     let column = valid_prefix.rsplit('\n').next().unwrap_or_default().chars().count() + 1;
-    let message = say!("the bytes at {} are not {}", format!("{name}:{line}:{column}"), encoding);
+    let message = msg!("the bytes at {} are not {}", format!("{name}:{line}:{column}"), encoding);
     Diagnostic::error(code::NOT_UTF8, message).help(help).into()
 }
 
@@ -235,7 +235,7 @@ mod tests {
         // Output is encoded in chunks, so encode two halves separately.
         let middle = text.char_indices().nth(text.chars().count() / 2).map_or(0, |(at, _)| at);
         let (start, end) = text.split_at(middle);
-        Some([encoding.mark(), &encoding.encode(start), &encoding.encode(end)].concat())
+        Some([encoding.bom(), &encoding.encode(start), &encoding.encode(end)].concat())
     }
 
     proptest! {

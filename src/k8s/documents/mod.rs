@@ -17,17 +17,17 @@ mod resource_list;
 mod stream;
 mod terminal;
 
-pub use chart::{Origin, switched_off};
-pub use crd::is_definition;
-pub use edit::{CannotWrite, Written, rewrite};
-pub use encoding::{Encoding, decode, decode_any, is_stand_in, searchable, utf8};
+pub use chart::{Origin, disabled_template_comment};
+pub use crd::is_crd;
+pub use edit::{CannotWrite, EditedDocument, rewrite};
+pub use encoding::{Encoding, decode, decode_any, is_byte_placeholder, searchable, utf8};
 pub use object::{Identity, Object, objects};
 pub use pasted::add_pasted;
 #[cfg(feature = "cli")]
-pub(crate) use pasted::{Pasted, pasted_errors};
-pub use prefilter::{has_settings, is_foreign, is_passable};
+pub(crate) use pasted::{CleanedText, pasted_errors};
+pub use prefilter::{can_pass_through, is_unrelated, may_contain_config_file};
 pub use resource_list::{
-    File, ResourceList, file, is_bookkeeping, is_local, resource_list, resource_list_of, with_results,
+    File, ResourceList, file, is_internal_annotation, is_local_config, resource_list, resource_list_of, with_results,
 };
 pub(crate) use stream::is_manifest;
 pub use stream::{Document, is_empty, is_without_objects, split};

@@ -45,7 +45,7 @@ pub fn objects(document: &Node) -> Vec<Object<'_>> {
                 stack.extend(items.map(|(index, item)| (item, path.clone().key("items").index(index))));
             }
             None if node.as_mapping().is_some() => {
-                objects.push(Object { identity: Identity::of(node), path, node });
+                objects.push(Object { identity: Identity::from_object(node), path, node });
             }
             None => {}
         }
@@ -55,7 +55,7 @@ pub fn objects(document: &Node) -> Vec<Object<'_>> {
 
 impl Identity {
     /// Reads the identity of an object.
-    pub fn of(object: &Node) -> Self {
+    pub fn from_object(object: &Node) -> Self {
         let metadata = object.get("metadata");
         let text = |node: Option<&Node>| node.and_then(Node::as_str).map(str::to_owned);
         Self {

@@ -9,20 +9,20 @@ use serde::de::IgnoredAny;
 use super::concatenated;
 use super::terminal::{self, Line, Unusable};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, Severity, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Severity, code, msg};
 
 /// Adds a text to the sources with any terminal output removed, and reports what was removed.
 ///
 /// # Diagnostics
 /// `PASTED_TEXT`; `DUPLICATE_KEY` for objects without a `---` between them.
 pub fn add_pasted(sources: &mut Sources, name: impl Into<String>, text: String) -> (SourceId, Diagnostics) {
-    Pasted::new(text).add(sources, name)
+    CleanedText::new(text).add(sources, name)
 }
 
 /// Returns the terminal output in a text as errors, for commands that return their input and so cannot clean it.
 #[cfg(feature = "cli")]
 pub(crate) fn pasted_errors(sources: &Sources, source: SourceId) -> Diagnostics {
-    let Pasted { notices, .. } = Pasted::new(sources.text(source).to_owned());
+    let CleanedText { notices, .. } = CleanedText::new(sources.text(source).to_owned());
     let error = |(range, notice): &(Range<usize>, Notice)| Diagnostic {
         severity: Severity::Error,
         ..notice.diagnostic(source, range)
@@ -31,7 +31,7 @@ pub(crate) fn pasted_errors(sources: &Sources, source: SourceId) -> Diagnostics 
 }
 
 /// A cleaned text, with the first line of each kind that was removed from it.
-pub(crate) struct Pasted {
+pub(crate) struct CleanedText {
     pub(crate) text: String,
     notices: Vec<(Range<usize>, Notice)>,
 }
@@ -45,7 +45,7 @@ enum Notice {
     Colours,
 }
 
-impl Pasted {
+impl CleanedText {
     pub(crate) fn new(text: String) -> Self {
         let mut pasted = Self { text, notices: Vec::new() };
         pasted.convert_carriage_returns();
@@ -163,46 +163,46 @@ impl Notice {
     }
 
     /// Returns the message and the help.
-    fn messages(self) -> [Sentence; 2] {
+    fn messages(self) -> [Message; 2] {
         match self {
             Self::Line(Line::Prompt) => [
-                say!("this line is a shell prompt or command, not part of the file"),
-                say!("remove the lines that were copied from the terminal"),
+                msg!("this line is a shell prompt or command, not part of the file"),
+                msg!("remove the lines that were copied from the terminal"),
             ],
             Self::Line(Line::Message) => [
-                say!("this line is a warning or log message of a tool, not part of the file"),
-                say!("remove the line, or capture the output without `2>&1`"),
+                msg!("this line is a warning or log message of a tool, not part of the file"),
+                msg!("remove the line, or capture the output without `2>&1`"),
             ],
             Self::Line(Line::Failure) => [
-                say!("this line is an error message of kubectl or Helm, so the input may be incomplete"),
-                say!("fix the command that wrote the input, and run it again"),
+                msg!("this line is an error message of kubectl or Helm, so the input may be incomplete"),
+                msg!("fix the command that wrote the input, and run it again"),
             ],
             Self::Line(Line::HelmSection) => [
-                say!("this is Helm's report about a release: its headings, status and notes are not YAML"),
-                say!("`helm template`, `helm get manifest` and `helm get values -o yaml` print plain YAML"),
+                msg!("this is Helm's report about a release: its headings, status and notes are not YAML"),
+                msg!("`helm template`, `helm get manifest` and `helm get values -o yaml` print plain YAML"),
             ],
             Self::Unusable(Unusable::Listing) => [
-                say!("this is a table or description from kubectl, not manifests"),
-                say!("run `kubectl get` with `-o yaml`"),
+                msg!("this is a table or description from kubectl, not manifests"),
+                msg!("run `kubectl get` with `-o yaml`"),
             ],
             Self::Unusable(Unusable::QuotedFile) => {
-                [say!("this is a whole file in one JSON string"), say!("print it without quotes, as `jq -r` does")]
+                [msg!("this is a whole file in one JSON string"), msg!("print it without quotes, as `jq -r` does")]
             }
             Self::Unusable(Unusable::BareList) => [
-                say!("this is a YAML list of objects, which kubectl does not accept"),
-                say!("put a line with `items:` above it, or pass the whole output of `kubectl get -o yaml`"),
+                msg!("this is a YAML list of objects, which kubectl does not accept"),
+                msg!("put a line with `items:` above it, or pass the whole output of `kubectl get -o yaml`"),
             ],
             Self::JsonArray => [
-                say!("this is a JSON array of objects, which kubectl does not accept"),
-                say!("write one object after another, as `jq '.items[]'` does"),
+                msg!("this is a JSON array of objects, which kubectl does not accept"),
+                msg!("write one object after another, as `jq '.items[]'` does"),
             ],
             Self::CarriageReturns => [
-                say!("the lines end in CR only: kubectl ignores this `---` and every document after it"),
-                say!("save the file with LF or CRLF line ends"),
+                msg!("the lines end in CR only: kubectl ignores this `---` and every document after it"),
+                msg!("save the file with LF or CRLF line ends"),
             ],
             Self::Colours => [
-                say!("the text contains terminal colour codes"),
-                say!("write it again without colours, for example with `jq -M` or `yq -M`"),
+                msg!("the text contains terminal colour codes"),
+                msg!("write it again without colours, for example with `jq -M` or `yq -M`"),
             ],
         }
     }

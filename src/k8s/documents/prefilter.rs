@@ -23,7 +23,7 @@ const CHUNK_SIZE: usize = 128 << 10;
 const SCRIPTS: [&[u8]; 4] = [b"namesrv", b"broker", b"controller", b"proxy"];
 
 /// Returns true if no document of the input can relate to RocketMQ, however its YAML is written.
-pub fn is_foreign(stream: &[u8]) -> bool {
+pub fn is_unrelated(stream: &[u8]) -> bool {
     let finders = KEYWORDS.map(memmem::Finder::new);
     let group = memmem::Finder::new(resource_list::GROUP);
     // A kustomize `ResourceList` may carry a function config that applies to unrelated objects.
@@ -67,7 +67,7 @@ const CONFIG_KEY_FRAGMENTS: [&str; 23] = [
 ];
 
 /// Returns true if the input may contain a RocketMQ config file under any name.
-pub fn has_settings(stream: &[u8]) -> bool {
+pub fn may_contain_config_file(stream: &[u8]) -> bool {
     let finders = CONFIG_KEY_FRAGMENTS.map(memmem::Finder::new);
     chunks(stream.len()).any(|chunk| {
         let bytes = stream.get(chunk).unwrap_or_default();
@@ -84,9 +84,9 @@ fn chunks(length: usize) -> impl Iterator<Item = Range<usize>> {
 /// Returns true if nothing in an unparsable document looks like RocketMQ, so it may be passed through unchanged.
 ///
 /// Comments are ignored, because Helm's `# Source:` comment contains the chart name.
-pub fn is_passable(document: &str) -> bool {
+pub fn can_pass_through(document: &str) -> bool {
     let lines = document.split_inclusive(yaml::is_break).map(|line| if line.starts_with('#') { "#\n" } else { line });
-    is_foreign(lines.collect::<String>().as_bytes())
+    is_unrelated(lines.collect::<String>().as_bytes())
 }
 
 /// The input bytes, with methods that inspect the context of a candidate match.
@@ -211,7 +211,7 @@ mod tests {
             "kind: RocketMQCluster",
             "\\",
         ] {
-            assert!(!is_foreign(text.as_bytes()), "{text:?}");
+            assert!(!is_unrelated(text.as_bytes()), "{text:?}");
         }
     }
 
@@ -220,10 +220,10 @@ mod tests {
         for keyword in ["/mqbroker", "brokerClusterName", "\\x6d"] {
             for before in CHUNK_SIZE - MAX_KEYWORD_LEN..=CHUNK_SIZE + 1 {
                 let text = "a".repeat(before) + keyword + &"a".repeat(9);
-                assert!(!is_foreign(text.as_bytes()), "{keyword} at {before}");
+                assert!(!is_unrelated(text.as_bytes()), "{keyword} at {before}");
             }
         }
-        assert!(is_foreign(("a".repeat(CHUNK_SIZE - 1) + "\\\"" + &"a".repeat(CHUNK_SIZE)).as_bytes()));
+        assert!(is_unrelated(("a".repeat(CHUNK_SIZE - 1) + "\\\"" + &"a".repeat(CHUNK_SIZE)).as_bytes()));
     }
 
     #[test]
@@ -246,8 +246,8 @@ mod tests {
             "run: |\n  curl \\\n    --silent $(cat a)\n",
             "long: \"a line\\\n  \\ that goes on\"",
         ] {
-            assert!(is_foreign(text.as_bytes()), "{text:?}");
+            assert!(is_unrelated(text.as_bytes()), "{text:?}");
         }
-        assert!(is_foreign(&[0xff, 0xfe, b'a']));
+        assert!(is_unrelated(&[0xff, 0xfe, b'a']));
     }
 }

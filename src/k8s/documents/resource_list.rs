@@ -63,7 +63,7 @@ pub fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'
             return None;
         }
     }
-    only_list.filter(|list| Identity::of(&list.node).is_kind(GROUP, KIND))
+    only_list.filter(|list| Identity::from_object(&list.node).is_kind(GROUP, KIND))
 }
 
 /// Returns the input with the list's `results` set, or `None` if it is not a `ResourceList` or cannot be edited.
@@ -74,7 +74,7 @@ pub fn with_results(stream: &str, results: Node) -> Option<String> {
     let edited = rewrite(&list.document, &list.node, &[change]).ok()?;
     let text = |document: &Document<'_>| {
         let is_list = document.index == list.document.index;
-        if is_list { document.lead().to_owned() + &edited.content() } else { document.whole().to_owned() }
+        if is_list { document.separator().to_owned() + &edited.content() } else { document.full_text().to_owned() }
     };
     Some(documents.iter().map(text).collect())
 }
@@ -91,13 +91,13 @@ impl ResourceList<'_> {
     }
 
     /// Returns the path of the item at `index`.
-    pub fn place(index: usize) -> FieldPath {
+    pub fn item_path(index: usize) -> FieldPath {
         FieldPath::root().key("items").index(index)
     }
 }
 
 /// Returns true if the item is local config, which stays in the list but is never applied.
-pub fn is_local(item: &Node) -> bool {
+pub fn is_local_config(item: &Node) -> bool {
     let is_marked = |(name, expected): &(&str, Option<&str>)| match annotation(item, name) {
         Some(actual) => expected.is_none_or(|expected| expected == actual),
         None => false,
@@ -113,7 +113,7 @@ pub fn file(item: &Node) -> Option<File> {
 }
 
 /// Returns true for an annotation that kustomize or kpt puts on an item for its own use.
-pub fn is_bookkeeping(annotation: &str) -> bool {
+pub fn is_internal_annotation(annotation: &str) -> bool {
     annotation.split_once('/').is_some_and(|(domain, _)| INTERNAL_PREFIXES.contains(&domain))
 }
 
@@ -170,11 +170,11 @@ mod tests {
             (r#""config.kubernetes.io/local-config": "false""#, false),
             (r#""config.kubernetes.io/function": "exec: {}""#, true),
         ] {
-            assert_eq!(is_local(&item(annotations)), want, "{annotations}");
+            assert_eq!(is_local_config(&item(annotations)), want, "{annotations}");
         }
         let old = r#""config.kubernetes.io/path": "a/b.yaml", "config.kubernetes.io/index": "2""#;
         assert_eq!(file(&item(old)), Some(File { path: "a/b.yaml".to_owned(), index: 2 }));
         assert_eq!(file(&item("")), None);
-        assert!(is_bookkeeping("config.k8s.io/id") && !is_bookkeeping("config.k8s.io.example/id"));
+        assert!(is_internal_annotation("config.k8s.io/id") && !is_internal_annotation("config.k8s.io.example/id"));
     }
 }

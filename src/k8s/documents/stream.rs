@@ -96,12 +96,12 @@ impl<'a> Document<'a> {
     }
 
     /// Returns the document's text, including the preceding separator line.
-    pub fn whole(&self) -> &'a str {
+    pub fn full_text(&self) -> &'a str {
         self.slice(self.chunk.whole)
     }
 
     /// Returns the preceding separator line.
-    pub fn lead(&self) -> &'a str {
+    pub fn separator(&self) -> &'a str {
         self.slice(Span { start: self.chunk.whole.start, end: self.chunk.content.start })
     }
 

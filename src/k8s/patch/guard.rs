@@ -1,7 +1,7 @@
 //! Reports patches that change a field that `rmq` derives and depends on.
 
 use super::Patch;
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::view::POD_SPEC;
 use crate::yaml::{FieldPath, Node};
 
@@ -41,7 +41,7 @@ pub(super) fn check(patch: &Patch, before: &Node, after: &Node, subject: &str) -
     let parse_path = |path: &str| path.split('.').fold(FieldPath::root(), FieldPath::key);
     for field_path in IDENTITY.map(parse_path) {
         if differs(before.at(&field_path), after.at(&field_path)) {
-            let message = say!("`{}` changes `{}` of {}", patch.path, field_path, subject);
+            let message = msg!("`{}` changes `{}` of {}", patch.path, field_path, subject);
             let error = Diagnostic::error(code::PATCHED_FACT, message).path(patch.path.clone());
             let location = after.at(&field_path).and_then(|node| node.location).or(patch.location);
             diagnostics.push(
@@ -51,7 +51,7 @@ pub(super) fn check(patch: &Patch, before: &Node, after: &Node, subject: &str) -
     }
     let mut warn = |field_path: &FieldPath, old: Option<&Node>, new: Option<&Node>, help: &str| {
         if differs(old, new) {
-            let message = say!("`{}` changes `{}` of {}, on which other parts rely", patch.path, field_path, subject);
+            let message = msg!("`{}` changes `{}` of {}, on which other parts rely", patch.path, field_path, subject);
             let location = new.and_then(|node| node.location).or(patch.location);
             diagnostics
                 .push(Diagnostic::warning(code::PATCHED_FACT, message).at(location).path(&patch.path).help(help));

@@ -2,7 +2,7 @@
 
 use super::merge::PatchError;
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::yaml::{Entry, Node, Value};
 
 /// The `op` of an operation.
@@ -46,12 +46,12 @@ pub(super) fn read(path: &str, node: &Node, diagnostics: &mut Diagnostics) -> Op
         let field = format!("{path}.{name}");
         match entry {
             None if uses(name) => {
-                let message = say!("`{}` has no `{}`, which `{}` needs", path, name, text("op"));
+                let message = msg!("`{}` has no `{}`, which `{}` needs", path, name, text("op"));
                 let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location);
-                diagnostics.push(error.path(field).help(say!("add `{}`", name)));
+                diagnostics.push(error.path(field).help(msg!("add `{}`", name)));
             }
             Some(entry) if !uses(name) => {
-                let message = say!("`{}` is not used: `{}` has no `{}`", field, text("op"), name);
+                let message = msg!("`{}` is not used: `{}` has no `{}`", field, text("op"), name);
                 let info = Diagnostic::info(code::IGNORED_KEY, message).at(entry.key_location.or(node.location));
                 diagnostics.push(info.path(field).help("leave it out"));
             }
@@ -92,7 +92,7 @@ impl Operation {
             }
             Verb::Test if self.find(object, &self.path)?.is_same(&self.value) => Ok(()),
             Verb::Test => Err(self.error(
-                say!("`{}` holds another value than `test` wants", pointer(&self.path)),
+                msg!("`{}` holds another value than `test` wants", pointer(&self.path)),
                 "look at what `rmq render` prints without the patch",
             )),
         }
@@ -143,12 +143,12 @@ impl Operation {
 
     fn missing(&self, path: &[String]) -> PatchError {
         self.error(
-            say!("there is no `{}`", pointer(path)),
+            msg!("there is no `{}`", pointer(path)),
             "look at what `rmq render` prints without the patch; `add` makes the last step of a path, not those above it",
         )
     }
 
-    fn error(&self, why: impl Into<Sentence>, help: &'static str) -> PatchError {
+    fn error(&self, why: impl Into<Message>, help: &'static str) -> PatchError {
         PatchError { location: self.location, why: why.into(), help }
     }
 }

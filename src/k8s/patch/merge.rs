@@ -1,6 +1,6 @@
 //! JSON merge patches (RFC 7396).
 
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 use crate::diagnostic::source::Location;
 use crate::yaml::{Entry, Mapping, Node, Value};
 
@@ -8,7 +8,7 @@ use crate::yaml::{Entry, Mapping, Node, Value};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct PatchError {
     pub(super) location: Option<Location>,
-    pub(super) why: Sentence,
+    pub(super) why: Message,
     pub(super) help: &'static str,
 }
 

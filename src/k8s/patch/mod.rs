@@ -12,7 +12,7 @@ mod merge;
 mod strategic;
 
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::yaml::Node;
 
 /// One patch.
@@ -50,7 +50,7 @@ pub fn read(list: Option<&Node>) -> Report<Vec<Patch>> {
     let mut diagnostics = Diagnostics::new();
     let items = list.and_then(Node::as_sequence).unwrap_or_default().iter().enumerate();
     let patches = items.map(|(index, item)| read_patch(index, item, &mut diagnostics)).collect();
-    Report::done(patches).after(diagnostics).sound()
+    Report::ok(patches).prepend(diagnostics).fail_on_errors()
 }
 
 fn read_patch(index: usize, item: &Node, diagnostics: &mut Diagnostics) -> Patch {
@@ -75,17 +75,17 @@ fn read_patch(index: usize, item: &Node, diagnostics: &mut Diagnostics) -> Patch
     };
     if patch.target == Target::default() {
         let help = "add `target` with at least one of `kind`, `name` and `component`";
-        diagnostics.push(patch.error(say!("`{}` says nothing about its target", patch.path)).help(help));
+        diagnostics.push(patch.error(msg!("`{}` says nothing about its target", patch.path)).help(help));
     }
     if patch.strategic.is_none() && patch.merge.is_none() && patch.json.is_empty() {
         diagnostics
-            .push(patch.error(say!("`{}` changes nothing", patch.path)).help("add `strategic`, `merge` or `json`"));
+            .push(patch.error(msg!("`{}` changes nothing", patch.path)).help("add `strategic`, `merge` or `json`"));
     }
     patch
 }
 
 impl Patch {
-    fn error(&self, message: Sentence) -> Diagnostic {
+    fn error(&self, message: Message) -> Diagnostic {
         Diagnostic::error(code::INVALID_VALUE, message).at(self.location).path(self.path.clone())
     }
 
@@ -98,7 +98,7 @@ impl Patch {
     pub fn apply(&self, object: &Node, subject: &str) -> Report<Node> {
         Report::from(self.patched(object, subject)).and_then(|patched| {
             let diagnostics = guard::check(self, object, &patched, subject);
-            Report::done(patched).after(diagnostics).sound()
+            Report::ok(patched).prepend(diagnostics).fail_on_errors()
         })
     }
 
@@ -106,7 +106,7 @@ impl Patch {
         let report = |part: &str, error: merge::PatchError| {
             let location = error.location.or(self.location);
             let path = format!("{}.{part}", self.path);
-            let message = say!("`{}` cannot be applied to {}: {}", path, subject, error.why);
+            let message = msg!("`{}` cannot be applied to {}: {}", path, subject, error.why);
             let diagnostic = Diagnostic::error(code::PATCH_NOT_APPLICABLE, message).at(location).path(path);
             Diagnostics::from(diagnostic.help(error.help))
         };

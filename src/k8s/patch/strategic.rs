@@ -4,7 +4,7 @@
 //! objects that `rmq` renders, and a test compares it with `k8s-openapi`. That crate's own merge would make the browser
 //! module a fifth larger, and cannot delete fields.
 
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use std::collections::BTreeSet;
 
 use super::merge::{PatchError, mapping, set_field};
@@ -106,7 +106,7 @@ impl Merger<'_> {
         let (mut patched, mut touched) = (Vec::new(), BTreeSet::new());
         for item in changes {
             let Some(key_value) = item.get(key) else {
-                let why = say!("an item of `{}` has no `{}`, by which the list is merged", field, key);
+                let why = msg!("an item of `{}` has no `{}`, by which the list is merged", field, key);
                 return Err(PatchError { location: item.location, why, help: "name the item that is meant" });
             };
             let position = existing
@@ -158,7 +158,7 @@ enum Directive {
 /// Returns the `$patch` directive of a mapping; `None` for a normal merge.
 fn directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
     for entry in patch.as_mapping().into_iter().flatten() {
-        let reject = |why: Sentence, help| Err(PatchError { location: entry.key_location, why, help });
+        let reject = |why: Message, help| Err(PatchError { location: entry.key_location, why, help });
         match (entry.key.as_str(), entry.value.as_str()) {
             (DIRECTIVE, Some("delete")) => return Ok(Some(Directive::Delete)),
             (DIRECTIVE, Some("replace")) => return Ok(Some(Directive::Replace)),
@@ -168,7 +168,7 @@ fn directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
             }
             (key, _) if key.starts_with('$') => {
                 let name = key.split('/').next().unwrap_or_default();
-                let why = say!("`{}` is not supported", name);
+                let why = msg!("`{}` is not supported", name);
                 return reject(why, "use `$patch: delete` or `$patch: replace`, or `json` in place of `strategic`");
             }
             _ => {}
@@ -182,7 +182,7 @@ fn replace_list(patch: &Node, items: &[Node], field: &str) -> Result<Node, Patch
     match items.iter().find(|item| item.get(DIRECTIVE).is_some()) {
         Some(item) => Err(PatchError {
             location: item.location,
-            why: say!("`{}` is a list that is replaced as a whole, so `$patch` in it means nothing", field),
+            why: msg!("`{}` is a list that is replaced as a whole, so `$patch` in it means nothing", field),
             help: "write the whole list, or use `json`",
         }),
         None => Ok(patch.clone()),

@@ -31,7 +31,7 @@ fn patch(part: &str) -> Report<Vec<Patch>> {
 }
 
 fn concise(diagnostic: &Diagnostic) -> String {
-    format!("{} {} {}", diagnostic.severity.word(), diagnostic.code, diagnostic.message)
+    format!("{} {} {}", diagnostic.severity.as_str(), diagnostic.code, diagnostic.message)
 }
 
 /// Applies a patch. Returns the patched object and every diagnostic.

@@ -1,8 +1,8 @@
 //! The Kubernetes API types that can be embedded in values.
 
-use crate::macros::words;
+use crate::macros::string_enum;
 
-words! {
+string_enum! {
     /// A Kubernetes API type that can be embedded in values. Its string form is the type's name in `types.txt`.
     Fragment {
         /// `affinity` of a Pod.
@@ -52,7 +52,7 @@ mod tests {
     #[test]
     fn every_fragment_is_in_the_type_table() {
         for fragment in Fragment::ALL.iter().filter(|fragment| **fragment != Fragment::StringMap) {
-            assert!(types::fields(fragment.word().trim_start_matches("[]")).is_some(), "{fragment:?}");
+            assert!(types::fields(fragment.as_str().trim_start_matches("[]")).is_some(), "{fragment:?}");
         }
     }
 }

@@ -45,7 +45,7 @@ pub fn check(object: &Node) -> Diagnostics {
 ///
 /// The same as [`check`].
 pub fn check_fragment(node: &Node, fragment: Fragment, path: &str) -> Diagnostics {
-    walk::check(node, fragment.word(), path, format!("`{path}`"))
+    walk::check(node, fragment.as_str(), path, format!("`{path}`"))
 }
 
 /// Returns true if the schema covers this kind.

@@ -2,7 +2,7 @@
 //!
 //! The rules follow `sigs.k8s.io/json` and the `UnmarshalJSON` methods of the types.
 
-use crate::yaml::{Value, base64};
+use crate::yaml::{Value, from_base64};
 
 /// Returns whether a field of this type accepts the value, or `None` if the type is not a scalar.
 pub(super) fn accepts(type_name: &str, value: &Value) -> Option<bool> {
@@ -10,7 +10,7 @@ pub(super) fn accepts(type_name: &str, value: &Value) -> Option<bool> {
     let is_int32 = || as_integer(value).is_some_and(|number| i32::try_from(number).is_ok());
     Some(match type_name {
         "boolean" => matches!(value, Value::Bool(_)),
-        "bytes" => matches!(value, Value::String(text) if base64(text).is_some()),
+        "bytes" => matches!(value, Value::String(text) if from_base64(text).is_some()),
         "int32" => is_int32(),
         "int64" => as_integer(value).is_some(),
         "int-or-string" => is_string || is_int32(),

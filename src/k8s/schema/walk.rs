@@ -2,8 +2,8 @@
 
 use super::scalar;
 use super::types::{self, Field};
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, nearest, say};
-use crate::yaml::{Entry, Node, Value, flag, whole};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
+use crate::yaml::{Entry, Node, Value, parse_bool, parse_int};
 
 /// The maximum number of list items to check. A two-byte item can cause a diagnostic of several hundred bytes.
 const MAX_ITEMS: usize = 10_000;
@@ -56,7 +56,7 @@ impl<'a> Validator<'a> {
             self.items += 1;
             if self.items == MAX_ITEMS + 1 {
                 let message =
-                    say!("{} has more than {} list items: the others are not checked", self.subject, MAX_ITEMS);
+                    msg!("{} has more than {} list items: the others are not checked", self.subject, MAX_ITEMS);
                 self.report(Diagnostic::warning(code::UNCHECKED_OBJECT, message).at(node.location), None);
             }
             if self.items > MAX_ITEMS {
@@ -78,10 +78,10 @@ impl<'a> Validator<'a> {
     }
 
     fn unknown_field(&mut self, entry: &Entry, fields: &[Field]) {
-        let message = say!("unknown field `{}` in {}", entry.key, self.subject);
+        let message = msg!("unknown field `{}` in {}", entry.key, self.subject);
         let suggestion = nearest(&entry.key, fields.iter().map(|(name, _)| *name));
         let finding = Diagnostic::error(code::UNKNOWN_FIELD, message).at(entry.key_location);
-        self.report(finding, suggestion.map(|name| say!("did you mean `{}`?", name)));
+        self.report(finding, suggestion.map(|name| msg!("did you mean `{}`?", name)));
     }
 
     /// Reports a type error. The message omits the value, which may be a secret.
@@ -91,15 +91,15 @@ impl<'a> Validator<'a> {
             // The YAML type is right, but the content is invalid or out of range.
             (Value::String(_), "bytes" | "time")
             | (Value::Int(_) | Value::Uint(_), "int32" | "int64" | "int-or-string") => {
-                say!("`{}` is not {}", path, expected)
+                msg!("`{}` is not {}", path, expected)
             }
-            (actual, _) => say!("`{}` is {}, but {} is expected", path, actual.type_name(), expected),
+            (actual, _) => msg!("`{}` is {}, but {} is expected", path, actual.type_name(), expected),
         };
         let finding = Diagnostic::error(code::WRONG_FIELD_TYPE, message).at(node.location);
-        self.report(finding, type_error_help(&node.value, type_name).map(Sentence::from));
+        self.report(finding, type_error_help(&node.value, type_name).map(Message::from));
     }
 
-    fn report(&mut self, finding: Diagnostic, help: Option<Sentence>) {
+    fn report(&mut self, finding: Diagnostic, help: Option<Message>) {
         self.diagnostics.push(help.into_iter().fold(finding.path(self.path()), Diagnostic::help));
     }
 
@@ -146,8 +146,8 @@ fn type_error_help(value: &Value, type_name: &str) -> Option<&'static str> {
 /// Converts quoted numbers and booleans to the types that the schema expects, recursively.
 pub(crate) fn unquote(node: &mut Node, type_name: &str) {
     let value = match (&mut node.value, type_name) {
-        (Value::String(text), "boolean") => flag(text).map(Value::Bool),
-        (Value::String(text), "int32" | "int64") => whole(text).map(Value::Int),
+        (Value::String(text), "boolean") => parse_bool(text).map(Value::Bool),
+        (Value::String(text), "int32" | "int64") => parse_int(text).map(Value::Int),
         (Value::Sequence(items), _) => {
             let type_name = type_name.strip_prefix("[]").unwrap_or_default();
             return items.iter_mut().for_each(|item| unquote(item, type_name));

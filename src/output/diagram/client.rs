@@ -1,20 +1,20 @@
 //! Draws a client and its connection to the cluster.
 
 use super::labels;
-use super::model::{Client, Picture};
+use super::model::{Client, Diagram};
 use super::outage::Outage;
 use super::svg_writer::{Font, Point, SvgWriter, truncate};
 use crate::cluster::reach::{Position, Verdict};
 use crate::i18n::Language;
 
-pub(super) fn title(client: &Client, diagram: &Picture, language: Language) -> String {
+pub(super) fn title(client: &Client, diagram: &Diagram, language: Language) -> String {
     let name = match client.position {
         Position::Outside => labels::OUTSIDE,
         Position::OtherCluster => labels::OTHER_CLUSTER,
         Position::OtherNamespace => labels::OTHER_NAMESPACE,
         Position::SameNamespace => match &diagram.namespace {
             Some(name) => {
-                return labels::SAME_NAMESPACE.with(language, &[&truncate(name, 180, Font::Proportional(13))]);
+                return labels::SAME_NAMESPACE.format(language, &[&truncate(name, 180, Font::Proportional(13))]);
             }
             None => labels::SAME_UNKNOWN_NAMESPACE,
         },
@@ -30,7 +30,7 @@ pub(super) fn verdict(client: &Client, language: Language) -> String {
         _ if client.is_unsure => labels::MAY_WORK.text(language).to_owned(),
         Verdict::Works => labels::WORKS.text(language).to_owned(),
         Verdict::WorksWithNames if client.names == 1 => labels::WORKS_WITH_NAME.text(language).to_owned(),
-        Verdict::WorksWithNames => labels::WORKS_WITH_NAMES.with(language, &[&client.names.to_string()]),
+        Verdict::WorksWithNames => labels::WORKS_WITH_NAMES.format(language, &[&client.names.to_string()]),
         Verdict::Fails => labels::CLOSED.text(language).to_owned(),
     }
 }
@@ -92,7 +92,7 @@ pub(super) fn draw_blocked(svg: &mut SvgWriter, (x, from): Point, down: i32) {
 /// Draws a client's box and its connection. `tip` is the y coordinate of the cluster's edge.
 pub(super) fn draw(
     svg: &mut SvgWriter,
-    diagram: &Picture,
+    diagram: &Diagram,
     language: Language,
     client: &Client,
     layout: (Point, i32, i32),
@@ -100,7 +100,7 @@ pub(super) fn draw(
     let ((x, y), width, tip) = layout;
     let down = if tip > y { 1 } else { -1 };
     let (line, from) = (x + 21, if down > 0 { y + 48 } else { y });
-    svg.open_group(&[("class", css_class(client)), ("data-from", client.position.word())]);
+    svg.open_group(&[("class", css_class(client)), ("data-from", client.position.as_str())]);
     svg.rect((x, y), (width, 48), 6, "box");
     svg.text((x + 14, y + 20), &title(client, diagram, language), "head");
     draw_icon(svg, (line, y + 34), icon_verdict(client));

@@ -1,21 +1,21 @@
 //! Builds a diagram from a single `broker.conf`: the broker, and the name servers and controllers that it lists.
 
 use super::labels;
-use super::model::{Groups, Picture, Pod, PodFinding, Port, Row};
+use super::model::{Diagram, Groups, Pod, PodFinding, Port, Row};
 use crate::cluster::Role;
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::rocketmq::ports;
 use crate::rocketmq::properties::{Entry, read};
 
 /// The config keys that list other servers, each with the role and title of its row.
-const SERVER_KEYS: [(&str, Role, crate::i18n::Said); 2] = [
+const SERVER_KEYS: [(&str, Role, crate::i18n::Localized); 2] = [
     ("namesrvAddr", Role::NameServer, labels::NAME_SERVERS),
     ("controllerAddr", Role::Controller, labels::CONTROLLERS),
 ];
 
-impl Picture {
+impl Diagram {
     /// Builds the diagram of a broker config file; `None` if the text is not one.
-    pub fn of_config(text: &str, findings: &Diagnostics) -> Option<Self> {
+    pub fn from_config(text: &str, findings: &Diagnostics) -> Option<Self> {
         let entries = read(text);
         entries.iter().find(|entry| entry.key.starts_with("broker") && entry.key != "broker")?;
         let value = |key: &str| Some(entries.iter().rfind(|entry| entry.key == key)?.value.trim());

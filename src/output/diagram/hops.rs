@@ -2,10 +2,10 @@
 
 use super::labels;
 use super::model::Client;
-use crate::cluster::model::Road;
+use crate::cluster::model::ModelSource;
 use crate::cluster::reach::{Access, Name, Position, Reach, Resolver, Verdict};
 use crate::cluster::{Advertised, Role};
-use crate::i18n::Said;
+use crate::i18n::Localized;
 use crate::values::Exposure;
 
 pub(super) fn client(access: &Access, reach: &Reach) -> Client {
@@ -21,14 +21,16 @@ pub(super) fn client(access: &Access, reach: &Reach) -> Client {
 }
 
 /// Returns the labels of the two hops: the client queries a name server, then connects to the advertised broker.
-fn hops(access: &Access, reach: &Reach) -> [Said; 2] {
+fn hops(access: &Access, reach: &Reach) -> [Localized; 2] {
     let uses_load_balancer = *access.external.exposure == Exposure::LoadBalancer;
     if reach.verdict == Verdict::Fails {
         return match access.road {
-            Road::Manifests if *access.external.advertise == Advertised::Service => [labels::INTERNAL_ADDRESSES; 2],
-            Road::Manifests => [labels::SERVERS_NOT_EXPOSED; 2],
-            Road::Values if uses_load_balancer => [labels::NO_LOAD_BALANCER_ADDRESS; 2],
-            Road::Values => [labels::NOT_EXPOSED; 2],
+            ModelSource::Manifests if *access.external.advertise == Advertised::Service => {
+                [labels::INTERNAL_ADDRESSES; 2]
+            }
+            ModelSource::Manifests => [labels::SERVERS_NOT_EXPOSED; 2],
+            ModelSource::Values if uses_load_balancer => [labels::NO_LOAD_BALANCER_ADDRESS; 2],
+            ModelSource::Values => [labels::NOT_EXPOSED; 2],
         };
     }
     if reach.connections.iter().any(|connection| connection.role == Role::Proxy) {
@@ -51,7 +53,7 @@ fn hops(access: &Access, reach: &Reach) -> [Said; 2] {
     [first, broker_hop(access, reach, uses_load_balancer)]
 }
 
-fn broker_hop(access: &Access, reach: &Reach, uses_load_balancer: bool) -> Said {
+fn broker_hop(access: &Access, reach: &Reach, uses_load_balancer: bool) -> Localized {
     if reach.verdict == Verdict::WorksWithNames {
         return match reach.position {
             Position::Outside => labels::BROKERS_IN_HOSTS,

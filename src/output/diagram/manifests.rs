@@ -5,24 +5,24 @@ use std::collections::BTreeSet;
 use super::hops::client;
 use super::labels;
 use super::model::{
-    Groups, MAX_STANDALONE_IN_ROW, Node, POSITIONS, Picture, Pod, PodFinding, Port, Replication, Row, storage_label,
+    Diagram, Groups, MAX_STANDALONE_IN_ROW, Node, POSITIONS, Pod, PodFinding, Port, Replication, Row, storage_label,
     strip_cluster_name,
 };
 use crate::cluster::Role;
-use crate::cluster::model::{Brokers, Fault, Model, Team};
+use crate::cluster::model::{Brokers, Model, PodGroup, WorkloadFinding};
 use crate::cluster::reach::Access;
 use crate::diagnostic::{Diagnostic, Severity};
 
-impl Picture {
+impl Diagram {
     /// Builds the diagram of discovered workloads. Without `access`, the diagram has no clients.
-    pub fn of_manifests(model: &Model, access: Option<&Access>, findings: &[Fault]) -> Self {
+    pub fn from_manifests(model: &Model, access: Option<&Access>, findings: &[WorkloadFinding]) -> Self {
         let builder = PodBuilder::new(model, access, findings);
-        let groups: Vec<&Team> = model.brokers.iter().flat_map(|workload| &workload.teams).collect();
+        let groups: Vec<&PodGroup> = model.brokers.iter().flat_map(|workload| &workload.teams).collect();
         let is_row = groups.len() <= MAX_STANDALONE_IN_ROW && groups.iter().all(|group| group.pods.len() == 1);
         let nodes = named_nodes(&groups);
         let mut brokers: Vec<Vec<Pod>> = Vec::new();
         for workload in &model.brokers {
-            match workload.known_teams() {
+            match workload.known_pod_groups() {
                 Ok(groups) => brokers.extend(groups.iter().map(|group| builder.pods(group, &nodes))),
                 Err(_) => brokers.push(vec![builder.collapsed(workload)]),
             }
@@ -69,12 +69,12 @@ struct PodBuilder<'a> {
     /// The common prefix of all workload names.
     name: String,
     access: Option<&'a Access>,
-    findings: &'a [Fault],
+    findings: &'a [WorkloadFinding],
     workloads: Vec<String>,
 }
 
 impl<'a> PodBuilder<'a> {
-    fn new(model: &Model, access: Option<&'a Access>, findings: &'a [Fault]) -> Self {
+    fn new(model: &Model, access: Option<&'a Access>, findings: &'a [WorkloadFinding]) -> Self {
         // A container's name is the label of its workload, such as `Deployment mq/console`.
         let name = |text: &str| text.rsplit([' ', '/']).next().unwrap_or_default().to_owned();
         let workloads: Vec<String> = model.containers.iter().map(|container| name(&container.name)).collect();
@@ -84,10 +84,10 @@ impl<'a> PodBuilder<'a> {
     /// Returns the rows of name servers and standalone controllers, without empty ones.
     fn rows(&self, model: &Model, nodes: &[String]) -> Vec<Row> {
         let rows = [
-            (Role::NameServer, labels::NAME_SERVERS, model.registries.iter().collect::<Vec<&Team>>()),
+            (Role::NameServer, labels::NAME_SERVERS, model.registries.iter().collect::<Vec<&PodGroup>>()),
             (Role::Controller, labels::CONTROLLERS, model.controllers.iter().map(|set| &set.team).collect()),
         ];
-        let is_standalone = |group: &&Team| model.registries.iter().all(|other| other.name != group.name);
+        let is_standalone = |group: &&PodGroup| model.registries.iter().all(|other| other.name != group.name);
         let rows = rows.map(|(role, title, groups)| {
             let matching = groups.into_iter().filter(|group| role == Role::NameServer || is_standalone(group));
             let title = if role == Role::NameServer && model.controllers.iter().any(|set| !is_standalone(&&set.team)) {
@@ -101,7 +101,7 @@ impl<'a> PodBuilder<'a> {
     }
 
     /// Returns the Pods of a group, each with its ports and in the column of its node.
-    fn pods(&self, group: &Team, nodes: &[String]) -> Vec<Pod> {
+    fn pods(&self, group: &PodGroup, nodes: &[String]) -> Vec<Pod> {
         let column = |number: usize| nodes.iter().position(|node| Some(node) == group.nodes.get(number));
         let pods = group.pods.iter().enumerate();
         pods.map(|(number, name)| Pod { column: column(number), ..self.pod(name, 1) }).collect()
@@ -148,7 +148,7 @@ impl<'a> PodBuilder<'a> {
 
     /// Returns the warnings and errors that concern no workload. They are shown in the broker row.
     fn general_findings(&self) -> Vec<Diagnostic> {
-        let is_shown = |entry: &&Fault| entry.workloads.is_empty() && entry.finding.severity > Severity::Info;
+        let is_shown = |entry: &&WorkloadFinding| entry.workloads.is_empty() && entry.finding.severity > Severity::Info;
         self.findings.iter().filter(is_shown).map(|entry| entry.finding.clone().path(Role::Broker.section())).collect()
     }
 }
@@ -174,7 +174,7 @@ fn common_prefix(names: &[String]) -> String {
 }
 
 /// Returns the node names, if the manifests assign every broker to a node.
-fn named_nodes(groups: &[&Team]) -> Vec<String> {
+fn named_nodes(groups: &[&PodGroup]) -> Vec<String> {
     let mut nodes = BTreeSet::new();
     for group in groups {
         if group.nodes.len() != group.pods.len() {
@@ -186,8 +186,8 @@ fn named_nodes(groups: &[&Team]) -> Vec<String> {
 }
 
 /// Returns true if no anti-affinity spreads the brokers across nodes. With a single broker, the name servers decide.
-fn may_share_node(brokers: &[&Team], name_servers: &[Team]) -> bool {
-    let is_several = |group: &&&Team| group.pods.len() > 1;
+fn may_share_node(brokers: &[&PodGroup], name_servers: &[PodGroup]) -> bool {
+    let is_several = |group: &&&PodGroup| group.pods.len() > 1;
     if let Some(several) = brokers.iter().find(is_several) {
         return !several.is_apart;
     }
@@ -213,7 +213,7 @@ fn replication(model: &Model) -> Option<Replication> {
     let controllers = model.controllers.iter().map(|controllers| *controllers.replicas).min();
     let mut weakest: Option<Replication> = None;
     for brokers in &model.brokers {
-        let (groups, mode) = (brokers.known_teams().ok()?, *brokers.mode.as_ref().ok()?);
+        let (groups, mode) = (brokers.known_pod_groups().ok()?, *brokers.mode.as_ref().ok()?);
         let min_acks = brokers.acknowledged.as_ref().ok()?.needs;
         for group in groups {
             let replication = Replication::new(mode, u32::try_from(group.pods.len()).ok()?, min_acks, controllers);

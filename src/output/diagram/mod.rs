@@ -1,6 +1,6 @@
 //! Draws a cluster as an SVG diagram: Pod placement, replication, and client connectivity.
 //!
-//! [`Picture`] is the model. `panel` draws the elements, `wide` and `narrow` lay them out, and `labels` has the text.
+//! [`Diagram`] is the model. `panel` draws the elements, `wide` and `narrow` lay them out, and `labels` has the text.
 //!
 //! **Invariant:** text widths are estimated without font metrics, so the same values give the same bytes everywhere.
 
@@ -17,14 +17,14 @@ mod ports;
 mod svg_writer;
 mod wide;
 
-pub use model::Picture;
+pub use model::Diagram;
 
 use svg_writer::SvgWriter;
 
 use crate::i18n::Language;
-use crate::macros::words;
+use crate::macros::string_enum;
 
-words! {
+string_enum! {
     /// The width of a diagram.
     Width {
         /// 800 pixels.
@@ -36,7 +36,7 @@ words! {
 
 /// The options for drawing a diagram.
 #[derive(Clone, Copy, Debug)]
-pub struct Look {
+pub struct SvgOptions {
     /// The width, which selects the layout.
     pub width: Width,
     /// The language of the labels.
@@ -56,12 +56,12 @@ struct Drawing {
 }
 
 /// Returns the diagram as an SVG document.
-pub fn svg(diagram: &Picture, options: Look) -> String {
+pub fn svg(diagram: &Diagram, options: SvgOptions) -> String {
     let Drawing { svg: content, width, height } = match options.width {
         Width::Wide => wide::draw(diagram, options.language),
         Width::Narrow => narrow::draw(diagram, options.language),
     };
-    let (key, title) = (options.width.word(), labels::TITLE.with(options.language, &[&diagram.name]));
+    let (key, title) = (options.width.as_str(), labels::TITLE.format(options.language, &[&diagram.name]));
     let mut svg = SvgWriter::default();
     svg.raw(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" \
@@ -82,7 +82,7 @@ pub fn svg(diagram: &Picture, options: Look) -> String {
 }
 
 /// Returns the alternative text for screen readers: the replication summary and every client verdict.
-fn description(diagram: &Picture, language: Language) -> String {
+fn description(diagram: &Diagram, language: Language) -> String {
     let clients = diagram.clients.iter().map(|client| {
         let title = client::title(client, diagram, language);
         format!("{title}: {}", client::verdict(client, language))

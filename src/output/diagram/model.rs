@@ -1,11 +1,11 @@
 //! The model of a diagram, and its construction from values.
 
 use crate::clients::connectivity::Connectivity;
-use crate::cluster::model::Acknowledged;
+use crate::cluster::model::WriteQuorum;
 use crate::cluster::reach::{Access, Endpoint, Position, Reach, Verdict};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity};
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 use crate::values::{AntiAffinity, Mode, PersistenceType};
 
 use super::hops::client;
@@ -14,7 +14,7 @@ use super::outage::Outage;
 
 /// The content of a cluster diagram, independent of its layout.
 #[derive(Clone, Debug, Default)]
-pub struct Picture {
+pub struct Diagram {
     /// The cluster name, which is the prefix of its Pod names. It may be empty for third-party manifests.
     pub name: String,
     pub(super) namespace: Option<String>,
@@ -58,7 +58,7 @@ pub(super) struct Node {
 #[derive(Clone, Debug)]
 pub(super) struct Row {
     pub(super) role: Role,
-    pub(super) title: Said,
+    pub(super) title: Localized,
     pub(super) pods: Vec<Pod>,
 }
 
@@ -135,7 +135,7 @@ pub(super) struct Groups {
     /// The brokers of each group.
     pub(super) brokers: Vec<Vec<Pod>>,
     /// The label of a broker's storage type, and its size in bytes.
-    pub(super) store: Option<(Said, Option<u64>)>,
+    pub(super) store: Option<(Localized, Option<u64>)>,
     /// The memory request of one broker, in bytes.
     pub(super) memory: Option<u64>,
 }
@@ -150,7 +150,7 @@ pub(super) struct Client {
     /// The number of DNS names that need manual configuration.
     pub(super) names: usize,
     /// The labels of the two hops: the route lookup, then the connection to a broker.
-    pub(super) hops: [Said; 2],
+    pub(super) hops: [Localized; 2],
     /// A condition that overrides the verdict.
     pub(super) outage: Option<Outage>,
 }
@@ -169,9 +169,9 @@ impl Groups {
     }
 }
 
-impl Picture {
+impl Diagram {
     /// Builds the diagram of a cluster, and marks each finding in the row that it concerns.
-    pub fn of(cluster: &Cluster, findings: &Diagnostics) -> Self {
+    pub fn from_cluster(cluster: &Cluster, findings: &Diagnostics) -> Self {
         let access = Access::from(cluster);
         let pods = |role| -> Vec<Pod> {
             let all = access.endpoints.iter().chain(&access.services).filter(|endpoint| endpoint.role == role);
@@ -213,7 +213,7 @@ impl Picture {
 
     /// Replaces the client verdicts with those of `rmq addresses --from`, which checks Services and NetworkPolicies.
     #[must_use]
-    pub fn checked(mut self, connectivity: &Connectivity) -> Self {
+    pub fn with_connectivity(mut self, connectivity: &Connectivity) -> Self {
         for current in &mut self.clients {
             let checked = client(&connectivity.access, &connectivity.answer(current.position).reach);
             *current = Client { outage: current.outage, ..checked };
@@ -252,7 +252,7 @@ impl Picture {
 
     /// Returns the display name of a node, which is translated for unnamed nodes.
     pub(super) fn node_label(&self, number: usize, language: Language) -> String {
-        let unnamed = || labels::NODE.with(language, &[&(number + 1).to_string()]);
+        let unnamed = || labels::NODE.format(language, &[&(number + 1).to_string()]);
         self.nodes.get(number).map_or_else(unnamed, |node| node.name.clone())
     }
 
@@ -264,8 +264,8 @@ impl Picture {
     /// Returns the RocketMQ version and the namespace, as far as they are known.
     pub(super) fn subtitle(&self, language: Language) -> String {
         match (&self.version, &self.namespace) {
-            (Some(version), Some(namespace)) => labels::VERSION_AND_NAMESPACE.with(language, &[version, namespace]),
-            (None, Some(namespace)) => labels::NAMESPACE_ONLY.with(language, &[namespace]),
+            (Some(version), Some(namespace)) => labels::VERSION_AND_NAMESPACE.format(language, &[version, namespace]),
+            (None, Some(namespace)) => labels::NAMESPACE_ONLY.format(language, &[namespace]),
             (Some(version), None) => format!("RocketMQ {version}"),
             (None, None) => "RocketMQ".to_owned(),
         }
@@ -285,10 +285,10 @@ impl Replication {
         let (count, tolerated_failures) = (self.count.to_string(), self.tolerated_failures.to_string());
         match (self.count, self.tolerated_failures) {
             (1, _) => labels::SINGLE_REPLICA.text(language).to_owned(),
-            _ if !self.has_failover => labels::REPLICAS_WITHOUT_FAILOVER.with(language, &[&count]),
-            (_, 0) => labels::REPLICAS_TOLERATE_NONE.with(language, &[&count]),
-            (_, 1) => labels::REPLICAS_TOLERATE_ONE.with(language, &[&count]),
-            _ => labels::REPLICAS.with(language, &[&count, &tolerated_failures]),
+            _ if !self.has_failover => labels::REPLICAS_WITHOUT_FAILOVER.format(language, &[&count]),
+            (_, 0) => labels::REPLICAS_TOLERATE_NONE.format(language, &[&count]),
+            (_, 1) => labels::REPLICAS_TOLERATE_ONE.format(language, &[&count]),
+            _ => labels::REPLICAS.format(language, &[&count, &tolerated_failures]),
         }
     }
 }
@@ -301,7 +301,7 @@ fn fits_one_node(cluster: &Cluster) -> bool {
 
 fn replication(cluster: &Cluster) -> Replication {
     let controllers = cluster.controllers.as_ref().map(|controllers| *controllers.replicas);
-    Replication::new(*cluster.mode, *cluster.brokers.replicas, Acknowledged::from(cluster).needs, controllers)
+    Replication::new(*cluster.mode, *cluster.brokers.replicas, WriteQuorum::from(cluster).needs, controllers)
 }
 
 fn node(node: &crate::cluster::ClusterNode) -> Node {
@@ -320,7 +320,7 @@ fn pod(access: &Access, endpoint: &Endpoint) -> Pod {
 }
 
 /// Returns the label of a storage type, with a placeholder for the size.
-pub(super) fn storage_label(kind: PersistenceType) -> Said {
+pub(super) fn storage_label(kind: PersistenceType) -> Localized {
     match kind {
         PersistenceType::Claim => labels::VOLUME,
         PersistenceType::Local | PersistenceType::HostPath => labels::DIRECTORY,

@@ -1,6 +1,6 @@
 //! The 360-pixel layout, with one row per node. Replication is drawn vertically.
 
-use super::model::{Client, Picture, Pod};
+use super::model::{Client, Diagram, Pod};
 use super::panel::Panel;
 use super::svg_writer::{Font, Point, SvgWriter, truncate, width};
 use super::{Drawing, client, labels};
@@ -20,7 +20,7 @@ const LINE_HEIGHT: i32 = 40;
 const MAX_NODES: usize = 9;
 const MAX_BOXES: usize = 4;
 
-pub(super) fn draw(diagram: &Picture, language: Language) -> Drawing {
+pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     let clients_height = if diagram.clients.is_empty() { 0 } else { CLIENTS_HEIGHT };
     let top = TOP + clients_height;
     let mut panel = Panel::new(diagram, language, top);
@@ -127,7 +127,7 @@ fn line_count(pods: &[&Pod]) -> i32 {
 
 fn draw_clients(
     svg: &mut SvgWriter,
-    diagram: &Picture,
+    diagram: &Diagram,
     language: Language,
     clients: &[Client],
     (x, y, width): (i32, i32, i32),
@@ -135,7 +135,7 @@ fn draw_clients(
     svg.rect((x, y), (width, 92), 6, "box");
     svg.path(&format!("M{x} {}h{width}", y + 46), "line");
     for (entry, top) in clients.iter().zip([y, y + 46]) {
-        svg.open_group(&[("class", client::css_class(entry)), ("data-from", entry.position.word())]);
+        svg.open_group(&[("class", client::css_class(entry)), ("data-from", entry.position.as_str())]);
         client::draw_icon(svg, (x + 20, top + 23), client::icon_verdict(entry));
         svg.text((x + 38, top + 19), &client::title(entry, diagram, language), "head");
         svg.text((x + 38, top + 36), &client::verdict(entry, language), "sign");

@@ -1,9 +1,10 @@
 //! Shows the conditions that affect clients: lint errors, simulated failures, and example nodes.
 
 use super::labels;
-use super::model::{Client, Picture, Pod, RoleChange};
+use super::model::{Client, Diagram, Pod, RoleChange};
+use crate::analysis::lint::code_sets;
 use crate::analysis::survival::{Assessment, CutOff, Outcome, Reason, Sending};
-use crate::cluster::model::{Fault, Model};
+use crate::cluster::model::{Model, WorkloadFinding};
 use crate::cluster::reach::Verdict;
 use crate::diagnostic::{Code, Severity};
 use crate::i18n::Language;
@@ -31,33 +32,30 @@ impl Outage {
             Self::Stops => labels::PRODUCERS_STOP.text(language).to_owned(),
             Self::CutOff => labels::MAY_DISCONNECT.text(language).to_owned(),
             Self::ExampleNodes => labels::NEEDS_REAL_NODES.text(language).to_owned(),
-            Self::Broken(code) => labels::BROKEN.with(language, &[&code.to_string()]),
+            Self::Broken(code) => labels::BROKEN.format(language, &[&code.to_string()]),
             Self::HasErrors => labels::HAS_ERRORS.text(language).to_owned(),
             Self::Pause(None) => labels::PAUSE.text(language).to_owned(),
             Self::Pause(Some((max, median))) => {
-                labels::MEASURED_PAUSE.with(language, &[&median.to_string(), &max.to_string()])
+                labels::MEASURED_PAUSE.format(language, &[&median.to_string(), &max.to_string()])
             }
         }
     }
 }
 
-/// The codes of errors that break every client: no name server responds, or the advertised address is unreachable.
-const FATAL_CODES: [u16; 2] = [203, 510];
-
-impl Picture {
+impl Diagram {
     /// Marks all clients as waiting for real nodes, because the nodes in the values are examples.
     #[must_use]
-    pub fn of_examples(self) -> Self {
+    pub fn with_example_nodes(self) -> Self {
         self.with_outage(Some(Outage::ExampleNodes))
     }
 
     /// Overrides the client verdicts if any finding is an error.
-    pub(super) fn with_errors(self, findings: &[Fault]) -> Self {
+    pub(super) fn with_errors(self, findings: &[WorkloadFinding]) -> Self {
         let mut errors =
             findings.iter().map(|entry| &entry.finding).filter(|finding| finding.severity == Severity::Error);
         let broken = errors
             .clone()
-            .find(|finding| FATAL_CODES.contains(&finding.code.number))
+            .find(|finding| code_sets::NO_CLIENT_CONNECTS.contains(&finding.code))
             .map(|finding| Outage::Broken(finding.code));
         self.with_outage(broken.or_else(|| errors.next().map(|_| Outage::HasErrors)))
     }
@@ -71,14 +69,14 @@ impl Picture {
 
     /// Marks nodes and Pods as failed, and shows the outcome if it is known.
     #[must_use]
-    pub fn without(self, failed: &[String], model: &Model, outcome: Option<&Outcome>) -> Self {
-        self.with_failures(failed, outcome, outcome.and_then(|outcome| outcome.usual_pause(model)))
+    pub fn with_outcome(self, failed: &[String], model: &Model, outcome: Option<&Outcome>) -> Self {
+        self.with_failures(failed, outcome, outcome.and_then(|outcome| outcome.median_pause(model)))
     }
 
-    /// Like [`Self::without`], but takes an assessment, which also knows whether the coordinator runs.
+    /// Like [`Self::with_outcome`], but takes an assessment, which also knows whether the coordinator runs.
     #[must_use]
-    pub fn after(self, failed: &[String], assessment: Option<&Assessment>) -> Self {
-        self.with_failures(failed, assessment.map(Assessment::outcome), assessment.and_then(Assessment::usual_pause))
+    pub fn with_assessment(self, failed: &[String], assessment: Option<&Assessment>) -> Self {
+        self.with_failures(failed, assessment.map(Assessment::outcome), assessment.and_then(Assessment::median_pause))
     }
 
     fn with_failures(mut self, failed: &[String], outcome: Option<&Outcome>, usual_pause: Option<u32>) -> Self {

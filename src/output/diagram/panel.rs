@@ -1,7 +1,7 @@
 //! The elements that both layouts share: the cluster panel, Pod boxes and badges.
 
 use super::labels;
-use super::model::{Picture, Pod, PodFinding, RoleChange};
+use super::model::{Diagram, Pod, PodFinding, RoleChange};
 use super::ports::{draw_ports, name_width};
 use super::svg_writer::{Font, Point, SvgWriter, truncate, width};
 use crate::diagnostic::{Diagnostic, Severity};
@@ -10,9 +10,9 @@ use crate::values::Mode;
 
 /// The cluster panel. It is drawn from top to bottom in three layers, and `y` is the current position.
 pub(super) struct Panel<'a> {
-    pub(super) diagram: &'a Picture,
+    pub(super) diagram: &'a Diagram,
     pub(super) language: Language,
-    /// The cached result of [`Picture::columns`].
+    /// The cached result of [`Diagram::columns`].
     pub(super) columns: usize,
     pub(super) background: SvgWriter,
     pub(super) svg: SvgWriter,
@@ -21,7 +21,7 @@ pub(super) struct Panel<'a> {
 }
 
 impl<'a> Panel<'a> {
-    pub(super) fn new(diagram: &'a Picture, language: Language, y: i32) -> Self {
+    pub(super) fn new(diagram: &'a Diagram, language: Language, y: i32) -> Self {
         let (background, svg, overlay) = (SvgWriter::default(), SvgWriter::default(), SvgWriter::default());
         Self { diagram, language, columns: diagram.columns(), background, svg, overlay, y }
     }

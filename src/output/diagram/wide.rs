@@ -1,6 +1,6 @@
 //! The 800-pixel layout, with one column per node.
 
-use super::model::{Picture, Pod, Row, format_bytes};
+use super::model::{Diagram, Pod, Row, format_bytes};
 use super::panel::Panel;
 use super::ports::{draw_ports, draw_range, name_width, port_width};
 use super::svg_writer::{Font, SvgWriter, truncate, width};
@@ -22,7 +22,7 @@ const MAX_COLUMNS: usize = 4;
 /// More broker groups than this are collapsed into one row, with a small square per group.
 const MAX_GROUPS: usize = 3;
 
-pub(super) fn draw(diagram: &Picture, language: Language) -> Drawing {
+pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     let top = if diagram.clients.is_empty() { TOP } else { TOP + CLIENTS_HEIGHT };
     let mut panel = Panel::new(diagram, language, top);
     draw_header(&mut panel);
@@ -103,7 +103,7 @@ fn draw_nodes(panel: &mut Panel) {
     let heads = if panel.diagram.is_one_node { vec![(LEFT, LEFT + PANEL_WIDTH)] } else { columns(panel) };
     for (number, (begin, end)) in heads.into_iter().enumerate() {
         if number + 1 == MAX_COLUMNS && panel.columns > MAX_COLUMNS {
-            let rest = labels::MORE_NODES.with(panel.language, &[&(panel.columns - number).to_string()]);
+            let rest = labels::MORE_NODES.format(panel.language, &[&(panel.columns - number).to_string()]);
             panel.svg.text((begin + 14, panel.y + 22), &rest, "head");
         } else {
             draw_node(panel, number, (begin, end));
@@ -176,8 +176,8 @@ fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
     let count = groups.brokers.len().to_string();
     let label = match groups.mode {
         _ if groups.brokers.iter().flatten().any(|pod| pod.role_change.is_some()) => labels::WORST_CASE_FAILOVER,
-        Some(Mode::Standalone) if is_collapsed => return labels::STANDALONE_GROUPS.with(panel.language, &[&count]),
-        Some(_) if is_collapsed => return labels::GROUPS.with(panel.language, &[&count]),
+        Some(Mode::Standalone) if is_collapsed => return labels::STANDALONE_GROUPS.format(panel.language, &[&count]),
+        Some(_) if is_collapsed => return labels::GROUPS.format(panel.language, &[&count]),
         Some(Mode::Dledger) => labels::MODE_DLEDGER,
         Some(Mode::Controller) => labels::MODE_CONTROLLER,
         Some(Mode::Replicated) => labels::MODE_REPLICATED,
@@ -221,7 +221,7 @@ fn draw_stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (&Pod, &
         panel.svg.text((x + 10, y + 18), &name, "mono");
         draw_ports(&mut panel.svg, right, &first.ports, has_wide_columns);
     } else {
-        panel.svg.text((x + 10, y + 18), &labels::BROKERS.with(language, &[&count.to_string()]), "");
+        panel.svg.text((x + 10, y + 18), &labels::BROKERS.format(language, &[&count.to_string()]), "");
         if has_wide_columns {
             draw_range(&mut panel.svg, right, first, last);
         }
@@ -237,9 +237,9 @@ fn resources_label(panel: &Panel, count: usize) -> String {
     let groups = &panel.diagram.groups;
     let times = |bytes: u64| format_bytes(bytes.saturating_mul(u64::try_from(count).unwrap_or(1)));
     let size = |size: Option<u64>| size.map(times).unwrap_or_default();
-    let store = groups.store.map(|(store, bytes)| store.with(panel.language, &[&size(bytes)]));
+    let store = groups.store.map(|(store, bytes)| store.format(panel.language, &[&size(bytes)]));
     let memory = groups.memory.filter(|_| has_wide_columns(panel) && store.is_some());
-    let memory = memory.map(|memory| labels::MEMORY.with(panel.language, &[&times(memory)]));
+    let memory = memory.map(|memory| labels::MEMORY.format(panel.language, &[&times(memory)]));
     (store.unwrap_or_default() + &memory.unwrap_or_default()).trim().to_owned()
 }
 

@@ -2,14 +2,16 @@
 
 use serde::Serialize;
 
-use super::{ObjectEntry, ReportWriter, Tongue, label_with_template};
-use crate::analysis::discovery::{Evidence, Found, Image, Part, Sign, Unsure, Workload};
+use super::{ObjectEntry, ReportWriter, Translator, label_with_template};
+use crate::analysis::discovery::{
+    DiscoveredComponent, Evidence, EvidenceKind, Image, Inventory, Unclassified, Workload,
+};
 use crate::cluster::Role;
-use crate::diagnostic::source::{Lines, Position, SourceId, Sources};
+use crate::diagnostic::source::{LineIndex, Position, SourceId, Sources};
 use crate::output::one_line;
 
 /// Appends one line per discovered component, and one per unclassified container.
-pub(super) fn push(out: &mut ReportWriter, sources: &Sources, inventory: &Found) {
+pub(super) fn push(out: &mut ReportWriter, sources: &Sources, inventory: &Inventory) {
     let positions = EvidencePositions::new(sources, inventory);
     for (component, workload) in components(inventory) {
         let label = label_with_template(&workload.identity, workload.template.as_deref());
@@ -20,7 +22,7 @@ pub(super) fn push(out: &mut ReportWriter, sources: &Sources, inventory: &Found)
         let container = container.unwrap_or_default();
         match role_template(component.role) {
             Some(template) => out.push(template, &[&label, &container, &why]),
-            None => out.push("found {}: {}{}, because {}", &[component.role.word(), &label, &container, &why]),
+            None => out.push("found {}: {}{}, because {}", &[component.role.as_str(), &label, &container, &why]),
         }
     }
     for unclassified in &inventory.unsure {
@@ -42,19 +44,19 @@ fn role_template(role: Role) -> Option<&'static str> {
     }
 }
 
-pub(super) fn components(inventory: &Found) -> impl Iterator<Item = (&Part, &Workload)> {
+pub(super) fn components(inventory: &Inventory) -> impl Iterator<Item = (&DiscoveredComponent, &Workload)> {
     inventory.parts.iter().filter_map(|component| Some((component, inventory.workload(component)?)))
 }
 
 /// The line index for the locations of evidence, which are all in the same source.
-pub(super) struct EvidencePositions<'a>(Option<(SourceId, Lines<'a>)>);
+pub(super) struct EvidencePositions<'a>(Option<(SourceId, LineIndex<'a>)>);
 
 impl<'a> EvidencePositions<'a> {
-    pub(super) fn new(sources: &'a Sources, inventory: &Found) -> Self {
+    pub(super) fn new(sources: &'a Sources, inventory: &Inventory) -> Self {
         let evidence = inventory.parts.iter().flat_map(|component| &component.evidence);
         let mut evidence = evidence.chain(inventory.unsure.iter().flat_map(|unclassified| &unclassified.evidence));
         let stream = evidence.find_map(|item| item.location).map(|location| location.source);
-        Self(stream.and_then(|stream| Some((stream, Lines::of(sources.get(stream)?)))))
+        Self(stream.and_then(|stream| Some((stream, LineIndex::new(sources.get(stream)?)))))
     }
 
     fn get(&self, item: &Evidence) -> Option<Position> {
@@ -63,7 +65,11 @@ impl<'a> EvidencePositions<'a> {
     }
 }
 
-pub(super) fn evidence_text(translator: Tongue, positions: &EvidencePositions<'_>, evidence: &[Evidence]) -> String {
+pub(super) fn evidence_text(
+    translator: Translator,
+    positions: &EvidencePositions<'_>,
+    evidence: &[Evidence],
+) -> String {
     let reason = |item: &Evidence| {
         let line = positions.get(item).map(|position| translator.format(" (line {})", &[&position.line.to_string()]));
         translator.message(&item.text) + &line.unwrap_or_default()
@@ -86,7 +92,7 @@ pub(super) struct ComponentEntry<'a> {
 
 #[derive(Serialize)]
 struct EvidenceEntry<'a> {
-    sign: Sign,
+    sign: EvidenceKind,
     text: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     line: Option<usize>,
@@ -97,17 +103,17 @@ struct EvidenceEntry<'a> {
 /// Returns the JSON entries of the discovered components, and those of the unclassified containers.
 pub(super) fn entries<'a>(
     sources: &Sources,
-    inventory: &'a Found,
+    inventory: &'a Inventory,
 ) -> (Vec<ComponentEntry<'a>>, Vec<ComponentEntry<'a>>) {
     let positions = EvidencePositions::new(sources, inventory);
-    let classified = |(component, workload): (&'a Part, &'a Workload)| ComponentEntry {
-        role: Some(component.role.word()),
+    let classified = |(component, workload): (&'a DiscoveredComponent, &'a Workload)| ComponentEntry {
+        role: Some(component.role.as_str()),
         object: ObjectEntry { identity: &workload.identity, template: workload.template.as_deref() },
         container: component.container.as_ref().map(|container| container.name.as_str()),
         version: component.image().and_then(Image::version).map(|version| version.to_string()),
         because: evidence_entries(&positions, &component.evidence),
     };
-    let unclassified = |unclassified: &'a Unsure| ComponentEntry {
+    let unclassified = |unclassified: &'a Unclassified| ComponentEntry {
         role: None,
         object: ObjectEntry { identity: &unclassified.identity, template: unclassified.template.as_deref() },
         container: Some(&unclassified.container),

@@ -14,24 +14,28 @@ use serde::Serialize;
 use super::json::{self, Finding};
 use super::positions::Positions;
 use super::{concise, one_line};
-use crate::analysis::discovery::LOSS;
+use crate::analysis::discovery::DATA_LOSS_PREFIX;
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report};
 use crate::k8s::documents::{Identity, Origin};
-use crate::pipeline::{Changed, Expansion, PostRendered};
-use crate::post_render::{Effect, Left, Planned};
+use crate::pipeline::{ChangedObject, Expansion, PostRendered};
+use crate::post_render::{Effect, PlannedChange, Skipped};
 use crate::yaml::edit::{CannotEdit, Edit};
 
-pub use super::translator::{Tongue, Translate};
+pub use super::translator::{Translate, Translator};
 pub use outline::{Section, outline};
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::output_report::*;
 
 /// Returns the report as text. The report of a failed run has only the diagnostics.
 pub fn text(sources: &Sources, output: &Report<PostRendered>, translate: Translate) -> String {
-    text_in(sources, output, Tongue::from_text(translate))
+    text_in(sources, output, Translator::from_text(translate))
 }
 
 /// Like [`text`], but can also translate messages by their templates.
-pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Tongue) -> String {
+pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Translator) -> String {
     let mut out = ReportWriter { text: String::new(), translator };
     output.value.iter().for_each(|output| out.push_not_restarted(output));
     out.push_findings(sources, &output.diagnostics);
@@ -53,7 +57,7 @@ pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Ton
 /// Builds the text of a report in the reader's language.
 struct ReportWriter {
     text: String,
-    translator: Tongue,
+    translator: Translator,
 }
 
 impl ReportWriter {
@@ -85,7 +89,7 @@ impl ReportWriter {
     /// Lists the workloads that were skipped because a restart would lose messages. That is urgent, so it comes first.
     fn push_not_restarted(&mut self, output: &PostRendered) {
         for object in &output.objects {
-            if let Some(skipped) = object.left.iter().find(|skipped| skipped.why.starts_with(LOSS)) {
+            if let Some(skipped) = object.left.iter().find(|skipped| skipped.why.starts_with(DATA_LOSS_PREFIX)) {
                 self.push(
                     "not restarted: {}: {}",
                     &[&label(&object.identity, &object.origin), &self.translator.message(&skipped.why)],
@@ -105,12 +109,12 @@ impl ReportWriter {
         if let Some(reason) = reason {
             self.push(
                 "written anew {}: {}; comments inside it are lost",
-                &[what, &self.translator.fixed(reason.word())],
+                &[what, &self.translator.fixed(reason.as_str())],
             );
         }
     }
 
-    fn push_object(&mut self, object: &Changed) {
+    fn push_object(&mut self, object: &ChangedObject) {
         let (label, translator) = (label(&object.identity, &object.origin), self.translator);
         for change in &object.changes {
             let (before, after) =
@@ -133,8 +137,8 @@ impl ReportWriter {
 }
 
 /// Returns each distinct reason for skipping an object, with the names of the passes that gave it.
-pub(super) fn skip_reasons(object: &Changed) -> Vec<(&Sentence, String)> {
-    let mut reasons: Vec<(&Sentence, String)> = Vec::new();
+pub(super) fn skip_reasons(object: &ChangedObject) -> Vec<(&Message, String)> {
+    let mut reasons: Vec<(&Message, String)> = Vec::new();
     for skipped in &object.left {
         match reasons.iter_mut().find(|(known, _)| known.as_str() == skipped.why.as_str()) {
             Some((_, passes)) => {
@@ -236,7 +240,7 @@ struct ExpandedEntry<'a> {
 struct ChangedEntry<'a> {
     object: ObjectEntry<'a>,
     #[serde(flatten)]
-    change: &'a Planned,
+    change: &'a PlannedChange,
     written_anew: bool,
 }
 
@@ -252,7 +256,7 @@ struct AddedEntry<'a> {
 struct SkippedEntry<'a> {
     object: ObjectEntry<'a>,
     #[serde(flatten)]
-    skipped: &'a Left,
+    skipped: &'a Skipped,
 }
 
 /// A byte range of the input that was replaced.
@@ -268,7 +272,7 @@ fn entry<'a>(identity: &'a Identity, origin: &'a Origin) -> ObjectEntry<'a> {
     ObjectEntry { identity, template: origin.template() }
 }
 
-fn changes(object: &Changed) -> impl Iterator<Item = ChangedEntry<'_>> {
+fn changes(object: &ChangedObject) -> impl Iterator<Item = ChangedEntry<'_>> {
     object.changes.iter().map(|change| ChangedEntry {
         object: entry(&object.identity, &object.origin),
         change,
@@ -276,7 +280,7 @@ fn changes(object: &Changed) -> impl Iterator<Item = ChangedEntry<'_>> {
     })
 }
 
-fn added(object: &Changed) -> impl Iterator<Item = AddedEntry<'_>> {
+fn added(object: &ChangedObject) -> impl Iterator<Item = AddedEntry<'_>> {
     object.added.iter().map(|added| AddedEntry {
         pass: added.pass,
         object: entry(&added.identity, &object.origin),
@@ -285,6 +289,6 @@ fn added(object: &Changed) -> impl Iterator<Item = AddedEntry<'_>> {
     })
 }
 
-fn skipped_entries(object: &Changed) -> impl Iterator<Item = SkippedEntry<'_>> {
+fn skipped_entries(object: &ChangedObject) -> impl Iterator<Item = SkippedEntry<'_>> {
     object.left.iter().map(|skipped| SkippedEntry { object: entry(&object.identity, &object.origin), skipped })
 }

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::components::{EvidencePositions, components, evidence_text};
-use super::{Tongue, skip_reasons};
-use crate::analysis::discovery::LOSS;
+use super::{Translator, skip_reasons};
+use crate::analysis::discovery::DATA_LOSS_PREFIX;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents::Identity;
 use crate::output::one_line;
-use crate::pipeline::{Changed, PostRendered};
+use crate::pipeline::{ChangedObject, PostRendered};
 use crate::post_render::Effect;
 
 /// All report entries for one object.
@@ -64,13 +64,13 @@ struct Skipped {
 }
 
 /// Returns one section for each object in the report, without findings. Objects that risk message loss come first.
-pub fn outline(sources: &Sources, output: &PostRendered, translator: Tongue) -> Vec<Section> {
+pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator) -> Vec<Section> {
     let positions = EvidencePositions::new(sources, &output.found);
     let mut sections = Sections::default();
     for (component, workload) in components(&output.found) {
         let container = component.container.as_ref().map(|container| one_line(&container.name));
         let because = evidence_text(translator, &positions, &component.evidence);
-        let entry = Recognised { role: Some(component.role.word()), container, because };
+        let entry = Recognised { role: Some(component.role.as_str()), container, because };
         sections.update(&workload.identity, workload.template.as_deref(), |section| section.recognised.push(entry));
     }
     for unclassified in &output.found.unsure {
@@ -116,7 +116,7 @@ impl Sections {
 }
 
 impl Section {
-    fn record(&mut self, object: &Changed, translator: Tongue) {
+    fn record(&mut self, object: &ChangedObject, translator: Translator) {
         self.changes.extend(object.changes.iter().map(|change| Change {
             path: one_line(&change.path),
             before: change.before.as_deref().map(|value| translator.value(Some(value))),
@@ -133,7 +133,7 @@ impl Section {
         self.skipped.extend(skip_reasons(object).into_iter().map(|(why, passes)| Skipped {
             why: translator.message(why),
             passes,
-            risks_loss: why.starts_with(LOSS),
+            risks_loss: why.starts_with(DATA_LOSS_PREFIX),
         }));
         self.is_rewritten |= object.anew.is_some();
     }

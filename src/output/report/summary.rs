@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Identity;
 use crate::output::one_line;
 use crate::pipeline::PostRendered;
 use crate::post_render;
 
 /// Returns how many RocketMQ workloads the hardening passes changed and skipped. `report` is the report file, if any.
-pub(crate) fn hardening(output: &PostRendered, report: Option<&str>) -> Sentence {
+pub(crate) fn hardening(output: &PostRendered, report: Option<&str>) -> Message {
     let is_hardening = |name: &str| post_render::ALL.iter().any(|pass| pass.name == name && pass.extent.is_hardening());
     let recognised = output.found.workloads.iter().map(|workload| &workload.identity);
     let mut unchanged = BTreeSet::new();
@@ -26,8 +26,8 @@ pub(crate) fn hardening(output: &PostRendered, report: Option<&str>) -> Sentence
         }
     }
     let details =
-        report.map_or_else(|| say!("add `--report -` for details"), |path| say!("details are in {}", one_line(path)));
-    say!(
+        report.map_or_else(|| msg!("add `--report -` for details"), |path| msg!("details are in {}", one_line(path)));
+    msg!(
         "--harden: RocketMQ workloads changed: {} ({} with skipped passes), skipped: {}; {}",
         changed,
         partly,

@@ -2,112 +2,121 @@
 
 use super::join_names;
 use crate::analysis::survival::{Assumption, Premise};
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 
 /// Returns an assumption as a sentence.
 pub(super) fn sentence(assumption: &Assumption, language: Language) -> String {
-    wording(assumption.premise).with(language, &[&join_names(&assumption.subjects, language)])
+    wording(assumption.premise).format(language, &[&join_names(&assumption.subjects, language)])
 }
 
 /// Returns the clause for the first line, if the input cannot confirm the assumption and the outcome depends on it.
 pub(super) fn condition(assumption: &Assumption, language: Language) -> Option<String> {
     let clause = match assumption.premise {
-        Premise::UnknownName if assumption.subjects.len() > 1 => Said("each of {} is a single node", "{} 都是单个节点"),
-        Premise::UnknownName => Said("{} is a single node", "{} 是单个节点"),
-        Premise::NameServersSpread => Said("the name servers run on different nodes", "各 NameServer 位于不同节点"),
-        Premise::ProxiesSpread => Said("the proxies run on different nodes", "各 Proxy 位于不同节点"),
-        Premise::NameServersElsewhere => Said("a name server remains", "仍有 NameServer 可用"),
-        Premise::ControllersElsewhere => Said("the controllers keep their quorum", "控制器仍有多数派"),
-        Premise::ProxyAddress => Said("the proxy address stays reachable", "Proxy 的地址仍可访问"),
-        Premise::UnknownVersion => Said("the RocketMQ version has no known defect", "该 RocketMQ 版本没有已知缺陷"),
-        Premise::LintErrors => Said("the lint errors ({}) have no effect", "lint 错误（{}）不影响结果"),
-        Premise::UnreadValues => Said("your settings ({}) do not change it", "你的设置（{}）不影响结果"),
+        Premise::UnknownName if assumption.subjects.len() > 1 => {
+            Localized("each of {} is a single node", "{} 都是单个节点")
+        }
+        Premise::UnknownName => Localized("{} is a single node", "{} 是单个节点"),
+        Premise::NameServersSpread => {
+            Localized("the name servers run on different nodes", "各 NameServer 位于不同节点")
+        }
+        Premise::ProxiesSpread => Localized("the proxies run on different nodes", "各 Proxy 位于不同节点"),
+        Premise::NameServersElsewhere => Localized("a name server remains", "仍有 NameServer 可用"),
+        Premise::ControllersElsewhere => Localized("the controllers keep their quorum", "控制器仍有多数派"),
+        Premise::ProxyAddress => Localized("the proxy address stays reachable", "Proxy 的地址仍可访问"),
+        Premise::UnknownVersion => {
+            Localized("the RocketMQ version has no known defect", "该 RocketMQ 版本没有已知缺陷")
+        }
+        Premise::LintErrors => Localized("the lint errors ({}) have no effect", "lint 错误（{}）不影响结果"),
+        Premise::UnreadValues => Localized("your settings ({}) do not change it", "你的设置（{}）不影响结果"),
         _ => return None,
     };
-    Some(clause.with(language, &[&join_names(&assumption.subjects, language)]))
+    Some(clause.format(language, &[&join_names(&assumption.subjects, language)]))
 }
 
 #[expect(clippy::too_many_lines, reason = "a table of sentences")]
-fn wording(premise: Premise) -> Said {
+fn wording(premise: Premise) -> Localized {
     match premise {
-        Premise::Pod => Said("Counted as Pods: {}. Their nodes keep running.", "按 Pod 处理：{}。其所在节点继续运行。"),
-        Premise::Node => Said("Counted as nodes: {}.", "按节点处理：{}。"),
-        Premise::Zone => {
-            Said("Counted as a zone or region with these nodes: {}.", "按可用区或地域处理，包含节点：{}。")
+        Premise::Pod => {
+            Localized("Counted as Pods: {}. Their nodes keep running.", "按 Pod 处理：{}。其所在节点继续运行。")
         }
-        Premise::UnknownName => Said(
+        Premise::Node => Localized("Counted as nodes: {}.", "按节点处理：{}。"),
+        Premise::Zone => {
+            Localized("Counted as a zone or region with these nodes: {}.", "按可用区或地域处理，包含节点：{}。")
+        }
+        Premise::UnknownName => Localized(
             "Not a known node or Pod, so counted as one node: {}. To assess a zone, add the Node objects to the manifests.",
             "不是已知的节点或 Pod，按单个节点处理：{}。要评估可用区故障，请在清单中加入 Node 对象。",
         ),
-        Premise::InSync => Said(
+        Premise::InSync => Localized(
             "Before the failure, all replicas are ready and in sync, unless listed here. Persistent volumes stay intact.",
             "除此处列出的以外，故障前所有副本均已就绪且处于同步状态。持久卷不会损坏。",
         ),
-        Premise::AsyncFlush => Said(
+        Premise::AsyncFlush => Localized(
             "`ASYNC_FLUSH`: a message is lost if all brokers that have it lose power before the next flush.",
             "`ASYNC_FLUSH`：如果保存某条消息的 Broker 在刷盘前全部断电，该消息会丢失。",
         ),
-        Premise::SyncFlush => Said(
+        Premise::SyncFlush => Localized(
             "`SYNC_FLUSH`: the master writes each message to disk before it acknowledges it.",
             "`SYNC_FLUSH`：主 Broker 先将消息刷盘，再返回确认。",
         ),
-        Premise::DledgerFlush => Said(
+        Premise::DledgerFlush => Localized(
             "DLedger always flushes asynchronously: a message can be lost if a quorum loses power at once.",
             "DLedger 始终异步刷盘：多数派同时断电时可能丢失消息。",
         ),
-        Premise::UnknownFlush => Said(
+        Premise::UnknownFlush => Localized(
             "`flushDiskType` could not be determined, so it is counted as `ASYNC_FLUSH`.",
             "无法确定 `flushDiskType`，按 `ASYNC_FLUSH` 处理。",
         ),
-        Premise::NameServersSpread => Said(
+        Premise::NameServersSpread => Localized(
             "Anti-affinity is only preferred for {}. If all name servers share a failed node, route lookups fail.",
             "{} 的反亲和性只是软性要求。如果所有 NameServer 都在故障节点上，客户端将无法查询路由。",
         ),
-        Premise::ProxiesSpread => Said(
+        Premise::ProxiesSpread => Localized(
             "Anti-affinity is only preferred for {}. If all proxies share a failed node, their clients are disconnected.",
             "{} 的反亲和性只是软性要求。如果所有 Proxy 都在故障节点上，其客户端将断开。",
         ),
-        Premise::NameServersElsewhere => Said(
+        Premise::NameServersElsewhere => Localized(
             "The input has no name servers, so their failure is not assessed.",
             "输入中没有 NameServer，未评估其故障。",
         ),
-        Premise::ControllersElsewhere => {
-            Said("The input has no controllers, so their failure is not assessed.", "输入中没有控制器，未评估其故障。")
-        }
-        Premise::ProxyAddress => Said(
+        Premise::ControllersElsewhere => Localized(
+            "The input has no controllers, so their failure is not assessed.",
+            "输入中没有控制器，未评估其故障。",
+        ),
+        Premise::ProxyAddress => Localized(
             "A node port exposes {}. The input does not show which node external clients connect to.",
             "{} 通过 NodePort 暴露。从输入中看不出集群外的客户端连接哪个节点。",
         ),
-        Premise::UnknownVersion => Said(
+        Premise::UnknownVersion => Localized(
             "The RocketMQ version of {} is unknown. Some versions lose data after a failover (RMQ301, RMQ405).",
             "无法确定 {} 的 RocketMQ 版本。部分版本在主备切换后会丢失数据（RMQ301、RMQ405）。",
         ),
-        Premise::LintErrors => Said(
+        Premise::LintErrors => Localized(
             "The manifests have lint errors whose effect is not assessed: {}. Run `rmq lint`.",
             "清单中有 lint 错误，其影响未评估：{}。请运行 `rmq lint`。",
         ),
-        Premise::UnreadValues => Said(
+        Premise::UnreadValues => Localized(
             "Not assessed here: {}. Run `rmq survives`, which assesses the rendered manifests.",
             "此处未评估：{}。请运行 `rmq survives`，它会评估渲染后的清单。",
         ),
-        Premise::WorstCluster => Said(
+        Premise::WorstCluster => Localized(
             "The input has several independent clusters. This is the worst result, that of the cluster with {}.",
             "输入中有多个相互独立的集群。这里给出的是最坏的结果，来自 {} 所在的集群。",
         ),
-        Premise::LivePlacement => Said(
+        Premise::LivePlacement => Localized(
             "Pods run on the nodes that the input reports. Rescheduling can change the result.",
             "Pod 所在节点以输入为准。重新调度后结论可能改变。",
         ),
-        Premise::Unready => Said("Not ready, so counted as down: {}.", "未就绪，按已停机处理：{}。"),
-        Premise::UnreadyUnnamed => Said(
+        Premise::Unready => Localized("Not ready, so counted as down: {}.", "未就绪，按已停机处理：{}。"),
+        Premise::UnreadyUnnamed => Localized(
             "The status of {} counts unready Pods. The input does not name them, so the worst case is used.",
             "{} 的状态显示有 Pod 未就绪。输入中看不出是哪些，按最坏情况处理。",
         ),
-        Premise::Unschedulable => Said(
+        Premise::Unschedulable => Localized(
             "Counted as down, because required anti-affinity leaves no node for them: {}.",
             "硬性反亲和性导致没有节点可供调度，按已停机处理：{}。",
         ),
-        Premise::Cordoned => Said(
+        Premise::Cordoned => Localized(
             "Cordoned, so no failed Pod can be rescheduled there: {}.",
             "已封锁（cordon），故障 Pod 无法重新调度到这些节点：{}。",
         ),

@@ -53,7 +53,7 @@ impl Item {
     /// Returns a non-negative Java `int` in decimal notation: `8`, `"8"` or `8.0`.
     pub(super) fn count(&self) -> Option<i64> {
         let text = self.text()?;
-        crate::yaml::whole(text.strip_suffix(".0").unwrap_or(text))
+        crate::yaml::parse_int(text.strip_suffix(".0").unwrap_or(text))
             .filter(|count| (0..=i32::MAX.into()).contains(count))
     }
 
@@ -70,7 +70,7 @@ impl Item {
         match self.text()? {
             text if text.eq_ignore_ascii_case("true") => Some(true),
             text if text.eq_ignore_ascii_case("false") => Some(false),
-            text if is_plain && text.len() > 1 => crate::yaml::flag(text),
+            text if is_plain && text.len() > 1 => crate::yaml::parse_bool(text),
             _ => None,
         }
     }

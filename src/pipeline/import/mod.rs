@@ -22,7 +22,7 @@ mod warnings;
 use std::collections::BTreeSet;
 
 use crate::diagnostic::source::{SourceId, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::yaml::{Node, Value, list, mapping, write};
 use accounts::Accounts;
 use fields::Fields;
@@ -71,7 +71,7 @@ pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Im
     let sections = [("topics", list_or_null(topics)), ("groups", list_or_null(groups)), ("acl", acl)];
     let is_empty = sections.iter().all(|(_, section)| *section == Value::Null);
     let values = if is_empty { String::new() } else { write::document(&Node::generated(mapping(sections))) };
-    Report::done(Imported { values: values + &warnings.comments(), secrets }).after(warnings.findings())
+    Report::ok(Imported { values: values + &warnings.comments(), secrets }).prepend(warnings.findings())
 }
 
 #[derive(Default)]
@@ -115,7 +115,7 @@ fn has_key(document: &Item, key: &str) -> bool {
 
 fn unrecognized_file_error(sources: &Sources, file: SourceId) -> Diagnostic {
     let name = sources.get(file).map_or("", |source| source.name.as_str());
-    Diagnostic::error(code::WRONG_KIND, say!("`{}` holds neither topics nor consumer groups nor accounts", name))
+    Diagnostic::error(code::WRONG_KIND, msg!("`{}` holds neither topics nor consumer groups nor accounts", name))
         .help("give metadata.json as `mqadmin exportMetadata` writes it, topics.json, subscriptionGroup.json or plain_acl.yml")
 }
 

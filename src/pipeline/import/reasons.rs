@@ -145,12 +145,12 @@ reasons! {
 #[cfg(all(test, feature = "chinese"))]
 mod tests {
     use super::Reason;
-    use crate::i18n::chinese::said_in_chinese;
+    use crate::i18n::chinese::translate;
 
     #[test]
     fn every_reason_has_a_chinese_message_and_help() {
         for text in Reason::ALL.iter().flat_map(|reason| [reason.message(), reason.help()]) {
-            assert!(said_in_chinese(&text.into()).is_some(), "add to import.txt: {text}");
+            assert!(translate(&text.into()).is_some(), "add to import.txt: {text}");
         }
     }
 }

@@ -152,8 +152,8 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
     let granted = brokers.iter().fold(BOTH, |bits, topic| bits & topic.permission);
     let allow = match granted & (usable(read, READ) | usable(write, WRITE)) {
         BOTH => Value::Null,
-        READ => TopicAccess::Subscribe.word().into(),
-        WRITE => TopicAccess::Publish.word().into(),
+        READ => TopicAccess::Subscribe.as_str().into(),
+        WRITE => TopicAccess::Publish.as_str().into(),
         _ => {
             warnings.add(Reason::TopicInaccessible, name);
             return None;
@@ -171,7 +171,7 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
     if brokers.iter().any(|topic| topic.kind == MessageType::Fifo) {
         warnings.add(Reason::MessageOrder, name);
     }
-    let kind = if first.kind == MessageType::Normal { Value::Null } else { first.kind.word().into() };
+    let kind = if first.kind == MessageType::Normal { Value::Null } else { first.kind.as_str().into() };
     let queues = queues.map_or(Value::Null, |queues| queues.clamp(1, MAX_QUEUES).into());
     Some(mapping([("name", name.into()), ("queues", queues), ("type", kind), ("allow", allow)]))
 }

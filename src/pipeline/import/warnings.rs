@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::reasons::Reason;
-use crate::diagnostic::{Diagnostic, Diagnostics, Gap, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, MessageArg, code, msg};
 
 /// A warning lists up to this many entries in full. A longer list goes into a comment after the values.
 const MAX_LISTED: usize = 50;
@@ -40,13 +40,15 @@ impl Warnings {
 }
 
 fn finding(reason: Reason, entries: &BTreeSet<String>) -> Diagnostic {
-    let warning = |list| Diagnostic::warning(code::NOT_IMPORTED, Sentence::new(reason.message(), vec![list]));
+    let warning = |list| Diagnostic::warning(code::NOT_IMPORTED, Message::new(reason.message(), vec![list]));
     let first = |count| entries.iter().take(count).map(String::as_str).collect::<Vec<_>>().join(", ");
     if entries.len() <= MAX_LISTED {
-        return warning(Gap::Text(first(MAX_LISTED))).help(reason.help());
+        return warning(MessageArg::Text(first(MAX_LISTED))).help(reason.help());
     }
-    let list = say!("{} and {} more", first(MAX_EXAMPLES), entries.len() - MAX_EXAMPLES);
-    warning(Gap::Sentence(list)).note(say!("a comment after the values has the complete list")).help(reason.help())
+    let list = msg!("{} and {} more", first(MAX_EXAMPLES), entries.len() - MAX_EXAMPLES);
+    warning(MessageArg::Sentence(list))
+        .note(msg!("a comment after the values has the complete list"))
+        .help(reason.help())
 }
 
 /// Returns text that can neither end a comment nor close a pair of backticks.

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::connectivity::{self, BlockedConnection, DNS_PORT};
-use crate::analysis::discovery::Found;
-use crate::analysis::lint::code::POLICY_BLOCKS_PORT;
+use crate::analysis::discovery::Inventory;
+use crate::analysis::lint::rules;
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, msg};
 use crate::k8s::documents;
 use crate::yaml::Node;
 
@@ -19,11 +19,11 @@ const MAX_LISTED: usize = 10;
 struct Blocked {
     location: Option<Location>,
     ports: BTreeSet<u16>,
-    notes: Vec<Sentence>,
+    notes: Vec<Message>,
 }
 
 impl Blocked {
-    fn add(&mut self, port: u16, note: Sentence) {
+    fn add(&mut self, port: u16, note: Message) {
         self.ports.insert(port);
         if self.notes.len() < MAX_LISTED && !self.notes.contains(&note) {
             self.notes.push(note);
@@ -32,7 +32,7 @@ impl Blocked {
 }
 
 /// The findings are warnings: another policy outside the input can allow the traffic.
-pub(super) fn findings(inventory: &Found, trees: &[Node]) -> Diagnostics {
+pub(super) fn findings(inventory: &Inventory, trees: &[Node]) -> Diagnostics {
     let mut policies = BTreeMap::new();
     for object in trees.iter().flat_map(documents::objects) {
         if object.identity.is_kind("networking.k8s.io", "NetworkPolicy") {
@@ -53,28 +53,30 @@ pub(super) fn findings(inventory: &Found, trees: &[Node]) -> Diagnostics {
         if let Some(blocked) = policies.get_mut(&closed_port.policy.key()) {
             blocked.add(
                 closed_port.port,
-                say!("no client can reach the {} on port {}", closed_port.role.word(), closed_port.port),
+                msg!("no client can reach the {} on port {}", closed_port.role.as_str(), closed_port.port),
             );
         }
     }
     policies.into_values().filter(|blocked| !blocked.ports.is_empty()).map(finding).collect()
 }
 
-fn describe(connection: &BlockedConnection) -> Sentence {
+fn describe(connection: &BlockedConnection) -> Message {
     let BlockedConnection { from_role, to_role, port, .. } = *connection;
     match (from_role, to_role) {
-        _ if port == DNS_PORT => say!("the {} cannot send DNS queries to port {}", from_role.word(), port),
-        (Role::Broker, Role::Broker) => say!("the replicas of a broker group cannot reach each other on port {}", port),
+        _ if port == DNS_PORT => msg!("the {} cannot send DNS queries to port {}", from_role.as_str(), port),
+        (Role::Broker, Role::Broker) => msg!("the replicas of a broker group cannot reach each other on port {}", port),
         (Role::Controller | Role::NameServer, Role::Controller) => {
-            say!("the controllers cannot reach each other on port {}", port)
+            msg!("the controllers cannot reach each other on port {}", port)
         }
-        _ => say!("the {} cannot reach the {} on port {}", from_role.word(), to_role.word(), port),
+        _ => msg!("the {} cannot reach the {} on port {}", from_role.as_str(), to_role.as_str(), port),
     }
 }
 
 fn finding(Blocked { location, ports, notes }: Blocked) -> Diagnostic {
     let ports: Vec<String> = ports.iter().take(MAX_LISTED).map(u16::to_string).collect();
-    let message = say!("this NetworkPolicy blocks ports that RocketMQ needs: {}", ports.join(", "));
+    let message = msg!("this NetworkPolicy blocks ports that RocketMQ needs: {}", ports.join(", "));
     let help = "add rules that allow these connections; if another policy allows them, lint both together";
-    notes.into_iter().fold(Diagnostic::warning(POLICY_BLOCKS_PORT, message).at(location).help(help), Diagnostic::note)
+    notes
+        .into_iter()
+        .fold(Diagnostic::warning(rules::policy_blocks_port::CODE, message).at(location).help(help), Diagnostic::note)
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::connectivity;
-use crate::analysis::discovery::{Found, Nodes, Part, Workload, is_rendered};
+use crate::analysis::discovery::{DiscoveredComponent, Inventory, NodeConstraint, Workload, is_rendered};
 use crate::cluster::{RequestedRelease, Role};
 use crate::diagnostic::source::{Location, Sources};
 use crate::k8s::documents::{self, Document, Identity};
@@ -38,7 +38,12 @@ pub(super) enum Placement {
 }
 
 /// Returns the claims of the manifests, and then those of the `RocketMQCluster` documents among them.
-pub(super) fn collect(sources: &Sources, inventory: &Found, documents: &[Document<'_>], trees: &[Node]) -> Vec<Claim> {
+pub(super) fn collect(
+    sources: &Sources,
+    inventory: &Inventory,
+    documents: &[Document<'_>],
+    trees: &[Node],
+) -> Vec<Claim> {
     let mut claims = manifest_claims(inventory, trees);
     let is_cluster =
         |object: &documents::Object<'_>| expand::classify(object) == Ok(Some(expand::RmqResource::Cluster));
@@ -58,7 +63,7 @@ pub(super) fn collect(sources: &Sources, inventory: &Found, documents: &[Documen
 fn cluster_document_claims(sources: &Sources, document: &Document<'_>, tree: &Node) -> Option<Vec<Claim>> {
     let manifests = pipeline::render(sources, &[expand::document_input(document)], &RequestedRelease::default(), &[]);
     let (inventory, trees) = rendered::discover(&manifests.value?.objects);
-    let owner = Identity::of(tree);
+    let owner = Identity::from_object(tree);
     let location = tree.at(&FieldPath::from(["metadata", "name"])).unwrap_or(tree).location;
     let relocate = |claim: Claim| Claim {
         object: Identity { namespace: owner.namespace.clone(), ..claim.object },
@@ -75,8 +80,8 @@ fn release_key(namespace: Option<&str>, name: &str) -> String {
     format!("{}/{name}", namespace.unwrap_or("default"))
 }
 
-fn manifest_claims(inventory: &Found, trees: &[Node]) -> Vec<Claim> {
-    let uses_node = |component: &Part| {
+fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<Claim> {
+    let uses_node = |component: &DiscoveredComponent| {
         inventory.workload(component).is_some_and(|workload| workload.is_on_host_network)
             || component.container.as_ref().is_some_and(|container| !container.host_ports.is_empty())
     };
@@ -118,18 +123,18 @@ fn manifest_claims(inventory: &Found, trees: &[Node]) -> Vec<Claim> {
     claims
 }
 
-fn host_ports(inventory: &Found, workload: &Workload, component: &Part, ordinal: u32) -> Vec<u16> {
+fn host_ports(inventory: &Inventory, workload: &Workload, component: &DiscoveredComponent, ordinal: u32) -> Vec<u16> {
     let Some(container) = &component.container else { return Vec::new() };
     if !workload.is_on_host_network {
         return container.host_ports.iter().map(|(_, on_host)| *on_host).collect();
     }
-    match inventory.listens(component, ordinal) {
+    match inventory.listen_ports(component, ordinal) {
         Some(listeners) => listeners.into_iter().map(|(_, port)| port).collect(),
         None => container.ports.iter().map(|(_, port)| port.value).collect(),
     }
 }
 
-fn unpinned_placement(workload: &Workload, component: &Part, trees: &[Node]) -> Placement {
+fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, trees: &[Node]) -> Placement {
     let constraints = || {
         let mut path = component.container.as_ref()?.path.clone();
         path.pop().and(path.pop())?;
@@ -137,11 +142,14 @@ fn unpinned_placement(workload: &Workload, component: &Part, trees: &[Node]) -> 
         let fields = [pod.get("nodeSelector"), pod.at(&FieldPath::from(["affinity", "nodeAffinity"]))];
         Some(fields.into_iter().flatten().map(write::document).collect::<String>()).filter(|text| !text.is_empty())
     };
-    (workload.nodes == Nodes::Chosen).then(constraints).flatten().map_or(Placement::AnyNode, Placement::Matching)
+    (workload.nodes == NodeConstraint::Chosen)
+        .then(constraints)
+        .flatten()
+        .map_or(Placement::AnyNode, Placement::Matching)
 }
 
 /// Returns the cluster of each workload: by its release, by the name servers that it uses, or by its cluster name.
-fn cluster_keys(inventory: &Found, trees: &[Node]) -> Vec<String> {
+fn cluster_keys(inventory: &Inventory, trees: &[Node]) -> Vec<String> {
     let mut connected = BTreeMap::new();
     for (number, workloads) in connectivity::clusters(inventory, trees).into_iter().enumerate() {
         connected.extend(workloads.into_iter().map(|index| (index, number)));
@@ -150,7 +158,7 @@ fn cluster_keys(inventory: &Found, trees: &[Node]) -> Vec<String> {
         let namespace = workload.identity.namespace.as_deref();
         let object = trees.get(workload.place.document).and_then(|tree| tree.at(&workload.place.path));
         let release = workload.labels.get("app.kubernetes.io/instance").filter(|_| object.is_some_and(is_rendered));
-        let mut brokers = inventory.parts_of(workload).filter(|component| component.role == Role::Broker);
+        let mut brokers = inventory.components_of(workload).filter(|component| component.role == Role::Broker);
         match (release, connected.get(&index)) {
             (Some(release), _) => release_key(namespace, release),
             (None, Some(number)) => number.to_string(),

@@ -3,10 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::port_claims::{Claim, Placement};
-use crate::analysis::discovery::{Found, Workload};
-use crate::analysis::lint::checks;
-use crate::analysis::lint::code::HOST_PORT_CLASH;
-use crate::diagnostic::{Diagnostic, Diagnostics, Severity, say};
+use crate::analysis::discovery::{Inventory, Workload};
+use crate::analysis::lint::{code_sets, rules};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, msg};
 
 /// A finding lists at most this many ports.
 const MAX_LISTED: usize = 8;
@@ -15,10 +14,10 @@ const MAX_LISTED: usize = 8;
 const MAX_COMPARED: usize = 8;
 
 /// Returns one finding for each pair of clusters, unless `existing` already reports the clash.
-pub(super) fn findings(inventory: &Found, claims: &[Claim], existing: &Diagnostics) -> Diagnostics {
-    let [_, node_port_clash] = checks::REFUSED_NODE_PORTS;
+pub(super) fn findings(inventory: &Inventory, claims: &[Claim], existing: &Diagnostics) -> Diagnostics {
+    let [_, node_port_clash] = code_sets::REJECTED_NODE_PORTS;
     let mut reported = BTreeSet::new();
-    for finding in existing.iter().filter(|finding| checks::REFUSED_NODE_PORTS.contains(&finding.code)) {
+    for finding in existing.iter().filter(|finding| code_sets::REJECTED_NODE_PORTS.contains(&finding.code)) {
         let labels = finding.labels.iter().map(|label| Some(label.location));
         reported.extend(labels.chain([finding.location]));
     }
@@ -49,17 +48,18 @@ pub(super) fn findings(inventory: &Found, claims: &[Claim], existing: &Diagnosti
         let diagnostic = if are_services(claim, other) {
             // Separate files can be meant for separate Kubernetes clusters.
             let is_one_file = claim.location.map(|at| at.source) == other.location.map(|at| at.source);
-            let message = say!("the API server rejects node ports that are already in use: {}", listed.join(", "));
+            let message = msg!("the API server rejects node ports that are already in use: {}", listed.join(", "));
             Diagnostic::new(if is_one_file { Severity::Error } else { Severity::Warning }, node_port_clash, message)
                 .help("choose other node ports for one of the two")
         } else {
-            let message = say!(
+            let message = msg!(
                 "these ports conflict with those of another workload or Service on the same node: {}",
                 listed.join(", ")
             );
-            Diagnostic::warning(HOST_PORT_CLASH, message).help("choose other ports or other nodes for one of the two")
+            Diagnostic::warning(rules::host_port_clash::CODE, message)
+                .help("choose other ports or other nodes for one of the two")
         };
-        diagnostic.at(claim.location).label(other.location, say!("first used by {}", other.owner))
+        diagnostic.at(claim.location).label(other.location, msg!("first used by {}", other.owner))
     };
     clashes.into_values().map(finding).collect()
 }
@@ -68,7 +68,7 @@ fn are_services(claim: &Claim, other: &Claim) -> bool {
     claim.placement == Placement::Service && other.placement == Placement::Service
 }
 
-fn is_clash(inventory: &Found, claim: &Claim, other: &Claim) -> bool {
+fn is_clash(inventory: &Inventory, claim: &Claim, other: &Claim) -> bool {
     let namespaces = claim.object.namespace.as_ref().zip(other.object.namespace.as_ref());
     let is_same_namespace = namespaces.is_none_or(|(ours, theirs)| ours == theirs);
     // An object can be in the input twice, such as in a `RocketMQCluster` document and in the output of `rmq render`.

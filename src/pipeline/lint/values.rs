@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::{Cluster, RequestedRelease, Role};
 use crate::diagnostic::source::{Location, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, msg};
 use crate::pipeline::rendered::Stream;
 use crate::pipeline::{self, Manifests, patch};
 use crate::render::{self, Rendered};
@@ -89,7 +89,7 @@ fn relocate(finding: &Diagnostic, Origin { location, path }: Origin, object: Opt
     let relocated = Diagnostic { severity, location, path: None, labels: Vec::new(), ..finding.clone() };
     let relocated = path.into_iter().fold(relocated, Diagnostic::path);
     let name = object.map(|object| format!("{}/{}", object.kind, object.name));
-    name.into_iter().fold(relocated, |relocated, name| relocated.note(say!("found in the rendered {}", name)))
+    name.into_iter().fold(relocated, |relocated, name| relocated.note(msg!("found in the rendered {}", name)))
 }
 
 struct OriginFinder<'a> {

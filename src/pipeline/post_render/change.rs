@@ -3,33 +3,38 @@
 use std::collections::BTreeMap;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
-use crate::k8s::documents::{self, CannotWrite, Document, Identity, Object, Origin, Written};
-use crate::post_render::{self, Added, Context, Left, Pass, Plan, Planned};
+use crate::k8s::documents::{self, CannotWrite, Document, EditedDocument, Identity, Object, Origin};
+use crate::post_render::{self, AddedObject, Context, ObjectPlan, Pass, PlannedChange, Skipped};
 use crate::yaml::edit::{CannotEdit, Change};
 use crate::yaml::{FieldPath, Node, write};
 
 /// An object that a pass changed or explicitly skipped.
 #[derive(Clone, Debug)]
-pub struct Changed {
+pub struct ChangedObject {
     /// The object.
     pub identity: Identity,
     /// The source of its document.
     pub origin: Origin,
     /// The changes.
-    pub changes: Vec<Planned>,
+    pub changes: Vec<PlannedChange>,
     /// The objects that were added after it.
-    pub added: Vec<Added>,
+    pub added: Vec<AddedObject>,
     /// What the passes skipped, with the reasons.
-    pub left: Vec<Left>,
+    pub left: Vec<Skipped>,
     /// Why its document was reserialized instead of edited in place, if it was.
     pub anew: Option<CannotEdit>,
 }
 
-impl Changed {
+impl ChangedObject {
     /// Returns the report entry for a plan; `None` if the plan is empty.
-    pub(super) fn from_plan(identity: Identity, origin: Origin, plan: Plan, anew: Option<CannotEdit>) -> Option<Self> {
+    pub(super) fn from_plan(
+        identity: Identity,
+        origin: Origin,
+        plan: ObjectPlan,
+        anew: Option<CannotEdit>,
+    ) -> Option<Self> {
         let (is_empty, anew) = (plan.is_empty(), anew.filter(|_| !plan.planned.is_empty()));
-        let Plan { planned: changes, added, left, .. } = plan;
+        let ObjectPlan { planned: changes, added, left, .. } = plan;
         (!is_empty).then_some(Self { identity, origin, changes, added, left, anew })
     }
 }
@@ -37,11 +42,11 @@ impl Changed {
 /// The result for one document.
 pub(super) struct Outcome<'a> {
     /// The edits; `None` if the document is unchanged.
-    pub(super) written: Option<Written<'a>>,
+    pub(super) written: Option<EditedDocument<'a>>,
     /// The added documents, each with a leading separator line.
     pub(super) added: String,
     /// The entries for the report.
-    pub(super) objects: Vec<Changed>,
+    pub(super) objects: Vec<ChangedObject>,
 }
 
 /// Plans and writes the changes of a document.
@@ -56,8 +61,8 @@ pub(super) fn change<'a>(
     node: &Node,
 ) -> Result<Outcome<'a>, Diagnostics> {
     let objects = documents::objects(node);
-    let plans: Vec<Plan> = objects.iter().map(|object| post_render::plan(passes, context, object)).collect();
-    let origin = Origin::of(document, node);
+    let plans: Vec<ObjectPlan> = objects.iter().map(|object| post_render::plan(passes, context, object)).collect();
+    let origin = Origin::from_document(document, node);
     let mut changes: Vec<Change> = Vec::new();
     let mut added = String::new();
     let mut appended = BTreeMap::new();
@@ -71,8 +76,9 @@ pub(super) fn change<'a>(
     }
     let written = write_changes(document, node, &changes)?;
     let anew = written.as_ref().and_then(|written| written.anew);
-    let report =
-        |(object, plan): (&Object<'_>, Plan)| Changed::from_plan(object.identity.clone(), origin.clone(), plan, anew);
+    let report = |(object, plan): (&Object<'_>, ObjectPlan)| {
+        ChangedObject::from_plan(object.identity.clone(), origin.clone(), plan, anew)
+    };
     let objects = objects.iter().zip(plans).filter_map(report).collect();
     Ok(Outcome { written, added, objects })
 }
@@ -86,7 +92,7 @@ pub(super) fn write_changes<'a>(
     document: &Document<'a>,
     node: &Node,
     changes: &[Change],
-) -> Result<Option<Written<'a>>, Diagnostics> {
+) -> Result<Option<EditedDocument<'a>>, Diagnostics> {
     if changes.is_empty() {
         return Ok(None);
     }

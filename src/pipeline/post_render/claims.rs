@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::findings::with_template_note;
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents::{Identity, Origin};
 use crate::pipeline::expand::Expanded;
 use crate::render::Rendered;
@@ -33,7 +33,7 @@ impl Claims {
     /// `CONTRADICTION` for the first name, or else the first node port, that another cluster already uses.
     pub(super) fn register(&mut self, node: &Node, origin: &Origin, expanded: &Expanded) -> Diagnostics {
         let claimant = Claimant {
-            identity: Identity::of(node),
+            identity: Identity::from_object(node),
             origin: origin.clone(),
             location: node
                 .at(&FieldPath::from(["metadata", "name"]))
@@ -65,7 +65,7 @@ fn same_name(this: &Claimant, other: &Claimant, object: &Rendered) -> Diagnostic
     contradiction(
         this,
         other,
-        say!("`{}` makes the {} `{}` that another cluster of the stream makes", this.identity, kind, name),
+        msg!("`{}` makes the {} `{}` that another cluster of the stream makes", this.identity, kind, name),
     )
     .help("give the cluster another `metadata.name`, or take one of the two documents out")
 }
@@ -74,13 +74,13 @@ fn same_port(this: &Claimant, other: &Claimant, port: u16, field: &str) -> Diagn
     contradiction(
         this,
         other,
-        say!("`{}` takes the node port {} of another cluster of the stream", this.identity, port),
+        msg!("`{}` takes the node port {} of another cluster of the stream", this.identity, port),
     )
     .note("a node port belongs to one Service in all of Kubernetes: the API server refuses the second")
-    .help(say!("change `{}` of one of them so that their rows of ports do not meet", field))
+    .help(msg!("change `{}` of one of them so that their rows of ports do not meet", field))
 }
 
-fn contradiction(this: &Claimant, other: &Claimant, message: Sentence) -> Diagnostic {
+fn contradiction(this: &Claimant, other: &Claimant, message: Message) -> Diagnostic {
     let error = Diagnostic::error(code::CONTRADICTION, message).at(this.location);
     let error = error.label(other.location, "the other cluster");
     with_template_note(with_template_note(error, "the document", &this.origin), "the other one", &other.origin)

@@ -1,12 +1,12 @@
 //! Diagnostics about the input documents of `post-render`.
 
-use crate::diagnostic::{Diagnostic, Severity, code, say};
+use crate::diagnostic::{Diagnostic, Severity, code, msg};
 use crate::k8s::documents::{self, Document, Object, Origin};
 
 /// Adds a note with the source template, if Helm names one. Users never see the input, so a location is not enough.
 pub(super) fn with_template_note(diagnostic: Diagnostic, subject: &str, origin: &Origin) -> Diagnostic {
     match origin.template() {
-        Some(template) => diagnostic.note(say!("{} comes from {}", subject, template.escape_debug())),
+        Some(template) => diagnostic.note(msg!("{} comes from {}", subject, template.escape_debug())),
         None => diagnostic,
     }
 }
@@ -21,7 +21,7 @@ pub(super) fn downgrade_if_unrelated(document: &Document<'_>, diagnostic: &Diagn
         return diagnostic
             .note("the document may hold images, which `images` of the configuration would have to change");
     }
-    if !documents::is_passable(document.whole()) {
+    if !documents::can_pass_through(document.full_text()) {
         return diagnostic;
     }
     let warning = Diagnostic { severity: Severity::Warning, ..diagnostic };
@@ -36,7 +36,7 @@ pub(super) fn empty_input_error() -> Diagnostic {
 }
 
 pub(super) fn nested_in_list_error(object: &Object<'_>) -> Diagnostic {
-    let message = say!("`{}` stands in a list, where it cannot be expanded", object.identity);
+    let message = msg!("`{}` stands in a list, where it cannot be expanded", object.identity);
     let error = Diagnostic::error(code::WRONG_KIND, message).at(object.node.location).path(object.path.to_string());
     error.help("make it a document of its own, between lines of `---`")
 }

@@ -10,7 +10,7 @@ mod resource_list;
 mod restarts;
 mod walk;
 
-pub use change::Changed;
+pub use change::ChangedObject;
 use findings::empty_input_error;
 use outcome::Piece;
 pub use outcome::{Expansion, PostRendered};
@@ -30,12 +30,12 @@ use crate::values::Input;
 /// # Diagnostics
 ///
 /// `EMPTY_STREAM` unless it is allowed.
-pub fn pass_by(stream: &[u8], config: &Config) -> Option<Report<PostRendered>> {
+pub fn try_pass_through(stream: &[u8], config: &Config) -> Option<Report<PostRendered>> {
     let text = documents::searchable(stream);
     if !config.allow_empty && documents::is_without_objects(&text) {
         return documents::is_empty(&text).then(|| Report::failed(empty_input_error()));
     }
-    let passes = post_render::wanted(config);
+    let passes = post_render::enabled(config);
     let is_hardening_only = passes.iter().all(|pass| pass.extent.is_hardening());
     (is_hardening_only && is_unrelated(&text, &passes)).then(|| {
         let pieces = vec![Piece::Kept(Span::new(0, stream.len()))];
@@ -61,7 +61,7 @@ pub fn post_render(
     release: &RequestedRelease,
 ) -> Report<PostRendered> {
     let text = sources.text(stream);
-    if let Some(result) = pass_by(text.as_bytes(), config) {
+    if let Some(result) = try_pass_through(text.as_bytes(), config) {
         return result;
     }
     run(sources, stream, config, release, ParseMode::Lazy)

@@ -1,8 +1,8 @@
 //! The result of post-rendering.
 
-use super::change::Changed;
-use crate::analysis::discovery::Found;
-use crate::analysis::lint::checks;
+use super::change::ChangedObject;
+use crate::analysis::discovery::Inventory;
+use crate::analysis::lint;
 use crate::cluster::model::Model;
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Sources, Span};
@@ -15,11 +15,11 @@ pub struct PostRendered {
     /// The output, as ranges of the input and new text.
     pub(super) pieces: Vec<Piece>,
     /// The RocketMQ components in the input, before any change.
-    pub found: Found,
+    pub found: Inventory,
     /// The clusters that were expanded.
     pub expanded: Vec<Expansion>,
     /// The objects that a pass changed or explicitly skipped.
-    pub objects: Vec<Changed>,
+    pub objects: Vec<ChangedObject>,
     /// The edits, as byte ranges of the input. Expanded documents are not included.
     pub edits: Vec<Edit>,
 }
@@ -36,7 +36,7 @@ impl PostRendered {
     /// Runs the model checks on the input. They do not block the output.
     /// [`lint`](crate::pipeline::lint()) has more rules.
     pub fn lint(&self, sources: &Sources) -> Diagnostics {
-        let mut findings = checks::judge(&Model::of_manifests(&self.found, sources));
+        let mut findings = lint::check_model(&Model::from_manifests(&self.found, sources));
         findings.sort();
         findings
     }

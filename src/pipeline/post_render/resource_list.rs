@@ -5,16 +5,16 @@
 
 use std::collections::BTreeMap;
 
-use super::change::{self, Changed};
+use super::change::{self, ChangedObject};
 use super::findings::nested_in_list_error;
 use super::outcome::Expansion;
 use super::walk::Walk;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::k8s::documents::{self, Document, Identity, Object, Origin, ResourceList};
 use crate::pipeline::expand::{self, RmqResource};
 use crate::pipeline::patch;
-use crate::post_render::{Config, Plan, config};
+use crate::post_render::{Config, ObjectPlan, config};
 use crate::values::{self, Input};
 use crate::yaml::edit::Change;
 use crate::yaml::{self, Entry, FieldPath, Mapping, Node, Value};
@@ -39,7 +39,7 @@ pub fn post_render_config(sources: &Sources, stream: SourceId, file: Option<Sour
         diagnostics.push(error.help("give one of them, or the same in both"));
     }
     let config = listed.or(from_file.map(|(_, config)| config)).flatten().unwrap_or_default();
-    Report::done(config).after(diagnostics).sound()
+    Report::ok(config).prepend(diagnostics).fail_on_errors()
 }
 
 /// Returns the location of the `functionConfig` and the configuration in it, if any.
@@ -48,7 +48,7 @@ fn config_in_list(sources: &Sources, stream: SourceId) -> (Option<Location>, Opt
     let list = documents::resource_list(stream, text);
     let node = list.as_ref().and_then(ResourceList::function_config);
     let Some(node) = node else { return (None, None) };
-    let identity = Identity::of(node);
+    let identity = Identity::from_object(node);
     let report = match (identity.api_version.as_str(), identity.kind.as_str()) {
         (config::API_VERSION, config::KIND) => Some(config::read(node, sources)),
         (values::API_VERSION, values::KIND) => None,
@@ -68,9 +68,9 @@ fn is_empty(data: Option<&Node>) -> bool {
 }
 
 fn wrong_config_kind_error(node: &Node, identity: &Identity) -> Diagnostic {
-    let message = say!("the functionConfig is not for `rmq`: {}", identity);
+    let message = msg!("the functionConfig is not for `rmq`: {}", identity);
     let location = node.get("kind").and_then(|kind| kind.location).or(node.location);
-    Diagnostic::error(code::WRONG_KIND, message).at(location).path("functionConfig").help(say!(
+    Diagnostic::error(code::WRONG_KIND, message).at(location).path("functionConfig").help(msg!(
         "give a `{}` or a `{}` of `{}`",
         config::KIND,
         values::KIND,
@@ -85,7 +85,7 @@ pub(super) fn clusters(list: &ResourceList<'_>) -> Vec<Input> {
 }
 
 fn is_cluster(node: &Node) -> bool {
-    let identity = Identity::of(node);
+    let identity = Identity::from_object(node);
     identity.api_version == values::API_VERSION && identity.kind == values::KIND
 }
 
@@ -96,8 +96,8 @@ fn input(list: &ResourceList<'_>, node: &Node) -> Input {
 /// Returns the cluster in the `functionConfig`, as a generator receives it, unless it is also an item.
 fn function_config<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
     let node = list.function_config().filter(|node| is_cluster(node))?;
-    let identity = Identity::of(node);
-    (!list.items().iter().any(|item| Identity::of(item) == identity)).then_some(node)
+    let identity = Identity::from_object(node);
+    (!list.items().iter().any(|item| Identity::from_object(item) == identity)).then_some(node)
 }
 
 /// The planned changes to the items.
@@ -108,7 +108,7 @@ struct Items {
     /// The objects to append to the list.
     last: Vec<Node>,
     /// The passes' plans, by item.
-    plans: Vec<(FieldPath, Identity, Plan)>,
+    plans: Vec<(FieldPath, Identity, ObjectPlan)>,
 }
 
 impl Walk<'_> {
@@ -116,7 +116,7 @@ impl Walk<'_> {
     pub(super) fn resource_list(&mut self, documents: &[Document<'_>], list: &ResourceList<'_>) {
         for document in documents {
             if let Ok(node) = document.read() {
-                self.finder.look(document.index, document, &node);
+                self.finder.add_document(document.index, document, &node);
             }
         }
         self.finish_discovery(documents);
@@ -125,7 +125,7 @@ impl Walk<'_> {
             match self.classify_item(item) {
                 None => {}
                 Some(RmqResource::Sentinel) => {
-                    items.whole.insert(index, Some(Change::Remove(ResourceList::place(index))));
+                    items.whole.insert(index, Some(Change::Remove(ResourceList::item_path(index))));
                 }
                 Some(RmqResource::Cluster) => self.expand_item(list, Some(index), item, &mut items),
             }
@@ -143,7 +143,7 @@ impl Walk<'_> {
 
     /// Returns which `rmq` resource an item is; `None` for any other item.
     fn classify_item(&mut self, item: &Node) -> Option<RmqResource> {
-        if Identity::of(item).kind == config::KIND && documents::is_local(item) {
+        if Identity::from_object(item).kind == config::KIND && documents::is_local_config(item) {
             return None;
         }
         for object in documents::objects(item) {
@@ -163,7 +163,7 @@ impl Walk<'_> {
     fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut Items) {
         let expanded = expand::expand(self.sources, input(list, node), self.release, false).take(&mut self.diagnostics);
         let expanded = expanded.unwrap_or_default();
-        let (identity, origin) = (Identity::of(node), Origin::default());
+        let (identity, origin) = (Identity::from_object(node), Origin::default());
         self.diagnostics.extend(self.claims.register(node, &origin, &expanded));
         self.result.expanded.push(Expansion {
             identity,
@@ -174,12 +174,12 @@ impl Walk<'_> {
         let trees = expanded.objects.iter().filter_map(|object| patch::read(&object.text));
         let mut objects: Vec<Node> =
             self.without_hardening(|work| trees.flat_map(|object| work.after_passes(object)).collect());
-        let is_kept = index.is_none() || documents::is_local(node);
+        let is_kept = index.is_none() || documents::is_local_config(node);
         if is_kept {
             objects.retain(|object| !update_existing(list, object, items));
         }
         let Some(index) = index else { return items.last.append(&mut objects) };
-        let path = ResourceList::place(index);
+        let path = ResourceList::item_path(index);
         let change = match is_kept {
             true if objects.is_empty() => None,
             true => Some(Change::Follow(path, objects)),
@@ -190,7 +190,7 @@ impl Walk<'_> {
 
     /// Runs the passes on a rendered object. Returns it with the objects that they add.
     fn after_passes(&mut self, object: Node) -> Vec<Node> {
-        let (identity, path) = (Identity::of(&object), FieldPath::root());
+        let (identity, path) = (Identity::from_object(&object), FieldPath::root());
         let plan = self.plan(&Object { identity: identity.clone(), path: path.clone(), node: &object });
         let mut changed = object.clone();
         let is_applied = plan.in_document(&path).try_for_each(|change| change.apply(&mut changed)).is_ok();
@@ -204,7 +204,7 @@ impl Walk<'_> {
     fn plan_third_party(&self, index: usize, item: &Node, items: &mut Items) {
         for object in documents::objects(item) {
             // The passes find the object in the inventory by its path in the list.
-            let object = Object { path: ResourceList::place(index).join(&object.path), ..object };
+            let object = Object { path: ResourceList::item_path(index).join(&object.path), ..object };
             let plan = self.plan(&object);
             items.last.extend_from_slice(plan.new_objects());
             items.plans.push((object.path, object.identity, plan));
@@ -219,10 +219,12 @@ impl Walk<'_> {
         match count.checked_sub(1) {
             _ if last.is_empty() => {}
             Some(end) if whole.get(&end).is_none_or(Option::is_none) => {
-                changes.push(Change::Follow(ResourceList::place(end), last));
+                changes.push(Change::Follow(ResourceList::item_path(end), last));
             }
             Some(_) => {
-                changes.extend(last.into_iter().rev().map(|object| Change::Insert(ResourceList::place(count), object)));
+                changes.extend(
+                    last.into_iter().rev().map(|object| Change::Insert(ResourceList::item_path(count), object)),
+                );
             }
             None => changes.push(Change::Set(FieldPath::root().key("items"), Node::generated(last))),
         }
@@ -240,16 +242,16 @@ impl Walk<'_> {
         self.keep(Span::new(list.document.span().range().end, text.len()));
     }
 
-    fn record(&mut self, identity: Identity, plan: Plan, anew: Option<yaml::edit::CannotEdit>) {
-        self.result.objects.extend(Changed::from_plan(identity, Origin::default(), plan, anew));
+    fn record(&mut self, identity: Identity, plan: ObjectPlan, anew: Option<yaml::edit::CannotEdit>) {
+        self.result.objects.extend(ChangedObject::from_plan(identity, Origin::default(), plan, anew));
     }
 }
 
 /// Updates an object that an earlier run left among the items. Returns false if there is none.
 fn update_existing(list: &ResourceList<'_>, object: &Node, items: &mut Items) -> bool {
-    let expected = Identity::of(object);
+    let expected = Identity::from_object(object);
     let is_same_object = |item: &Node| {
-        let actual = Identity::of(item);
+        let actual = Identity::from_object(item);
         actual.is_kind(expected.group(), &expected.kind)
             && actual.name == expected.name
             && actual.namespace == expected.namespace
@@ -257,7 +259,7 @@ fn update_existing(list: &ResourceList<'_>, object: &Node, items: &mut Items) ->
     let Some(index) = list.items().iter().position(is_same_object) else { return false };
     let Some(item) = list.items().get(index) else { return false };
     let new = with_tool_annotations(object, item);
-    let change = (!new.is_same(item)).then(|| Change::Set(ResourceList::place(index), new));
+    let change = (!new.is_same(item)).then(|| Change::Set(ResourceList::item_path(index), new));
     items.whole.insert(index, change);
     true
 }
@@ -267,7 +269,7 @@ fn with_tool_annotations(object: &Node, item: &Node) -> Node {
     let mut new = object.clone();
     let path = FieldPath::from(["metadata", "annotations"]);
     let existing = item.at(&path).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
-    for Entry { key, value, .. } in existing.filter(|entry| documents::is_bookkeeping(&entry.key)) {
+    for Entry { key, value, .. } in existing.filter(|entry| documents::is_internal_annotation(&entry.key)) {
         // Metadata of an object that `rmq` rendered is a mapping, so this cannot fail.
         let _ = Change::Set(path.clone().key(key), value.clone()).apply(&mut new);
     }

@@ -2,22 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use super::change::Changed;
-use crate::analysis::discovery::{Found, Spread, Workload};
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use super::change::ChangedObject;
+use crate::analysis::discovery::{Inventory, SplitGroup, Workload};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents::Identity;
-use crate::post_render::{self, Effect, Planned};
-use crate::render::shell_word;
+use crate::post_render::{self, Effect, PlannedChange};
+use crate::render::shell_quote;
 
 /// A message names at most this many workloads.
 const MAX_NAMES: usize = 6;
 
 /// Raises the effect of changes that restart replicas together, and returns the warnings to read before applying.
-pub(super) fn check(inventory: &Found, objects: &mut [Changed]) -> Diagnostics {
-    let is_restart = |change: &Planned| matches!(change.effect, Effect::RollingRestart | Effect::FullRestart);
+pub(super) fn check(inventory: &Inventory, objects: &mut [ChangedObject]) -> Diagnostics {
+    let is_restart = |change: &PlannedChange| matches!(change.effect, Effect::RollingRestart | Effect::FullRestart);
     let restarted = objects_with_change(objects, is_restart);
     let placed = objects_with_change(objects, |change| change.pass == post_render::PLACEMENT && is_restart(change));
-    let spread = inventory.spread(|workload| restarted.contains(&workload.identity.key()));
+    let spread = inventory.split_groups(|workload| restarted.contains(&workload.identity.key()));
     let mut warnings = Diagnostics::new();
     for group in &spread {
         warnings.push(simultaneous_restart_warning(group));
@@ -43,7 +43,7 @@ pub(super) fn check(inventory: &Found, objects: &mut [Changed]) -> Diagnostics {
 }
 
 /// Returns the keys of the objects that have a matching change.
-fn objects_with_change(objects: &[Changed], matches: impl Fn(&Planned) -> bool) -> BTreeSet<String> {
+fn objects_with_change(objects: &[ChangedObject], matches: impl Fn(&PlannedChange) -> bool) -> BTreeSet<String> {
     let mut keys = BTreeSet::new();
     let objects = objects.iter().filter(|object| object.changes.iter().any(&matches));
     keys.extend(objects.map(|object| object.identity.key()));
@@ -51,18 +51,18 @@ fn objects_with_change(objects: &[Changed], matches: impl Fn(&Planned) -> bool) 
 }
 
 /// Warns that the workloads of a broker group restart together: Kubernetes rolls out each workload independently.
-fn simultaneous_restart_warning(group: &Spread<'_>) -> Diagnostic {
+fn simultaneous_restart_warning(group: &SplitGroup<'_>) -> Diagnostic {
     let names: Vec<String> = group.workloads.iter().map(|workload| workload.identity.to_string()).collect();
     let names = join_names(&names);
     let message = if group.is_sure {
-        say!("{} restart at the same time, and hold members of one broker group", names)
+        msg!("{} restart at the same time, and hold members of one broker group", names)
     } else {
-        say!("{} restart at the same time, and may hold members of one broker group", names)
+        msg!("{} restart at the same time, and may hold members of one broker group", names)
     };
     let location = group.workloads.first().and_then(|workload| workload.location);
     let help = match group.workloads.last().and_then(|workload| pause_command(&workload.identity)) {
         Some((pause, resume)) => {
-            say!("before you apply, hold all but one back: `{}`; when that one is ready, go on with {}", pause, resume)
+            msg!("before you apply, hold all but one back: `{}`; when that one is ready, go on with {}", pause, resume)
         }
         None => "apply one of them at a time, and wait until its brokers are back".into(),
     };
@@ -70,22 +70,22 @@ fn simultaneous_restart_warning(group: &Spread<'_>) -> Diagnostic {
     Diagnostic::warning(code::RESTARTED_AT_ONCE, message).at(location).note(note).help(help)
 }
 
-fn join_names(names: &[String]) -> Sentence {
+fn join_names(names: &[String]) -> Message {
     match names {
         [names @ .., last] if !names.is_empty() && names.len() < MAX_NAMES => {
-            say!("{} and {}", names.join(", "), last)
+            msg!("{} and {}", names.join(", "), last)
         }
         _ => {
             let shown: Vec<&str> = names.iter().take(MAX_NAMES).map(String::as_str).collect();
-            say!("{} and {} more", shown.join(", "), names.len().saturating_sub(shown.len()))
+            msg!("{} and {} more", shown.join(", "), names.len().saturating_sub(shown.len()))
         }
     }
 }
 
 /// Returns the command that pauses the rollout of a workload, and how to resume it.
 fn pause_command(workload: &Identity) -> Option<(String, &'static str)> {
-    let namespace = workload.namespace.as_ref().map(|name| format!(" -n {}", shell_word(name))).unwrap_or_default();
-    let name = shell_word(&workload.name);
+    let namespace = workload.namespace.as_ref().map(|name| format!(" -n {}", shell_quote(name))).unwrap_or_default();
+    let name = shell_quote(&workload.name);
     let partition = r#"{"spec":{"updateStrategy":{"rollingUpdate":{"partition":1000}}}}"#;
     match workload.kind.as_str() {
         "StatefulSet" => {
@@ -97,7 +97,7 @@ fn pause_command(workload: &Identity) -> Option<(String, &'static str)> {
 }
 
 /// Warns about the largest group of Pods that the added anti-affinity puts on distinct nodes.
-fn node_count_warning(inventory: &Found, gains_anti_affinity: impl Fn(&Workload) -> bool) -> Option<Diagnostic> {
+fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workload) -> bool) -> Option<Diagnostic> {
     let count = |workload: &&Workload| {
         if let Some(large_group) = inventory.large_group(workload) {
             return large_group.pods;
@@ -113,7 +113,7 @@ fn node_count_warning(inventory: &Found, gains_anti_affinity: impl Fn(&Workload)
     let names: Vec<String> = members.iter().map(|member| member.identity.to_string()).collect();
     let names = if let [name] = names.as_slice() { name.into() } else { join_names(&names) };
     let message =
-        say!("`{}` needs {} nodes: each Pod of {} gets one of its own", post_render::PLACEMENT, needed, names);
+        msg!("`{}` needs {} nodes: each Pod of {} gets one of its own", post_render::PLACEMENT, needed, names);
     let help = "with fewer nodes leave this pass out: name the others under `passes` of the configuration";
     Some(Diagnostic::warning(code::NODE_FOR_EACH_MEMBER, message).at(workload.location).help(help).note(
         "a Pod without a node stays Pending, holds the rollout up, and uses up the disruption budget: no node can be \

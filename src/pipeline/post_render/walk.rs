@@ -10,10 +10,10 @@ use super::restarts;
 use crate::analysis::discovery::Finder;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::source::{SourceId, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, say};
-use crate::k8s::documents::{self, Document, Identity, Object, Origin, Written};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, msg};
+use crate::k8s::documents::{self, Document, EditedDocument, Identity, Object, Origin};
 use crate::pipeline::expand::{self, RmqResource};
-use crate::post_render::{self, Checksums, Config, Pass, Plan};
+use crate::post_render::{self, Checksums, Config, ObjectPlan, Pass};
 use crate::values;
 use crate::yaml::{Node, Value};
 
@@ -46,7 +46,7 @@ pub(super) fn walk(
 /// Returns true if a text search shows that the input has nothing of RocketMQ for these passes.
 pub(super) fn is_unrelated(stream: &[u8], passes: &[&'static Pass]) -> bool {
     let is_hardened = passes.iter().any(|pass| pass.extent.is_hardening());
-    documents::is_foreign(stream) && !(is_hardened && documents::has_settings(stream))
+    documents::is_unrelated(stream) && !(is_hardened && documents::may_contain_config_file(stream))
 }
 
 pub(super) struct Walk<'a> {
@@ -76,7 +76,7 @@ pub(super) struct Walk<'a> {
 /// Reports a document that is not an object. With a wrong space after its colons, a whole `RocketMQCluster` parses as
 /// a string. That is an error, because the cluster would be missing from the output.
 fn not_a_mapping(document: &Document<'_>, node: &Node, value: &Value) -> Diagnostic {
-    let message = say!("the document is {}, not an object", value.type_name());
+    let message = msg!("the document is {}, not an object", value.type_name());
     let diagnostic = Diagnostic::warning(code::NOT_A_MAPPING, message).at(node.location).secret();
     if document.content().contains(values::KIND) {
         let diagnostic = Diagnostic { severity: Severity::Error, ..diagnostic };
@@ -102,12 +102,12 @@ impl<'a> Walk<'a> {
         parse_mode: ParseMode,
         documents: &[Document<'_>],
     ) -> Self {
-        let passes = post_render::wanted(config);
+        let passes = post_render::enabled(config);
         let is_needed = parse_mode == ParseMode::Lazy;
         let is_unrelated = is_needed && is_unrelated(sources.text(stream).as_bytes(), &passes);
         let is_skippable = |document: &Document<'_>| {
             let text = document.content();
-            let is_definition = || documents::is_definition(text) && documents::is_foreign(text.as_bytes());
+            let is_definition = || documents::is_crd(text) && documents::is_unrelated(text.as_bytes());
             is_unrelated || is_needed && is_definition()
         };
         Self {
@@ -135,7 +135,7 @@ impl<'a> Walk<'a> {
             self.diagnostics.extend(restarts::check(&self.result.found, &mut self.result.objects));
         }
         self.diagnostics.sort();
-        Report::done(self.result).after(self.diagnostics).sound()
+        Report::ok(self.result).prepend(self.diagnostics).fail_on_errors()
     }
 }
 
@@ -156,7 +156,7 @@ impl Walk<'_> {
     fn discover(&mut self, documents: &[Document<'_>]) {
         for document in documents.iter().filter(|document| !self.is_skippable(document)).collect::<Vec<_>>() {
             let Ok(node) = self.read(document, false) else { continue };
-            self.finder.look(document.index, document, &node);
+            self.finder.add_document(document.index, document, &node);
             let is_object = matches!(node.value, Value::Mapping(_) | Value::Null);
             let is_third_party = |object: &Object<'_>| matches!(expand::classify(object), Ok(None));
             let is_skippable = is_object && documents::objects(&node).iter().all(is_third_party);
@@ -187,11 +187,13 @@ impl Walk<'_> {
         let text = document.content();
         let has_global_pass = self.passes.iter().any(|pass| !pass.extent.is_hardening());
         // Text that could conceal RocketMQ from a search, with escapes for example, can conceal a pass's keyword too.
-        let may_conceal = || has_global_pass && !self.is_unrelated && !documents::is_foreign(text.as_bytes());
+        let may_conceal = || has_global_pass && !self.is_unrelated && !documents::is_unrelated(text.as_bytes());
         match self.parse_mode {
             ParseMode::Full => !self.passes.is_empty(),
             ParseMode::Lazy => {
-                self.result.found.is_in(self.current) || post_render::may_change(&self.passes, text) || may_conceal()
+                self.result.found.has_document(self.current)
+                    || post_render::may_change(&self.passes, text)
+                    || may_conceal()
             }
         }
     }
@@ -205,7 +207,7 @@ impl Walk<'_> {
             && !self.is_unrelated
             && let Some(Ok(node)) = read.as_ref()
         {
-            self.finder.look(document.index, document, node);
+            self.finder.add_document(document.index, document, node);
         }
         let action = match read {
             None => Action::Keep,
@@ -252,7 +254,7 @@ impl Walk<'_> {
                 Ok(None) => {}
                 Ok(Some(_)) if !object.path.steps().is_empty() => self.diagnostics.push(nested_in_list_error(object)),
                 Ok(Some(RmqResource::Sentinel)) => return Action::Drop,
-                Ok(Some(RmqResource::Cluster)) => return Action::Expand(Origin::of(document, &node)),
+                Ok(Some(RmqResource::Cluster)) => return Action::Expand(Origin::from_document(document, &node)),
             }
         }
         if may_change { Action::Change(node) } else { Action::Keep }
@@ -270,7 +272,7 @@ impl Walk<'_> {
         let Some(expanded) = value else { return };
         let text = expand::to_documents(document, &origin, &expanded.objects);
         let node = document.read().unwrap_or_else(|_| Node::generated(Value::Null));
-        let (identity, objects) = (Identity::of(&node), expand::names(&expanded.objects));
+        let (identity, objects) = (Identity::from_object(&node), expand::names(&expanded.objects));
         self.diagnostics.extend(self.claims.register(&node, &origin, &expanded));
         self.result.expanded.push(Expansion { identity, origin, objects, anew: None });
         self.separate_line(document);
@@ -298,8 +300,8 @@ impl Walk<'_> {
     fn change_expanded(&mut self, document: &Document<'_>) -> Result<(), Diagnostics> {
         if let Some(Outcome { written, added, .. }) = self.run_passes(document, &document.read()?) {
             self.append(match written {
-                Some(written) => document.lead().to_owned() + &written.content(),
-                None => document.whole().to_owned(),
+                Some(written) => document.separator().to_owned() + &written.content(),
+                None => document.full_text().to_owned(),
             });
             self.append(added);
         }
@@ -323,9 +325,9 @@ impl Walk<'_> {
     }
 
     /// Appends a document to the output, with its edits.
-    pub(super) fn append_edited(&mut self, document: &Document<'_>, written: Option<Written<'_>>) {
+    pub(super) fn append_edited(&mut self, document: &Document<'_>, written: Option<EditedDocument<'_>>) {
         let mut start = document.span().range().start;
-        for (range, text) in written.map(Written::into_edits).unwrap_or_default() {
+        for (range, text) in written.map(EditedDocument::into_edits).unwrap_or_default() {
             self.keep(Span::new(start, range.start));
             self.append(text.clone());
             start = range.end;
@@ -349,7 +351,7 @@ impl Walk<'_> {
     }
 
     /// Plans the changes to an object of the current document.
-    pub(super) fn plan(&self, object: &Object<'_>) -> Plan {
+    pub(super) fn plan(&self, object: &Object<'_>) -> ObjectPlan {
         post_render::plan(&self.passes, &self.context(), object)
     }
 

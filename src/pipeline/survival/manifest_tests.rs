@@ -7,7 +7,7 @@ use crate::analysis::survival::{Messages, Sending};
 type Summary = (Sending, Messages, Vec<(u32, u32)>);
 
 /// Returns the outcome of a failure, or the error message.
-fn outcome_of(stream: &str, loss: &Loss) -> Result<Summary, String> {
+fn outcome_of(stream: &str, loss: &Failure) -> Result<Summary, String> {
     let mut sources = Sources::default();
     let file = sources.add("all.yaml", stream);
     let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(loss));
@@ -19,8 +19,8 @@ fn outcome_of(stream: &str, loss: &Loss) -> Result<Summary, String> {
     Ok((outcome.sending, outcome.messages, left))
 }
 
-fn named(names: &[&str]) -> Loss {
-    Loss::Named(names.iter().map(|name| (*name).to_owned()).collect())
+fn named(names: &[&str]) -> Failure {
+    Failure::Named(names.iter().map(|name| (*name).to_owned()).collect())
 }
 
 /// A broker StatefulSet that stores its messages in a PVC, with optional Pod anti-affinity.
@@ -85,20 +85,20 @@ fn independent_masters_accept_messages_when_one_fails() {
     let brokers = |name, replicas, conf| Brokers { name, replicas, conf, ..BROKERS }.stream();
     let two = brokers("a", "1", Some("brokerName=a")) + &brokers("b", "1", Some("brokerName=b"));
     for (stream, loss, sending, messages, left) in [
-        (BROKERS.stream(), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)][..]),
-        (BROKERS.stream(), Loss::TwoNodes, Stops, Lost, &[(0, 1)]),
+        (BROKERS.stream(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)][..]),
+        (BROKERS.stream(), Failure::TwoNodes, Stops, Lost, &[(0, 1)]),
         (BROKERS.stream(), named(&["node1"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
         (BROKERS.stream(), named(&["b-1"]), GoesOn, Wait, &[(1, 1), (0, 1)]),
         (BROKERS.stream(), named(&["b-1", "node1"]), Stops, Lost, &[(0, 1), (0, 1)]),
-        (Brokers { replicas: "3", ..BROKERS }.stream(), Loss::TwoNodes, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (Brokers { has_anti_affinity: false, ..BROKERS }.stream(), Loss::OneNode, Stops, Lost, &[(0, 1)]),
-        (brokers("b", "2", Some("brokerRole=ASYNC_MASTER")), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (two.clone(), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (Brokers { replicas: "3", ..BROKERS }.stream(), Failure::TwoNodes, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (Brokers { has_anti_affinity: false, ..BROKERS }.stream(), Failure::OneNode, Stops, Lost, &[(0, 1)]),
+        (brokers("b", "2", Some("brokerRole=ASYNC_MASTER")), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (two.clone(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
         (two, named(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (brokers("b", "1", None), Loss::OneNode, Stops, Lost, &[(0, 1)]),
+        (brokers("b", "1", None), Failure::OneNode, Stops, Lost, &[(0, 1)]),
         // A quoted `replicas` is accepted. Three Pods that share one config file register as the same broker.
-        (brokers("b", "'2'", None), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (brokers("b", "'3'", Some("brokerName=a")), Loss::OneNode, Stops, Lost, &[(2, 3)]),
+        (brokers("b", "'2'", None), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (brokers("b", "'3'", Some("brokerName=a")), Failure::OneNode, Stops, Lost, &[(2, 3)]),
         (brokers("b", "2", None), named(&["other-pod-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
     ] {
         assert_eq!(outcome_of(&stream, &loss), Ok((sending, messages, left.to_vec())), "without {loss:?}: {stream}");
@@ -116,7 +116,7 @@ fn a_group_can_be_in_several_stateful_sets_in_any_order() {
     );
     for stream in [format!("{master}{replica}"), format!("{replica}{master}")] {
         assert_eq!(outcome_of(&stream, &named(&["m-0"])), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
-        assert_eq!(outcome_of(&stream, &Loss::OneNode), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
+        assert_eq!(outcome_of(&stream, &Failure::OneNode), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
     }
     let asynchronous =
         single_broker("m", "brokerName=a brokerId=0") + &single_broker("r", "brokerName=a brokerId=1 brokerRole=SLAVE");
@@ -151,7 +151,7 @@ fn brokers_named_by_a_script_are_grouped_by_broker_id() {
     assert_eq!(outcome_of(&both("1"), &named(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
     assert_eq!(outcome_of(&both("2"), &named(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
     let without_env = named_by_script("m", "2", "");
-    let why = outcome_of(&without_env, &Loss::OneNode).unwrap_err();
+    let why = outcome_of(&without_env, &Failure::OneNode).unwrap_err();
     assert!(why.contains("the config file with `brokerName` is not known: its command starts no program"), "{why}");
 }
 
@@ -163,7 +163,7 @@ fn operator_resources_are_assessed_from_their_spec() {
         format!("apiVersion: rocketmq.apache.org/v1alpha1\nkind: Broker\nmetadata: {{name: b}}\nspec: {{{spec}}}\n")
     };
     for (spec, loss, want) in [
-        ("size: 1, replicaPerGroup: 0, storageMode: EmptyDir", Loss::OneNode, (Stops, Lost, vec![(0, 1)])),
+        ("size: 1, replicaPerGroup: 0, storageMode: EmptyDir", Failure::OneNode, (Stops, Lost, vec![(0, 1)])),
         ("size: 1, replicaPerGroup: 1, storageMode: EmptyDir", named(&["b-0-master-0"]), (Stops, Lost, vec![(1, 2)])),
         ("size: 2, storageMode: StorageClass", named(&["b-1-master-0"]), (GoesOn, Wait, vec![(1, 1), (0, 1)])),
     ] {

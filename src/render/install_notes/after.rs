@@ -4,11 +4,11 @@ use super::{Phase, Step, step};
 use crate::clients::code::topic_command;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, Console, Login, Role, naming};
-use crate::i18n::Said;
-use crate::render::{deadline, shell_word};
+use crate::i18n::Localized;
+use crate::render::{deadline, shell_quote};
 use crate::values::{Exposure, ServiceType};
 
-pub(super) const SMOKE_TEST_TITLE: Said = Said("Send a message and read it back", "发送并消费一条消息");
+pub(super) const SMOKE_TEST_TITLE: Localized = Localized("Send a message and read it back", "发送并消费一条消息");
 
 /// Returns the steps that are the same for every tool.
 pub(super) fn steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
@@ -18,9 +18,9 @@ pub(super) fn steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
 
 /// Returns the commands that wait for the brokers.
 pub(super) fn rollout(cluster: &Cluster) -> String {
-    let namespace = shell_word(&cluster.release.namespace);
+    let namespace = shell_quote(&cluster.release.namespace);
     let status = |group: &crate::cluster::BrokerGroup| {
-        format!("kubectl -n {namespace} rollout status statefulset/{}", shell_word(&group.stateful_set))
+        format!("kubectl -n {namespace} rollout status statefulset/{}", shell_quote(&group.stateful_set))
     };
     cluster.groups.iter().map(status).collect::<Vec<_>>().join("\n")
 }
@@ -64,7 +64,7 @@ pub(super) fn collect_load_balancer_addresses(cluster: &Cluster) -> Option<Step>
     if load_balancer_services(cluster).iter().all(is_known) {
         return None;
     }
-    let description = Said(
+    let description = Localized(
         "Let clients outside in: run this when `kubectl -n {} get services` shows an address for each load balancer. \
          Then apply once more: on the command line with `-f addresses.yaml` behind `-f values.yaml`, on the page with \
          these addresses in the form under external",
@@ -84,7 +84,7 @@ pub(super) fn collect_load_balancer_addresses(cluster: &Cluster) -> Option<Step>
 
 fn wait_for_topics(cluster: &Cluster) -> Option<Step> {
     cluster.topics.as_ref()?;
-    let description = Said(
+    let description = Localized(
         "Wait until every broker knows the topics, and see what was created",
         "等待主题在所有 Broker 上生效，并查看创建了哪些主题",
     );
@@ -99,7 +99,7 @@ fn wait_for_topics(cluster: &Cluster) -> Option<Step> {
 
 fn create_topic(access: &Access) -> Option<Step> {
     let description =
-        Said("Make topics; sending to a topic that is not there fails", "创建主题；向不存在的主题发送会失败");
+        Localized("Make topics; sending to a topic that is not there fails", "创建主题；向不存在的主题发送会失败");
     Some(step(Phase::Try, description, &[], topic_command(access, "my-topic")?))
 }
 
@@ -124,7 +124,7 @@ fn console_access(cluster: &Cluster, console: &Console, access: &Access) -> Step
     let outside = endpoint.and_then(|endpoint| endpoint.outside.as_ref());
     let at = |description, address: &str, text: String| step(Phase::Try, description, &[address], text);
     if let Some(ingress) = &console.ingress {
-        let description = Said(
+        let description = Localized(
             "Open the console at {}, when your DNS leads this name to the address that this shows",
             "在 {} 打开控制台；你的 DNS 须将此名称指向以下命令显示的地址",
         );
@@ -135,15 +135,17 @@ fn console_access(cluster: &Cluster, console: &Console, access: &Access) -> Step
     match (*console.service, outside) {
         (_, Some(outside)) => {
             let address = format!("http://{}:{}", outside.address, outside.port);
-            at(Said("Open the console: {}", "打开控制台：{}"), &address, String::new())
+            at(Localized("Open the console: {}", "打开控制台：{}"), &address, String::new())
         }
         (ServiceType::NodePort | ServiceType::LoadBalancer, None) => {
-            let description = Said("Find the address or node port of the console", "查看控制台的地址或节点端口");
+            let description = Localized("Find the address or node port of the console", "查看控制台的地址或节点端口");
             at(description, "", format!("kubectl -n {namespace} get service {name}"))
         }
         (ServiceType::ClusterIp, None) => {
-            let description =
-                Said("Open the console at {}, while this runs", "保持下面的命令运行，然后在浏览器中打开控制台：{}");
+            let description = Localized(
+                "Open the console at {}, while this runs",
+                "保持下面的命令运行，然后在浏览器中打开控制台：{}",
+            );
             let text = format!("kubectl -n {namespace} port-forward service/{name} {}", console.port);
             at(description, &format!("http://localhost:{}", console.port), text)
         }

@@ -2,11 +2,11 @@
 
 use std::fmt::Write;
 
-use super::{Machine, Phase, Step, step};
+use super::{NodeCommands, Phase, Step, step};
 use crate::cluster::node_ports;
 use crate::cluster::{Cluster, Login, certificate_command, naming, password_command, secret_command};
-use crate::i18n::Said;
-use crate::render::{UID, shell_word};
+use crate::i18n::Localized;
+use crate::render::{UID, shell_quote};
 use crate::values::PersistenceType;
 
 pub(super) fn steps(cluster: &Cluster) -> Vec<Step> {
@@ -24,12 +24,12 @@ pub(super) fn steps(cluster: &Cluster) -> Vec<Step> {
     all.into_iter().flatten().collect()
 }
 
-fn prerequisite(description: Said, args: &[&str], text: impl Into<String>) -> Step {
+fn prerequisite(description: Localized, args: &[&str], text: impl Into<String>) -> Step {
     step(Phase::Before, description, args, text)
 }
 
 fn node_port_range(cluster: &Cluster) -> Option<Step> {
-    let description = Said(
+    let description = Localized(
         "Run kube-apiserver with this flag, on every control plane node",
         "在每个控制平面节点上以此参数运行 kube-apiserver",
     );
@@ -41,13 +41,13 @@ fn node_port_range(cluster: &Cluster) -> Option<Step> {
 /// The namespace must exist before the Secrets are created in it.
 fn namespace(cluster: &Cluster) -> Option<Step> {
     let namespace = &cluster.release.namespace;
-    let description = Said("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");
-    let text = || format!("kubectl create namespace {}", shell_word(namespace));
+    let description = Localized("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");
+    let text = || format!("kubectl create namespace {}", shell_quote(namespace));
     (namespace != "default").then(|| prerequisite(description, &[], text()))
 }
 
 fn pull_secrets(cluster: &Cluster) -> Option<Step> {
-    let description = Said(
+    let description = Localized(
         "Make the Secret that images are pulled with, if it is not there",
         "创建拉取镜像所用的 Secret（若尚不存在）",
     );
@@ -63,7 +63,7 @@ fn pull_secrets(cluster: &Cluster) -> Option<Step> {
 
 /// A PVC without a storage class needs a default class, and a new kubeadm cluster has none.
 fn storage_class(cluster: &Cluster) -> Option<Step> {
-    let description = Said(
+    let description = Localized(
         "See that one storage class is marked (default); without it the brokers stay Pending",
         "确认有一个存储类标为 (default)；否则 Broker 会一直处于 Pending",
     );
@@ -86,28 +86,28 @@ fn store_directories(cluster: &Cluster) -> Option<Step> {
         let pod = |ordinal| (UID, naming::pod(&all.stateful_set, ordinal), usize::try_from(ordinal).ok());
         (0..*all.replicas).map(pod)
     });
-    let mut machines: Vec<Machine> = Vec::new();
+    let mut machines: Vec<NodeCommands> = Vec::new();
     let mut text = String::new();
     for (uid, pod, node) in controllers.chain(brokers) {
         let node = node.filter(|_| is_pinned).and_then(|index| cluster.nodes.get(index));
         let node = node.map(|node| node.name.value.clone());
-        let directory = shell_word(&naming::node_folder(&persistence.path, &cluster.release.namespace, &pod));
+        let directory = shell_quote(&naming::node_directory(&persistence.path, &cluster.release.namespace, &pod));
         let command = format!("mkdir -p {directory} && chown {uid}:{uid} {directory}\n");
         // Writing to a String cannot fail.
         let _ = write!(text, "{}: {command}", node.as_deref().unwrap_or("every node"));
         match machines.iter_mut().find(|machine| machine.node == node) {
             Some(machine) => machine.text += &command,
-            None => machines.push(Machine { node, text: command }),
+            None => machines.push(NodeCommands { node, text: command }),
         }
     }
     let description =
-        Said("Make the folder of each store on its node, as root there", "在各节点上以 root 身份创建存储目录");
+        Localized("Make the folder of each store on its node, as root there", "在各节点上以 root 身份创建存储目录");
     Some(Step { machines, ..prerequisite(description, &[], text.trim_end()) })
 }
 
 fn acl_secrets(cluster: &Cluster) -> Option<Step> {
     let acl = cluster.acl.as_ref()?;
-    let description = Said(
+    let description = Localized(
         "Make the Secrets of the accounts, if they are not there; Pods wait for them",
         "创建各账号的 Secret（若尚不存在）；Pod 会等待它们",
     );
@@ -121,14 +121,14 @@ fn certificate(cluster: &Cluster) -> Option<Step> {
     let tls = cluster.tls.as_ref()?;
     let namespace = &cluster.release.namespace;
     if !tls.issuer.is_empty() {
-        let description = Said(
+        let description = Localized(
             "Check that the issuer of cert-manager is ready; Pods wait for the certificate",
             "确认 cert-manager 的签发者已就绪；Pod 会等待证书",
         );
-        let (kind, issuer) = (tls.issuer_kind.word().to_lowercase(), &tls.issuer);
+        let (kind, issuer) = (tls.issuer_kind.as_str().to_lowercase(), &tls.issuer);
         return Some(prerequisite(description, &[], format!("kubectl -n {namespace} get {kind} {issuer}")));
     }
-    let description = Said(
+    let description = Localized(
         "Make the Secret of the certificate, if it is not there; Pods wait for it. The key must begin with \
          `BEGIN PRIVATE KEY`; `openssl pkcs8 -topk8 -nocrypt` converts others",
         "创建证书的 Secret（若尚不存在）；Pod 会等待它。密钥须以 `BEGIN PRIVATE KEY` 开头；其他格式可用 `openssl pkcs8 -topk8 -nocrypt` 转换",
@@ -138,7 +138,7 @@ fn certificate(cluster: &Cluster) -> Option<Step> {
 
 fn console_users_secret(cluster: &Cluster) -> Option<Step> {
     let Login::Users(secret) = &cluster.console.as_ref()?.login else { return None };
-    let description = Said(
+    let description = Localized(
         "Make the Secret with the users of the console, a line `name=password` for each, which ends in `,1` for administrators. \
          The second command shows the password; after a change restart the console",
         "创建控制台用户的 Secret，每个用户一行 `name=password`，管理员以 `,1` 结尾。第二条命令显示密码；修改后须重启控制台",
@@ -154,8 +154,10 @@ fn console_users_secret(cluster: &Cluster) -> Option<Step> {
 
 fn console_certificate(cluster: &Cluster) -> Option<Step> {
     let ingress = cluster.console.as_ref()?.ingress.as_ref()?;
-    let description =
-        Said("Make the Secret with the certificate for {}, if it is not there", "创建 {} 的证书 Secret（若尚不存在）");
+    let description = Localized(
+        "Make the Secret with the certificate for {}, if it is not there",
+        "创建 {} 的证书 Secret（若尚不存在）",
+    );
     let is_issued = ingress.annotations.keys().any(|name| name.starts_with("cert-manager.io/"));
     let (namespace, secret) = (&cluster.release.namespace, &ingress.tls_secret);
     let make = || prerequisite(description, &[&ingress.host], certificate_command(namespace, secret));

@@ -10,14 +10,14 @@ mod tools;
 use serde::Serialize;
 
 use crate::cluster::Cluster;
-use crate::i18n::{Language, Said};
-use crate::macros::words;
+use crate::i18n::{Language, Localized};
+use crate::macros::string_enum;
 
-pub use terminal::{Typed, next_steps};
+pub use terminal::{ApplyCommands, next_steps};
 
 /// The instructions for installing a cluster with one tool.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Way {
+pub struct InstallMethod {
     /// The identifier of the tool, such as `helm3`.
     pub word: &'static str,
     /// The display name of the tool, such as `Helm 3`.
@@ -26,7 +26,7 @@ pub struct Way {
     pub steps: Vec<Step>,
 }
 
-words! {
+string_enum! {
     /// The installation phase that a step belongs to.
     Phase {
         /// Prerequisites, without which Pods do not start.
@@ -52,12 +52,12 @@ pub struct Step {
     pub text: String,
     /// For commands that run on nodes, the same commands grouped by node and ready to run.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub machines: Vec<Machine>,
+    pub machines: Vec<NodeCommands>,
 }
 
 /// The commands to run on one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Machine {
+pub struct NodeCommands {
     /// The name of the node; `None` means every node.
     pub node: Option<String>,
     /// The commands.
@@ -65,7 +65,7 @@ pub struct Machine {
 }
 
 /// Returns the instructions for every tool, the simplest first.
-pub fn ways(cluster: &Cluster) -> Vec<Way> {
+pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
     let release = &cluster.release;
     let methods = [
         ("kubectl", "kubectl", tools::kubectl(cluster)),
@@ -84,13 +84,13 @@ pub fn ways(cluster: &Cluster) -> Vec<Way> {
                 .chain(verify)
                 .chain(after::steps(cluster)),
         );
-        Way { word, title, steps }
+        InstallMethod { word, title, steps }
     };
     methods.map(method).into()
 }
 
-fn step(phase: Phase, about: Said, args: &[&str], text: impl Into<String>) -> Step {
-    let localize = |language| about.with(language, args);
+fn step(phase: Phase, about: Localized, args: &[&str], text: impl Into<String>) -> Step {
+    let localize = |language| about.format(language, args);
     Step {
         phase,
         about: localize(Language::English),

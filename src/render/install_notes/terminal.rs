@@ -3,19 +3,19 @@
 use super::{Phase, Step, after, before, step};
 use crate::cluster::reach::{Access, Position};
 use crate::cluster::{Advertised, Cluster, Role};
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 use crate::values::Mode;
 
 /// The commands that render and apply the manifests, matching how the user invoked `rmq`.
 #[derive(Clone, Debug)]
-pub struct Typed {
+pub struct ApplyCommands {
     /// The command that prints the manifests.
     pub render: String,
     /// The command that applies the manifests.
     pub apply: String,
 }
 
-impl Typed {
+impl ApplyCommands {
     /// Returns the commands for manifests that are piped to kubectl.
     pub fn piped(render: impl Into<String>) -> Self {
         let render = render.into();
@@ -24,10 +24,10 @@ impl Typed {
 }
 
 /// Returns the numbered steps with their commands, and the addresses for clients.
-pub fn next_steps(cluster: &Cluster, invocation: &Typed, language: Language) -> String {
+pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Language) -> String {
     let access = Access::from(cluster);
     // Before 1.37, a rolling update stops a broker even if another one is already down.
-    let apply = Said(
+    let apply = Localized(
         "Apply, and wait for the brokers. In a running cluster, wait for them first as well",
         "部署，并等待 Broker 就绪。更新运行中的集群时，部署之前也要先等它们就绪",
     );
@@ -50,7 +50,7 @@ pub fn next_steps(cluster: &Cluster, invocation: &Typed, language: Language) -> 
 
 fn numbered(number: usize, step: &Step, language: Language) -> String {
     let lines: String = step.text.lines().flat_map(|line| ["\n   ", line]).collect();
-    let colon = if lines.is_empty() { "" } else { Said(":", "：").text(language) };
+    let colon = if lines.is_empty() { "" } else { Localized(":", "：").text(language) };
     format!("\n{number}. {}{colon}{lines}\n", language.pick(&step.about, &step.about_zh))
 }
 
@@ -58,18 +58,18 @@ fn headline(cluster: &Cluster, language: Language) -> String {
     let brokers = cluster.groups.iter().map(|group| group.members.len()).sum::<usize>().to_string();
     let description = match *cluster.mode {
         Mode::Controller | Mode::Replicated => {
-            Said("{} brokers in {} group(s) with copies", "{} 个 Broker（{} 组，有副本）")
+            Localized("{} brokers in {} group(s) with copies", "{} 个 Broker（{} 组，有副本）")
         }
-        Mode::Dledger => Said("{} brokers in {} Raft group(s)", "{} 个 Broker（{} 个 Raft 组）"),
-        Mode::Standalone => Said("{} broker(s) without copies", "{} 个 Broker（无副本）"),
+        Mode::Dledger => Localized("{} brokers in {} Raft group(s)", "{} 个 Broker（{} 个 Raft 组）"),
+        Mode::Standalone => Localized("{} broker(s) without copies", "{} 个 Broker（无副本）"),
     };
-    let brokers = description.with(language, &[&brokers, &cluster.groups.len().to_string()]);
+    let brokers = description.format(language, &[&brokers, &cluster.groups.len().to_string()]);
     let servers = cluster.name_servers.replicas.to_string();
-    let all = Said(
+    let all = Localized(
         "RocketMQ {}: {}, {} name server(s), Kubernetes namespace {}\n",
         "RocketMQ {}：{}，{} 个 NameServer，命名空间 {}\n",
     );
-    all.with(language, &[&cluster.version.to_string(), &brokers, &servers, &cluster.release.namespace])
+    all.format(language, &[&cluster.version.to_string(), &brokers, &servers, &cluster.release.namespace])
 }
 
 /// Returns the line with the gRPC endpoints, if there are any.
@@ -77,14 +77,14 @@ fn grpc(access: &Access, language: Language) -> Option<String> {
     let [inside, outside] = [Position::SameNamespace, Position::Outside].map(|from| access.reach_by_grpc(from));
     let inside = inside.name_servers.first()?;
     let outside = outside.name_servers.first();
-    let outside = outside.map(|server| Said(", outside: {}", "，集群外：{}").with(language, &[server]));
-    let line = Said("Clients that speak gRPC: {}{}\n", "gRPC 客户端：{}{}\n");
-    Some(line.with(language, &[inside, &outside.unwrap_or_default()]))
+    let outside = outside.map(|server| Localized(", outside: {}", "，集群外：{}").format(language, &[server]));
+    let line = Localized("Clients that speak gRPC: {}{}\n", "gRPC 客户端：{}{}\n");
+    Some(line.format(language, &[inside, &outside.unwrap_or_default()]))
 }
 
 fn addresses(cluster: &Cluster, access: &Access, language: Language) -> String {
-    let inside = Said("\nClients in the Kubernetes cluster: {}\n", "\n集群内的客户端：{}\n");
-    let mut text = inside.with(language, &[&cluster.name_servers.address_list]);
+    let inside = Localized("\nClients in the Kubernetes cluster: {}\n", "\n集群内的客户端：{}\n");
+    let mut text = inside.format(language, &[&cluster.name_servers.address_list]);
     text.extend(grpc(access, language));
     let outside = |role| {
         access
@@ -99,23 +99,23 @@ fn addresses(cluster: &Cluster, access: &Access, language: Language) -> String {
     if servers.is_empty() {
         return text;
     }
-    text += &Said("Clients outside: {}\n", "集群外的客户端：{}\n").with(language, &[&servers.join(";")]);
+    text += &Localized("Clients outside: {}\n", "集群外的客户端：{}\n").format(language, &[&servers.join(";")]);
     if *cluster.external.advertise == Advertised::Name {
-        let heading = Said(
+        let heading = Localized(
             "Clients outside, and those in other namespaces, must resolve these names:\n",
             "集群外和其他命名空间的客户端须能解析以下名称：\n",
         );
         text.push_str(heading.text(language));
         text.extend(outside(Role::Broker).map(|broker| format!("   {} {}\n", broker.address, broker.host())));
-        let strategy = match cluster.dns_strategy.word() {
+        let strategy = match cluster.dns_strategy.as_str() {
             "" => String::new(),
-            strategy => Said(" (dns.strategy: {})", "（dns.strategy: {}）").with(language, &[strategy]),
+            strategy => Localized(" (dns.strategy: {})", "（dns.strategy: {}）").format(language, &[strategy]),
         };
-        let hint = Said(
+        let hint = Localized(
             "For machines outside see `rmq hosts`; for the cluster DNS see `rmq coredns custom` and `rmq coredns merge`{}.\n",
             "集群外的机器请用 `rmq hosts` 生成 hosts 文件的内容；集群 DNS 请用 `rmq coredns custom` 或 `rmq coredns merge` 配置{}。\n",
         );
-        text += &hint.with(language, &[&strategy]);
+        text += &hint.format(language, &[&strategy]);
     }
     text
 }

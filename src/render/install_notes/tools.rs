@@ -2,8 +2,8 @@
 
 use super::{Phase, Step, after, step};
 use crate::cluster::{Cluster, Release};
-use crate::i18n::Said;
-use crate::render::shell_word;
+use crate::i18n::Localized;
+use crate::render::shell_quote;
 
 /// The file name of the chart, both in a release and in the web UI's download.
 const CHART: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
@@ -15,22 +15,22 @@ const HELM4_PLUGINS: &str = "~/.local/share/rmq/helm4";
 pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
     let apply = |description, text: &str| step(Phase::Apply, description, &[], text);
     vec![
-        apply(Said("See what would change", "查看将有哪些改动"), "kubectl diff --server-side -f manifests.yaml"),
+        apply(Localized("See what would change", "查看将有哪些改动"), "kubectl diff --server-side -f manifests.yaml"),
         apply(
-            Said(
+            Localized(
                 "Apply it; to a running cluster, only while all its brokers are ready",
                 "部署；更新运行中的集群时，须等所有 Broker 就绪",
             ),
             "kubectl apply --server-side -f manifests.yaml",
         ),
-        apply(Said("Wait for the brokers", "等待 Broker 就绪"), &after::rollout(cluster)),
+        apply(Localized("Wait for the brokers", "等待 Broker 就绪"), &after::rollout(cluster)),
         after::smoke_test(cluster, "kubectl create -f smoke-test.yaml"),
     ]
 }
 
 /// Returns the steps for Helm 3, whose post-renderer is an executable.
 pub(super) fn helm3(release: &Release) -> Vec<Step> {
-    let description = Said(
+    let description = Localized(
         "Install the chart, or upgrade the release while all its brokers are ready. \
          `rmq` must be on the `PATH`, and every upgrade needs the post-renderer",
         "安装 chart，或在所有 Broker 就绪时升级 release。`rmq` 须在 `PATH` 中，每次升级都需要 post-renderer",
@@ -41,7 +41,7 @@ pub(super) fn helm3(release: &Release) -> Vec<Step> {
 
 /// Returns the steps for Helm 4, whose post-renderer is an installed plugin.
 pub(super) fn helm4(release: &Release) -> Vec<Step> {
-    let description = Said(
+    let description = Localized(
         "Install the chart, or upgrade the release while all its brokers are ready. \
          `cargo xtask install` puts the post-renderer into this `HELM_PLUGINS` directory. \
          Helm 4 hides its errors, so read them in `report.txt`",
@@ -56,11 +56,11 @@ pub(super) fn helm4(release: &Release) -> Vec<Step> {
 
 /// Returns the steps for Argo CD, which runs no post-renderer and so needs the rendered manifests.
 pub(super) fn argocd(release: &Release) -> Vec<Step> {
-    let repository = Said(
+    let repository = Localized(
         "Put values and manifests into the repository, again after every change of the values, and commit them while all brokers are ready",
         "将 values 和清单放入代码仓库，并在所有 Broker 就绪时提交；每次修改 values 后重做",
     );
-    let register = Said(
+    let register = Localized(
         "Tell Argo CD of them: save this as application.yaml, with the address of the repository, and apply it",
         "告知 Argo CD：填入仓库地址，存为 application.yaml 并部署",
     );
@@ -83,13 +83,13 @@ fn application(release: &Release) -> String {
 fn upgrade(release: &Release, post_renderer: &str) -> String {
     format!(
         "helm upgrade --install {name} ./{CHART} -n {namespace} --create-namespace -f values.yaml {post_renderer}",
-        name = shell_word(&release.name),
-        namespace = shell_word(&release.namespace)
+        name = shell_quote(&release.name),
+        namespace = shell_quote(&release.namespace)
     )
 }
 
 /// Returns the `helm test` step.
 fn test(release: &Release) -> Step {
-    let text = format!("helm test {} -n {}", shell_word(&release.name), shell_word(&release.namespace));
+    let text = format!("helm test {} -n {}", shell_quote(&release.name), shell_quote(&release.namespace));
     step(Phase::Try, after::SMOKE_TEST_TITLE, &[], text)
 }

@@ -4,7 +4,7 @@ use minijinja::context;
 
 use super::java::{self, POD_CONFIG_FILE};
 use super::logback;
-use super::metadata::{Metadata, Pairs};
+use super::metadata::{Metadata, StringMap};
 use super::network::{File, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
@@ -70,7 +70,7 @@ fn render_group(cluster: &Cluster, group: &BrokerGroup, logback: &File, sink: &m
 
 /// Each mode has its own ConfigMap, because a broker cannot change its mode.
 fn config_name(cluster: &Cluster, stateful_set: &str) -> String {
-    let kind = if *cluster.mode == Mode::Dledger { "" } else { cluster.mode.word() };
+    let kind = if *cluster.mode == Mode::Dledger { "" } else { cluster.mode.as_str() };
     if cluster.has_broker_agent() {
         naming::scriptless_config(stateful_set, kind)
     } else {
@@ -86,14 +86,14 @@ fn config_file(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> File 
 /// brokers of the group.
 fn exposed_ports(group: &BrokerGroup, member: &Member, kind: ServiceType) -> Vec<ServicePort> {
     let same = |name, port| ServicePort { name, port, node_port: (kind == ServiceType::NodePort).then_some(port) };
-    [same("broker", member.port)].into_iter().chain(group.topic_port(member).map(|port| same("vip", port))).collect()
+    [same("broker", member.port)].into_iter().chain(group.vip_port(member).map(|port| same("vip", port))).collect()
 }
 
 /// If each replica has its own main port, the Service lists none, even for a single replica: scaling up must not remove
 /// a port. A standalone broker never gets a second replica.
 fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
     let replication = replication_port(group);
-    let has_shared_port = !cluster.external.exposure.numbers_members() || replication.is_none();
+    let has_shared_port = !cluster.external.exposure.has_port_per_replica() || replication.is_none();
     let broker = if has_shared_port { group.members.first() } else { None };
     broker.map(|member| ("broker".to_owned(), member.port)).into_iter().chain(replication).collect()
 }
@@ -104,12 +104,12 @@ fn replication_port(group: &BrokerGroup) -> Option<Port> {
     Some((if listener == Listener::Raft { "raft" } else { "replication" }.to_owned(), port))
 }
 
-fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Object {
+fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> Object {
     let (component, name) = (Component::Broker(group.index), group.stateful_set.clone());
     let process = &cluster.brokers.process;
     let mut annotations = match cluster.brokers.on_config_change {
         OnConfigChange::Restart => checksum,
-        OnConfigChange::Manual => Pairs::new(),
+        OnConfigChange::Manual => StringMap::new(),
     };
     if cluster.has_coordinator() {
         // `kubectl logs` and `kubectl exec` default to the broker container.
@@ -121,7 +121,7 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Obje
         headless => naming::headless(&name),
         config => config_name(cluster, &name),
         replicas => *cluster.brokers.replicas,
-        keeps_config => cluster.keeps_own_config(),
+        keeps_config => cluster.mounts_startup_config(),
         coordinator => subtree(sequence(coordinator::container(cluster, group))),
         is_raft => matches!(group.replication, Replication::Dledger(_)),
         logback_mount => logback::mount(cluster, Role::Broker),
@@ -165,12 +165,12 @@ fn container_ports(group: &BrokerGroup) -> Vec<Port> {
     let replication = replication_port(group);
     match group.members.first() {
         Some(member) if group.has_one_port() => {
-            let vip = group.topic_port(member).map(|port| ("vip".to_owned(), port));
+            let vip = group.vip_port(member).map(|port| ("vip".to_owned(), port));
             [("broker".to_owned(), member.port)].into_iter().chain(vip).chain(replication).collect()
         }
         _ => {
             let broker = |member: &Member| (format!("broker-{}", member.ordinal), member.port);
-            let vip = |member: &Member| group.topic_port(member).map(|port| (format!("vip-{}", member.ordinal), port));
+            let vip = |member: &Member| group.vip_port(member).map(|port| (format!("vip-{}", member.ordinal), port));
             let main = group.members.iter().map(broker);
             main.chain(group.members.iter().filter_map(vip)).chain(replication).collect()
         }

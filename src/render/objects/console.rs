@@ -104,7 +104,7 @@ fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
         // The console rejects logins that appear to be cross-site, and the browser uses the host of the Ingress.
         env = env.set("SERVER_FORWARDHEADERSSTRATEGY", "framework");
     }
-    if cluster.speaks_tls() {
+    if cluster.uses_internal_tls() {
         env = env.set("ROCKETMQ_CONFIG_USETLS", "true");
     }
     if console.login == Login::Accounts {

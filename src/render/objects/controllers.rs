@@ -4,7 +4,7 @@ use minijinja::{Value, context};
 
 use super::java::{self, CONFIG_DIR, POD_CONFIG_FILE};
 use super::logback;
-use super::metadata::{Metadata, Pairs};
+use super::metadata::{Metadata, StringMap};
 use super::network::{File, Port};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
@@ -104,7 +104,7 @@ pub(super) fn volumes(cluster: &Cluster, component: Component, controllers: &Con
     (0..*controllers.replicas).filter_map(volume).collect()
 }
 
-fn stateful_set(cluster: &Cluster, controllers: &Controllers, process: &Process, checksum: Pairs) -> Object {
+fn stateful_set(cluster: &Cluster, controllers: &Controllers, process: &Process, checksum: StringMap) -> Object {
     let name = &controllers.stateful_set;
     let settings = PodSettings {
         anti_affinity: *cluster.brokers.anti_affinity,

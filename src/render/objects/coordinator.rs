@@ -29,11 +29,11 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     ]);
     let mounts = [read_only_mount("config", CONFIG_DIR)]
         .into_iter()
-        .chain(cluster.keeps_own_config().then_some(startup_config))
+        .chain(cluster.mounts_startup_config().then_some(startup_config))
         .chain([store::mount(cluster.brokers.persistence.r#type, &group.store_path), writable_mount("tmp", "/tmp")])
         .chain(credentials::mount(cluster, Role::Broker))
         .chain([agent::mount(cluster, Role::Broker)]);
-    let copy_offsets = cluster.version.replicas_miss_positions().then(|| "--copy-offsets".to_owned());
+    let copy_offsets = cluster.version.replicas_miss_consumer_offsets().then(|| "--copy-offsets".to_owned());
     let env = Env::default().set("TZ", &cluster.timezone).field("POD_NAME", "metadata.name");
     let env = env.field("POD_NAMESPACE", "metadata.namespace").field("POD_IP", "status.podIP");
     // Values of the first release may have a container of this name, and must still work.

@@ -8,7 +8,7 @@ use std::fmt::Write;
 use super::java::CONFIG_DIR;
 use super::network::File;
 use super::pod::{self, Env};
-use crate::cluster::naming::JOINED_CONFIG_DIR as DIR;
+use crate::cluster::naming::MERGED_CONFIG_DIR as DIR;
 use crate::cluster::{Cluster, Role};
 use crate::render::subtree::{mapping, sequence};
 use crate::values::{AccessRule, Acl, Permission};

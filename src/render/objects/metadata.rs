@@ -6,7 +6,7 @@ use crate::cluster::{Cluster, Process, Role};
 use crate::render::Component;
 use crate::render::subtree::{mapping, subtree};
 use crate::values::Mode;
-pub(super) use crate::values::Pairs;
+pub(super) use crate::values::StringMap;
 use crate::yaml;
 
 /// The Argo CD sync wave of the first broker group, which starts after name servers and controllers.
@@ -26,8 +26,8 @@ pub(super) struct Metadata {
     pub(super) component: Component,
     pub(super) name: String,
     pub(super) namespace: Option<String>,
-    pub(super) labels: Pairs,
-    pub(super) annotations: Pairs,
+    pub(super) labels: StringMap,
+    pub(super) annotations: StringMap,
 }
 
 /// A label or an annotation.
@@ -45,7 +45,7 @@ impl Metadata {
     }
 
     /// Adds labels by which other tools select the object.
-    pub(super) fn with_labels(mut self, labels: &Pairs) -> Self {
+    pub(super) fn with_labels(mut self, labels: &StringMap) -> Self {
         self.labels.extend(labels.clone());
         self
     }
@@ -76,7 +76,7 @@ impl Metadata {
         name: String,
         defaults: impl IntoIterator<Item = Pair>,
     ) -> Self {
-        let (mut labels, mut annotations) = (cluster.labels.clone(), Pairs::new());
+        let (mut labels, mut annotations) = (cluster.labels.clone(), StringMap::new());
         annotations.extend(defaults);
         annotations.extend(cluster.annotations.clone());
         if let Some(Process { workload, .. }) =
@@ -115,8 +115,8 @@ fn wave_annotation(wave: u32) -> Option<(String, String)> {
 }
 
 /// Returns the selector labels of a component. Selectors are immutable, so they do not include the version.
-pub(super) fn selector(cluster: &Cluster, component: Component) -> Pairs {
-    let mut selector = Pairs::new();
+pub(super) fn selector(cluster: &Cluster, component: Component) -> StringMap {
+    let mut selector = StringMap::new();
     selector.extend([
         ("app.kubernetes.io/name".to_owned(), "rocketmq".to_owned()),
         ("app.kubernetes.io/instance".to_owned(), cluster.release.name.clone()),
@@ -132,10 +132,10 @@ pub(super) fn selector(cluster: &Cluster, component: Component) -> Pairs {
 ///
 /// The selector is immutable and includes the mode. The API server therefore rejects a change to another mode, which
 /// could not read the existing PVCs. Services omit the mode, so that they keep selecting the running Pods.
-pub(super) fn pod_labels(cluster: &Cluster, component: Component) -> Pairs {
+pub(super) fn pod_labels(cluster: &Cluster, component: Component) -> StringMap {
     let mut labels = selector(cluster, component);
     if matches!(component, Component::Broker(_)) && *cluster.mode != Mode::Dledger {
-        labels.insert("rmq.dev/mode".to_owned(), cluster.mode.word().to_owned());
+        labels.insert("rmq.dev/mode".to_owned(), cluster.mode.as_str().to_owned());
     }
     labels
 }
@@ -144,7 +144,7 @@ fn manager(cluster: &Cluster) -> &str {
     cluster.labels.get(MANAGED_BY).map_or("rmq", String::as_str)
 }
 
-fn standard_labels(cluster: &Cluster, component: Component) -> Pairs {
+fn standard_labels(cluster: &Cluster, component: Component) -> StringMap {
     let mut labels = selector(cluster, component);
     if component == Component::Shared {
         labels.remove("app.kubernetes.io/component");

@@ -2,7 +2,7 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, Pairs, pairs, selector};
+use super::metadata::{Metadata, StringMap, pairs, selector};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandlers, SPRING_BOOT};
 use super::{Object, Sink, object, workload};
@@ -23,7 +23,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
     }
 }
 
-fn service(cluster: &Cluster, port: u16, selector: &Pairs) -> Object {
+fn service(cluster: &Cluster, port: u16, selector: &StringMap) -> Object {
     let meta = Metadata::new(cluster, COMPONENT, naming::metrics(&cluster.release.name));
     object("metrics-service.yaml.j2", meta, context! { selector => pairs(selector), port })
 }

@@ -2,7 +2,7 @@
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, Pairs, pairs, selector};
+use super::metadata::{Metadata, StringMap, pairs, selector};
 use super::network::{File, config_map};
 use super::{Object, Sink, object};
 use crate::cluster::{Cluster, Release, Role, naming};
@@ -37,7 +37,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
     Ok(())
 }
 
-fn meta(cluster: &Cluster, labels: &Pairs) -> Metadata {
+fn meta(cluster: &Cluster, labels: &StringMap) -> Metadata {
     Metadata::new(cluster, COMPONENT, naming::monitoring(&cluster.release.name)).with_labels(labels)
 }
 
@@ -67,7 +67,7 @@ fn rule(release: &Release, alert: Alert) -> Value {
 
 fn dashboard(cluster: &Cluster) -> Result<Object, Diagnostics> {
     let (name, value) = DASHBOARD_LABEL;
-    let mut labels = Pairs::from([(name.to_owned(), value.to_owned())]);
+    let mut labels = StringMap::from([(name.to_owned(), value.to_owned())]);
     labels.extend(cluster.monitoring.dashboard.labels.clone());
     let name = naming::dashboard(&cluster.release.name);
     let file = File { name: format!("{}-{name}.json", cluster.release.namespace), text: dashboard::to_json(cluster) };

@@ -4,7 +4,7 @@ use minijinja::context;
 
 use super::java::{self, CONFIG_DIR, POD_CONFIG_FILE};
 use super::logback;
-use super::metadata::{Metadata, Pairs, pairs, selector};
+use super::metadata::{Metadata, StringMap, pairs, selector};
 use super::network::{File, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandlers, Timing, Timings};
@@ -85,7 +85,7 @@ const WAIT_FOR_BROKERS: [(&str, &str); 2] = [("needWaitForService", "true"), ("w
 fn files(cluster: &Cluster, sink: &mut Sink) -> Result<Vec<File>, Diagnostics> {
     let listen_port = cluster.name_servers.port.to_string();
     let mut settings = vec![("listenPort", listen_port.as_str())];
-    if *cluster.mode == Mode::Controller && cluster.version.ends_wait_for_name_servers() {
+    if *cluster.mode == Mode::Controller && cluster.version.supports_wait_for_service() {
         settings.extend(WAIT_FOR_BROKERS);
     }
     let mut files = match embedded_controllers(cluster) {
@@ -99,7 +99,7 @@ fn files(cluster: &Cluster, sink: &mut Sink) -> Result<Vec<File>, Diagnostics> {
     Ok(files)
 }
 
-fn stateful_set(cluster: &Cluster, name: String, checksum: Pairs) -> Object {
+fn stateful_set(cluster: &Cluster, name: String, checksum: StringMap) -> Object {
     let process = &cluster.name_servers.process;
     let settings = PodSettings {
         anti_affinity: match embedded_controllers(cluster) {

@@ -4,10 +4,10 @@ use std::net::Ipv4Addr;
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, Pairs, pairs, selector};
+use super::metadata::{Metadata, StringMap, pairs, selector};
 use super::{Object, object};
 use crate::cluster::{Cluster, External, naming};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::digest;
 use crate::render::Component;
 use crate::render::subtree::{mapping, port_or_null, sequence, subtree, text_or_null};
@@ -74,7 +74,7 @@ pub(super) fn service(
         ServiceType::ClusterIp | ServiceType::NodePort => yaml::Value::Null,
         ServiceType::LoadBalancer => load_balancer(&cluster.external, &mut meta),
     };
-    let service = context! { type => kind.word(), balancer => subtree(balancer) };
+    let service = context! { type => kind.as_str(), balancer => subtree(balancer) };
     object(template, meta, context! { service, ..extra })
 }
 
@@ -83,7 +83,7 @@ fn load_balancer(external: &External, meta: &mut Metadata) -> yaml::Value {
     let domain = Some(&external.domain.value).filter(|domain| !domain.is_empty());
     // If the user sets one of the two annotations, its value is used for both.
     let explicit = HOSTNAME_ANNOTATIONS.iter().find_map(|name| settings.annotations.get(*name)).cloned();
-    if let Some(host) = explicit.or_else(|| domain.map(|domain| naming::outside(&meta.name, domain))) {
+    if let Some(host) = explicit.or_else(|| domain.map(|domain| naming::external_name(&meta.name, domain))) {
         meta.annotations.extend(HOSTNAME_ANNOTATIONS.map(|name| (name.to_owned(), host.clone())));
     }
     meta.annotations.extend(settings.annotations.clone());
@@ -94,7 +94,7 @@ fn load_balancer(external: &External, meta: &mut Metadata) -> yaml::Value {
         ("loadBalancerClass", text_or_null(&settings.class)),
         ("loadBalancerIP", text_or_null(address.map_or("", String::as_str))),
         ("loadBalancerSourceRanges", if settings.source_ranges.is_empty() { yaml::Value::Null } else { ranges }),
-        ("externalTrafficPolicy", text_or_null(policy.map_or("", TrafficPolicy::word))),
+        ("externalTrafficPolicy", text_or_null(policy.map_or("", TrafficPolicy::as_str))),
     ])
 }
 
@@ -108,9 +108,9 @@ const MAX_CONFIG_MAP_BYTES: usize = 1 << 20;
 pub(super) fn config_map(meta: Metadata, files: Vec<File>) -> Result<Object, Diagnostics> {
     let size: usize = files.iter().map(|file| file.name.len() + file.text.len()).sum();
     if size > MAX_CONFIG_MAP_BYTES {
-        let message = say!("the ConfigMap `{}` would hold {} bytes", meta.name, size);
+        let message = msg!("the ConfigMap `{}` would hold {} bytes", meta.name, size);
         return Err(Diagnostic::error(code::CONFIG_TOO_LARGE, message)
-            .note(say!("Kubernetes takes at most {}, and every member has a file of its own", MAX_CONFIG_MAP_BYTES))
+            .note(msg!("Kubernetes takes at most {}, and every member has a file of its own", MAX_CONFIG_MAP_BYTES))
             .help("set fewer or shorter keys of broker.conf")
             .into());
     }
@@ -119,7 +119,7 @@ pub(super) fn config_map(meta: Metadata, files: Vec<File>) -> Result<Object, Dia
 }
 
 /// Returns the checksum annotation that restarts Pods when their config files change.
-pub(super) fn checksum(files: &[File]) -> Pairs {
+pub(super) fn checksum(files: &[File]) -> StringMap {
     let texts: Vec<&str> = files.iter().flat_map(|file| [file.name.as_str(), file.text.as_str()]).collect();
-    Pairs::from([("rmq.dev/config-checksum".to_owned(), digest::hex(texts.join("\0").as_bytes()))])
+    StringMap::from([("rmq.dev/config-checksum".to_owned(), digest::hex(texts.join("\0").as_bytes()))])
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use minijinja::{Value, context};
 
-use super::metadata::{Pairs, pairs, pairs_node, pod_labels, selector};
+use super::metadata::{StringMap, pairs, pairs_node, pod_labels, selector};
 use super::network::Port;
 use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings, exec_action, probe};
 use super::{agent, credentials, joined, tls, wait_for_dns};
@@ -24,14 +24,14 @@ pub(super) struct PodSettings<'a> {
     pub(super) process: &'a Process,
     pub(super) grace_period: u32,
     pub(super) anti_affinity: AntiAffinity,
-    pub(super) annotations: Pairs,
+    pub(super) annotations: StringMap,
     pub(super) uid: i64,
 }
 
 impl<'a> PodSettings<'a> {
     /// Returns the default Pod settings for a component.
     pub(super) fn new(process: &'a Process) -> Self {
-        let (component, annotations) = (Component::Part(process.role), Pairs::new());
+        let (component, annotations) = (Component::Part(process.role), StringMap::new());
         Self { component, process, grace_period: 30, anti_affinity: AntiAffinity::None, annotations, uid: UID }
     }
 }
@@ -115,7 +115,7 @@ fn host_aliases(cluster: &Cluster, component: Component) -> Value {
 }
 
 /// Returns the Pod anti-affinity that spreads the selected Pods across nodes.
-fn anti_affinity(kind: AntiAffinity, selector: Pairs) -> yaml::Value {
+fn anti_affinity(kind: AntiAffinity, selector: StringMap) -> yaml::Value {
     let term = mapping([
         ("topologyKey", "kubernetes.io/hostname".into()),
         ("labelSelector", mapping([("matchLabels", pairs_node(selector))])),

@@ -92,10 +92,10 @@ fn other_policies(cluster: &Cluster) -> Vec<Policy> {
 fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> Ports {
     let same_group = Peer::BrokerGroup(group.index);
     // Traffic through a node port or a load balancer has a node's source address, even if a broker sent it.
-    let vip_peer = if cluster.external.brokers_meet_outside() { Peer::Anywhere } else { same_group };
+    let vip_peer = if cluster.external.brokers_use_external_addresses() { Peer::Anywhere } else { same_group };
     let members = group.members.iter().take(if group.has_one_port() { 1 } else { group.members.len() });
     let member_ports = |member: &Member| {
-        let topics = group.topic_port(member).map(|port| (port, vip_peer));
+        let topics = group.vip_port(member).map(|port| (port, vip_peer));
         [(member.port, Peer::Anywhere)].into_iter().chain(topics)
     };
     let mut ports: Ports = members.flat_map(member_ports).collect();

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::java;
 use super::logback;
-use super::metadata::{Metadata, Pairs, pairs, selector};
+use super::metadata::{Metadata, StringMap, pairs, selector};
 use super::network::File;
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
@@ -105,7 +105,7 @@ fn service(cluster: &Cluster, proxies: &Proxies) -> Object {
     network::service(cluster, "proxy-service.yaml.j2", meta, *proxies.service, extra)
 }
 
-fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: Pairs) -> Object {
+fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Object {
     let name = naming::proxies(&cluster.release.name);
     let settings = PodSettings {
         grace_period: GRACE_PERIOD,

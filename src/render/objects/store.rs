@@ -76,7 +76,7 @@ pub(super) fn local_volume(
         size => size.to_string(),
         claim_namespace => namespace,
         claim => naming::claim(CLAIM, pod),
-        path => naming::node_folder(&persistence.path, namespace, pod),
+        path => naming::node_directory(&persistence.path, namespace, pod),
         node => &node.name.value,
     };
     let meta = Metadata::for_volume(cluster, component, naming::local_volume(namespace, pod));

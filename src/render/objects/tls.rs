@@ -34,7 +34,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
     let extra = context! {
         secret => &tls.secret,
         issuer => &tls.issuer,
-        issuer_kind => tls.issuer_kind.word(),
+        issuer_kind => tls.issuer_kind.as_str(),
         names => texts(names),
         addresses => texts(addresses),
     };
@@ -50,7 +50,7 @@ pub(super) fn options(cluster: &Cluster) -> Vec<String> {
     if cluster.tls.is_none() {
         return vec!["-Dtls.server.mode=disabled".to_owned()];
     }
-    let mode = if cluster.refuses_plaintext() { "enforcing" } else { "permissive" };
+    let mode = if cluster.requires_tls() { "enforcing" } else { "permissive" };
     let server = [
         format!("-Dtls.server.mode={mode}"),
         "-Dtls.test.mode.enable=false".to_owned(),
@@ -62,12 +62,12 @@ pub(super) fn options(cluster: &Cluster) -> Vec<String> {
 
 /// Returns the JVM option that enables TLS for outgoing connections.
 pub(super) fn client_option(cluster: &Cluster) -> Option<&'static str> {
-    cluster.speaks_tls().then_some("-Dtls.enable=true")
+    cluster.uses_internal_tls().then_some("-Dtls.enable=true")
 }
 
 /// Sets `TLS` for scripts that connect to servers, if the servers require it.
 pub(super) fn script_env(cluster: &Cluster, env: Env) -> Env {
-    if cluster.refuses_plaintext() { env.set("TLS", "required") } else { env }
+    if cluster.requires_tls() { env.set("TLS", "required") } else { env }
 }
 
 /// Returns a proxy's TLS settings for gRPC. It reloads a renewed certificate only if these settings and the JVM options

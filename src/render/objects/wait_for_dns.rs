@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 
 use super::java::CONFIG_DIR;
 use super::pod::{self, Env};
-use crate::cluster::{Cluster, Entrance};
+use crate::cluster::{Cluster, ExternalAddress};
 use crate::render::Component;
 use crate::values::Exposure;
 use crate::yaml;
@@ -15,7 +15,7 @@ const SCRIPT: &str = include_str!("../../../templates/own-name.sh");
 pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
     let Component::Broker(index) = component else { return None };
     let group = cluster.groups.iter().find(|group| group.index == index)?;
-    let is_name = |external: &Entrance| external.address.parse::<Ipv4Addr>().is_err();
+    let is_name = |external: &ExternalAddress| external.address.parse::<Ipv4Addr>().is_err();
     let uses_load_balancers = *cluster.external.exposure == Exposure::LoadBalancer;
     let is_named =
         uses_load_balancers && group.members.iter().filter_map(|member| member.entrance.as_ref()).any(is_name);

@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 
 use serde::Serialize;
 
-use crate::diagnostic::source::{Sources, Span, in_order};
+use crate::diagnostic::source::{Sources, Span, sorted_indexes};
 use crate::render::Rendered;
 use crate::yaml::{self, Duplicates, FieldPath, Node, Step};
 
@@ -17,7 +17,7 @@ use crate::yaml::{self, Duplicates, FieldPath, Node, Step};
 #[serde(rename_all = "camelCase")]
 pub struct Reason {
     /// The field or line that it explains.
-    pub at: At,
+    pub at: Anchor,
     /// The English text.
     pub text: &'static str,
     /// The Chinese text.
@@ -30,7 +30,7 @@ pub struct Reason {
 /// The position in an object that an explanation refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
-pub enum At {
+pub enum Anchor {
     /// A field path, in the API server's notation.
     Field(&'static str),
     /// The line that starts with this text, ignoring indentation.
@@ -39,7 +39,7 @@ pub enum At {
 
 /// An explanation and its position in a rendered object.
 #[derive(Clone, Debug)]
-pub struct Found {
+pub struct Annotation {
     /// The byte range of the key or line.
     pub range: Range<usize>,
     /// The explanation.
@@ -61,7 +61,7 @@ static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
         let Some(position) = line.strip_prefix("at ") else { continue };
         let (position, rule) =
             position.split_once(' ').map_or((position, None), |(position, rule)| (position, Some(rule)));
-        let at = if position.ends_with('=') { At::Line(position) } else { At::Field(position) };
+        let at = if position.ends_with('=') { Anchor::Line(position) } else { Anchor::Field(position) };
         let [text, text_zh] = [lines.next(), lines.next()].map(Option::unwrap_or_default);
         let is_raft_only = templates.ends_with(" raft");
         entries.push(Entry { templates, is_raft_only, reason: Reason { at, text, text_zh, rule } });
@@ -80,23 +80,23 @@ pub fn all(template: &str) -> Vec<&'static Reason> {
 }
 
 /// Returns the explanations that apply to an object, in line order.
-pub fn of(object: &Rendered) -> Vec<Found> {
+pub fn annotate(object: &Rendered) -> Vec<Annotation> {
     let source = Sources::new().add("", "");
     let span = Span::new(0, object.text.len());
     let Ok(tree) = yaml::parse(source, &object.text, span, Duplicates::LastWins) else { return Vec::new() };
     let locate = |reason: &'static Reason| {
         let range = match reason.at {
-            At::Field(field) => key_range(&tree, field),
-            At::Line(start) => line_range(&object.text, start),
+            Anchor::Field(field) => key_range(&tree, field),
+            Anchor::Line(start) => line_range(&object.text, start),
         };
-        Some(Found { range: range?, reason })
+        Some(Annotation { range: range?, reason })
     };
     // Both the Service and the StatefulSet of DLedger brokers declare this port.
     let is_raft = object.text.contains("name: raft\n");
     let reasons =
         entries_for(object.template).filter(|entry| is_raft || !entry.is_raft_only).map(|entry| &entry.reason);
-    let all: Vec<Found> = reasons.filter_map(locate).collect();
-    let order = in_order(all.iter().map(|annotation| [annotation.range.start, 0, 0]));
+    let all: Vec<Annotation> = reasons.filter_map(locate).collect();
+    let order = sorted_indexes(all.iter().map(|annotation| [annotation.range.start, 0, 0]));
     order.into_iter().filter_map(|index| all.get(index).cloned()).collect()
 }
 

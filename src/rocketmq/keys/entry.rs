@@ -96,7 +96,7 @@ impl Choices {
     }
 
     /// Returns the value names, without their numeric aliases.
-    pub fn words(self) -> impl Iterator<Item = &'static str> {
+    pub fn names(self) -> impl Iterator<Item = &'static str> {
         self.iter().filter(|choice| choice.parse::<u8>().is_err())
     }
 }

@@ -40,7 +40,7 @@ impl fmt::Display for ValueProblem {
             Self::NotLong => write!(f, "expected a whole number from {} to {}", i64::MIN, i64::MAX),
             Self::NotDouble => write!(f, "expected a decimal number"),
             Self::NotOneOf(choices) => {
-                let names: Vec<String> = choices.words().map(|name| format!("`{name}`")).collect();
+                let names: Vec<String> = choices.names().map(|name| format!("`{name}`")).collect();
                 write!(f, "expected one of {}", names.join(", "))
             }
             Self::NotHours => write!(f, "expected hours from 0 to 23, with `;` between them"),

@@ -41,7 +41,7 @@ pub(super) fn default_value(key: &Key) -> Option<&'static str> {
 pub(super) fn allowed_values(key: &Key) -> Vec<&'static str> {
     match key.kind {
         KeyType::Bool => vec!["true", "false"],
-        KeyType::Enum(choices) => choices.words().collect(),
+        KeyType::Enum(choices) => choices.names().collect(),
         _ => Vec::new(),
     }
 }

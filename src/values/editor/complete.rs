@@ -10,7 +10,7 @@ use super::line::document_range_at;
 use crate::rocketmq::keys::{Key, Table};
 use crate::values::ROOT;
 use crate::values::is_derived_key;
-use crate::values::schema::{Field, Kind, each, fields_below, find};
+use crate::values::schema::{Field, Kind, find, iter_fields, nested_fields_at};
 
 /// A completion item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -64,8 +64,8 @@ fn complete_keys(text: &str, context: &Context) -> Vec<Completion> {
         let available = all_keys.filter(|key| is_new(key.name) && !is_derived_key(key.name));
         return available.map(|key| config_key_completion(&key, context)).collect();
     }
-    let fields = fields_below(ROOT, &context.path).unwrap_or(&[]);
-    let all = each(fields).filter(|field| is_new(field.name));
+    let fields = nested_fields_at(ROOT, &context.path).unwrap_or(&[]);
+    let all = iter_fields(fields).filter(|field| is_new(field.name));
     let newline = if text.contains("\r\n") { "\r\n" } else { "\n" };
     all.map(|field| field_completion(field, context, newline)).collect()
 }
@@ -107,7 +107,7 @@ fn complete_values(text: &str, context: &Context, key: &str) -> Vec<Completion> 
         let broker_key_info = broker_key::table(text).and_then(|table| table.broker_key(key));
         broker_key_info.iter().flat_map(broker_key::allowed_values).map(str::to_owned).collect()
     } else {
-        let field = fields_below(ROOT, &context.path).and_then(|fields| find(fields, key));
+        let field = nested_fields_at(ROOT, &context.path).and_then(|fields| find(fields, key));
         field.map(|field| allowed_values(field, context)).unwrap_or_default()
     };
     let follows_colon = text.get(..context.word.start).is_some_and(|before| before.ends_with(':'));

@@ -1,8 +1,8 @@
 //! Sets or removes one value in a values file, in place.
 
 use super::document::{self, Document};
-use super::locate::place;
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use super::locate::locate;
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::yaml::edit::{self, CannotEdit, Change, Edit};
 use crate::yaml::{FieldPath, Node, Step, Value};
 
@@ -25,7 +25,7 @@ pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edi
     let start = document.span.range().start;
     let content = text.get(document.span.range()).unwrap_or_default();
     let edits = edit::plan(content, &change)
-        .map_err(|reason| not_editable_error(text, path, reason, place(text, path).map(|at| at.start)))?;
+        .map_err(|reason| not_editable_error(text, path, reason, locate(text, path).map(|at| at.start)))?;
     let shift = |(range, new): Edit| (range.start + start..range.end + start, new);
     Ok(edits.into_iter().map(shift).collect())
 }
@@ -56,7 +56,7 @@ fn child_count(node: &Node) -> usize {
 
 fn not_editable_error(text: &str, path: &FieldPath, reason: CannotEdit, at: Option<usize>) -> Diagnostics {
     let line = at.and_then(|at| text.get(..at)).map(|before| before.matches('\n').count() + 1);
-    let suffix = line.map_or_else(Sentence::default, |line| say!(" (line {})", line));
-    let message = say!("`{}` cannot be changed in place: {}{}", path, reason, suffix);
+    let suffix = line.map_or_else(Message::default, |line| msg!(" (line {})", line));
+    let message = msg!("`{}` cannot be changed in place: {}{}", path, reason, suffix);
     Diagnostic::error(code::NOT_EDITABLE, message).path(path.to_string()).help("change it in the text").into()
 }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::values::ROOT;
-use crate::values::schema::{Field, Fields, Kind, default, each};
+use crate::values::schema::{Field, Fields, Kind, default, iter_fields};
 use crate::yaml::Value;
 
 /// The metadata of a field.
@@ -51,7 +51,7 @@ pub fn fields() -> Vec<FieldInfo> {
 }
 
 fn describe_fields(fields: Fields) -> Vec<FieldInfo> {
-    each(fields).map(describe_field).collect()
+    iter_fields(fields).map(describe_field).collect()
 }
 
 fn describe_field(field: &'static Field) -> FieldInfo {
@@ -77,7 +77,7 @@ fn describe_field(field: &'static Field) -> FieldInfo {
         empty_allowed: matches!(kind, Kind::Text { default: Some(""), .. }),
         required: kind.is_required(),
         secret: field.secret,
-        fields: kind.below().map(describe_fields).unwrap_or_default(),
+        fields: kind.nested_fields().map(describe_fields).unwrap_or_default(),
     }
 }
 

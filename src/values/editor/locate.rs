@@ -6,7 +6,7 @@ use super::document;
 use crate::yaml::FieldPath;
 
 /// Returns the byte range of the value at `path`, or of its nearest ancestor that the file sets.
-pub fn place(text: &str, path: &FieldPath) -> Option<Range<usize>> {
+pub fn locate(text: &str, path: &FieldPath) -> Option<Range<usize>> {
     let document = document::read(text).ok()?;
     let mut full_path = document.root.clone().join(path);
     loop {

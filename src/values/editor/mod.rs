@@ -15,7 +15,7 @@ mod locate;
 
 pub use complete::{Completion, Completions, complete};
 pub use edit::edit;
-pub use explicit::{defaults, given};
+pub use explicit::{defaults, explicit_values};
 pub use fields::{FieldInfo, fields};
 pub use hover::{Hover, hover};
-pub use locate::place;
+pub use locate::locate;

@@ -42,7 +42,7 @@ section! {
     "group" group: String = Kind::optional_text(&format::RESOURCE),
         "A consumer group, or `*` for all. A rule has a topic or a group, not both.",
         "消费组名；`*` 表示全部。每条规则只写主题或消费组之一。";
-    "allow" allow: Permission = Kind::Choice { default: "pubSub", words: Permission::WORDS },
+    "allow" allow: Permission = Kind::Choice { default: "pubSub", words: Permission::NAMES },
         "Send (`pub`), receive (`sub`), or both (`pubSub`).",
         "发送（`pub`）、接收（`sub`），或两者皆可（`pubSub`）。";
 }

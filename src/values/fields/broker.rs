@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::common::{OPTIONS, Workload, heap, limits, requests, resources};
 use crate::k8s::Quantity;
 use crate::values::schema::{Field, Kind, format};
-use crate::values::{Acknowledge, AntiAffinity, OnConfigChange, Pairs, PersistenceType};
+use crate::values::{Acknowledge, AntiAffinity, OnConfigChange, PersistenceType, StringMap};
 
 section! {
     /// The broker groups.
@@ -19,7 +19,7 @@ section! {
         "How many brokers a group has, each with every message. With three, one may fail. More make it safer, not \
          faster. With `mode: standalone` it is 1.",
         "每组的 Broker 数，每个都保存全部消息。3 个可以容忍 1 个故障；更多只会更安全，不会更快。standalone 模式为 1。";
-    "acknowledge" acknowledge: Acknowledge = Kind::Choice { default: "twoCopies", words: Acknowledge::WORDS },
+    "acknowledge" acknowledge: Acknowledge = Kind::Choice { default: "twoCopies", words: Acknowledge::NAMES },
         "When a message counts as sent. `twoCopies`: when two brokers have it; with only one left, sending pauses. \
          `oneCopy`: the last broker goes on alone, and what it takes is lost if it is lost too.",
         "消息何时算发送成功。`twoCopies`：两个 Broker 都已保存；只剩一个时暂停写入。`oneCopy`：只剩一个时仍继续写入；\
@@ -39,10 +39,10 @@ section! {
         Kind::Table { key: &format::GROUP_INDEX, fields: &[GroupOverride::FIELDS] },
         "Settings of single groups, by number, to take over existing data.",
         "按组号覆盖个别组的设置，用于接管已有数据。";
-    "config" config: Pairs = Kind::Settings(&format::CONFIG_KEY),
+    "config" config: StringMap = Kind::Settings(&format::CONFIG_KEY),
         "Keys of broker.conf, checked for your `version`. Keys that `rmq` sets itself are refused.",
         "broker.conf 中的键，按 `version` 检查。由 `rmq` 自动生成的键不能在这里设置。";
-    "configUnchecked" config_unchecked: Pairs = Kind::Settings(&format::CONFIG_KEY),
+    "configUnchecked" config_unchecked: StringMap = Kind::Settings(&format::CONFIG_KEY),
         "Keys of broker.conf that only your custom image knows, written as they are.",
         "只有自制镜像支持的 broker.conf 键，原样写入。";
     "configSecret" config_secret: String = Kind::optional_text(&format::SECRET_NAME),
@@ -56,7 +56,7 @@ section! {
     "persistence" persistence: Persistence = Kind::Section(&[Persistence::FIELDS]),
         "Where a broker keeps its messages.",
         "Broker 的消息保存在哪里。";
-    "antiAffinity" anti_affinity: AntiAffinity = Kind::Choice { default: "required", words: AntiAffinity::WORDS },
+    "antiAffinity" anti_affinity: AntiAffinity = Kind::Choice { default: "required", words: AntiAffinity::NAMES },
         "Whether brokers of one group may share a node. `required`: never; a Pod without a node of its own waits. \
          `preferred`: only if there is no other node. `none`: always.",
         "同组的 Broker 能否共用节点。`required`：不能，没有空闲节点时 Pod 一直等待。`preferred`：没有其他节点时可以。\
@@ -109,7 +109,7 @@ section! {
     /// The storage for a broker's message store.
     #[expect(rustdoc::broken_intra_doc_links, reason = "`nodes[i]` in a description is no link")]
     Persistence;
-    "type" r#type: PersistenceType = Kind::Choice { default: "claim", words: PersistenceType::WORDS },
+    "type" r#type: PersistenceType = Kind::Choice { default: "claim", words: PersistenceType::NAMES },
         "`claim`: a volume of a storage class. `local`: a folder on nodes[i], and the Pod stays there. `hostPath`: a \
          folder on whichever node the Pod runs. `emptyDir`: everything is lost with the Pod.",
         "`claim`：向存储类申请卷。`local`：使用 nodes[i] 上的目录，Pod 固定在该节点。`hostPath`：\
@@ -129,7 +129,7 @@ section! {
     /// How broker config changes are rolled out to running Pods.
     Rollout;
     "onConfigChange" on_config_change: OnConfigChange =
-        Kind::Choice { default: "restart", words: OnConfigChange::WORDS },
+        Kind::Choice { default: "restart", words: OnConfigChange::NAMES },
         "`restart`: brokers restart one after another when their config changes. `manual`: you restart them. Apply \
          changes only while all brokers are ready.",
         "配置变化时，`restart` 逐个重启 Broker，`manual` 由你自行重启。请在所有 Broker 就绪时部署改动。";

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::k8s::Quantity;
-use crate::values::Pairs;
+use crate::values::StringMap;
 use crate::values::schema::{Field, Fragment, Kind, format};
 use crate::yaml::Node;
 
-pub(super) const LABELS: Kind = Kind::TextMap { key: &format::OWN_LABEL_KEY, value: &format::LABEL_VALUE };
+pub(super) const LABELS: Kind = Kind::TextMap { key: &format::USER_LABEL_KEY, value: &format::LABEL_VALUE };
 pub(super) const ANNOTATIONS: Kind = Kind::TextMap { key: &format::ANNOTATION_KEY, value: &format::TEXT };
 
 /// The fields that every component has.
@@ -24,16 +24,16 @@ section! {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         probes: Option<Probes>
     };
-    "labels" labels: Pairs = LABELS,
+    "labels" labels: StringMap = LABELS,
         "Labels for all objects and Pods.",
         "所有对象和 Pod 的标签。";
-    "annotations" annotations: Pairs = ANNOTATIONS,
+    "annotations" annotations: StringMap = ANNOTATIONS,
         "Annotations for all objects, but not for Pods.",
         "所有对象（不含 Pod）的注解。";
-    "podAnnotations" pod_annotations: Pairs = ANNOTATIONS,
+    "podAnnotations" pod_annotations: StringMap = ANNOTATIONS,
         "Annotations for the Pods. A change restarts them.",
         "Pod 的注解，修改会重启 Pod。";
-    "nodeSelector" node_selector: Pairs = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE },
+    "nodeSelector" node_selector: StringMap = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE },
         "Labels that a node must have to run these Pods.",
         "节点必须具备这些标签才能运行这些 Pod。";
     "tolerations" tolerations: Vec<Node> = Kind::Objects(Fragment::Tolerations),

@@ -2,7 +2,7 @@
 
 use super::common::{ANNOTATIONS, Workload};
 use crate::values::schema::{Kind, format};
-use crate::values::{Pairs, ServiceType};
+use crate::values::{ServiceType, StringMap};
 
 section! {
     /// The settings of RocketMQ Dashboard.
@@ -16,7 +16,7 @@ section! {
     "image" image: String = Kind::optional_text(&format::IMAGE),
         "The image with its tag. Empty takes the dashboard that fits `version`.",
         "带标签的镜像。留空则取与 `version` 匹配的 Dashboard。";
-    "service" service: ServiceType = Kind::Choice { default: "ClusterIP", words: ServiceType::WORDS },
+    "service" service: ServiceType = Kind::Choice { default: "ClusterIP", words: ServiceType::NAMES },
         "The type of the Service. `NodePort` and `LoadBalancer` open the console to others, so they need a login, or \
          `auth.open`.",
         "Service 类型。`NodePort` 和 `LoadBalancer` 会把控制台暴露给其他人，因此须启用登录，或设置 `auth.open`。";
@@ -47,7 +47,7 @@ section! {
          issuer. Without it, passwords are not encrypted on their way.",
         "保存该域名证书的 Secret，含 `tls.crt` 和 `tls.key`；`annotations` 指定了 issuer 时由 cert-manager 创建。\
          没有它，密码以明文传输。";
-    "annotations" annotations: Pairs = ANNOTATIONS,
+    "annotations" annotations: StringMap = ANNOTATIONS,
         "Annotations of the Ingress, such as `cert-manager.io/cluster-issuer: letsencrypt`.",
         "Ingress 的注解，如 `cert-manager.io/cluster-issuer: letsencrypt`。";
 }

@@ -8,7 +8,7 @@ use crate::values::schema::{Kind, format};
 section! {
     /// The controllers.
     Controller { #[serde(flatten)] workload: Workload };
-    "placement" placement: Placement = Kind::Choice { default: "own", words: Placement::WORDS },
+    "placement" placement: Placement = Kind::Choice { default: "own", words: Placement::NAMES },
         "`own`: in Pods of their own. `namesrv`: one inside each name server, which saves Pods, but both restart \
          together. It cannot change later.",
         "`own`：在独立的 Pod 中运行。`namesrv`：每个 NameServer 内含一个，Pod 较少，但两者一同重启。之后不能更改。";

@@ -27,7 +27,7 @@ pub(in crate::values) fn implied_mode(version: Option<&str>) -> Mode {
 section! {
     /// All values.
     Values;
-    "mode" mode: Mode = Kind::Choice { default: "controller", words: Mode::WORDS },
+    "mode" mode: Mode = Kind::Choice { default: "controller", words: Mode::NAMES },
         "What happens to your messages when a broker fails. `controller`: another broker takes over within seconds. \
          `replicated`: they can be read, but sending waits for the master. `standalone`: they wait until the broker \
          is back. `dledger`: as `controller`, for RocketMQ 4.9; the default if `version` is 4.x. It cannot change \
@@ -138,7 +138,7 @@ section! {
     "home" home: String = Kind::optional_text(&format::ABSOLUTE_PATH),
         "The folder with `lib` and `conf` in the image. Empty takes `/home/rocketmq/rocketmq-VERSION`.",
         "镜像中包含 `lib` 和 `conf` 的目录。留空则取 `/home/rocketmq/rocketmq-VERSION`。";
-    "pullPolicy" pull_policy: PullPolicy = Kind::Choice { default: "IfNotPresent", words: PullPolicy::WORDS },
+    "pullPolicy" pull_policy: PullPolicy = Kind::Choice { default: "IfNotPresent", words: PullPolicy::NAMES },
         "When Kubernetes pulls images.",
         "何时拉取镜像。";
     "pullSecrets" pull_secrets: Vec<String> = Kind::Texts(&format::SECRET_NAME),

@@ -3,18 +3,18 @@
 use super::common::ANNOTATIONS;
 use crate::k8s::PortRange;
 use crate::values::schema::{Kind, format};
-use crate::values::{Advertise, DnsStrategy, Exposure, Pairs, TrafficPolicy};
+use crate::values::{Advertise, DnsStrategy, Exposure, StringMap, TrafficPolicy};
 
 section! {
     /// How the cluster is exposed to clients outside Kubernetes.
     External;
-    "type" r#type: Exposure = Kind::Choice { default: "none", words: Exposure::WORDS },
+    "type" r#type: Exposure = Kind::Choice { default: "none", words: Exposure::NAMES },
         "`none`: only clients inside connect. `nodePort`: at a port of the nodes for each broker and name server. \
          `loadBalancer`: at a load balancer for each broker, and one for the name servers. `hostNetwork`: directly \
          at the nodes.",
         "`none`：仅限集群内的客户端。`nodePort`：每个 Broker 和 NameServer 占用一个节点端口。`loadBalancer`：\
          每个 Broker 一个负载均衡器，所有 NameServer 共用一个。`hostNetwork`：直接连接节点。";
-    "advertise" advertise: Advertise = Kind::Choice { default: "", words: Advertise::WORDS },
+    "advertise" advertise: Advertise = Kind::Choice { default: "", words: Advertise::NAMES },
         "What brokers tell clients to connect to (`brokerIP1`). `service`: a name that resolves in the Kubernetes \
          cluster. `address`: the address of the node or load balancer. `name`: the name of the Pod, which you make \
          resolve. Empty takes `service` with `type: none`, else `address`.",
@@ -35,7 +35,7 @@ section! {
 section! {
     /// The settings of every `LoadBalancer` Service.
     LoadBalancer;
-    "addresses" addresses: Pairs = Kind::TextMap { key: &format::NAME, value: &format::ADDRESS },
+    "addresses" addresses: StringMap = Kind::TextMap { key: &format::NAME, value: &format::ADDRESS },
         "The address of each, by the name of its Service. Until it is there, only clients inside connect; `rmq \
          render` prints how to read it.",
         "每个负载均衡器的地址，以其 Service 名为键。填写之前只有集群内的客户端能连接；`rmq render` 会说明如何读取。";
@@ -46,10 +46,10 @@ section! {
         "Where clients may come from, such as `203.0.113.0/24`; empty allows everyone. Include the range of your \
          Pods: brokers connect to each other there.",
         "允许客户端来自的地址段，如 `203.0.113.0/24`；留空则不限制。请包含 Pod 的地址段：Broker 之间也经此互访。";
-    "trafficPolicy" traffic_policy: TrafficPolicy = Kind::Choice { default: "Cluster", words: TrafficPolicy::WORDS },
+    "trafficPolicy" traffic_policy: TrafficPolicy = Kind::Choice { default: "Cluster", words: TrafficPolicy::NAMES },
         "The `externalTrafficPolicy`. With `Local`, brokers see the addresses of their clients.",
         "即 `externalTrafficPolicy`。取 `Local` 时 Broker 能看到客户端的真实地址。";
-    "annotations" annotations: Pairs = ANNOTATIONS,
+    "annotations" annotations: StringMap = ANNOTATIONS,
         "Annotations for your cloud, such as one for an internal load balancer.",
         "给云平台的注解，例如创建内网负载均衡器。";
 }
@@ -69,7 +69,7 @@ section! {
     "clusterDomain" cluster_domain: String = Kind::text("cluster.local", &format::CLUSTER_DOMAIN),
         "The domain of your Kubernetes cluster.",
         "Kubernetes 集群的域。";
-    "strategy" strategy: DnsStrategy = Kind::Choice { default: "", words: DnsStrategy::WORDS },
+    "strategy" strategy: DnsStrategy = Kind::Choice { default: "", words: DnsStrategy::NAMES },
         "How `rmq coredns` makes the names of `advertise: name` resolve: with `hosts` lines, a `zone`, or a \
          `rewrite` to Services. Empty takes what suits: docs/coredns.md.",
         "`rmq coredns` 如何让 `advertise: name` 的名称可以解析：`hosts` 行、`zone`，或指向 Service 的 `rewrite`。\

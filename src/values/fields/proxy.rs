@@ -13,7 +13,7 @@ section! {
     "replicas" replicas: u32 = Kind::count(2, 1, 64),
         "How many there are. Any of them serves any client.",
         "Proxy 的数量，任何一个都可以服务任何客户端。";
-    "service" service: ServiceType = Kind::Choice { default: "ClusterIP", words: ServiceType::WORDS },
+    "service" service: ServiceType = Kind::Choice { default: "ClusterIP", words: ServiceType::NAMES },
         "Who reaches them: `ClusterIP` clients inside the Kubernetes cluster, `NodePort` and `LoadBalancer` also \
          those outside.",
         "谁能访问：`ClusterIP` 仅限 Kubernetes 集群内的客户端，`NodePort` 和 `LoadBalancer` 还包括集群外的客户端。";

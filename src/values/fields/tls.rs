@@ -9,7 +9,7 @@ section! {
     "enabled" enabled: bool = Kind::Switch(false),
         "Whether name servers, brokers and proxies use TLS. Needs RocketMQ 5.4.0.",
         "NameServer、Broker 和 Proxy 是否使用 TLS。需要 RocketMQ 5.4.0。";
-    "mode" mode: Encryption = Kind::Choice { default: "required", words: Encryption::WORDS },
+    "mode" mode: Encryption = Kind::Choice { default: "required", words: Encryption::NAMES },
         "`required`: servers refuse clients without TLS. To switch a running cluster, apply `offered` first, then \
          `preferred`: docs/tls.md.",
         "`required`：拒绝不使用 TLS 的客户端。运行中的集群请先用 `offered`，再用 `preferred`：见 docs/zh/tls.md。";
@@ -21,7 +21,7 @@ section! {
     "issuer" issuer: String = Kind::optional_text(&format::NAME),
         "The cert-manager issuer that signs and renews the certificate. Without one, you create the Secret.",
         "cert-manager 中签发并续期证书的 issuer。不设置时由你创建 Secret。";
-    "issuerKind" issuer_kind: IssuerKind = Kind::Choice { default: "ClusterIssuer", words: IssuerKind::WORDS },
+    "issuerKind" issuer_kind: IssuerKind = Kind::Choice { default: "ClusterIssuer", words: IssuerKind::NAMES },
         "Its kind. An `Issuer` must be in the namespace of the cluster.",
         "issuer 的类型。`Issuer` 须与集群在同一命名空间。";
 }

@@ -13,12 +13,12 @@ section! {
     "queues" queues: u32 = Kind::count(8, 1, 1024),
         "How many queues it has in each broker group. As many consumers of one group can share the work.",
         "每个 Broker 组中的队列数，即同一消费组最多有多少消费者分担消息。";
-    "type" r#type: MessageType = Kind::Choice { default: "normal", words: MessageType::WORDS },
+    "type" r#type: MessageType = Kind::Choice { default: "normal", words: MessageType::NAMES },
         "What gRPC clients may send to it: `normal` messages, `fifo` (in order), `delay` (later) or `transaction`. \
          Other clients are not limited.",
         "gRPC 客户端可以发送哪种消息：\
          `normal`（普通）、`fifo`（顺序）、`delay`（定时/延时）或 `transaction`（事务）。其他客户端不受限制。";
-    "allow" allow: TopicAccess = Kind::Choice { default: "", words: TopicAccess::WORDS },
+    "allow" allow: TopicAccess = Kind::Choice { default: "", words: TopicAccess::NAMES },
         "Whether clients may send (`pub`), receive (`sub`) or both (`pubSub`). Empty allows both for a new topic, \
          and leaves an existing one as it is.",
         "客户端可以发送（`pub`）、接收（`sub`）或两者皆可（`pubSub`）。留空时，新主题两者皆可，已有主题保持原样。";

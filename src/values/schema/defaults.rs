@@ -6,14 +6,14 @@
 //!
 //! **Invariant:** the tree has been validated. A value of the wrong type would be passed through unchanged.
 
-use super::field::{Fields, Kind, each};
+use super::field::{Fields, Kind, iter_fields};
 use super::json_schema;
 use crate::yaml::{Entry, Mapping, Node, Value};
 
 /// Returns a section in which every unset field has its default.
 pub(crate) fn section(fields: Fields, user: Option<&Node>) -> Node {
     let mut mapping = Mapping::with_capacity(fields.iter().map(|group| group.len()).sum());
-    for field in each(fields) {
+    for field in iter_fields(fields) {
         let entry = user.and_then(Node::as_mapping).and_then(|mapping| mapping.get(field.name));
         mapping.insert(Entry {
             key: field.name.to_owned(),
@@ -41,7 +41,7 @@ fn field_value(kind: &Kind, user: Option<&Node>) -> Node {
 
 fn merge_quantities(default: &[(&str, &str)], user: Option<&Node>) -> Node {
     let mut mapping = Mapping::new();
-    let keeps_default = user.is_none_or(|node| !is_null(node) || node.is_blank());
+    let keeps_default = user.is_none_or(|node| !is_null(node) || node.is_omitted());
     if keeps_default {
         for (name, amount) in default {
             mapping.insert(Entry { key: (*name).to_owned(), key_location: None, value: Node::generated(*amount) });

@@ -1,7 +1,7 @@
 //! Formats user-supplied values for use in messages.
 
-use crate::diagnostic::redact::{Text, hide};
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::redact::{TextKind, hide};
+use crate::diagnostic::{Message, msg};
 use crate::yaml::typo::is_invisible;
 
 /// The maximum number of characters of a value that a message includes.
@@ -9,7 +9,7 @@ const MAX_CHARS: usize = 60;
 
 /// Prepares a string for a message: masks secrets, escapes invisible characters, and truncates it.
 pub(crate) fn clip(text: &str) -> String {
-    let text = hide(text, Text::Value);
+    let text = hide(text, TextKind::Value);
     let mut excerpt: String = text.chars().take(MAX_CHARS).flat_map(escape_invisible).collect();
     if text.chars().nth(MAX_CHARS).is_some() {
         excerpt.push('…');
@@ -26,14 +26,14 @@ fn escape_invisible(character: char) -> Vec<char> {
 }
 
 /// Formats names as a list of alternatives: "`a`, `b` or `c`".
-pub(crate) fn either(names: &[impl AsRef<str>]) -> Sentence {
-    let quote_name = |name: &dyn AsRef<str>| Sentence::from(quote(name.as_ref()));
+pub(crate) fn format_alternatives(names: &[impl AsRef<str>]) -> Message {
+    let quote_name = |name: &dyn AsRef<str>| Message::from(quote(name.as_ref()));
     match names {
-        [] => Sentence::default(),
+        [] => Message::default(),
         [only] => quote_name(only),
         [first, middle @ .., last] => {
-            let first = middle.iter().fold(quote_name(first), |all, name| say!("{}, {}", all, quote_name(name)));
-            say!("{} or {}", first, quote_name(last))
+            let first = middle.iter().fold(quote_name(first), |all, name| msg!("{}, {}", all, quote_name(name)));
+            msg!("{} or {}", first, quote_name(last))
         }
     }
 }
@@ -56,7 +56,7 @@ mod tests {
         assert_eq!(clip("\u{2028}a: 1"), "\\u{2028}a: 1", "behind a comment");
         assert_eq!(clip(&"字".repeat(70)).chars().count(), 61);
         assert_eq!(quote(""), "`\"\"`");
-        assert_eq!(&*either(&["a", "b", "c"]), "`a`, `b` or `c`");
-        assert_eq!(&*either(&["a"]), "`a`");
+        assert_eq!(&*format_alternatives(&["a", "b", "c"]), "`a`, `b` or `c`");
+        assert_eq!(&*format_alternatives(&["a"]), "`a`");
     }
 }

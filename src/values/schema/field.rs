@@ -160,7 +160,7 @@ impl Kind {
     }
 
     /// Returns the nested fields of a section, or of each item of a list or map.
-    pub fn below(&self) -> Option<Fields> {
+    pub fn nested_fields(&self) -> Option<Fields> {
         match self {
             Self::Section(fields) | Self::Rows(fields) | Self::Table { fields, .. } => Some(fields),
             _ => None,
@@ -188,27 +188,27 @@ impl Kind {
 }
 
 /// Returns the fields of a mapping in order.
-pub fn each(fields: Fields) -> impl Iterator<Item = &'static Field> {
+pub fn iter_fields(fields: Fields) -> impl Iterator<Item = &'static Field> {
     fields.iter().copied().flatten()
 }
 
 /// Returns the field with this name.
 pub fn find(fields: Fields, name: &str) -> Option<&'static Field> {
-    each(fields).find(|field| field.name == name)
+    iter_fields(fields).find(|field| field.name == name)
 }
 
 /// Returns the field at a path. The path includes the keys of [`Kind::Table`] maps, but no list indexes.
 pub fn find_path(fields: Fields, path: &[impl AsRef<str>]) -> Option<&'static Field> {
     let (last, parent_path) = path.split_last()?;
-    find(fields_below(fields, parent_path)?, last.as_ref())
+    find(nested_fields_at(fields, parent_path)?, last.as_ref())
 }
 
 /// Returns the fields of the mapping at a path.
-pub fn fields_below(mut fields: Fields, path: &[impl AsRef<str>]) -> Option<Fields> {
+pub fn nested_fields_at(mut fields: Fields, path: &[impl AsRef<str>]) -> Option<Fields> {
     let mut steps = path.iter();
     while let Some(step) = steps.next() {
         let field = find(fields, step.as_ref())?;
-        fields = field.kind.below()?;
+        fields = field.kind.nested_fields()?;
         if matches!(field.kind, Kind::Table { .. }) && steps.next().is_none() {
             return None;
         }

@@ -1,6 +1,6 @@
 //! Generates a JSON Schema (draft 7) from the field table, for editors.
 
-use super::field::{Field, Fields, Kind, each};
+use super::field::{Field, Fields, Kind, iter_fields};
 use super::format::Format;
 use super::quoted;
 use crate::i18n::Language;
@@ -25,12 +25,13 @@ fn types(names: &[&str]) -> Value {
 }
 
 fn section(fields: Fields, section_types: Value, language: Language) -> Members {
-    let required: Vec<&str> = each(fields).filter(|field| field.kind.is_required()).map(|field| field.name).collect();
+    let required: Vec<&str> =
+        iter_fields(fields).filter(|field| field.kind.is_required()).map(|field| field.name).collect();
     vec![
         ("type", section_types),
         ("required", if required.is_empty() { Value::Null } else { types(&required) }),
         ("additionalProperties", false.into()),
-        ("properties", mapping(each(fields).map(|field| (field.name, property(field, language))))),
+        ("properties", mapping(iter_fields(fields).map(|field| (field.name, property(field, language))))),
     ]
 }
 

@@ -1,7 +1,7 @@
 //! Merges trees of values as Helm does.
 
 use super::path::join;
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::yaml::{Entry, Mapping, Node, Value};
 
 /// Merges `overlay` into `base`. Mappings merge recursively; any other value replaces the old one.
@@ -28,8 +28,8 @@ pub(crate) fn empty_key_warnings(base: &Mapping, overlay: &Mapping, path: &str) 
                 diagnostics.extend(empty_key_warnings(base, overlay, &path));
             }
             (Value::Mapping(base), _) if base.is_empty() => {}
-            (base, _) if *base != Value::Null && entry.value.is_blank() => {
-                let message = say!("`{}` is empty and takes out what was given before", path);
+            (base, _) if *base != Value::Null && entry.value.is_omitted() => {
+                let message = msg!("`{}` is empty and takes out what was given before", path);
                 let warning = Diagnostic::warning(code::CONTRADICTION, message).at(entry.key_location).path(path);
                 let help = "remove the line to keep that, or write `null` behind the colon to take it out";
                 diagnostics.push(warning.label(existing.key_location, "this no longer counts").help(help));

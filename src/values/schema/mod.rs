@@ -17,14 +17,13 @@ pub(crate) mod validate;
 use serde::de::DeserializeOwned;
 
 pub use crate::k8s::schema::Fragment;
-pub(crate) use display as shown;
-pub use field::{Field, Fields, Kind, each, fields_below, find, find_path};
+pub use field::{Field, Fields, Kind, find, find_path, iter_fields, nested_fields_at};
 pub use json_schema::{default, schema};
 pub(crate) use quoted::unquote;
 pub use secret::without_secrets;
 
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::yaml::Node;
 
 /// Validates a mapping against `fields`, applies defaults, and deserializes it.
@@ -36,13 +35,13 @@ pub fn read<T: DeserializeOwned>(fields: Fields, tree: &Node, sources: &Sources)
     let mut tree = tree.clone();
     unquote(fields, &mut tree);
     let diagnostics = validate::validate(fields, &tree, sources);
-    Report::done(()).after(diagnostics).sound().try_map(|()| decode(&defaults::section(fields, Some(&tree))))
+    Report::ok(()).prepend(diagnostics).fail_on_errors().try_map(|()| decode(&defaults::section(fields, Some(&tree))))
 }
 
 /// Deserializes a tree that has been validated and filled in with defaults.
 pub(crate) fn decode<T: DeserializeOwned>(tree: &Node) -> Result<T, Diagnostics> {
     T::deserialize(tree).map_err(|error| {
-        Diagnostic::error(code::TEMPLATE_FAILURE, say!("checked values do not fit their types: {}", error))
+        Diagnostic::error(code::TEMPLATE_FAILURE, msg!("checked values do not fit their types: {}", error))
             .help("report this as a defect of `rmq`, with the values")
             .into()
     })

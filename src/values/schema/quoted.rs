@@ -3,9 +3,9 @@
 use super::field::{Fields, Kind, find};
 
 use crate::k8s::schema;
-use crate::yaml::{Node, Value, flag, whole};
+use crate::yaml::{Node, Value, parse_bool, parse_int};
 
-/// The JSON Schema pattern for the strings that [`flag`] accepts.
+/// The JSON Schema pattern for the strings that [`parse_bool`] accepts.
 pub(super) const BOOLEAN_PATTERN: &str =
     "^([yY]|yes|Yes|YES|[nN]|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF)$";
 /// The JSON Schema pattern for a quoted integer. A leading zero is rejected because it could mean octal.
@@ -23,7 +23,7 @@ pub(crate) fn unquote(fields: Fields, mapping: &mut Node) {
                 rows.iter_mut().for_each(|row| unquote(fields, &mut row.value));
             }
             (Kind::Object(fragment) | Kind::Objects(fragment), _) => {
-                schema::unquote(&mut entry.value, fragment.word());
+                schema::unquote(&mut entry.value, fragment.as_str());
             }
             (kind, value) => *value = coerce(kind, value).unwrap_or_else(|| std::mem::replace(value, Value::Null)),
         }
@@ -34,8 +34,8 @@ pub(crate) fn unquote(fields: Fields, mapping: &mut Node) {
 pub(super) fn coerce(kind: &Kind, value: &Value) -> Option<Value> {
     let Value::String(text) = value else { return None };
     match kind {
-        Kind::Switch(_) => flag(text).map(Value::Bool),
-        Kind::Number { .. } => whole(text).map(Value::Int),
+        Kind::Switch(_) => parse_bool(text).map(Value::Bool),
+        Kind::Number { .. } => parse_int(text).map(Value::Int),
         _ => None,
     }
 }

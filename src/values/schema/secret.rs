@@ -1,8 +1,8 @@
 //! Masks secrets in values. The field table marks some fields as secret; the rest are detected by key and content.
 
 use super::field::{Fields, Kind, find};
-use crate::diagnostic::redact::words::Words;
-use crate::diagnostic::redact::{MASK, Text, is_group, is_name};
+use crate::diagnostic::redact::words::WordFilter;
+use crate::diagnostic::redact::{MASK, TextKind, is_secret_name, is_secret_reference_key};
 use crate::diagnostic::source::Location;
 use crate::yaml::{Node, Value};
 
@@ -81,7 +81,7 @@ impl Masker {
             }
             Value::Sequence(items) => self.mask_untyped_items(items),
             Value::String(text) => {
-                let masked = crate::diagnostic::redact::hide(text, Text::Value);
+                let masked = crate::diagnostic::redact::hide(text, TextKind::Value);
                 if masked != *text {
                     self.replace(node, masked);
                 }
@@ -95,7 +95,7 @@ impl Masker {
         let mut is_argument = false;
         for item in items {
             let option = item.as_str().filter(|text| text.starts_with('-') && !text.contains('='));
-            let is_secret_option = option.is_some_and(is_name);
+            let is_secret_option = option.is_some_and(is_secret_name);
             if is_argument && option.is_none() {
                 self.mask_all(item);
             } else {
@@ -106,11 +106,11 @@ impl Masker {
     }
 
     fn mask_untyped_entry(&mut self, key: &str, node: &mut Node) {
-        let is_secret = is_name(key);
+        let is_secret = is_secret_name(key);
         match &mut node.value {
             Value::Sequence(_) if NAMED_VALUES.contains(&key) => self.mask_secret_field(node),
             Value::Sequence(items) if is_secret => items.iter_mut().for_each(|item| self.mask_untyped_entry(key, item)),
-            Value::Mapping(_) if is_secret && is_group(key) => self.mask_untyped(node),
+            Value::Mapping(_) if is_secret && is_secret_reference_key(key) => self.mask_untyped(node),
             _ if is_secret => self.mask_all(node),
             _ if self.masks_commands && matches!(key, "args" | "command" | "data") => {
                 self.mask_untyped(node);
@@ -142,7 +142,7 @@ fn mask_tokens(node: &mut Node) {
     match &mut node.value {
         Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| mask_tokens(&mut entry.value)),
         Value::Sequence(items) => items.iter_mut().for_each(mask_tokens),
-        Value::String(text) => *text = Words { public: Vec::new(), is_setting: |_| false }.hide(text),
+        Value::String(text) => *text = WordFilter { public: Vec::new(), is_setting: |_| false }.hide(text),
         _ => {}
     }
 }

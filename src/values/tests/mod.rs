@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use super::{ROOT, Values};
 use crate::values::schema::defaults::section;
-use crate::values::schema::{Field, Fields, Kind, each};
+use crate::values::schema::{Field, Fields, Kind, iter_fields};
 use crate::yaml::Node;
 
 /// Values with an item in every list and an entry in every map, so that nested fields are covered too.
@@ -28,7 +28,7 @@ const FULL: &str = r#"{
 }"#;
 
 fn visit(fields: Fields, path: &str, check: &mut impl FnMut(&Field, &str)) {
-    for field in each(fields) {
+    for field in iter_fields(fields) {
         let path = crate::values::schema::path::join(path, field.name);
         check(field, &path);
         if let Kind::Section(nested) | Kind::Rows(nested) | Kind::Table { fields: nested, .. } = &field.kind {
@@ -82,7 +82,7 @@ fn every_default_is_valid() {
 fn no_section_has_duplicate_keys() {
     visit(ROOT, "", &mut |field, path| {
         let Kind::Section(nested) = &field.kind else { return };
-        let mut names: Vec<&str> = each(nested).map(|field| field.name).collect();
+        let mut names: Vec<&str> = iter_fields(nested).map(|field| field.name).collect();
         names.sort_unstable();
         assert!(names.windows(2).all(|pair| pair[0] != pair[1]), "{path}");
     });

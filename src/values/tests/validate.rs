@@ -225,7 +225,7 @@ fn documents() {
     assert!(kind[0].starts_with("RMQ008 1:13 `apiVersion` is `v1`"), "{kind:?}");
     let twice = findings("mode: dledger\nmode: dledger\n");
     assert!(twice[0].starts_with("RMQ002"), "{twice:?}");
-    let large = findings(&" ".repeat(crate::values::load::SIZE_LIMIT + 1));
+    let large = findings(&" ".repeat(crate::values::load::MAX_INPUT_BYTES + 1));
     assert!(large[0].starts_with("RMQ005"), "{large:?}");
 }
 

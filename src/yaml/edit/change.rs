@@ -34,7 +34,7 @@ impl Change {
 
     /// Returns this change with `prefix` prepended to its path, for an object that is nested in its document.
     #[must_use]
-    pub fn below(&self, prefix: &FieldPath) -> Self {
+    pub fn with_prefix(&self, prefix: &FieldPath) -> Self {
         let path = prefix.clone().join(self.path());
         match self {
             Self::Set(_, value) => Self::Set(path, value.clone()),

@@ -21,19 +21,23 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
-pub use between::between;
+pub use between::diff;
 pub use change::Change;
 
 use super::{Duplicates, FieldPath, Node, Step, parse};
-use crate::diagnostic::source::{Sources, Span, in_order};
-use crate::macros::words;
+use crate::diagnostic::source::{Sources, Span, sorted_indexes};
+use crate::macros::string_enum;
 use insert::SpliceMode;
 use tree::SyntaxTree;
+
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::yaml_edit::*;
 
 /// A byte range and its replacement text.
 pub type Edit = (Range<usize>, String);
 
-words! {
+string_enum! {
     /// The reason why a document cannot be edited in place. The caller reserializes the document instead.
     CannotEdit {
         /// The document cannot be parsed.
@@ -57,7 +61,7 @@ words! {
 
 impl fmt::Display for CannotEdit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.word())
+        f.write_str(self.as_str())
     }
 }
 
@@ -92,7 +96,7 @@ pub fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
 /// # Errors
 ///
 /// Fails at the first change that cannot be made in place. The caller must then reserialize the changed tree.
-pub fn edited(text: &str, changes: &[Change]) -> Result<String, CannotEdit> {
+pub fn apply_changes(text: &str, changes: &[Change]) -> Result<String, CannotEdit> {
     let (first, rest) = match changes {
         [] => return Ok(text.to_owned()),
         [change] => return Ok(apply(text, &plan(text, change)?)),
@@ -104,7 +108,7 @@ pub fn edited(text: &str, changes: &[Change]) -> Result<String, CannotEdit> {
     changes.iter().try_for_each(|change| change.apply(&mut planned))?;
     match plan_batch(text, &before, changes, &planned) {
         Some(edits) => Ok(apply(text, &edits)),
-        None => edited(&edited(text, first)?, rest),
+        None => apply_changes(&apply_changes(text, first)?, rest),
     }
 }
 
@@ -121,7 +125,7 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], planned: &Node) -
         return Ok(edits);
     }
     let (first, rest) = changes.split_at(changes.len() / 2);
-    let after = edited(&edited(text, first)?, rest)?;
+    let after = apply_changes(&apply_changes(text, first)?, rest)?;
     if !parse_document(&after)?.is_same(planned) {
         return Err(CannotEdit::NotReadBack);
     }
@@ -176,8 +180,11 @@ fn plan_batch(text: &str, before: &Node, changes: &[Change], planned: &Node) -> 
     }
     // At the same offset, an insertion into an inner collection precedes an insertion into an outer one.
     let sort_keys = all.iter().map(|((range, _), depth)| [range.start, range.end, usize::MAX - depth]);
-    let all: Vec<Edit> =
-        in_order(sort_keys).into_iter().filter_map(|index| all.get(index)).map(|(edit, _)| edit.clone()).collect();
+    let all: Vec<Edit> = sorted_indexes(sort_keys)
+        .into_iter()
+        .filter_map(|index| all.get(index))
+        .map(|(edit, _)| edit.clone())
+        .collect();
     let is_disjoint = |pair: &[Edit]| match pair {
         [(left, _), (right, _)] => left.end <= right.start && (left != right || left.is_empty()),
         _ => true,
@@ -198,7 +205,7 @@ fn difference(before: &str, after: &str) -> Edit {
 
 /// Applies edits to a text, skipping any edit that overlaps an earlier one.
 pub fn apply(text: &str, edits: &[Edit]) -> String {
-    let sorted = in_order(edits.iter().map(|(range, _)| [range.start, range.end, 0]));
+    let sorted = sorted_indexes(edits.iter().map(|(range, _)| [range.start, range.end, 0]));
     let mut out = String::with_capacity(text.len() + edits.iter().map(|(_, new)| new.len()).sum::<usize>());
     let mut offset = 0;
     let sorted = sorted.into_iter().filter_map(|index| edits.get(index));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
 use rmq::diagnostic::{Diagnostic, Diagnostics};
-use rmq::i18n::chinese::{self, sentence};
+use rmq::i18n::chinese::{self, translate_formatted};
 
 /// Common English words. One of them in a translation shows that a part was not translated.
 const ENGLISH_WORDS: [&str; 20] = [
@@ -18,7 +18,7 @@ static TRANSLATED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 /// Returns whether an English message has a complete translation.
 pub fn is_translated(english: &str) -> bool {
     let mut cache = TRANSLATED.lock().unwrap_or_else(PoisonError::into_inner);
-    let is_translated = cache.contains(english) || sentence(english).is_some_and(|text| is_chinese(&text));
+    let is_translated = cache.contains(english) || translate_formatted(english).is_some_and(|text| is_chinese(&text));
     if is_translated {
         cache.insert(english.to_owned());
     }
@@ -35,7 +35,7 @@ pub fn is_chinese(text: &str) -> bool {
 #[track_caller]
 pub fn assert_translated(diagnostic: &Diagnostic) {
     let english: Diagnostics = [diagnostic.clone()].into_iter().collect();
-    for translated in chinese::findings(&english).iter() {
+    for translated in chinese::translate_diagnostics(&english).iter() {
         let labels = translated.labels.iter().map(|label| &label.text);
         for text in translated.notes.iter().chain(&translated.help).chain([&translated.message]).chain(labels) {
             assert!(is_chinese(text), "add it to sentences.txt: {text}");

@@ -2,7 +2,7 @@
 
 use rmq::clients::coredns::Strategy;
 use rmq::clients::coredns::corefile::{Corefile, ServerBlock};
-use rmq::clients::coredns::merge::{self, Job, Places};
+use rmq::clients::coredns::merge::{self, MergeAction, SourceMap};
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::Access;
 use rmq::diagnostic::Report;
@@ -27,19 +27,19 @@ pub fn cluster(name: &str, domain: &str) -> Access {
 }
 
 /// Runs a merge or a removal on a Corefile.
-pub fn run_job(cluster: &Access, text: &str, job: Job) -> Report<String> {
-    let places = Places::whole(Sources::new().add("Corefile", text));
+pub fn run_job(cluster: &Access, text: &str, job: MergeAction) -> Report<String> {
+    let places = SourceMap::from_plain_text(Sources::new().add("Corefile", text));
     merge::merge(cluster, text, &places, job, None)
 }
 
 /// Returns the Corefile with the cluster's block, or `None` if the merge fails.
 pub fn merge_block(cluster: &Access, text: &str, strategy: Strategy) -> Option<String> {
-    run_job(cluster, text, Job::Put(strategy)).value
+    run_job(cluster, text, MergeAction::Put(strategy)).value
 }
 
 /// Returns the Corefile without the cluster's block.
 pub fn remove_block(cluster: &Access, text: &str) -> String {
-    run_job(cluster, text, Job::Remove).value.unwrap()
+    run_job(cluster, text, MergeAction::Remove).value.unwrap()
 }
 
 /// Checks that merging is idempotent, reversible and independent of another cluster's block, with every strategy.

@@ -40,6 +40,6 @@ pub fn parse_object(document: &str) -> Node {
 fn messages(diagnostics: &Diagnostics) -> Vec<String> {
     diagnostics
         .iter()
-        .map(|diagnostic| format!("{}[{}] {}", diagnostic.severity.word(), diagnostic.code, diagnostic.message))
+        .map(|diagnostic| format!("{}[{}] {}", diagnostic.severity.as_str(), diagnostic.code, diagnostic.message))
         .collect()
 }

@@ -79,7 +79,7 @@ impl Page {
     }
 
     fn section(&mut self, field: &'static Field, path: &str) {
-        let Some(fields) = field.kind.below() else { return };
+        let Some(fields) = field.kind.nested_fields() else { return };
         self.line(&format!("## `{path}`"));
         self.line("");
         self.line(&linked(self.language.doc(field)));
@@ -104,7 +104,7 @@ impl Page {
         let slices = fields.iter().filter(|slice| is_top || !is_common(slice));
         for field in slices.copied().flatten() {
             let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
-            match field.kind.below() {
+            match field.kind.nested_fields() {
                 Some(_) if is_top => self.sections.push((field, path)),
                 _ => self.field(field, &path),
             }
@@ -116,7 +116,7 @@ impl Page {
             return self.component_defaults(field, path);
         }
         self.row(field, path);
-        let Some(fields) = field.kind.below() else { return };
+        let Some(fields) = field.kind.nested_fields() else { return };
         self.rows(fields, &inner_path(&field.kind, path));
     }
 
@@ -129,7 +129,7 @@ impl Page {
 
     /// Writes a component's defaults for one of the [`SHARED`] sections.
     fn component_defaults(&mut self, section: &Field, path: &str) {
-        for field in section.kind.below().into_iter().flatten().copied().flatten() {
+        for field in section.kind.nested_fields().into_iter().flatten().copied().flatten() {
             let Some(default) = formatted_default(field).filter(|default| default.len() > "`{}`".len()) else {
                 continue;
             };
@@ -145,7 +145,7 @@ impl Page {
             let _ = writeln!(self.out, "| `probes` | | {doc} |");
         }
         for field in
-            section.kind.below().into_iter().flatten().copied().flatten().filter(|field| field.name != "direct")
+            section.kind.nested_fields().into_iter().flatten().copied().flatten().filter(|field| field.name != "direct")
         {
             let _ = writeln!(self.out, "| `{}.{}` | | {} |", section.name, field.name, self.language.doc(field));
         }

@@ -139,7 +139,7 @@ impl RuleDocs {
         let diagnostics =
             pipeline::render(&sources, &[Input::File(values)], &RequestedRelease::default(), &[]).diagnostics;
         let findings: Diagnostics = diagnostics.iter().filter(|finding| finding.code == self.code).cloned().collect();
-        let findings = if language == Language::Chinese { chinese::findings(&findings) } else { findings };
+        let findings = if language == Language::Chinese { chinese::translate_diagnostics(&findings) } else { findings };
         concise::lines(&sources, &findings)
     }
 

@@ -119,7 +119,7 @@ impl Case {
             self.settings.keys().filter(|key| table.broker_key(key).is_none()).cloned().collect();
         let path = |key: &String| FieldPath::root().key("broker").key("config").key(key.as_str());
         let changes: Vec<Change> = unknown.iter().map(|key| Change::Remove(path(key))).collect();
-        self.values = edit::edited(&self.values, &changes).map_err(|error| anyhow!("{}: {error}", self.name))?;
+        self.values = edit::apply_changes(&self.values, &changes).map_err(|error| anyhow!("{}: {error}", self.name))?;
         self.settings.retain(|key, _| !unknown.contains(key));
         Ok(self)
     }

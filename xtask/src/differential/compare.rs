@@ -70,7 +70,7 @@ fn planned(source: SourceId, stream: &str, config: &Config, result: &PostRendere
 
 /// Returns the objects that Kubernetes should parse from the edited document.
 fn planned_objects(number: usize, node: &Node, config: &Config, result: &PostRendered) -> Vec<Value> {
-    let wanted = post_render::wanted(config);
+    let wanted = post_render::enabled(config);
     let checksums = Checksums::default();
     let context = Context { config, found: &result.found, checksums: &checksums, document: number, namespace: None };
     let (mut after, mut new, mut appended) = (node.clone(), Vec::new(), Vec::new());

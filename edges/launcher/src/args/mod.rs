@@ -6,9 +6,9 @@ use std::ffi::{OsStr, OsString};
 
 use rmq::values::schema::set;
 
-use crate::Call;
+use crate::Invocation;
 
-const ARGUMENT_TABLE: &str = include_str!("../words/list.txt");
+const ARGUMENT_TABLE: &str = include_str!("list.txt");
 
 /// The access that a command needs to a path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +49,7 @@ pub(crate) fn variables() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the paths in the arguments and environment variables of an invocation.
-pub(crate) fn path_args(call: &Call) -> Vec<PathArg> {
+pub(crate) fn path_args(call: &Invocation) -> Vec<PathArg> {
     let mut scanner = Scanner { command: String::new(), position: 0, last: None, paths: Vec::new() };
     scanner.scan(call.words.get(1..).unwrap_or_default());
     scanner.finish();

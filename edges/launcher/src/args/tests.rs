@@ -1,10 +1,10 @@
 use super::*;
 
-fn call(command_line: &str) -> Call {
-    Call { words: command_line.split(' ').map(OsString::from).collect(), environment: Vec::new() }
+fn call(command_line: &str) -> Invocation {
+    Invocation { words: command_line.split(' ').map(OsString::from).collect(), environment: Vec::new() }
 }
 
-fn permissions(call: &Call) -> Vec<(String, Permission)> {
+fn permissions(call: &Invocation) -> Vec<(String, Permission)> {
     path_args(call).into_iter().map(|arg| (arg.path.to_string_lossy().into_owned(), arg.permission)).collect()
 }
 
@@ -65,7 +65,7 @@ fn other_arguments_grant_no_access() {
 #[test]
 fn report_variable_applies_only_to_post_render() {
     let environment = vec![("RMQ_REPORT".into(), "r.txt".into()), ("LANG".into(), "/etc/passwd".into())];
-    let with = |command_line: &str| Call { environment: environment.clone(), ..call(command_line) };
+    let with = |command_line: &str| Invocation { environment: environment.clone(), ..call(command_line) };
     assert_eq!(permissions(&with("rmq post-render")), [("r.txt".to_owned(), Permission::Write)]);
     assert_eq!(permissions(&with("rmq render")), []);
     assert!(variables().any(|name| name == "NO_COLOR") && !variables().any(|name| name == "HOME"));

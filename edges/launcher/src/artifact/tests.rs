@@ -12,13 +12,13 @@ fn check_error(name: &str, bytes: &[u8]) -> String {
 }
 
 fn valid_artifact() -> Vec<u8> {
-    seal(b"machine code ".repeat(50_000), VERSION, &machine())
+    append_footer(b"machine code ".repeat(50_000), VERSION, &platform())
 }
 
 #[test]
 fn intact_artifact_passes_the_check() {
     assert_eq!(check_error("whole", &valid_artifact()), "");
-    assert_eq!(check_error("nothing", &seal(Vec::new(), VERSION, &machine())), "");
+    assert_eq!(check_error("nothing", &append_footer(Vec::new(), VERSION, &platform())), "");
 }
 
 #[test]
@@ -38,8 +38,8 @@ fn corruption_and_truncation_are_detected() {
 
 #[test]
 fn mismatch_error_names_the_version_or_platform() {
-    let version = check_error("version", &seal(Vec::new(), "9.9.9", &machine()));
+    let version = check_error("version", &append_footer(Vec::new(), "9.9.9", &platform()));
     assert_eq!(version, format!("is rmq 9.9.9, and this program is rmq {VERSION}"));
-    let other = check_error("machine", &seal(Vec::new(), VERSION, "riscv64-linux"));
-    assert_eq!(other, format!("is made for riscv64-linux, and this machine is {}", machine()));
+    let other = check_error("machine", &append_footer(Vec::new(), VERSION, "riscv64-linux"));
+    assert_eq!(other, format!("is made for riscv64-linux, and this machine is {}", platform()));
 }

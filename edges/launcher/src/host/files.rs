@@ -10,7 +10,7 @@ use super::descriptors::{self, Descriptor};
 use super::errno;
 use crate::args::Permission;
 use crate::view::{Preopen, Target};
-use rmq::sys::place;
+use rmq::sys::atomic_write;
 
 /// The `oflags` and rights that the guest passes to `path_open`.
 #[derive(Clone, Copy)]
@@ -53,7 +53,7 @@ impl Host {
                     descriptors::list(directory, |_| true)
                 }
                 Target::Root(directory) if preopen.allows(Permission::TempFiles) => {
-                    descriptors::list(directory, place::is_part)
+                    descriptors::list(directory, atomic_write::is_temp_file)
                 }
                 Target::Root(directory) if preopen.allows(Permission::ReadTree) => {
                     descriptors::list(directory, |_| true)
@@ -117,7 +117,7 @@ impl Host {
         let renamed = match (self.resolve(from.0, from.1)?.1, self.resolve(to.0, to.1)?) {
             (Target::Child(from), (_, Target::Child(to))) => fs::rename(from, to),
             (Target::Child(from), (preopen, Target::Root(to))) if preopen.allows(Permission::Write) => {
-                place::replace(&from, to)
+                atomic_write::replace(&from, to)
             }
             _ => return Err(wasi::ERRNO_NOTCAPABLE),
         };

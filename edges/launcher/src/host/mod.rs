@@ -12,7 +12,7 @@ use std::fmt;
 
 use wasmtime::{Engine, Linker, Module, Store, Trap};
 
-use crate::Call;
+use crate::Invocation;
 use crate::args;
 use crate::error::{LaunchError, one_line};
 use crate::limits::{self, Limits, OutOfMemory};
@@ -21,7 +21,7 @@ use descriptors::Descriptors;
 
 /// The state that the WASI functions share.
 struct Host {
-    call: Call,
+    call: Invocation,
     view: View,
     descriptors: Descriptors,
     limits: Limits,
@@ -45,7 +45,7 @@ impl std::error::Error for Exit {}
 /// # Errors
 ///
 /// The guest fails to start, exceeds a limit, or traps.
-pub fn run(engine: &Engine, module: &Module, call: &Call, limits: Limits) -> Result<u8, LaunchError> {
+pub fn run(engine: &Engine, module: &Module, call: &Invocation, limits: Limits) -> Result<u8, LaunchError> {
     let view = View::new(args::path_args(call))?;
     let descriptors = Descriptors::new(view.count());
     let host = Host { call: call.clone(), view, descriptors, limits, memory: None };

@@ -73,7 +73,7 @@ impl Policies {
                 let entries = object.node.get("metadata").and_then(|metadata| metadata.get("labels")?.as_mapping());
                 let entries = entries.into_iter().flat_map(Mapping::iter);
                 let mut labels = Labels::new();
-                labels.extend(entries.filter_map(|entry| Some((entry.key.clone(), entry.value.as_word()?))));
+                labels.extend(entries.filter_map(|entry| Some((entry.key.clone(), entry.value.scalar_to_string()?))));
                 namespaces.insert(object.identity.name, labels);
             } else if let Some(policy) = Policy::new(&object) {
                 // Of two objects with one name, the API server keeps the last.
@@ -129,7 +129,7 @@ fn index(policies: &[Policy]) -> BTreeMap<String, BTreeMap<Option<String>, Vec<u
 impl Policy {
     fn new(Object { identity, node, .. }: &Object<'_>) -> Option<Self> {
         let spec = node.get("spec");
-        let selector = |field| spec?.get(field).and_then(Selector::of);
+        let selector = |field| spec?.get(field).and_then(Selector::from_node);
         let items = |field| spec.map_or(&[][..], |spec| spec.items(field));
         if identity.is_kind("networking.k8s.io", "NetworkPolicy") {
             let types = items("policyTypes");
@@ -165,11 +165,12 @@ impl Rule {
 
 impl RulePeer {
     fn new(node: &Node) -> Self {
-        let selector = |field| node.get(field).and_then(Selector::of);
-        match node.get("ipBlock").and_then(|block| Some((block.get("cidr")?.as_word()?, block))) {
-            Some((cidr, block)) => {
-                Self::IpBlock { cidr, except: block.items("except").iter().filter_map(Node::as_word).collect() }
-            }
+        let selector = |field| node.get(field).and_then(Selector::from_node);
+        match node.get("ipBlock").and_then(|block| Some((block.get("cidr")?.scalar_to_string()?, block))) {
+            Some((cidr, block)) => Self::IpBlock {
+                cidr,
+                except: block.items("except").iter().filter_map(Node::scalar_to_string).collect(),
+            },
             None => Self::Pods { namespaces: selector("namespaceSelector"), pods: selector("podSelector") },
         }
     }

@@ -1,9 +1,9 @@
 //! Collects the evidence in a container: its command, image, ports, environment variables and names.
 
-use super::{Evidence, Sign, Weight};
+use super::{Evidence, EvidenceKind, Weight};
 use crate::analysis::discovery::container::{Container, PodContext};
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::k8s::view;
 use crate::rocketmq::ports;
 use crate::yaml::Node;
@@ -53,7 +53,7 @@ pub(in crate::analysis::discovery) fn in_container(
     node: view::Container<'_>,
     pod: &PodContext<'_>,
 ) -> Vec<Evidence> {
-    let evidence = |sign, weight, role, text: Sentence, at: Option<&Node>| Evidence {
+    let evidence = |sign, weight, role, text: Message, at: Option<&Node>| Evidence {
         sign,
         weight,
         role,
@@ -63,43 +63,43 @@ pub(in crate::analysis::discovery) fn in_container(
     let command = node.get("command").or_else(|| node.get("args"));
     let mut all: Vec<Evidence> = Vec::new();
     for program in &container.start.programs {
-        let text = say!("its command runs `{}`", program.word);
-        all.push(evidence(Sign::Command, Weight::Strong, Some(program.role), text, command));
+        let text = msg!("its command runs `{}`", program.word);
+        all.push(evidence(EvidenceKind::Command, Weight::Strong, Some(program.role), text, command));
     }
     if let Some(image) = &container.image {
-        let text = || say!("its image is `{}`", image.reference);
+        let text = || msg!("its image is `{}`", image.reference);
         let entry = IMAGES.iter().find(|(name, _)| image.name.replace('_', "-") == *name);
         if let Some((_, role)) = entry {
-            all.push(evidence(Sign::Image, Weight::Strong, Some(*role), text(), node.get("image")));
+            all.push(evidence(EvidenceKind::Image, Weight::Strong, Some(*role), text(), node.get("image")));
         } else if image.name == "rocketmq" {
-            all.push(evidence(Sign::Image, Weight::Middling, None, text(), node.get("image")));
+            all.push(evidence(EvidenceKind::Image, Weight::Middling, None, text(), node.get("image")));
         }
     }
     for (role, text, at) in entrypoint_roles(container, node) {
-        all.push(evidence(Sign::Entrypoint, Weight::Weak, Some(role), text, Some(at)));
+        all.push(evidence(EvidenceKind::Entrypoint, Weight::Weak, Some(role), text, Some(at)));
     }
     for (_, port) in &container.ports {
         let entry = PORTS.iter().find(|(number, _)| *number == port.value);
-        let role_and_text = entry.map(|(_, role)| (*role, say!("it declares port {}", port.value)));
+        let role_and_text = entry.map(|(_, role)| (*role, msg!("it declares port {}", port.value)));
         all.extend(role_and_text.map(|(role, text)| Evidence {
             location: port.location,
-            ..evidence(Sign::Port, Weight::Weak, Some(role), text, None)
+            ..evidence(EvidenceKind::Port, Weight::Weak, Some(role), text, None)
         }));
     }
     for name in ["ROCKETMQ_HOME", "NAMESRV_ADDR"] {
-        let text = say!("it has the variable `{}`", name);
+        let text = msg!("it has the variable `{}`", name);
         let entry = env_entry(node, name);
-        all.extend(entry.map(|entry| evidence(Sign::Variable, Weight::Weak, None, text, Some(entry))));
+        all.extend(entry.map(|entry| evidence(EvidenceKind::Variable, Weight::Weak, None, text, Some(entry))));
     }
-    all.extend(name_evidence(&container.name, |name| say!("the container is called `{}`", name), node));
-    if !all.iter().any(|evidence| evidence.sign == Sign::Name) {
-        all.extend(name_evidence(pod.workload, |name| say!("the workload is called `{}`", name), node));
+    all.extend(name_evidence(&container.name, |name| msg!("the container is called `{}`", name), node));
+    if !all.iter().any(|evidence| evidence.sign == EvidenceKind::Name) {
+        all.extend(name_evidence(pod.workload, |name| msg!("the workload is called `{}`", name), node));
     }
     all
 }
 
 /// The entrypoint of newer official images reads the role from its first argument or from `NODE_ROLE`.
-fn entrypoint_roles<'a>(container: &Container, node: view::Container<'a>) -> Vec<(Role, Sentence, &'a Node)> {
+fn entrypoint_roles<'a>(container: &Container, node: view::Container<'a>) -> Vec<(Role, Message, &'a Node)> {
     let role = |word: &str| match word {
         "nameserver" => Some(Role::NameServer),
         "broker" => Some(Role::Broker),
@@ -108,10 +108,10 @@ fn entrypoint_roles<'a>(container: &Container, node: view::Container<'a>) -> Vec
     };
     let first = container.start.entrypoint_words.first().filter(|_| container.start.programs.is_empty());
     let argument =
-        first.and_then(|word| Some((role(word)?, say!("its argument is `{}`", word), node.node().get("args")?)));
+        first.and_then(|word| Some((role(word)?, msg!("its argument is `{}`", word), node.node().get("args")?)));
     let from_env = env_entry(node, "NODE_ROLE").and_then(|entry| {
         let word = entry.get("value").and_then(Node::as_str)?;
-        Some((role(word)?, say!("`NODE_ROLE` is `{}`", word), entry))
+        Some((role(word)?, msg!("`NODE_ROLE` is `{}`", word), entry))
     });
     argument.into_iter().chain(from_env).collect()
 }
@@ -120,11 +120,11 @@ fn env_entry<'a>(container: view::Container<'a>, name: &str) -> Option<&'a Node>
     container.env().iter().find(|entry| entry.get("name").and_then(Node::as_str) == Some(name))
 }
 
-fn name_evidence(name: &str, describe: impl Fn(&str) -> Sentence, node: view::Container<'_>) -> Option<Evidence> {
+fn name_evidence(name: &str, describe: impl Fn(&str) -> Message, node: view::Container<'_>) -> Option<Evidence> {
     let lower = name.to_ascii_lowercase();
     let (_, role) = NAMES.iter().find(|(word, _)| lower.contains(word))?;
     Some(Evidence {
-        sign: Sign::Name,
+        sign: EvidenceKind::Name,
         weight: Weight::Weak,
         role: Some(*role),
         text: describe(name),

@@ -11,13 +11,13 @@ mod in_container;
 pub(super) use in_container::in_container;
 
 use crate::cluster::Role;
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 use crate::diagnostic::source::Location;
-use crate::macros::words;
+use crate::macros::string_enum;
 
-words! {
+string_enum! {
     /// The kind of a piece of evidence.
-    Sign {
+    EvidenceKind {
         /// The kind of a resource of the RocketMQ operator.
         Resource = "resource",
         /// A command that starts a program.
@@ -52,13 +52,13 @@ pub enum Weight {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evidence {
     /// Its kind.
-    pub sign: Sign,
+    pub sign: EvidenceKind,
     /// Its strength.
     pub weight: Weight,
     /// The role that it suggests; `None` if it suggests only RocketMQ in general.
     pub role: Option<Role>,
     /// A description, as a clause: ``its command runs `mqbroker` ``.
-    pub text: Sentence,
+    pub text: Message,
     /// The location of the field that it comes from.
     pub location: Option<Location>,
 }
@@ -102,14 +102,14 @@ pub fn weigh(evidence: &[Evidence]) -> Verdict {
 fn is_all_in_one(evidence: &[Evidence]) -> bool {
     let mut relevant = evidence.iter().filter(|item| item.role.is_some());
     let has = |role| evidence.iter().any(|item| item.role == Some(role));
-    relevant.all(|item| item.sign == Sign::Port) && has(Role::NameServer) && has(Role::Broker)
+    relevant.all(|item| item.sign == EvidenceKind::Port) && has(Role::NameServer) && has(Role::Broker)
 }
 
 /// Returns the role with the most evidence; `None` on a tie.
 fn best_supported_role(evidence: &[Evidence]) -> Option<Role> {
     // Several roles often mount one ConfigMap with all their files, which then identifies none of them.
-    let is_shared = evidence.iter().filter(|item| item.sign == Sign::Config).count() > 1;
-    let relevant = || evidence.iter().filter(|item| !is_shared || item.sign != Sign::Config);
+    let is_shared = evidence.iter().filter(|item| item.sign == EvidenceKind::Config).count() > 1;
+    let relevant = || evidence.iter().filter(|item| !is_shared || item.sign != EvidenceKind::Config);
     let sum = |role| relevant().filter(|item| item.role == Some(role)).map(|item| item.weight as u32).sum::<u32>();
     let highest = Role::ALL.iter().copied().map(sum).max()?;
     let mut best = Role::ALL.iter().copied().filter(|role| sum(*role) == highest);
@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     fn piece(weight: Weight, role: Option<Role>) -> Evidence {
-        Evidence { sign: Sign::Name, weight, role, text: Sentence::default(), location: None }
+        Evidence { sign: EvidenceKind::Name, weight, role, text: Message::default(), location: None }
     }
 
     #[test]

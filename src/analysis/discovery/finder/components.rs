@@ -4,19 +4,19 @@ use std::collections::BTreeSet;
 
 use super::{Candidate, sidecar};
 use crate::analysis::discovery::container::ConfigArg;
-use crate::analysis::discovery::evidence::{Evidence, Sign, Verdict, Weight, weigh};
+use crate::analysis::discovery::evidence::{Evidence, EvidenceKind, Verdict, Weight, weigh};
 use crate::analysis::discovery::files::{CandidateFile, Files};
-use crate::analysis::discovery::{Config, ConfigMap, Container, Part, Unsure, Workload};
+use crate::analysis::discovery::{Config, ConfigMap, Container, DiscoveredComponent, Unclassified, Workload};
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 
 /// Returns a workload with its components, which refer to it by `index`. Unclassified containers are added to `unsure`.
 pub(super) fn recognise(
     candidate: Candidate,
     index: usize,
     files: &Files<'_>,
-    unsure: &mut Vec<Unsure>,
-) -> (Workload, Vec<Part>) {
+    unsure: &mut Vec<Unclassified>,
+) -> (Workload, Vec<DiscoveredComponent>) {
     let Candidate { mut workload, containers, resource } = candidate;
     if let Some(mut operated) = workload.operated.take() {
         operated.environment.complete(&workload, files);
@@ -30,7 +30,7 @@ pub(super) fn recognise(
         let config = Config::Unknown("the operator writes it".into());
         let role = evidence.role.unwrap_or(Role::Broker);
         let (evidence, mounted, can_read_mounted) = (vec![evidence], Vec::new(), false);
-        parts.push(Part {
+        parts.push(DiscoveredComponent {
             role,
             workload: index,
             container: None,
@@ -50,7 +50,7 @@ pub(super) fn recognise(
             Verdict::Stranger => {}
             Verdict::Unsure if container.start.is_idle => {}
             Verdict::Roles(roles) if roles.iter().all(|role| excluded.contains(role)) => {}
-            Verdict::Unsure => unsure.push(Unsure {
+            Verdict::Unsure => unsure.push(Unclassified {
                 identity: workload.identity.clone(),
                 template: workload.template.clone(),
                 container: container.name,
@@ -62,7 +62,9 @@ pub(super) fn recognise(
                 let mounted_for =
                     |role| mounted.iter().filter(move |(other, ..)| *other == role).map(|(_, file, _)| *file);
                 parts.extend(
-                    roles.into_iter().map(|role| Part { mounted: mounted_for(role).collect(), ..component(role) }),
+                    roles
+                        .into_iter()
+                        .map(|role| DiscoveredComponent { mounted: mounted_for(role).collect(), ..component(role) }),
                 );
             }
         }
@@ -77,11 +79,11 @@ fn new_component(
     evidence: &[Evidence],
     owner: &Workload,
     files: &Files<'_>,
-) -> Part {
+) -> DiscoveredComponent {
     let program = container.start.programs.iter().position(|program| program.role == role);
     let target = container.targets.get(program.unwrap_or_default());
     let relevant = evidence.iter().filter(|evidence| evidence.role.is_none_or(|other| other == role));
-    Part {
+    DiscoveredComponent {
         role,
         workload,
         container: Some(container.clone()),
@@ -101,18 +103,18 @@ fn config_evidence(mounted: &[&CandidateFile], maps: &[ConfigMap]) -> Vec<Eviden
         .filter_map(|(role, file, keys)| {
             let map = maps.get(file.map)?;
             let entry = map.entries.get(file.entry)?;
-            let text = say!("`{}` of ConfigMap {} sets {}", entry.key, map.identity.name, format_keys(keys));
+            let text = msg!("`{}` of ConfigMap {} sets {}", entry.key, map.identity.name, format_keys(keys));
             let location = entry.text.location;
-            Some(Evidence { sign: Sign::Config, weight: Weight::Middling, role: Some(*role), text, location })
+            Some(Evidence { sign: EvidenceKind::Config, weight: Weight::Middling, role: Some(*role), text, location })
         })
         .collect()
 }
 
 /// Formats the first two keys, and the number of the others.
-fn format_keys(keys: &[String]) -> Sentence {
+fn format_keys(keys: &[String]) -> Message {
     match keys {
-        [first, second, rest @ ..] if !rest.is_empty() => say!("`{}`, `{}` and {} more", first, second, rest.len()),
-        [first, second] => say!("`{}` and `{}`", first, second),
+        [first, second, rest @ ..] if !rest.is_empty() => msg!("`{}`, `{}` and {} more", first, second, rest.len()),
+        [first, second] => msg!("`{}` and `{}`", first, second),
         _ => keys.join(", ").into(),
     }
 }

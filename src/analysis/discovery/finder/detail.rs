@@ -2,7 +2,7 @@
 //! `plan` holds two large inputs at once, so it asks for less.
 
 use crate::analysis::discovery::{Container, Workload};
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 use crate::yaml::FieldPath;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -27,7 +27,7 @@ impl Detail {
             return;
         }
         for evidence in containers.iter_mut().flat_map(|container| &mut container.evidence) {
-            evidence.text = Sentence::default();
+            evidence.text = Message::default();
         }
         if self == Self::Comparison {
             workload.selector = None;

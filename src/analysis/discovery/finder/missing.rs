@@ -1,7 +1,7 @@
 //! `ConfigMaps` that Pods mount but the input does not define, as when kustomize generates them from files.
 
 use super::{Candidate, Finder};
-use crate::analysis::discovery::Place;
+use crate::analysis::discovery::ObjectPath;
 use crate::analysis::discovery::volume::Volume;
 use crate::k8s::documents::Identity;
 use crate::yaml::FieldPath;
@@ -25,6 +25,6 @@ impl Finder {
 
     /// Adds a `ConfigMap` that is in no document. [`Finder::finish`] requests its tree as the document `number`.
     pub fn add_map(&mut self, number: usize, map: Identity) {
-        self.maps.push((Place { document: number, path: FieldPath::root() }, map));
+        self.maps.push((ObjectPath { document: number, path: FieldPath::root() }, map));
     }
 }

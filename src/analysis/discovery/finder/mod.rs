@@ -1,23 +1,23 @@
 //! Collects facts from one object at a time, and combines them into the inventory.
 
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::autoscaler::Autoscaler;
 use super::by_namespace::ByNamespace;
 use super::config::{Config, ConfigMap, FileId};
 use super::container::{Container, PodContext};
-use super::evidence::{Evidence, Sign, Weight};
+use super::evidence::{Evidence, EvidenceKind, Weight};
 use super::fact::fact;
 use super::files::Files;
 use super::live::{self, Live};
-use super::network::{Budget, Ingress, Service};
-use super::operator::{OPERATOR, Operated};
+use super::network::{DisruptionBudget, Ingress, Service};
+use super::operator::{OPERATOR, OperatorManaged};
 use super::pinned::NodeVolumes;
 use super::volume::{self, VolumeSource};
 use super::workload::index_by_mounted_map;
 use super::workload_facts::WorkloadFacts;
-use super::{Environment, Found, Place, Workload, autoscaler, store};
+use super::{Environment, Inventory, ObjectPath, Workload, autoscaler, store};
 use crate::cluster::{Fact, Role};
 use crate::k8s::documents::{self, Document, Identity, Object, Origin};
 use crate::k8s::view::PodSpec;
@@ -36,8 +36,8 @@ pub struct Finder {
     candidates: Vec<Candidate>,
     services: Vec<Service>,
     ingresses: Vec<Ingress>,
-    budgets: Vec<Budget>,
-    maps: Vec<(Place, Identity)>,
+    budgets: Vec<DisruptionBudget>,
+    maps: Vec<(ObjectPath, Identity)>,
     node_volumes: NodeVolumes,
     /// The requested size of each standalone PVC.
     claims: ClaimSizes,
@@ -45,7 +45,7 @@ pub struct Finder {
     betas: Vec<(Fact<String>, Identity)>,
     disks: BTreeSet<String>,
     node_ports: BTreeMap<u16, Identity>,
-    workload_facts: BTreeMap<Place, WorkloadFacts>,
+    workload_facts: BTreeMap<ObjectPath, WorkloadFacts>,
     live: Live,
     detail: Detail,
 }
@@ -63,7 +63,7 @@ struct Candidate {
 
 impl Finder {
     /// Returns a finder that keeps only this level of detail.
-    pub(crate) fn with(detail: Detail) -> Self {
+    pub(crate) fn with_detail(detail: Detail) -> Self {
         Self { detail, ..Self::default() }
     }
 
@@ -74,14 +74,14 @@ impl Finder {
     }
 
     /// Adds the objects of a document. `number` is the index by which [`Finder::finish`] may request it again.
-    pub fn look(&mut self, number: usize, document: &Document<'_>, node: &Node) {
-        let origin = Origin::of(document, node);
+    pub fn add_document(&mut self, number: usize, document: &Document<'_>, node: &Node) {
+        let origin = Origin::from_document(document, node);
         for object in documents::objects(node) {
-            self.add_object(Place { document: number, path: object.path.clone() }, &origin, &object);
+            self.add_object(ObjectPath { document: number, path: object.path.clone() }, &origin, &object);
         }
     }
 
-    fn add_object(&mut self, place: Place, origin: &Origin, object: &Object<'_>) {
+    fn add_object(&mut self, place: ObjectPath, origin: &Origin, object: &Object<'_>) {
         let identity = &object.identity;
         self.live.add(object);
         let version =
@@ -98,10 +98,10 @@ impl Finder {
             self.ingresses.push(Ingress::new(place, identity.clone(), object.node));
         } else if identity.is_kind("storage.k8s.io", "StorageClass") {
             let provisioner = object.node.get("provisioner").and_then(Node::as_str).unwrap_or_default();
-            let is_disk = store::DISKS.iter().any(|word| provisioner.contains(word));
+            let is_disk = store::BLOCK_PROVISIONERS.iter().any(|word| provisioner.contains(word));
             self.disks.extend(is_disk.then(|| identity.name.clone()));
         } else if identity.is_kind("policy", "PodDisruptionBudget") {
-            self.budgets.push(Budget::new(identity.clone(), object.node));
+            self.budgets.push(DisruptionBudget::new(identity.clone(), object.node));
         } else if identity.is_kind("", "PersistentVolume") {
             self.node_volumes.add(object.node);
         } else if identity.is_kind("", "PersistentVolumeClaim") {
@@ -121,9 +121,9 @@ impl Finder {
         self.services.push(self.detail.trim(service));
     }
 
-    fn add_workload(&mut self, place: Place, origin: &Origin, object: &Object<'_>) {
+    fn add_workload(&mut self, place: ObjectPath, origin: &Origin, object: &Object<'_>) {
         let pod = Workload::pod_template(object);
-        let operated = if pod.is_none() { Operated::from_object(object) } else { None };
+        let operated = if pod.is_none() { OperatorManaged::from_object(object) } else { None };
         let resource = operated.as_ref().map(|operated| resource_evidence(object, operated.role));
         if pod.is_none() && resource.is_none() {
             return;
@@ -174,13 +174,13 @@ impl Finder {
     }
 
     /// Builds the inventory. `read` must return a document by its index; it is called for the `ConfigMaps` in use.
-    pub fn finish(mut self, read: &mut dyn FnMut(usize) -> Option<Node>) -> Found {
+    pub fn finish(mut self, read: &mut dyn FnMut(usize) -> Option<Node>) -> Inventory {
         self.remove_owned();
         autoscaler::scale(&self.autoscalers, self.candidates.iter_mut().map(|candidate| &mut candidate.workload));
         let workloads = self.candidates.iter().map(|candidate| &candidate.workload);
         let config_maps = read_config_maps(&index_by_used_map(workloads), &self.maps, self.detail, read);
         self.services.shrink_to_fit();
-        let mut inventory = Found {
+        let mut inventory = Inventory {
             services: self.services,
             ingresses: self.ingresses,
             budgets: self.budgets,
@@ -190,7 +190,7 @@ impl Finder {
             node_volumes: self.node_volumes,
             workload_facts: self.workload_facts,
             live: self.live,
-            ..Found::default()
+            ..Inventory::default()
         };
         let files = Files::new(&config_maps);
         inventory.parts.reserve_exact(self.candidates.len());
@@ -221,10 +221,11 @@ impl Finder {
         let mounted: Vec<bool> = config_maps.iter().map(|map| is_mounted(&used, &map.identity)).collect();
         inventory.config_maps = config_maps;
         inventory.retain_config_maps(&mounted);
-        let is_unmounted = |(_, identity): &&(Place, Identity)| !is_mounted(&mounting, identity);
+        let is_unmounted = |(_, identity): &&(ObjectPath, Identity)| !is_mounted(&mounting, identity);
         inventory.unmounted = self.maps.iter().filter(is_unmounted).map(|(place, _)| place.clone()).collect();
-        let loss = |workload| inventory.parts_of(workload).find_map(|component| inventory.loss(component, workload));
-        let losses: Vec<Option<Sentence>> = inventory.workloads.iter().map(loss).collect();
+        let loss =
+            |workload| inventory.components_of(workload).find_map(|component| inventory.loss(component, workload));
+        let losses: Vec<Option<Message>> = inventory.workloads.iter().map(loss).collect();
         for (workload, loss) in inventory.workloads.iter_mut().zip(losses) {
             workload.loss = loss;
         }
@@ -235,8 +236,8 @@ impl Finder {
 /// Returns the evidence that an object is a resource of the RocketMQ operator.
 fn resource_evidence(object: &Object<'_>, role: Role) -> Evidence {
     let location = object.node.get("kind").and_then(|kind| kind.location);
-    let text = say!("it is a `{}` of the group `{}`", object.identity.kind, OPERATOR);
-    Evidence { sign: Sign::Resource, weight: Weight::Strong, role: Some(role), text, location }
+    let text = msg!("it is a `{}` of the group `{}`", object.identity.kind, OPERATOR);
+    Evidence { sign: EvidenceKind::Resource, weight: Weight::Strong, role: Some(role), text, location }
 }
 
 /// Indexes workloads by the names of all `ConfigMaps` that they read, as files or as environment variables.
@@ -257,17 +258,18 @@ fn is_mounted(mounting: &ByNamespace, map: &Identity) -> bool {
 /// Reads the `ConfigMaps` that the workloads use.
 fn read_config_maps(
     mounting: &ByNamespace,
-    maps: &[(Place, Identity)],
+    maps: &[(ObjectPath, Identity)],
     detail: Detail,
     read: &mut dyn FnMut(usize) -> Option<Node>,
 ) -> Vec<ConfigMap> {
-    let used: Vec<&(Place, Identity)> = maps.iter().filter(|(_, identity)| is_mounted(mounting, identity)).collect();
+    let used: Vec<&(ObjectPath, Identity)> =
+        maps.iter().filter(|(_, identity)| is_mounted(mounting, identity)).collect();
     let mut config_maps = Vec::with_capacity(used.len());
     for in_document in used.chunk_by(|(left, _), (right, _)| left.document == right.document) {
         let Some(document) = in_document.first().and_then(|(place, _)| read(place.document)) else { continue };
         for (place, identity) in in_document {
             let Some(node) = document.at(&place.path) else { continue };
-            config_maps.push(detail.trim(ConfigMap::of(place.clone(), identity.clone(), node)));
+            config_maps.push(detail.trim(ConfigMap::new(place.clone(), identity.clone(), node)));
         }
     }
     config_maps
@@ -282,7 +284,7 @@ fn set_claim_sizes(workload: &mut Workload, claims: &ClaimSizes) {
     }
 }
 
-impl Found {
+impl Inventory {
     /// Drops the `ConfigMaps` that no component uses, and renumbers the references to the rest.
     fn retain_config_maps(&mut self, mounted: &[bool]) {
         let mut count = 0;

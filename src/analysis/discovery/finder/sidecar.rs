@@ -1,7 +1,7 @@
 //! Sidecars of a server. They often share its image, config files and variables, but are not a second server.
 
 use crate::analysis::discovery::container::Container;
-use crate::analysis::discovery::evidence::{Sign, Weight};
+use crate::analysis::discovery::evidence::{EvidenceKind, Weight};
 use crate::cluster::Role;
 
 const SERVERS: [Role; 4] = [Role::NameServer, Role::Controller, Role::Broker, Role::Proxy];
@@ -12,11 +12,12 @@ pub(super) fn excluded_roles(pod: &[Container]) -> Vec<Vec<Role>> {
     for evidence in
         pod.iter().flat_map(|container| &container.evidence).filter(|evidence| evidence.weight == Weight::Strong)
     {
-        by_command.extend(evidence.role.filter(|role| evidence.sign == Sign::Command && !by_command.contains(role)));
+        by_command
+            .extend(evidence.role.filter(|role| evidence.sign == EvidenceKind::Command && !by_command.contains(role)));
         certain.extend(evidence.role.filter(|role| !certain.contains(role)));
     }
     let excluded = |container: &Container| {
-        let has_rocketmq_image = container.evidence.iter().any(|evidence| evidence.sign == Sign::Image);
+        let has_rocketmq_image = container.evidence.iter().any(|evidence| evidence.sign == EvidenceKind::Image);
         match (has_rocketmq_image, container.start.has_command) {
             _ if !container.start.programs.is_empty() => Vec::new(),
             _ if is_exporter(container) && pod.len() > 1 => SERVERS.into(),

@@ -1,11 +1,11 @@
 //! Assigns broker Pods to broker groups, and finds the groups that never share a node.
 
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::discovery::{Found, Membership, Part, Selector, Workload};
+use crate::analysis::discovery::{DiscoveredComponent, Inventory, Membership, Selector, Workload};
 use crate::cluster::Role;
-use crate::cluster::model::{Known, Team};
+use crate::cluster::model::{Known, PodGroup};
 
 /// The broker groups, each under the component that runs its master.
 pub(super) struct BrokerGroups {
@@ -17,7 +17,7 @@ pub(super) struct BrokerGroups {
 #[derive(Clone, Debug)]
 pub(super) struct Group {
     /// Its Pods, the master first.
-    pub(super) team: Team,
+    pub(super) team: PodGroup,
     /// The number of Pods with a distinct `brokerId`.
     pub(super) members: u32,
 }
@@ -42,17 +42,18 @@ struct BrokerPod<'a> {
 /// A broker component whose `brokerName` is unknown.
 struct UnnamedBroker<'a> {
     index: usize,
-    component: &'a Part,
+    component: &'a DiscoveredComponent,
     workload: &'a Workload,
-    why: Sentence,
+    why: Message,
 }
 
 impl BrokerGroups {
-    pub(super) fn new(inventory: &Found) -> Self {
+    pub(super) fn new(inventory: &Inventory) -> Self {
         let mut builder =
             GroupBuilder { inventory, groups: Vec::new(), positions: BTreeMap::new(), unnamed: BTreeMap::new() };
         // The operator generates the Pods of its resources, so those are modelled separately.
-        let is_broker = |component: &Part| component.role == Role::Broker && component.container.is_some();
+        let is_broker =
+            |component: &DiscoveredComponent| component.role == Role::Broker && component.container.is_some();
         let brokers = inventory.parts.iter().enumerate().filter(|(_, component)| is_broker(component));
         for (index, component) in brokers.clone() {
             if let Some(workload) = inventory.workload(component) {
@@ -84,7 +85,7 @@ impl BrokerGroups {
 
 /// Collects broker Pods into groups.
 struct GroupBuilder<'a> {
-    inventory: &'a Found,
+    inventory: &'a Inventory,
     groups: Vec<Vec<BrokerPod<'a>>>,
     positions: BTreeMap<String, usize>,
     /// Keyed by Kubernetes namespace.
@@ -92,7 +93,7 @@ struct GroupBuilder<'a> {
 }
 
 impl<'a> GroupBuilder<'a> {
-    fn add_component(&mut self, index: usize, component: &'a Part, workload: &'a Workload) {
+    fn add_component(&mut self, index: usize, component: &'a DiscoveredComponent, workload: &'a Workload) {
         let pod = |ordinal, has_own_id| {
             let is_replica = self.inventory.is_replica(component, ordinal);
             BrokerPod { component: index, workload, ordinal, is_replica, has_own_id }
@@ -130,7 +131,7 @@ impl<'a> GroupBuilder<'a> {
     ///
     /// A single Pod is a group. If each workload has one `brokerId` for all its Pods, those Pods must be in different
     /// groups, or they would be the same broker. So the Pods with the same ordinal form a group.
-    fn group_unnamed(&mut self) -> Vec<(usize, Sentence)> {
+    fn group_unnamed(&mut self) -> Vec<(usize, Message)> {
         let mut unknown = Vec::new();
         for (namespace, parts) in std::mem::take(&mut self.unnamed) {
             let is_alone = parts.iter().map(|broker| broker.workload.pods()).sum::<u32>() == 1;
@@ -141,7 +142,7 @@ impl<'a> GroupBuilder<'a> {
             for (files, parts) in by_config {
                 let mut ids = BTreeSet::new();
                 let has_own_id = |broker: &UnnamedBroker<'_>| {
-                    broker.component.told("brokerId").is_some_and(|id| ids.insert(id.to_owned()))
+                    broker.component.env_setting("brokerId").is_some_and(|id| ids.insert(id.to_owned()))
                 };
                 if !is_alone && !parts.iter().all(has_own_id) {
                     unknown.extend(parts.into_iter().map(|broker| (broker.index, broker.why)));
@@ -160,11 +161,11 @@ impl<'a> GroupBuilder<'a> {
     }
 }
 
-fn build_group(inventory: &Found, pods: &[BrokerPod<'_>], node_usage: &NodeUsage<'_>) -> Group {
+fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &NodeUsage<'_>) -> Group {
     let nodes: Option<Vec<String>> =
         pods.iter().map(|pod| inventory.node_of(pod.workload, pod.ordinal).map(str::to_owned)).collect();
     let circle = node_usage.exclusion_key(pods, nodes.as_deref());
-    let is_apart = |pod: &BrokerPod<'_>| pods.iter().all(|other| pod.workload.keeps_apart(other.workload));
+    let is_apart = |pod: &BrokerPod<'_>| pods.iter().all(|other| pod.workload.has_anti_affinity(other.workload));
     let first = pods.first();
     let is_alone =
         pods.iter().all(|pod| first.is_some_and(|first| first.component == pod.component && pods.len() == 1));
@@ -173,7 +174,7 @@ fn build_group(inventory: &Found, pods: &[BrokerPod<'_>], node_usage: &NodeUsage
             first.workload.pods() == 1 || pods.iter().filter(|pod| pod.component == first.component).count() > 1;
         if is_only { first.workload.identity.name.clone() } else { first.workload.pod_name(first.ordinal) }
     });
-    let mut team = Team {
+    let mut team = PodGroup {
         name: name.unwrap_or_default(),
         pods: pods.iter().map(|pod| pod.workload.pod_name(pod.ordinal)).collect(),
         is_apart: is_alone || circle.is_some() || pods.iter().all(is_apart),
@@ -181,7 +182,7 @@ fn build_group(inventory: &Found, pods: &[BrokerPod<'_>], node_usage: &NodeUsage
         circle,
     };
     if let Some(first) = first.filter(|first| pods.iter().all(|pod| pod.component == first.component)) {
-        team.confine(inventory.allowed_nodes(first.workload));
+        team.restrict_to_nodes(inventory.allowed_nodes(first.workload));
     }
     Group { team, members: pods.iter().map(|pod| u32::from(pod.has_own_id)).sum() }
 }
@@ -193,7 +194,7 @@ struct NodeUsage<'a> {
 }
 
 impl<'a> NodeUsage<'a> {
-    fn new(inventory: &'a Found) -> Self {
+    fn new(inventory: &'a Inventory) -> Self {
         let mut nodes: BTreeMap<&str, u32> = BTreeMap::new();
         for component in inventory.parts.iter().filter(|component| component.role == Role::Broker) {
             let Some(workload) = inventory.workload(component) else { continue };

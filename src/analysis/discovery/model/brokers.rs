@@ -3,16 +3,16 @@
 use std::net::Ipv4Addr;
 
 use super::{ModelBuilder, broker_groups, fact, mode, operator, replicas};
-use crate::analysis::discovery::{Entries, Image, Part, Workload};
-use crate::cluster::model::{Acknowledged, Brokers, Known};
+use crate::analysis::discovery::{DiscoveredComponent, Entries, Image, Workload};
+use crate::cluster::model::{Brokers, Known, WriteQuorum};
 use crate::cluster::{Advertised, ConfigEntry, Fact, KnownKeys, Role};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, TableMatch};
 use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
 
 impl ModelBuilder<'_> {
-    pub(super) fn brokers(&self, index: usize, component: &Part) -> Option<Brokers> {
+    pub(super) fn brokers(&self, index: usize, component: &DiscoveredComponent) -> Option<Brokers> {
         if component.role != Role::Broker {
             return None;
         }
@@ -57,14 +57,18 @@ impl ModelBuilder<'_> {
                 let rule = large_group.map(|large_group| large_group.selector.as_ref());
                 let is_covered = |all| workload.apart.iter().any(|rule| rule.covers(all));
                 let is_apart = rule.map_or_else(
-                    || members.iter().all(|member| workload.keeps_apart(member) || cannot_share_node(workload, member)),
+                    || {
+                        members
+                            .iter()
+                            .all(|member| workload.has_anti_affinity(member) || cannot_share_node(workload, member))
+                    },
                     |selector| selector.is_some_and(is_covered),
                 );
                 let value = if is_apart { AntiAffinity::Required } else { AntiAffinity::None };
                 fact(workload, value, "spec.template.spec.affinity", workload.affinity)
             }),
             store: self.store(component, workload),
-            misplaced: self.inventory.misplaced(component).map(|(mount, directory)| {
+            misplaced: self.inventory.misplaced_volume(component).map(|(mount, directory)| {
                 let field = "volumeMounts".to_owned();
                 (Fact { value: mount.volume.clone(), field, location: mount.location, section: None }, directory)
             }),
@@ -74,9 +78,9 @@ impl ModelBuilder<'_> {
     }
 
     fn exposure(&self, workload: &Workload) -> Exposure {
-        match self.inventory.outside_service(workload, 0) {
+        match self.inventory.external_service(workload, 0) {
             _ if workload.is_on_host_network => Exposure::HostNetwork,
-            Some(service) if service.kind.value == ServiceType::LoadBalancer.word() => Exposure::LoadBalancer,
+            Some(service) if service.kind.value == ServiceType::LoadBalancer.as_str() => Exposure::LoadBalancer,
             Some(_) => Exposure::NodePort,
             None => Exposure::Inside,
         }
@@ -90,7 +94,7 @@ impl ModelBuilder<'_> {
         Ok(image.with(version.ok_or("the tag of its image names no version")?))
     }
 
-    fn claim_size(&self, component: &Part) -> Option<Fact<u64>> {
+    fn claim_size(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
         let likely = || self.inventory.workload(component)?.volume(self.inventory.likely_store(component)?);
         self.inventory.store_of(component).map_or_else(|_| likely(), |(_, volume)| volume)?.claim_size.clone()
     }
@@ -105,9 +109,9 @@ fn cannot_share_node(workload: &Workload, other: &Workload) -> bool {
 }
 
 /// Returns a broker's settings: its config file, overridden by the variables that a script or the image applies.
-fn settings(component: &Part, config: &Known<Entries>) -> Known<Entries> {
+fn settings(component: &DiscoveredComponent, config: &Known<Entries>) -> Known<Entries> {
     let fact = |text: &str| Fact { value: text.to_owned(), field: "env".to_owned(), location: None, section: None };
-    let from_env = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, component.told(key)?)));
+    let from_env = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, component.env_setting(key)?)));
     let from_env: Vec<ConfigEntry> =
         from_env.map(|(key, value)| ConfigEntry { key: fact(key), value: fact(value) }).collect();
     match config {
@@ -122,23 +126,23 @@ fn settings(component: &Part, config: &Known<Entries>) -> Known<Entries> {
 
 /// Returns how many replicas acknowledge a write. A synchronous master waits for one slave in 4.x, and for
 /// `inSyncReplicas` in 5.x. Source: `BrokerController`, `DefaultMessageStore` and `CommitLog` in 4.9.7 and 5.5.0.
-fn acknowledged(config: &Entries, mode: Mode, members: u32, is_v5: Known<bool>) -> Known<Acknowledged> {
+fn acknowledged(config: &Entries, mode: Mode, members: u32, is_v5: Known<bool>) -> Known<WriteQuorum> {
     let count = |key| config.all(key).filter_map(|value| value.trim().parse::<u32>().ok()).max().unwrap_or(1).max(1);
     let is_synchronous = config.all("brokerRole").any(|role| role.trim() == "SYNC_MASTER");
     let majority = members / 2 + 1;
     Ok(match mode {
-        Mode::Dledger => Acknowledged { needs: majority, holders: majority },
+        Mode::Dledger => WriteQuorum { needs: majority, holders: majority },
         Mode::Controller if config.is_on("allAckInSyncStateSet") => {
-            Acknowledged { needs: count("minInSyncReplicas"), holders: members }
+            WriteQuorum { needs: count("minInSyncReplicas"), holders: members }
         }
         Mode::Controller => {
             let holders = count("inSyncReplicas");
-            Acknowledged { needs: count("minInSyncReplicas").max(holders), holders }
+            WriteQuorum { needs: count("minInSyncReplicas").max(holders), holders }
         }
-        Mode::Replicated if !is_synchronous => Acknowledged { needs: 1, holders: 1 },
-        Mode::Replicated if is_v5? => Acknowledged { needs: count("inSyncReplicas"), holders: count("inSyncReplicas") },
-        Mode::Replicated => Acknowledged { needs: 1, holders: 2 },
-        Mode::Standalone => Acknowledged { needs: 1, holders: 1 },
+        Mode::Replicated if !is_synchronous => WriteQuorum { needs: 1, holders: 1 },
+        Mode::Replicated if is_v5? => WriteQuorum { needs: count("inSyncReplicas"), holders: count("inSyncReplicas") },
+        Mode::Replicated => WriteQuorum { needs: 1, holders: 2 },
+        Mode::Standalone => WriteQuorum { needs: 1, holders: 1 },
     })
 }
 
@@ -161,6 +165,6 @@ fn keys(image: Option<&Image>, version: Version) -> Known<KnownKeys> {
     }
     let matched = keys::for_version(version);
     let exact = matches!(matched, TableMatch::Exact(_));
-    let table = matched.table().ok_or_else(|| say!("the keys of RocketMQ {} are not known", version))?;
+    let table = matched.table().ok_or_else(|| msg!("the keys of RocketMQ {} are not known", version))?;
     Ok(KnownKeys { table, exact })
 }

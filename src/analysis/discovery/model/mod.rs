@@ -10,22 +10,24 @@ use std::collections::BTreeMap;
 use broker_groups::BrokerGroups;
 
 use super::volume;
-use super::{Config, Entries, FileId, Found, Part, Service, Workload, entries};
-use crate::cluster::model::{Console, Container, Controllers, Group, Known, Member, Model, Proxies, Road, Team};
+use super::{Config, DiscoveredComponent, Entries, FileId, Inventory, Service, Workload, entries};
+use crate::cluster::model::{
+    Console, Container, Controllers, Group, Known, Member, Model, ModelSource, PodGroup, Proxies,
+};
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::source::{Location, Sources};
 use crate::values::{Mode, PersistenceType};
 
 impl Model {
     /// Builds the model of discovered manifests. `sources` must hold their text.
-    pub fn of_manifests(inventory: &Found, sources: &Sources) -> Self {
+    pub fn from_manifests(inventory: &Inventory, sources: &Sources) -> Self {
         let parts: Vec<usize> = (0..inventory.parts.len()).collect();
         ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) }.model(&parts)
     }
 }
 
 struct ModelBuilder<'a> {
-    inventory: &'a Found,
+    inventory: &'a Inventory,
     sources: &'a Sources,
     broker_groups: BrokerGroups,
 }
@@ -46,7 +48,7 @@ impl ModelBuilder<'_> {
             parts(role).filter_map(|component| Some(spread_pod_group(inventory, inventory.workload(component)?)))
         };
         Model {
-            road: Road::Manifests,
+            road: ModelSource::Manifests,
             accepts_data_loss: false,
             name_servers: self.name_servers(parts(Role::NameServer)),
             registries: pod_groups(Role::NameServer).collect(),
@@ -63,7 +65,7 @@ impl ModelBuilder<'_> {
     }
 
     /// Counts the name servers per namespace. Those in one namespace serve one cluster, even across several workloads.
-    fn name_servers<'p>(&self, parts: impl Iterator<Item = &'p Part>) -> Vec<Fact<u32>> {
+    fn name_servers<'p>(&self, parts: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Fact<u32>> {
         let (mut counts, mut positions): (Vec<Fact<u32>>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
         for component in parts {
             let Some(workload) = self.inventory.workload(component) else { continue };
@@ -79,7 +81,7 @@ impl ModelBuilder<'_> {
     }
 
     /// Controllers have a workload of their own, or run inside the name servers.
-    fn controllers(&self, component: &Part) -> Option<Controllers> {
+    fn controllers(&self, component: &DiscoveredComponent) -> Option<Controllers> {
         let is_embedded = || self.config(component).is_ok_and(|config| config.is_on("enableControllerInNamesrv"));
         let is_relevant = match component.role {
             Role::Controller => true,
@@ -94,7 +96,7 @@ impl ModelBuilder<'_> {
         Some(Controllers { replicas, store, team: pod_group(self.inventory, workload) })
     }
 
-    fn store(&self, component: &Part, workload: &Workload) -> Known<Fact<PersistenceType>> {
+    fn store(&self, component: &DiscoveredComponent, workload: &Workload) -> Known<Fact<PersistenceType>> {
         if let Some(operated) = &workload.operated {
             return Ok(operated.store.clone());
         }
@@ -104,7 +106,7 @@ impl ModelBuilder<'_> {
     }
 
     /// Returns the broker groups. Workloads that list the same DLedger peers are merged into one group.
-    fn groups<'p>(&self, brokers: impl Iterator<Item = &'p Part>) -> Vec<Group> {
+    fn groups<'p>(&self, brokers: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Group> {
         let (mut groups, mut positions): (Vec<Group>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
         for component in brokers {
             // Brokers that read the image's default file are left to the rule about that file.
@@ -115,7 +117,7 @@ impl ModelBuilder<'_> {
                 .filter(|_| matches!(&component.config, Config::Files(files) if is_user_file(files)));
             let group = workload.and_then(|workload| group(workload, &self.config(component).ok()?));
             let Some(mut group) = group else { continue };
-            let repeated = workload.filter(|workload| self.inventory.is_repeated(component, workload));
+            let repeated = workload.filter(|workload| self.inventory.has_duplicate_identity(component, workload));
             group.repeated = repeated.map(|workload| replicas(workload, workload.count()));
             let key = format!("{} {} {:?}", group.registry, group.name.value, group.peers.as_deref());
             let existing = positions.get(&key).and_then(|index| groups.get_mut(*index)).filter(|existing| {
@@ -132,11 +134,11 @@ impl ModelBuilder<'_> {
         groups
     }
 
-    fn config(&self, component: &Part) -> Known<Entries> {
+    fn config(&self, component: &DiscoveredComponent) -> Known<Entries> {
         entries(self.inventory, self.sources, component)
     }
 
-    fn container(&self, component: &Part) -> Option<Container> {
+    fn container(&self, component: &DiscoveredComponent) -> Option<Container> {
         let workload = self.inventory.workload(component)?;
         let memory = component
             .container
@@ -147,7 +149,7 @@ impl ModelBuilder<'_> {
     }
 
     /// Returns the size limit of the log volume of a name server or broker, if it has one.
-    fn log_volume(&self, component: &Part) -> Option<Fact<u64>> {
+    fn log_volume(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
         if !matches!(component.role, Role::NameServer | Role::Broker) {
             return None;
         }
@@ -156,11 +158,11 @@ impl ModelBuilder<'_> {
         self.inventory.workload(component)?.volume(mount)?.size_limit.clone()
     }
 
-    fn console(&self, component: &Part) -> Option<Console> {
+    fn console(&self, component: &DiscoveredComponent) -> Option<Console> {
         let workload = self.inventory.workload(component)?;
-        let service = self.inventory.services_of(workload).find_map(Service::door);
+        let service = self.inventory.services_of(workload).find_map(Service::external_exposure);
         let is_outside = service.or_else(|| self.inventory.ingress_to(workload))?.with(true);
-        let is_guarded = component.container.as_ref()?.asks_for_login || self.inventory.can_ask_for_login(component);
+        let is_guarded = component.container.as_ref()?.asks_for_login || self.inventory.may_require_login(component);
         Some(Console { is_outside, is_guarded })
     }
 }
@@ -177,28 +179,28 @@ fn mode(config: &Entries, count: u32) -> Mode {
 }
 
 /// Returns the Pods of name servers or proxies. Preferred anti-affinity sets `is_apart`; only required sets `circle`.
-fn spread_pod_group(inventory: &Found, workload: &Workload) -> Team {
+fn spread_pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     let mut team = pod_group(inventory, workload);
     team.circle = team.is_apart.then(|| workload.identity.key());
-    team.is_apart |= workload.avoids(workload) && !inventory.is_colocated(workload);
-    team.confine(inventory.allowed_nodes(workload));
+    team.is_apart |= workload.has_any_anti_affinity(workload) && !inventory.is_colocated(workload);
+    team.restrict_to_nodes(inventory.allowed_nodes(workload));
     team
 }
 
 /// Returns the Pods of a workload. Their nodes are listed only if the scheduler has no choice.
-fn pod_group(inventory: &Found, workload: &Workload) -> Team {
+fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     let nodes = (0..workload.pods()).map_while(|ordinal| inventory.node_of(workload, ordinal).map(str::to_owned));
-    let mut team = Team {
+    let mut team = PodGroup {
         name: workload.identity.name.clone(),
         pods: (0..workload.pods()).map(|ordinal| workload.pod_name(ordinal)).collect(),
         nodes: nodes.collect(),
-        is_apart: workload.keeps_apart(workload),
+        is_apart: workload.has_anti_affinity(workload),
         circle: None,
     };
     if team.nodes.len() < team.pods.len() {
         team.nodes.clear();
     }
-    team.confine(inventory.allowed_nodes(workload));
+    team.restrict_to_nodes(inventory.allowed_nodes(workload));
     team
 }
 

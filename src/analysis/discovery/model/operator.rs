@@ -1,16 +1,16 @@
 //! The model of brokers that the RocketMQ operator manages.
 
-use crate::analysis::discovery::{MOST_PODS, Operated, Workload};
-use crate::cluster::model::{Acknowledged, Brokers, Team};
-use crate::diagnostic::Sentence;
+use crate::analysis::discovery::{MAX_PODS, OperatorManaged, Workload};
+use crate::cluster::model::{Brokers, PodGroup, WriteQuorum};
+use crate::diagnostic::Message;
 use crate::values::{Exposure, Mode, PersistenceType};
 
 /// Returns the brokers of a `Broker` resource. The operator adds no anti-affinity by default.
-pub(super) fn brokers(workload: &Workload, operated: &Operated) -> Brokers {
-    let why = || Sentence::from("the operator writes it");
+pub(super) fn brokers(workload: &Workload, operated: &OperatorManaged) -> Brokers {
+    let why = || Message::from("the operator writes it");
     let team = |group| {
         let pods = operated.pods(&workload.identity.name, group);
-        Team { name: format!("{}-{group}", workload.identity.name), pods, ..Team::default() }
+        PodGroup { name: format!("{}-{group}", workload.identity.name), pods, ..PodGroup::default() }
     };
     let has_replicas = operated.replicas > 0;
     let holders = if has_replicas && operated.is_synchronous { 2 } else { 1 };
@@ -28,8 +28,8 @@ pub(super) fn brokers(workload: &Workload, operated: &Operated) -> Brokers {
         claim_size: if is_claim { workload.volumes.first().and_then(|claim| claim.claim_size.clone()) } else { None },
         advertised: Err(why()),
         exposure: Exposure::Inside,
-        teams: (0..operated.groups.min(MOST_PODS)).map(team).collect(),
+        teams: (0..operated.groups.min(MAX_PODS)).map(team).collect(),
         unknown_teams: None,
-        acknowledged: Ok(Acknowledged { needs: 1, holders }),
+        acknowledged: Ok(WriteQuorum { needs: 1, holders }),
     }
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{BrokerGroups, ModelBuilder};
 use crate::analysis::discovery::live::{self, LivePod};
-use crate::analysis::discovery::{Found, Workload};
+use crate::analysis::discovery::{Inventory, Workload};
 use crate::analysis::survival::{Assumption, Premise, Setup, Shortfall, Status};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
@@ -12,10 +12,10 @@ use crate::diagnostic::source::Sources;
 use crate::values::ServiceType;
 
 impl Setup {
-    /// Reads manifests. Unlike [`Model::of_manifests`], this also uses the status of Pods, workloads and Nodes.
+    /// Reads manifests. Unlike [`Model::from_manifests`], this also uses the status of Pods, workloads and Nodes.
     ///
     /// `clusters` lists the workloads of each independent cluster, if there are several.
-    pub(crate) fn of_manifests(inventory: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Self {
+    pub(crate) fn from_manifests(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usize>]) -> Self {
         let workloads = |role| {
             inventory
                 .parts
@@ -23,20 +23,20 @@ impl Setup {
                 .filter(move |component| component.role == role)
                 .filter_map(|component| inventory.workload(component))
         };
-        let mut setup = Self::from(Model::of_manifests(inventory, sources));
+        let mut setup = Self::from(Model::from_manifests(inventory, sources));
         setup.has_coordinator = workloads(Role::Broker).all(|workload| inventory.has_coordinator(workload));
         let has_node_port = |workload: &&Workload| {
-            inventory.services_of(workload).any(|service| service.kind.value == ServiceType::NodePort.word())
+            inventory.services_of(workload).any(|service| service.kind.value == ServiceType::NodePort.as_str())
         };
         let exposed = workloads(Role::Proxy).filter(has_node_port).map(|workload| &workload.identity.name);
-        setup.assumptions.extend(Assumption::about(Premise::ProxyAddress, exposed));
+        setup.assumptions.extend(Assumption::with_subjects(Premise::ProxyAddress, exposed));
 
         let mut reader = StatusReader::new(inventory);
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
         for workload in inventory
             .workloads
             .iter()
-            .filter(|workload| inventory.parts_of(workload).any(|component| is_server(component.role)))
+            .filter(|workload| inventory.components_of(workload).any(|component| is_server(component.role)))
         {
             reader.add_workload(workload);
         }
@@ -53,7 +53,7 @@ impl Setup {
 }
 
 /// Returns one model for each sorted list of workload indexes.
-fn cluster_models(inventory: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Vec<Model> {
+fn cluster_models(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usize>]) -> Vec<Model> {
     if clusters.is_empty() {
         return Vec::new();
     }
@@ -69,7 +69,7 @@ fn cluster_models(inventory: &Found, sources: &Sources, clusters: &[Vec<usize>])
 type Key = (Option<String>, String, String);
 
 struct StatusReader<'a> {
-    inventory: &'a Found,
+    inventory: &'a Inventory,
     /// Each Pod under its own name and under those of its owners.
     pods: BTreeMap<Key, Vec<&'a LivePod>>,
     unready_nodes: BTreeSet<&'a str>,
@@ -80,7 +80,7 @@ struct StatusReader<'a> {
 }
 
 impl<'a> StatusReader<'a> {
-    fn new(inventory: &'a Found) -> Self {
+    fn new(inventory: &'a Inventory) -> Self {
         let mut pods: BTreeMap<Key, Vec<&LivePod>> = BTreeMap::new();
         for pod in &inventory.live.pods {
             for (kind, name) in pod.owner.iter().flat_map(live::owners).chain([("Pod".to_owned(), pod.name.clone())]) {

@@ -13,7 +13,7 @@ pub(crate) fn namespace_configs<'s, 'a>(
     server: &Server<'a>,
     role: &str,
 ) -> Option<Vec<&'s Settings>> {
-    if server.settings.says("brokerRole") != Some(role) || server.settings.is_elected() {
+    if server.settings.value("brokerRole") != Some(role) || server.settings.is_elected() {
         return None;
     }
     let configs: Vec<&Settings> =
@@ -22,5 +22,5 @@ pub(crate) fn namespace_configs<'s, 'a>(
 }
 
 pub(crate) fn is_slave(file: &Settings) -> bool {
-    file.says("brokerRole") == Some("SLAVE")
+    file.value("brokerRole") == Some("SLAVE")
 }

@@ -4,10 +4,10 @@ use std::net::IpAddr;
 
 use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
-use crate::diagnostic::{Sentence, Severity, say};
+use crate::diagnostic::{Message, Severity, msg};
 
 /// The severity, message and help of a finding.
-pub(crate) type Problem = (Severity, Sentence, Sentence);
+pub(crate) type Problem = (Severity, Message, Message);
 
 pub(crate) fn is_ip_address(host: &str) -> bool {
     host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok()
@@ -107,12 +107,12 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
         // Only a warning, because the other addresses in the list can still respond.
         return Some((
             Severity::Warning,
-            say!("there is no Pod `{}`, as only {} run", pod, workload.count()),
+            msg!("there is no Pod `{}`, as only {} run", pod, workload.count()),
             "list those that run".into(),
         ));
     }
     (is_wrong || in_namespace.is_none()).then(|| {
-        (Severity::Error, say!("`{}` is not the name of this Pod in the DNS", host), say!("write `{}`", correct_name))
+        (Severity::Error, msg!("`{}` is not the name of this Pod in the DNS", host), msg!("write `{}`", correct_name))
     })
 }
 
@@ -131,10 +131,10 @@ pub(crate) fn service_name_problem(context: &LintContext<'_>, server: &Server<'_
         return None;
     }
     let reason =
-        say!("there is no Service `{}` in the namespace `{}`", name.service, name.namespace.unwrap_or_default());
+        msg!("there is no Service `{}` in the namespace `{}`", name.service, name.namespace.unwrap_or_default());
     Some((
         Severity::Error,
         reason,
-        say!("write a name that exists; the Service of these Pods is `{}`", own_service.identity),
+        msg!("write a name that exists; the Service of these Pods is `{}`", own_service.identity),
     ))
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
 use crate::cluster::Role;
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 use crate::rocketmq::{Version, ports};
 
 /// Returns `None` if the ports are unknown.
@@ -35,7 +35,7 @@ fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec
     }
     let ordinals = 0..u32::try_from(server.part.files().len().max(1)).ok()?;
     let per_pod: Vec<_> =
-        ordinals.map(|ordinal| context.inventory.listens(server.part, ordinal)).collect::<Option<_>>()?;
+        ordinals.map(|ordinal| context.inventory.listen_ports(server.part, ordinal)).collect::<Option<_>>()?;
     Some(per_pod.into_iter().flatten().map(|(_, port)| port).collect())
 }
 
@@ -67,6 +67,6 @@ pub(crate) fn is_listening(context: &LintContext<'_>, server: &Server<'_>, port:
 }
 
 /// Describes the effect of a probe that always fails.
-pub(crate) fn probe_failure_effect(probe: &str) -> Sentence {
+pub(crate) fn probe_failure_effect(probe: &str) -> Message {
     if probe == "readinessProbe" { "the Pod never becomes ready" } else { "the Pod is restarted for ever" }.into()
 }

@@ -1,7 +1,7 @@
 //! Finds calls to RocketMQ programs at the wrong path. Official images keep them in one directory, which is not in
 //! `PATH`.
 
-use crate::analysis::discovery::volume::{self, absolute, is_plain};
+use crate::analysis::discovery::volume::{self, absolute, is_literal_path};
 use crate::analysis::discovery::{Image, is_shell, shell};
 use crate::analysis::lint::server::Server;
 use crate::yaml::Node;
@@ -34,9 +34,9 @@ pub(crate) fn find_broken_call<'a>(
     };
     let mut directory = server.container.starts_in.clone();
     for command in &commands {
-        directory = volume::entered(directory, command);
+        directory = volume::directory_after(directory, command);
         for (index, word) in command.iter().enumerate() {
-            if word.rsplit('/').next() != Some(program) || !is_plain(word) {
+            if word.rsplit('/').next() != Some(program) || !is_literal_path(word) {
                 continue;
             }
             let uses_path_lookup = !word.contains('/') && !command.iter().take(index).any(|word| is_shell(word));

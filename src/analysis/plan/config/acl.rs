@@ -8,7 +8,7 @@ use crate::analysis::plan::comparison::Pair;
 use crate::analysis::plan::json::{Lookup, scalar};
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if};
 use crate::analysis::plan::{Effect, Severity};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
 
@@ -48,19 +48,19 @@ pub(super) fn compare(pair: &Pair<'_>, old: &AclFile, new: &AclFile) -> Vec<(Str
         let (sign, verdict) = match new.users.get(key) {
             Some(kept) if kept == user => continue,
             Some(_) if is_imported => {
-                ('~', stale(say!("Changed rules do not take effect: brokers never change an existing ACL user")))
+                ('~', stale(msg!("Changed rules do not take effect: brokers never change an existing ACL user")))
             }
             None if is_imported => {
-                ('-', stale(say!("Removed ACL users keep their access: brokers never delete a user")))
+                ('-', stale(msg!("Removed ACL users keep their access: brokers never delete a user")))
             }
             Some(_) => (
                 '~',
                 harmful(
                     Severity::Clients,
-                    say!("The credentials or permissions of an ACL user change, which can lock out its clients"),
+                    msg!("The credentials or permissions of an ACL user change, which can lock out its clients"),
                 ),
             ),
-            None => ('-', harmful(Severity::Clients, say!("An ACL user is removed, so its clients are rejected"))),
+            None => ('-', harmful(Severity::Clients, msg!("An ACL user is removed, so its clients are rejected"))),
         };
         verdicts.push((format!("{sign} {}", name((index, key))), verdict));
     }

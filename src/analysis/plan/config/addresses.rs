@@ -7,7 +7,7 @@ use crate::analysis::plan::comparison::Comparison;
 use crate::analysis::plan::side::Side;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 fn list(addresses: &str) -> BTreeSet<&str> {
     let mut list = BTreeSet::new();
@@ -27,7 +27,7 @@ pub(super) fn domain_change(old: &str, new: &str) -> Option<Verdict> {
         names.split_once(".svc.")?.1.split([':', ';']).next().map(|domain| domain.trim_end_matches(['.', ' ']))
     });
     let (old, new) = old.zip(new).filter(|(old, new)| old != new)?;
-    let message = say!(
+    let message = msg!(
         "Servers dial names in the domain `{}` instead of `{}`, and lose each other unless the cluster DNS serves both",
         new,
         old
@@ -47,15 +47,15 @@ pub(in crate::analysis::plan) fn name_servers(sides: &Comparison<'_>, values: &[
     match (drops_external, adds_external) {
         _ if old.is_disjoint(&new) && (drops_external || adds_external || new.is_empty()) => harmful(
             Severity::Stop,
-            say!("Every name server address changes: clients of the old name servers lose these brokers"),
+            msg!("Every name server address changes: clients of the old name servers lose these brokers"),
         ),
         (true, _) => harmful(
             Severity::Clients,
-            say!("Brokers no longer register with some name servers, whose clients lose these brokers"),
+            msg!("Brokers no longer register with some name servers, whose clients lose these brokers"),
         ),
         (false, true) => Effect::new(
             Severity::Small,
-            say!("Brokers also register with other name servers, whose clients start to use them"),
+            msg!("Brokers also register with other name servers, whose clients start to use them"),
         )
         .guide("move.md")
         .into(),
@@ -72,7 +72,7 @@ pub(super) fn controllers(sides: &Comparison<'_>, old: &str, new: &str) -> Verdi
     if old.is_disjoint(&new) {
         return Effect::new(
             Severity::Stop,
-            say!("Brokers switch to different controllers, which have none of their metadata and refuse them"),
+            msg!("Brokers switch to different controllers, which have none of their metadata and refuse them"),
         )
         .guide("move.md")
         .into();
@@ -92,18 +92,18 @@ pub(super) fn advertised(old: &str, new: &str) -> Verdict {
     match () {
         () if is_internal && !was_internal => harmful(
             Severity::Stop,
-            say!("Brokers advertise names that only the cluster DNS resolves, so external clients lose them"),
+            msg!("Brokers advertise names that only the cluster DNS resolves, so external clients lose them"),
         ),
-        () if is_internal => unknown(say!("the new name must resolve to the same Pod")),
+        () if is_internal => unknown(msg!("the new name must resolve to the same Pod")),
         () if new.trim().parse::<IpAddr>().is_ok() => harmful(
             Severity::Clients,
-            say!("Brokers advertise different addresses, which every client and broker must be able to reach"),
+            msg!("Brokers advertise different addresses, which every client and broker must be able to reach"),
         ),
         () => Effect::new(
             Severity::Stop,
-            say!("Brokers advertise different names: clients lose them until these names resolve"),
+            msg!("Brokers advertise different names: clients lose them until these names resolve"),
         )
-        .help(say!("Add the entries from `rmq coredns` and `rmq hosts` first"))
+        .help(msg!("Add the entries from `rmq coredns` and `rmq hosts` first"))
         .into(),
     }
 }

@@ -9,7 +9,7 @@ use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harm
 use crate::analysis::plan::workload::{Context, Store, is_tls_switched};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use crate::rocketmq::timer::Timer;
 use crate::values::Mode;
 
@@ -40,7 +40,7 @@ impl Setting<'_> {
     }
 
     /// Raising the number is harmless, and lowering it has an effect.
-    fn if_lowered(&self, severity: Severity, message: impl FnOnce(u64, u64) -> Sentence) -> Verdict {
+    fn if_lowered(&self, severity: Severity, message: impl FnOnce(u64, u64) -> Message) -> Verdict {
         match self.numbers() {
             Some([old, new]) if new < old => harmful(severity, message(old, new)),
             numbers => harmless_if(numbers.is_some(), "a higher value restricts nothing"),
@@ -48,7 +48,7 @@ impl Setting<'_> {
     }
 
     /// Switching the feature on is harmless, and switching it off has an effect.
-    fn if_off(&self, severity: Severity, message: Sentence) -> Verdict {
+    fn if_off(&self, severity: Severity, message: Message) -> Verdict {
         if self.is_on() { Verdict::Harmless("it enables a feature") } else { harmful(severity, message) }
     }
 }
@@ -77,29 +77,29 @@ fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
         // `MappedFileQueue.doLoad` fails on a file of another length.
         "mappedFileSizeCommitLog" | "mappedFileSizeConsumeQueue" | "mappedFileSizeTimerLog" => Effect::new(
             Severity::Stop,
-            say!("A restarted broker cannot load its store and exits at startup: the existing files have another size"),
+            msg!("A restarted broker cannot load its store and exits at startup: the existing files have another size"),
         )
-        .help(say!("Keep the current value: the file size of a store cannot change"))
+        .help(msg!("Keep the current value: the file size of a store cannot change"))
         .into(),
         "storeType" => Effect::new(
             Severity::Unread,
-            say!(
+            msg!(
                 "The consume queues change their format and are not converted, so stored messages can become unreadable"
             ),
         )
         .guide("move.md")
         .into(),
         "configManagerVersion" => {
-            unknown(say!("it changes the format in which topics and consumer offsets are stored"))
+            unknown(msg!("it changes the format in which topics and consumer offsets are stored"))
         }
         // `DefaultMessageStore.CleanCommitLogService` deletes by age and disk usage, not by consumer offset.
         "fileReservedTime" => setting.if_lowered(Severity::Loss, |old, new| {
-            say!("Retention drops from {} to {} hours: older messages are deleted, even unconsumed ones", old, new)
+            msg!("Retention drops from {} to {} hours: older messages are deleted, even unconsumed ones", old, new)
         }),
         "diskSpaceCleanForciblyRatio" => match setting.numbers() {
             Some([old, new]) if new < old => harmful(
                 Severity::Loss,
-                say!("Unconsumed messages are deleted from {}% disk usage instead of {}%", new, old),
+                msg!("Unconsumed messages are deleted from {}% disk usage instead of {}%", new, old),
             ),
             _ => UNKNOWN,
         },
@@ -112,9 +112,9 @@ fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
         {
             [Some(old), Some(new)] if new < old => harmful(
                 Severity::Unread,
-                say!("Pending delayed messages and consumer retries above level {} are never delivered", new),
+                msg!("Pending delayed messages and consumer retries above level {} are never delivered", new),
             ),
-            _ => harmful(Severity::Clients, say!("Delay levels change their meaning, also for consumer retries")),
+            _ => harmful(Severity::Clients, msg!("Delay levels change their meaning, also for consumer retries")),
         },
         _ => return None,
     })
@@ -124,24 +124,24 @@ fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
 fn timer_messages(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
     Some(match setting.key {
         "timerWheelEnable" => setting
-            .if_off(Severity::Unread, say!("Pending timer messages are never delivered, and new ones are rejected")),
+            .if_off(Severity::Unread, msg!("Pending timer messages are never delivered, and new ones are rejected")),
         "timerStopEnqueue" if setting.is_on() => {
-            harmful(Severity::Unread, say!("New timer messages are stored but not delivered"))
+            harmful(Severity::Unread, msg!("New timer messages are stored but not delivered"))
         }
         "timerMaxDelaySec" => setting.if_lowered(Severity::Clients, |_, new| {
-            say!("Timer messages with a delay above {} seconds are rejected", new)
+            msg!("Timer messages with a delay above {} seconds are rejected", new)
         }),
-        "timerPrecisionMs" => unknown(say!("pending timer messages were scheduled with the old value")),
+        "timerPrecisionMs" => unknown(msg!("pending timer messages were scheduled with the old value")),
         // Each entry of the timer log records whether it must be rolled, so pending messages are not affected.
         "timerRollWindowSlot" if timer(context).is_some_and(Timer::rolls_in_time) => {
             Verdict::Harmless("timer messages are rewritten before the retention deletes them")
         }
         "timerRollWindowSlot" => {
-            unknown(say!("a timer message is lost if both its delay and the roll window exceed the retention"))
+            unknown(msg!("a timer message is lost if both its delay and the roll window exceed the retention"))
         }
         "timerEnableRetryUntilSuccess" => setting.if_off(
             Severity::Restart,
-            say!("Durability is weaker: timer messages that become due while the disk is full or stalls are discarded"),
+            msg!("Durability is weaker: timer messages that become due while the disk is full or stalls are discarded"),
         ),
         _ => return None,
     })
@@ -159,7 +159,7 @@ fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> 
     let group = context.pair.new.side.analysis.group(context.new, &context.new.pod_name(0)).map(|(_, group)| group);
     let has_controllers = group.is_some_and(|group| group.mode == Mode::Controller);
     let weaker = || {
-        say!("Durability is weaker: a broker acknowledges messages sooner, so a failure can lose acknowledged messages")
+        msg!("Durability is weaker: a broker acknowledges messages sooner, so a failure can lose acknowledged messages")
     };
     Some(match (setting.key, setting.values.each_ref().map(Option::as_deref)) {
         // The effect of a new mode is reported for the store.
@@ -175,19 +175,19 @@ fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> 
         ) if matches!(context.store, Store::Moved(_)) => Verdict::Covered,
         ("brokerClusterName" | "brokerName", _) if has_controllers => harmful(
             Severity::Stop,
-            say!(
+            msg!(
                 "The first broker that restarts does not rejoin, and the rollout stalls: the controllers know it under its old cluster and broker name"
             ),
         ),
         ("brokerName", _) => harmful(
             Severity::Stop,
-            say!(
+            msg!(
                 "The broker group is renamed: clients lose its queues, and replicas lose their master until all of them have restarted"
             ),
         ),
         ("brokerClusterName", _) => harmful(
             Severity::Clients,
-            say!("The cluster is renamed: proxies and tools that use the old name no longer find these brokers"),
+            msg!("The cluster is renamed: proxies and tools that use the old name no longer find these brokers"),
         ),
         ("flushDiskType", [_, Some("SYNC_FLUSH")]) => Verdict::Harmless("messages are safer, and sending is slower"),
         ("flushDiskType", [Some("SYNC_FLUSH"), _]) | ("brokerRole", [Some("SYNC_MASTER"), Some("ASYNC_MASTER")]) => {
@@ -203,7 +203,7 @@ fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> 
         ("inSyncReplicas" | "minInSyncReplicas" | "allAckInSyncStateSet", _)
         | ("brokerRole", [Some("ASYNC_MASTER"), Some("SYNC_MASTER")]) => match group {
             Some(group) if group.quorum > group.size() => {
-                harmful(Severity::Stop, say!("Too few brokers remain in the group to acknowledge a message"))
+                harmful(Severity::Stop, msg!("Too few brokers remain in the group to acknowledge a message"))
             }
             group => harmless_if(group.is_some(), "the group has enough replicas"),
         },
@@ -219,30 +219,30 @@ fn clients(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
         "brokerPermission" => match setting.numbers() {
             Some([old, new]) if old & !new & READ != 0 => harmful(
                 Severity::Unread,
-                say!("These brokers no longer deliver messages: `brokerPermission` lacks the read permission"),
+                msg!("These brokers no longer deliver messages: `brokerPermission` lacks the read permission"),
             ),
             Some([old, new]) if old & !new & WRITE != 0 && context.pair.sides.has_writable_group() => harmful(
                 Severity::Restart,
-                say!("These brokers become read-only; producers use other groups that have the topic"),
+                msg!("These brokers become read-only; producers use other groups that have the topic"),
             ),
             Some([old, new]) if old & !new & WRITE != 0 => {
-                harmful(Severity::Stop, say!("These brokers become read-only and accept no messages"))
+                harmful(Severity::Stop, msg!("These brokers become read-only and accept no messages"))
             }
             numbers => harmless_if(numbers.is_some(), "it removes no permission"),
         },
         "maxMessageSize" => max_message_size(setting),
         "autoCreateTopicEnable" => {
-            setting.if_off(Severity::Clients, say!("Producers can no longer send to topics that do not exist yet"))
+            setting.if_off(Severity::Clients, msg!("Producers can no longer send to topics that do not exist yet"))
         }
         "autoCreateSubscriptionGroup" => {
-            setting.if_off(Severity::Clients, say!("Consumers can no longer use consumer groups that do not exist yet"))
+            setting.if_off(Severity::Clients, msg!("Consumers can no longer use consumer groups that do not exist yet"))
         }
         "enablePropertyFilter" => {
-            setting.if_off(Severity::Clients, say!("Consumers that filter by SQL expressions are rejected"))
+            setting.if_off(Severity::Clients, msg!("Consumers that filter by SQL expressions are rejected"))
         }
-        "traceTopicEnable" => setting.if_off(Severity::Clients, say!("Clients can no longer store message traces")),
+        "traceTopicEnable" => setting.if_off(Severity::Clients, msg!("Clients can no longer store message traces")),
         "rejectTransactionMessage" if setting.is_on() => {
-            harmful(Severity::Clients, say!("Transactional messages are rejected"))
+            harmful(Severity::Clients, msg!("Transactional messages are rejected"))
         }
         "defaultTopicQueueNums" => harmless_if(
             setting.numbers().is_some_and(|[_, new]| new > 0),
@@ -260,9 +260,9 @@ fn max_message_size(setting: &Setting<'_>) -> Verdict {
     const MAX_SAFE_BYTES: u64 = 8 << 20;
     match setting.numbers() {
         Some([old, new]) if new > old.max(MAX_SAFE_BYTES) => {
-            unknown(say!("each sending thread holds a buffer of this size in direct memory"))
+            unknown(msg!("each sending thread holds a buffer of this size in direct memory"))
         }
-        _ => setting.if_lowered(Severity::Clients, |_, new| say!("Messages larger than {} bytes are rejected", new)),
+        _ => setting.if_lowered(Severity::Clients, |_, new| msg!("Messages larger than {} bytes are rejected", new)),
     }
 }
 
@@ -271,7 +271,7 @@ fn proxy(setting: &Setting<'_>) -> Option<Verdict> {
         "maxMessageSize" => max_message_size(setting),
         "remotingAccessAddr" => harmful(
             Severity::Clients,
-            say!("Proxies advertise a different address, which remoting clients must be able to reach"),
+            msg!("Proxies advertise a different address, which remoting clients must be able to reach"),
         ),
         _ => return None,
     })
@@ -289,9 +289,9 @@ fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<V
         ("brokerIP2", [Some(old), Some(new)]) => addresses::domain_change(old, new).unwrap_or(UNKNOWN),
         ("listenPort", _) if role == Role::Broker => Effect::new(
             Severity::Clients,
-            say!("Brokers listen on a different port, which firewalls and NetworkPolicies must allow"),
+            msg!("Brokers listen on a different port, which firewalls and NetworkPolicies must allow"),
         )
-        .help(say!("The master restarts without a switchover, so sending pauses longer than usual"))
+        .help(msg!("The master restarts without a switchover, so sending pauses longer than usual"))
         .into(),
         // `rmq` derives it from `listenPort`.
         ("haListenPort", _) => {
@@ -302,7 +302,7 @@ fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<V
         // The clients of a proxy's other port are not affected.
         ("listenPort" | "remotingListenPort" | "grpcServerPort", _) => harmful(
             if role == Role::Proxy { Severity::Clients } else { Severity::Stop },
-            say!("These servers listen on a different port: clients that use the old one lose them"),
+            msg!("These servers listen on a different port: clients that use the old one lose them"),
         ),
         _ => return None,
     })

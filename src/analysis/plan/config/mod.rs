@@ -16,10 +16,10 @@ use super::verdict::{UNKNOWN, Verdict, covered_if, harmful, unknown};
 use super::workload::Context;
 use super::{Severity, agent};
 use crate::analysis::discovery::volume::Volume;
-use crate::analysis::discovery::{Config, ConfigText, FileId, Image, Part};
+use crate::analysis::discovery::{Config, ConfigText, DiscoveredComponent, FileId, Image};
 use crate::cluster::Role;
+use crate::diagnostic::msg;
 use crate::diagnostic::redact::MASK;
-use crate::diagnostic::say;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, KeyType, Table, TableMatch, check_value, for_version};
 pub(super) use addresses::name_servers;
@@ -39,7 +39,7 @@ const PRINTABLE: [&str; 8] = [
 
 /// The files that one Pod's server reads before and after the change. `None` means RocketMQ's defaults.
 pub(super) struct FilePair<'a> {
-    components: [&'a Part; 2],
+    components: [&'a DiscoveredComponent; 2],
     files: [Option<&'a ConfigText>; 2],
 }
 
@@ -60,7 +60,7 @@ pub(super) fn file_pairs<'a>(pair: &Pair<'a>, transition: &mut Transition<'_>) -
         if [old, new].iter().any(|component| component.config != Config::None && component.likely_files().is_empty()) {
             return None;
         }
-        let [old_files, new_files] = [old, new].map(Part::likely_files);
+        let [old_files, new_files] = [old, new].map(DiscoveredComponent::likely_files);
         // A single file serves every Pod. Otherwise each Pod has its own, in the order of the ordinals.
         let count = if old_files.len() > 1 && new_files.len() > 1 {
             old_files.len().min(new_files.len())
@@ -147,7 +147,7 @@ pub(super) fn settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(St
             text.filter(|text| text.trim_start().starts_with('{')).map(|text| serde_json::from_str::<Value>(text).ok())
         });
         if [&old_json, &new_json].contains(&&Some(None)) || (written.is_empty() && old_json != new_json) {
-            verdicts.push((String::new(), unknown(say!("a config file cannot be compared key by key"))));
+            verdicts.push((String::new(), unknown(msg!("a config file cannot be compared key by key"))));
         }
         for (key, values) in written {
             if seen.insert(format!("{key} {values:?}")) {
@@ -160,7 +160,7 @@ pub(super) fn settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(St
 
 fn setting(
     context: &Context<'_>,
-    components: [&Part; 2],
+    components: [&DiscoveredComponent; 2],
     key: &str,
     [old, new]: [Option<String>; 2],
 ) -> (String, Verdict) {
@@ -191,12 +191,12 @@ fn setting(
     let is_template = components.iter().any(|component| matches!(component.config, Config::Unknown(_)));
     let verdict = match () {
         () if is_template && values.iter().flatten().any(|value| value.contains(['{', '$', '<', '%', '@'])) => {
-            unknown(say!("a script fills in this value"))
+            unknown(msg!("a script fills in this value"))
         }
         () if old.is_some() && old == new => Verdict::Harmless("the value is RocketMQ's default"),
         () if is_ignored && !is_set => Verdict::Harmless("this RocketMQ version does not read the key"),
         () if is_ignored => {
-            harmful(Severity::Behind, say!("This has no effect: this RocketMQ version does not read the key"))
+            harmful(Severity::Behind, msg!("This has no effect: this RocketMQ version does not read the key"))
         }
         () if context.pair.is_rendered() && (before.is_none() || after.is_none()) && before.or(after).is_some() => {
             Verdict::Harmless("only one of the two RocketMQ versions has the key")
@@ -266,6 +266,6 @@ fn is_needed(pair: &Pair<'_>, script: &str) -> bool {
         let has_coordinator =
             side.objects.get(workload.place.document).is_some_and(|object| object.json.contains("coordinator.sh"));
         let version = side.component(workload, Role::Broker).and_then(|component| component.image()?.version());
-        has_coordinator && (script == "coordinator.sh" || version.is_none_or(Version::replicas_miss_positions))
+        has_coordinator && (script == "coordinator.sh" || version.is_none_or(Version::replicas_miss_consumer_offsets))
     })
 }

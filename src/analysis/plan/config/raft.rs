@@ -6,7 +6,7 @@
 use super::addresses::domain_change;
 use crate::analysis::plan::verdict::{Verdict, harmful, unknown};
 use crate::analysis::plan::{Effect, Severity};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 /// How a list of peers changes.
 enum Membership {
@@ -36,7 +36,7 @@ fn membership(old: &str, new: &str) -> Membership {
 
 fn replaced(old: &str, new: &str) -> Verdict {
     domain_change(old, new)
-        .unwrap_or_else(|| unknown(say!("old and new Raft peers may not find each other during the rollout")))
+        .unwrap_or_else(|| unknown(msg!("old and new Raft peers may not find each other during the rollout")))
 }
 
 /// Assesses `dLegerPeers`.
@@ -45,17 +45,17 @@ pub(super) fn brokers(old: &str, new: &str) -> Verdict {
         Membership::Replaced => return replaced(old, new),
         Membership::Shrunk => Effect::new(
             Severity::Stop,
-            say!("Sending stops during the rollout: the remaining brokers lack the quorum of the old Raft group"),
+            msg!("Sending stops during the rollout: the remaining brokers lack the quorum of the old Raft group"),
         ),
         Membership::GrownByMajority => Effect::new(
             Severity::Loss,
-            say!(
+            msg!(
                 "Messages can be lost: the new, empty brokers are a Raft quorum and can elect a leader among themselves"
             ),
         ),
         Membership::Grown | Membership::ShrunkSafely => Effect::new(
             Severity::Stop,
-            say!(
+            msg!(
                 "Raft membership changes, which DLedger does not support: old and new brokers disagree about the quorum during the rollout"
             ),
         ),
@@ -69,19 +69,19 @@ pub(super) fn controllers(old: &str, new: &str) -> Verdict {
         Membership::Replaced => replaced(old, new),
         Membership::Shrunk => harmful(
             Severity::Stop,
-            say!(
+            msg!(
                 "The controllers lose their quorum until the remaining ones restart, so no master can be elected meanwhile"
             ),
         ),
         Membership::GrownByMajority => harmful(
             Severity::Stop,
-            say!(
+            msg!(
                 "The new, empty controllers elect a leader among themselves and lose the metadata of all brokers: the rollout stalls, and failover stops"
             ),
         ),
         Membership::Grown | Membership::ShrunkSafely => harmful(
             Severity::Restart,
-            say!(
+            msg!(
                 "The controllers change their Raft peers by restarting: old and new ones disagree about the quorum until the rollout ends"
             ),
         ),

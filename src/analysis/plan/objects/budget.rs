@@ -7,7 +7,7 @@ use crate::analysis::plan::json::{self, Lookup};
 use crate::analysis::plan::related::selected;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful};
 use crate::cluster::Role;
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 /// Assesses the new state of a PodDisruptionBudget.
 pub(super) fn assess(budget: &View<'_>) -> Verdict {
@@ -28,14 +28,14 @@ pub(super) fn assess(budget: &View<'_>) -> Verdict {
         _ if pods == 0 => UNKNOWN,
         0 => harmful(
             Severity::Behind,
-            say!("The PodDisruptionBudget allows no eviction, so `kubectl drain` blocks on these Pods"),
+            msg!("The PodDisruptionBudget allows no eviction, so `kubectl drain` blocks on these Pods"),
         ),
         _ if allowed == 1 || workloads.iter().all(is_tolerated) => {
             Verdict::Harmless("it limits evictions to what the servers tolerate")
         }
         _ => harmful(
             Severity::Behind,
-            say!("The PodDisruptionBudget lets node drains evict {} of {} Pods at once", allowed, pods),
+            msg!("The PodDisruptionBudget lets node drains evict {} of {} Pods at once", allowed, pods),
         ),
     }
 }
@@ -50,7 +50,7 @@ pub(super) fn unhealthy_pods(budget: &View<'_>) -> Verdict {
         None | Some("IfHealthyBudget") => Verdict::Harmless("evictions only become stricter"),
         Some("AlwaysAllow") if brokers > 1 => harmful(
             Severity::Behind,
-            say!("Node drains can evict unready brokers even when their group has no replica to spare"),
+            msg!("Node drains can evict unready brokers even when their group has no replica to spare"),
         ),
         Some("AlwaysAllow") => Verdict::Harmless("node drains can evict Pods that serve no requests"),
         Some(_) => UNKNOWN,

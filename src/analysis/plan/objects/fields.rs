@@ -7,7 +7,7 @@ use crate::analysis::plan::ledger::Ledger;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Severity, config};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 pub(super) fn record(pair: &Pair<'_>, change: &Change<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
     let label = pair.new.object.label();
@@ -32,7 +32,7 @@ fn verdict(pair: &Pair<'_>, kind: &str, path: &[&str], change: &Change<'_>, tran
         }
         (_, ["metadata", rest @ ..]) => metadata::object_verdict(pair, rest),
         _ if lifecycle::is_monitoring(&pair.new) => monitoring_change(),
-        _ if pair.old.workload().is_some() => unknown(say!("the new Pods are not recognised as RocketMQ servers")),
+        _ if pair.old.workload().is_some() => unknown(msg!("the new Pods are not recognised as RocketMQ servers")),
         ("Service", ["spec", rest @ ..]) => service::changed(pair, rest, change, transition),
         ("ConfigMap" | "Deployment" | "Ingress" | "Job", _) if pair.new.is_auxiliary() => super::auxiliary_change(),
         ("PodDisruptionBudget", ["spec", "maxUnavailable" | "minAvailable"]) => budget::assess(&pair.new),
@@ -40,7 +40,7 @@ fn verdict(pair: &Pair<'_>, kind: &str, path: &[&str], change: &Change<'_>, tran
         ("NetworkPolicy", ["spec", ..]) => lifecycle::network_policy(pair.sides),
         ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => harmful(
             Severity::Small,
-            say!("The PVC grows if its StorageClass allows volume expansion; otherwise Kubernetes rejects the change"),
+            msg!("The PVC grows if its StorageClass allows volume expansion; otherwise Kubernetes rejects the change"),
         ),
         ("PersistentVolume", ["spec", "capacity", "storage"]) => {
             harmless_if(change.is_raised(), "the capacity of a bound volume is informational")
@@ -49,18 +49,18 @@ fn verdict(pair: &Pair<'_>, kind: &str, path: &[&str], change: &Change<'_>, tran
             Verdict::Harmless("it protects the data")
         }
         ("PersistentVolume", ["spec", "persistentVolumeReclaimPolicy"]) => {
-            harmful(Severity::Behind, say!("From now on, deleting the PVC also deletes the data on this volume"))
+            harmful(Severity::Behind, msg!("From now on, deleting the PVC also deletes the data on this volume"))
         }
         ("Certificate", ["spec", "dnsNames" | "ipAddresses"]) => {
             harmless_if(change.is_superset(), "the certificate only gains names")
         }
         ("Secret", ["stringData", _]) => {
-            unknown(say!("the effect depends on how the servers and their clients use this Secret"))
+            unknown(msg!("the effect depends on how the servers and their clients use this Secret"))
         }
         _ => UNKNOWN,
     }
 }
 
 fn monitoring_change() -> Verdict {
-    harmful(Severity::Small, say!("Monitoring changes; servers and clients are not affected"))
+    harmful(Severity::Small, msg!("Monitoring changes; servers and clients are not affected"))
 }

@@ -9,7 +9,7 @@ use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmless_if, unknown};
 use crate::analysis::plan::workload::scaling;
 use crate::analysis::plan::{Effect, Severity, side, topics};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 pub(super) fn is_monitoring(view: &View<'_>) -> bool {
     let is_dashboard = view.kind() == "ConfigMap" && !view.side.references().objects.contains(&view.object.label());
@@ -42,7 +42,7 @@ pub(super) fn added(sides: &Comparison<'_>, new: &View<'_>) -> Verdict {
             if is_for_new_pod {
                 Verdict::Harmless("only new Pods use it")
             } else {
-                unknown(say!("an existing PVC stays bound to its current volume"))
+                unknown(msg!("an existing PVC stays bound to its current volume"))
             }
         }
         "Certificate" if new.component_label().is_some() => {
@@ -66,7 +66,7 @@ pub(super) fn network_policy(sides: &Comparison<'_>) -> Verdict {
     if new.blocked.is_empty() && !new.access.is_empty() && new.access.iter().all(is_open) {
         Verdict::Harmless("the policies allow every connection that clients and servers need")
     } else {
-        unknown(say!("the effect depends on where your clients run; see `rmq addresses --from`"))
+        unknown(msg!("the effect depends on where your clients run; see `rmq addresses --from`"))
     }
 }
 
@@ -82,7 +82,7 @@ pub(super) fn removed(sides: &Comparison<'_>, old: &View<'_>, transition: &Trans
     if let Some(verdict) = verdict {
         return ledger.record(&old.object.label(), String::new(), verdict);
     }
-    let message = say!(
+    let message = msg!(
         "These objects are removed from the manifests. Helm, and Argo CD or Flux with pruning, delete them; `kubectl apply` leaves them"
     );
     ledger.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Behind, message));
@@ -94,31 +94,31 @@ fn if_pruned(sides: &Comparison<'_>, old: &View<'_>) -> Option<Verdict> {
     let is_bound = || old.value.text("spec.claimRef.name").is_none_or(|claim| scaling::has_claim(sides.new, claim));
     let (severity, message) = match old.kind() {
         "Namespace" => {
-            (Severity::Loss, say!("Messages are lost if the namespace is pruned: its PVCs are deleted with it"))
+            (Severity::Loss, msg!("Messages are lost if the namespace is pruned: its PVCs are deleted with it"))
         }
-        "PersistentVolumeClaim" => (Severity::Loss, say!("The data on this PVC is lost if it is pruned")),
-        "PersistentVolume" if is_bound() => return Some(unknown(say!("a PVC may still be bound to this volume"))),
+        "PersistentVolumeClaim" => (Severity::Loss, msg!("The data on this PVC is lost if it is pruned")),
+        "PersistentVolume" if is_bound() => return Some(unknown(msg!("a PVC may still be bound to this volume"))),
         "Service" if references.is_dialled(name) => (
             Severity::Stop,
-            say!("Servers lose each other if this Service is pruned: their configuration still uses its name"),
+            msg!("Servers lose each other if this Service is pruned: their configuration still uses its name"),
         ),
         "ConfigMap" | "Secret" | "ServiceAccount" | "PriorityClass" | "RuntimeClass"
             if references.objects.contains(&old.object.label()) =>
         {
-            (Severity::Stop, say!("Pods cannot start again if this object is pruned: they still refer to it"))
+            (Severity::Stop, msg!("Pods cannot start again if this object is pruned: they still refer to it"))
         }
         "NetworkPolicy" => {
-            (Severity::Behind, say!("If this NetworkPolicy is pruned, its rules no longer protect or admit anything"))
+            (Severity::Behind, msg!("If this NetworkPolicy is pruned, its rules no longer protect or admit anything"))
         }
         "PodDisruptionBudget" if budget::still_selects(sides, old) => (
             Severity::Behind,
-            say!("If this PodDisruptionBudget is pruned, node drains can evict all of its Pods at once"),
+            msg!("If this PodDisruptionBudget is pruned, node drains can evict all of its Pods at once"),
         ),
         "Certificate" => return references.objects.contains(&secret_of(old)).then_some(UNKNOWN),
         "ConfigMap" => return name.contains("coredns").then_some(UNKNOWN),
         "Secret" | "Service" | "ServiceAccount" | "PersistentVolume" | "PodDisruptionBudget" => return None,
         _ => return Some(UNKNOWN),
     };
-    let help = say!("Helm, and Argo CD or Flux with pruning, delete removed objects; `kubectl apply` leaves them");
+    let help = msg!("Helm, and Argo CD or Flux with pruning, delete removed objects; `kubectl apply` leaves them");
     Some(Effect::new(severity, message).help(help).into())
 }

@@ -3,7 +3,7 @@
 use crate::analysis::plan::comparison::Pair;
 use crate::analysis::plan::related::needed;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmless_if, unknown};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use crate::k8s::schema;
 
 /// Prefixes of keys that only describe an object, or that only monitoring and deployment tools read.
@@ -73,7 +73,7 @@ pub(in crate::analysis::plan) fn object_verdict(pair: &Pair<'_>, path: &[&str]) 
             Verdict::Harmless("Kubernetes does not act on annotations of this kind")
         }
         ["annotations", _] if matches!(kind, "Service" | "Ingress") => {
-            unknown(say!("annotations configure the load balancer, and some replace it or change its address"))
+            unknown(msg!("annotations configure the load balancer, and some replace it or change its address"))
         }
         _ => UNKNOWN,
     }
@@ -84,7 +84,7 @@ pub(in crate::analysis::plan) fn pod_verdict(pair: &Pair<'_>, path: &[&str]) -> 
     let is_selected =
         |key: &str| [pair.old.side, pair.new.side].iter().any(|side| side.references().selector_keys.contains(key));
     match path {
-        ["labels", key] if is_selected(key) => unknown(say!("a selector uses this label")),
+        ["labels", key] if is_selected(key) => unknown(msg!("a selector uses this label")),
         ["annotations", key] if is_checksum(key) => checksum(pair, key),
         ["labels" | "annotations", key] => harmless_if(is_descriptive(key), "it only describes the Pods"),
         _ => UNKNOWN,
@@ -101,7 +101,7 @@ fn checksum(pair: &Pair<'_>, key: &str) -> Verdict {
         (*kind == "ConfigMap" || (*kind == "Secret" && key.contains("secret"))) && !(pair.new.side.has(kind, name))
     };
     match needed(&pair.new.value).into_iter().find(is_missing) {
-        Some((kind, name)) => unknown(say!("{} `{}` may have changed, and it is not in the input", kind, name)),
+        Some((kind, name)) => unknown(msg!("{} `{}` may have changed, and it is not in the input", kind, name)),
         None => Verdict::Harmless("it only triggers the restart"),
     }
 }

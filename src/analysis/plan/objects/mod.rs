@@ -15,7 +15,7 @@ use super::side::Object;
 use super::transition::Transition;
 use super::verdict::{UNKNOWN, Verdict};
 use super::{Effect, Severity, agent};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut Ledger) {
     let mut node_ports = NodePorts(sides.old.status.node_ports.clone());
@@ -84,13 +84,13 @@ fn record_changes(pair: &Pair<'_>, changes: &[Change<'_>], transition: &Transiti
 pub(super) fn auxiliary_change() -> Verdict {
     Effect::new(
         Severity::Small,
-        say!("The dashboard, metrics or toolbox change, which can affect their users; no message passes through them"),
+        msg!("The dashboard, metrics or toolbox change, which can affect their users; no message passes through them"),
     )
     .into()
 }
 
 pub(super) fn auxiliary_restart() -> Effect {
-    Effect::new(Severity::Small, say!("Dashboard, exporter or toolbox Pods restart; no message passes through them"))
+    Effect::new(Severity::Small, msg!("Dashboard, exporter or toolbox Pods restart; no message passes through them"))
 }
 
 fn create(
@@ -134,7 +134,7 @@ fn create(
             }
         }
         _ => {
-            let reason = say!("the live objects include no {}; add this kind to `kubectl get`", view.kind());
+            let reason = msg!("the live objects include no {}; add this kind to `kubectl get`", view.kind());
             ledger.record(&label, String::new(), Verdict::NotAssessed(Some(reason)));
         }
     }

@@ -7,7 +7,7 @@ use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 /// Assesses a path below the `spec` of a Service.
 pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, transition: &Transition<'_>) -> Verdict {
@@ -15,7 +15,7 @@ pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, trans
     let is_rerouted = transition.rerouted.contains(&pair.old.object.place.document);
     let is_balanced = [old, new].iter().all(|service| service.kind.value == "LoadBalancer");
     match path {
-        ["type"] if !old.is_outside() && new.is_outside() => exposed(),
+        ["type"] if !old.is_external() && new.is_external() => exposed(),
         ["selector" | "ports" | "type", ..] if is_rerouted => Verdict::Covered,
         ["ports", _, "protocol" | "appProtocol"] => UNKNOWN,
         ["ports" | "type", ..] if pair.new.is_auxiliary() => super::auxiliary_change(),
@@ -23,7 +23,7 @@ pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, trans
             Verdict::Harmless("clients of a headless Service connect to the Pods directly")
         }
         ["ports"] if change.is_reordered => Verdict::Harmless("the order of ports has no meaning"),
-        ["ports", ..] if new.is_outside() && new.ports.len() > old.ports.len() => exposed(),
+        ["ports", ..] if new.is_external() && new.ports.len() > old.ports.len() => exposed(),
         ["ports", ..] => {
             harmless_if(old.ports.iter().all(|port| is_kept(port, new)), "every existing port keeps its target")
         }
@@ -38,14 +38,14 @@ pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, trans
         }
         ["loadBalancerSourceRanges"] if is_balanced => source_ranges(pair, change),
         ["loadBalancerIP"] if is_balanced && !change.is_addition() && !change.is_removal() => {
-            let message = say!(
+            let message = msg!(
                 "The load balancer changes its address at once: clients lose it until they and the brokers use the new one"
             );
             harmful(Severity::Stop, message)
         }
-        ["loadBalancerIP"] => unknown(say!("the effect depends on the address that the load balancer has now")),
+        ["loadBalancerIP"] => unknown(msg!("the effect depends on the address that the load balancer has now")),
         ["externalTrafficPolicy" | "internalTrafficPolicy"] if change.new == "Local" => {
-            unknown(say!("with `Local`, only the nodes that run one of the Pods forward connections"))
+            unknown(msg!("with `Local`, only the nodes that run one of the Pods forward connections"))
         }
         ["externalTrafficPolicy" | "internalTrafficPolicy"] => {
             harmless_if(change.old == "Local", "every node forwards connections")
@@ -56,7 +56,7 @@ pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, trans
 
 pub(super) fn added(view: &View<'_>) -> Verdict {
     match service(view) {
-        Some(service) if service.door().is_some() => exposed(),
+        Some(service) if service.external_exposure().is_some() => exposed(),
         Some(service) if !service.selector.is_empty() => {
             Verdict::Harmless("it adds an address inside the Kubernetes cluster")
         }
@@ -69,7 +69,7 @@ fn service<'a>(view: &View<'a>) -> Option<&'a Service> {
 }
 
 pub(super) fn exposed() -> Verdict {
-    harmful(Severity::Small, say!("These objects expose RocketMQ or its dashboard outside the Kubernetes cluster"))
+    harmful(Severity::Small, msg!("These objects expose RocketMQ or its dashboard outside the Kubernetes cluster"))
 }
 
 fn is_kept(port: &ServicePort, new: &Service) -> bool {
@@ -85,8 +85,8 @@ fn source_ranges(pair: &Pair<'_>, change: &Change<'_>) -> Verdict {
     if new.is_empty() || new.iter().any(|range| range == "0.0.0.0/0") || (!old.is_empty() && change.is_superset()) {
         return Verdict::Harmless("it only admits more clients");
     }
-    Effect::new(Severity::Stop, say!("The load balancer blocks every client outside the new source ranges"))
-        .help(say!(
+    Effect::new(Severity::Stop, msg!("The load balancer blocks every client outside the new source ranges"))
+        .help(msg!(
             "Include the Pod network: brokers and clients in the Kubernetes cluster use the advertised addresses too"
         ))
         .into()

@@ -4,13 +4,13 @@ use serde_json::Value;
 
 use super::storage::Store;
 use super::{Context, image, jvm, pod};
-use crate::analysis::discovery::Part;
+use crate::analysis::discovery::DiscoveredComponent;
 use crate::analysis::plan::comparison::View;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::{ABSENT, Lookup, scalar};
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Severity, config};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 /// Requests that few nodes can satisfy, in thousandths: 16 CPUs and 64 GiB.
 const LARGE_REQUEST: [(&str, u64); 3] =
@@ -27,7 +27,7 @@ pub(super) struct Container<'a> {
     pub(super) old: &'a Value,
     pub(super) new: &'a Value,
     /// The new RocketMQ server in it; `None` for a sidecar or init container.
-    pub(super) server: Option<&'a Part>,
+    pub(super) server: Option<&'a DiscoveredComponent>,
 }
 
 /// Assesses a path below the container `name` in `list`.
@@ -137,12 +137,12 @@ fn resources(
     if is_request && new.zip(largest).is_some_and(|(new, largest)| new > largest) {
         return harmful(
             Severity::Stop,
-            say!("The rollout stalls: no node can satisfy this request, so the first new Pod stays Pending"),
+            msg!("The rollout stalls: no node can satisfy this request, so the first new Pod stays Pending"),
         );
     }
     let is_large = LARGE_REQUEST.iter().any(|(name, max)| *name == resource && new > Some(*max));
     if is_request && is_large && known.is_none() && new > old {
-        return unknown(say!("only large nodes can satisfy this request"));
+        return unknown(msg!("only large nodes can satisfy this request"));
     }
     let is_lowered = new.is_some_and(|new| old.is_none_or(|old| new < old));
     let has_known_heap = container
@@ -160,7 +160,7 @@ fn resources(
             "the server can be throttled, but it runs",
         ),
         ("limits", "memory") if has_known_heap => Verdict::Harmless("lint compares the limit with the JVM's memory"),
-        ("limits", "memory") => unknown(say!("the memory that this container needs is unknown")),
+        ("limits", "memory") => unknown(msg!("the memory that this container needs is unknown")),
         _ => UNKNOWN,
     }
 }
@@ -202,7 +202,7 @@ fn probe(context: &Context<'_>, container: &Container<'_>, probe: &str, path: &[
         ["tcpSocket", "port"] if exists_on_both => {
             let listeners = container
                 .server
-                .and_then(|component| context.pair.new.side.inventory.listens(component, 0))
+                .and_then(|component| context.pair.new.side.inventory.listen_ports(component, 0))
                 .unwrap_or_default();
             harmless_if(listeners.iter().any(|(_, port)| change.new == *port), "the server listens on the probed port")
         }
@@ -210,7 +210,7 @@ fn probe(context: &Context<'_>, container: &Container<'_>, probe: &str, path: &[
             if change.is_raised() || (probe == "readinessProbe" && matches!(path, ["periodSeconds"])) {
                 return Verdict::Harmless("the probe does not fail sooner");
             }
-            unknown(say!("a stricter probe can fail a server that is recovering or busy"))
+            unknown(msg!("a stricter probe can fail a server that is recovering or busy"))
         }
         _ => UNKNOWN,
     }

@@ -11,11 +11,13 @@ use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use crate::rocketmq::{Version, keys};
 
 pub(super) fn verdict(context: &Context<'_>, container: &Container<'_>) -> Verdict {
-    let [Some(old), Some(new)] = [container.old, container.new].map(|spec| spec.text("image").map(Image::of)) else {
+    let [Some(old), Some(new)] =
+        [container.old, container.new].map(|spec| spec.text("image").map(Image::from_reference))
+    else {
         return UNKNOWN;
     };
     let pair = context.pair;
@@ -26,28 +28,28 @@ pub(super) fn verdict(context: &Context<'_>, container: &Container<'_>) -> Verdi
         return covered_if(is_shared(&pair.old, &old) && is_shared(&pair.new, &new));
     };
     if !is_same_repository(&old, &new) || variant(&old) != variant(&new) {
-        return unknown(say!("this is a different image, whose contents are unknown"));
+        return unknown(msg!("this is a different image, whose contents are unknown"));
     }
     if old.tag == new.tag && digest(&old) == digest(&new) {
         return Verdict::Harmless("the same image comes from another registry, provided that it can be pulled");
     }
     let (Some(before), Some(after)) = (old.version(), new.version()) else {
-        return unknown(say!("the image tag does not name a RocketMQ version"));
+        return unknown(msg!("the image tag does not name a RocketMQ version"));
     };
     let stores_messages = server.role == Role::Broker;
     match () {
         () if stores_messages && before.is_v5() && !after.is_v5() => {
-            let message = say!(
+            let message = msg!(
                 "Brokers are downgraded from {} to {} on the same store: pending timer messages are never delivered",
                 before,
                 after
             );
             Effect::new(Severity::Unread, message)
-                .help(say!("RocketMQ does not promise that older versions can read newer data"))
+                .help(msg!("RocketMQ does not promise that older versions can read newer data"))
                 .guide("move.md")
                 .into()
         }
-        () if before != after && container.new.to_string().contains(&home(before)) => unknown(say!(
+        () if before != after && container.new.to_string().contains(&home(before)) => unknown(msg!(
             "the container still uses the directory `{}`, which the new image does not have",
             home(before)
         )),
@@ -55,13 +57,13 @@ pub(super) fn verdict(context: &Context<'_>, container: &Container<'_>) -> Verdi
             .table()
             .is_none_or(|table| (table.version().major, table.version().minor) != (after.major, after.minor)) =>
         {
-            unknown(say!("`rmq` does not know RocketMQ {}", after))
+            unknown(msg!("`rmq` does not know RocketMQ {}", after))
         }
         () if (after.major, after.minor) < (before.major, before.minor) => {
-            unknown(say!("this is a downgrade, and RocketMQ does not promise that older versions can read newer data"))
+            unknown(msg!("this is a downgrade, and RocketMQ does not promise that older versions can read newer data"))
         }
         () if after.major > before.major && stores_messages => {
-            unknown(say!("an in-place upgrade to a new major version is not tested; see docs/guides/move.md"))
+            unknown(msg!("an in-place upgrade to a new major version is not tested; see docs/guides/move.md"))
         }
         () => Verdict::Harmless("the versions are compatible, provided that the image can be pulled"),
     }

@@ -9,7 +9,7 @@ use crate::analysis::plan::comparison::{Pair, View};
 use crate::analysis::plan::diff::option_name;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmless_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 /// Assesses one option, given as its old and new argument.
 pub(super) fn option(
@@ -44,7 +44,7 @@ pub(super) fn option(
         "-Xmx" | "-XX:MaxDirectMemorySize" if has_known_heap && old.is_some() && new >= old => {
             Verdict::Harmless("lint compares the JVM's memory with the limit")
         }
-        "-Xmx" | "-XX:MaxDirectMemorySize" => unknown(say!("whether the JVM has enough memory depends on the load")),
+        "-Xmx" | "-XX:MaxDirectMemorySize" => unknown(msg!("whether the JVM has enough memory depends on the load")),
         "-Duser.timezone" => Verdict::Harmless("it shifts log timestamps and the hour of `deleteWhen`"),
         "-XX:+ExitOnOutOfMemoryError"
         | "-XX:-OmitStackTraceInFastThrow"
@@ -119,10 +119,10 @@ fn tls(pair: &Pair<'_>) -> Verdict {
     let is_step_skipped = !old.can_dial(new) || !new.can_dial(old);
     let message = match () {
         () if old.accepts_plaintext && !new.accepts_plaintext => {
-            say!("Clients without TLS can no longer send or receive")
+            msg!("Clients without TLS can no longer send or receive")
         }
-        () if old.accepts_encrypted && !new.accepts_encrypted => say!("Clients with TLS can no longer send or receive"),
-        () if is_step_skipped => say!(
+        () if old.accepts_encrypted && !new.accepts_encrypted => msg!("Clients with TLS can no longer send or receive"),
+        () if is_step_skipped => msg!(
             "Old and new Pods cannot connect to each other until the rollout ends: a step of the TLS switch is skipped"
         ),
         () => {
@@ -133,7 +133,7 @@ fn tls(pair: &Pair<'_>) -> Verdict {
         }
     };
     let effect = Effect::new(Severity::Stop, message);
-    let help = say!(
+    let help = msg!(
         "Old and new Pods cannot connect to each other either. Apply one `tls.mode` at a time, in this order or its reverse: `offered`, `preferred`, `required`"
     );
     if is_step_skipped { effect.help(help) } else { effect }.into()

@@ -17,7 +17,7 @@ use super::transition::Transition;
 use super::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
 use super::{Effect, Severity, config, rejection};
 use crate::analysis::discovery::Workload;
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 pub(super) use jvm::is_tls_switched;
 pub(super) use storage::Store;
 
@@ -101,7 +101,7 @@ fn restart<'a>(
     let is_restarted = is_replaced && strategy != Strategy::Manual;
     record(&label, if is_restarted { settings } else { deferred(settings) }, ledger);
     if !reasons.is_empty() && (!is_restarted || strategy.is_partial()) {
-        let message = say!(
+        let message = msg!(
             "Some or all of these Pods are not restarted now, so the change takes effect only at their next restart"
         );
         ledger.add(Rank::Routine, &label, Effect::new(Severity::Behind, message).with_changes(reasons.clone()));
@@ -130,7 +130,7 @@ fn record(label: &str, verdicts: Verdicts, ledger: &mut Ledger) {
 fn deferred(mut settings: Verdicts) -> Verdicts {
     for (_, verdict) in &mut settings {
         if let Verdict::Harmful(effect) = verdict {
-            effect.message = say!("When the Pods next restart: {}", effect.message);
+            effect.message = msg!("When the Pods next restart: {}", effect.message);
         }
     }
     settings
@@ -143,13 +143,13 @@ fn with_workaround(rejection: Effect, verdicts: &Verdicts) -> Effect {
         .filter_map(|(_, verdict)| if let Verdict::Harmful(effect) = verdict { Some(effect) } else { None });
     match effects.rev().max_by_key(|effect| effect.severity) {
         Some(worst) if worst.severity > Severity::Refused => Effect {
-            message: say!("Kubernetes will reject this. If you work around the rejection: {}", worst.message),
+            message: msg!("Kubernetes will reject this. If you work around the rejection: {}", worst.message),
             help: worst.help.clone(),
             guide: worst.guide,
             ..rejection
         },
         Some(worst) if worst.severity >= Severity::Restart => {
-            rejection.help(say!("If you work around the rejection: {}", worst.message))
+            rejection.help(msg!("If you work around the rejection: {}", worst.message))
         }
         _ => rejection,
     }
@@ -173,7 +173,7 @@ fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         ["metadata", rest @ ..] => metadata::object_verdict(pair, rest),
         _ if pair.new.is_auxiliary() && context.new.operated.is_none() => auxiliary_change(),
         _ if !matches!(pair.new.kind(), "StatefulSet" | "Deployment" | "DaemonSet") => {
-            unknown(say!("an operator decides what happens to the Pods"))
+            unknown(msg!("an operator decides what happens to the Pods"))
         }
         ["spec", "replicas"] => scaling::resized(context),
         ["spec", "revisionHistoryLimit" | "progressDeadlineSeconds"] => {
@@ -182,7 +182,7 @@ fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         ["spec", "minReadySeconds"] => harmless_if(change.is_raised(), "rollouts only become slower"),
         ["spec", "persistentVolumeClaimRetentionPolicy", _] if change.new == "Delete" => harmful(
             Severity::Behind,
-            say!("From now on, scaling down or deleting this StatefulSet deletes PVCs and their data"),
+            msg!("From now on, scaling down or deleting this StatefulSet deletes PVCs and their data"),
         ),
         ["spec", "persistentVolumeClaimRetentionPolicy", _] => {
             harmless_if(change.old == "Delete", "it protects the data")
@@ -208,15 +208,15 @@ fn strategy(context: &Context<'_>) -> Verdict {
         _ if old == new => Verdict::Harmless("rollouts replace the Pods in the same way"),
         _ if new == Strategy::Manual || new.is_partial() && !old.is_partial() => harmful(
             Severity::Behind,
-            say!("From now on, changes of the Pod template no longer restart all of these Pods"),
+            msg!("From now on, changes of the Pod template no longer restart all of these Pods"),
         ),
         _ if (old == Strategy::Manual || old.is_partial())
             && !pair.old.side.status.is_up_to_date(&context.old.identity) =>
         {
-            unknown(say!("Pods with a pending update restart now"))
+            unknown(msg!("Pods with a pending update restart now"))
         }
         _ if new.unavailable() > old.unavailable().max(1) => {
-            harmful(Severity::Behind, say!("From now on, a rollout stops {} of these Pods at once", new.unavailable()))
+            harmful(Severity::Behind, msg!("From now on, a rollout stops {} of these Pods at once", new.unavailable()))
         }
         _ => harmless_if(
             new.unavailable() > 0 || context.store == storage::Store::None,

@@ -3,12 +3,12 @@
 use serde_json::Value;
 
 use super::{Context, Store};
-use crate::analysis::discovery::Nodes;
+use crate::analysis::discovery::NodeConstraint;
 use crate::analysis::plan::Severity;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::verdict::{Verdict, harmful, harmless_if, unknown};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use crate::values::PersistenceType;
 
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
@@ -30,7 +30,7 @@ pub(super) fn verdict(context: &Context<'_>, path: &[&str], change: &Change<'_>)
 }
 
 fn depends_on_nodes() -> Verdict {
-    unknown(say!(
+    unknown(msg!(
         "a Pod stays Pending if no node satisfies this, and existing volumes stay in their zone or on their node"
     ))
 }
@@ -39,17 +39,17 @@ fn node(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let (old, new) = (context.old, context.new);
     let inventory = &context.pair.old.side.inventory;
     let is_on_node = context.pair.old.components().any(|component| {
-        inventory.keeps_files(component)
+        inventory.needs_persistent_store(component)
             && matches!(inventory.store_of(component), Ok((PersistenceType::Local, Some(_))))
     });
     if is_on_node && old.node.is_some() && old.node != new.node {
         return harmful(
             Severity::Unread,
-            say!("The store stays on the old node, so a Pod that starts on another node has none of its data"),
+            msg!("The store stays on the old node, so a Pod that starts on another node has none of its data"),
         );
     }
     let Some(node) = &new.node else {
-        return if change.is_removal() && !is_on_node && new.nodes == Nodes::Any {
+        return if change.is_removal() && !is_on_node && new.nodes == NodeConstraint::Any {
             Verdict::Harmless("the Pods can run on more nodes")
         } else {
             depends_on_nodes()
@@ -57,8 +57,8 @@ fn node(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     };
     let is_bound_elsewhere = old.node.is_none()
         && (0..old.pods()).any(|ordinal| inventory.node_of(old, ordinal).is_some_and(|bound| bound != node));
-    if is_bound_elsewhere || (new.count() > 1 && new.keeps_apart(new)) {
-        let message = say!(
+    if is_bound_elsewhere || (new.count() > 1 && new.has_anti_affinity(new)) {
+        let message = msg!(
             "The rollout stalls with a Pending Pod: its volume or its anti-affinity keeps it off the node `{}`",
             node
         );
@@ -76,15 +76,15 @@ pub(super) fn on_restart(context: &Context<'_>) -> Option<Verdict> {
     let inventory = &context.pair.new.side.inventory;
     let is_pinned_there = (0..new.pods())
         .any(|ordinal| inventory.node_of(new, ordinal).is_some_and(|node| status.cordoned.contains(node)));
-    let needed = if new.keeps_apart(new) { new.count() } else { 1 };
+    let needed = if new.has_anti_affinity(new) { new.count() } else { 1 };
     if is_pinned_there || status.schedulable < needed {
         return Some(harmful(
             Severity::Stop,
-            say!("The rollout stalls with a Pending Pod: the node that it needs is cordoned"),
+            msg!("The rollout stalls with a Pending Pod: the node that it needs is cordoned"),
         ));
     }
     let runs_there = (0..new.pods())
         .any(|ordinal| status.placement.get(&new.pod_name(ordinal)).is_some_and(|node| status.cordoned.contains(node)));
     (runs_there && context.store != Store::None)
-        .then(|| unknown(say!("a Pod runs on a cordoned node, and stays Pending if its volume is bound to that node")))
+        .then(|| unknown(msg!("a Pod runs on a cordoned node, and stays Pending if its volume is bound to that node")))
 }

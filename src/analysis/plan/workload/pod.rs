@@ -11,7 +11,7 @@ use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::objects::metadata;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Effect, Severity, agent};
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 
 /// The names of the coordinator sidecar. The second is used if a user's container has the first.
 const COORDINATOR: [&str; 2] = ["coordinator", "rmq-coordinator"];
@@ -58,7 +58,7 @@ fn spec(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
         }
         ["hostNetwork"] => harmful(
             Severity::Clients,
-            say!(
+            msg!(
                 "The Pods enter or leave the host network, so different firewall rules and NetworkPolicies apply to them"
             ),
         ),
@@ -67,7 +67,7 @@ fn spec(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
             "the Pods use the cluster DNS",
         ),
         ["priorityClassName" | "runtimeClassName" | "serviceAccountName" | "serviceAccount"] => {
-            unknown(say!("the new Pods are not created unless the named object exists"))
+            unknown(msg!("the new Pods are not created unless the named object exists"))
         }
         _ => UNKNOWN,
     }
@@ -98,12 +98,12 @@ fn coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         .analysis
         .group(context.new, &context.new.pod_name(0))
         .is_none_or(|(_, group)| group.has_failover());
-    if !has_failover && version.is_some_and(|version| !version.replicas_miss_positions()) {
+    if !has_failover && version.is_some_and(|version| !version.replicas_miss_consumer_offsets()) {
         return Verdict::Harmless("this version replicates consumer offsets by itself");
     }
     harmful(
         Severity::Restart,
-        say!(
+        msg!(
             "The coordinator is switched off in whole or in part: failovers take longer, and some faults need manual repair"
         ),
     )
@@ -144,7 +144,7 @@ fn volume(context: &Context<'_>, name: &str, path: &[&str], change: &Change<'_>)
 }
 
 fn unknown_secret() -> Verdict {
-    unknown(say!("the contents of the Secret are not compared"))
+    unknown(msg!("the contents of the Secret are not compared"))
 }
 
 /// Assesses a Secret that `rmq` projects into the file `USER/password`, or into `admin/username` and its password.
@@ -153,13 +153,13 @@ fn credentials(pair: &Pair<'_>, file: &str, path: &[&str]) -> Verdict {
     let (severity, message) = match path {
         ["secret", "name"] if file == "admin/username" => (
             Severity::Stop,
-            say!(
+            msg!(
                 "Components can no longer authenticate if the new Secret has different credentials: brokers keep the existing admin user"
             ),
         ),
         ["secret", "name"] if file.ends_with("/password") => (
             Severity::Behind,
-            say!("The password in the new Secret does not take effect: brokers never change an existing ACL user"),
+            msg!("The password in the new Secret does not take effect: brokers never change an existing ACL user"),
         ),
         // The ACL file, whose checksum is among the annotations, lists the same users.
         [] if file.ends_with("/password") && old != new => return Verdict::Covered,
@@ -180,17 +180,17 @@ pub(super) fn security_context(context: &Context<'_>, path: &[&str], change: &Ch
             let is_official =
                 context.pair.new.components().all(|component| component.image().is_some_and(Image::is_official));
             if !is_official {
-                return unknown(say!("`runAsNonRoot` needs a numeric user, and only the image can provide one now"));
+                return unknown(msg!("`runAsNonRoot` needs a numeric user, and only the image can provide one now"));
             }
             harmful(
                 Severity::Stop,
-                say!(
+                msg!(
                     "The new Pods do not start unless the platform assigns a user, as OpenShift does: `runAsNonRoot` cannot verify the image's named user"
                 ),
             )
         }
         ["runAsUser" | "runAsGroup" | "fsGroup"] => {
-            unknown(say!("existing files keep their owner, so the server may be unable to write them"))
+            unknown(msg!("existing files keep their owner, so the server may be unable to write them"))
         }
         ["allowPrivilegeEscalation"] => Verdict::Harmless("RocketMQ does not depend on it"),
         ["fsGroupChangePolicy"] => {

@@ -12,7 +12,7 @@ use crate::analysis::plan::side::{Side, label};
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 
 pub(super) fn resized(context: &Context<'_>) -> Verdict {
     let (pair, old, new) = (context.pair, context.old, context.new);
@@ -30,10 +30,10 @@ pub(super) fn resized(context: &Context<'_>) -> Verdict {
     match removed.verdict() {
         Some(Verdict::Harmful(effect)) if new.count() == 0 && effect.severity == Severity::Unread => harmful(
             Severity::Stop,
-            say!("These brokers are scaled to zero: they accept and deliver no messages until they return"),
+            msg!("These brokers are scaled to zero: they accept and deliver no messages until they return"),
         ),
         Some(verdict) => verdict,
-        None => Effect::new(Severity::Small, say!("Pods are removed; their clients reconnect to the remaining ones"))
+        None => Effect::new(Severity::Small, msg!("Pods are removed; their clients reconnect to the remaining ones"))
             .with_changes(removed.pods())
             .into(),
     }
@@ -76,21 +76,22 @@ fn pods(workload: &Workload, ordinals: Range<u32>, sign: char, with_claims: bool
 fn grown(sides: &Comparison<'_>, view: &View<'_>, workload: &Workload, ordinals: Range<u32>) -> Verdict {
     let small = |message| {
         let effect = Effect::new(Severity::Small, message).with_changes(pods(workload, ordinals.clone(), '+', true));
-        let needs_nodes = sides.old.status.schedulable == 0 && workload.count() > 1 && workload.keeps_apart(workload);
+        let needs_nodes =
+            sides.old.status.schedulable == 0 && workload.count() > 1 && workload.has_anti_affinity(workload);
         if needs_nodes {
-            effect.help(say!("Pods with required anti-affinity stay Pending unless each gets its own node"))
+            effect.help(msg!("Pods with required anti-affinity stay Pending unless each gets its own node"))
         } else {
             effect
         }
     };
     if workload.operated.is_some() {
-        return unknown(say!("an operator decides what happens to the Pods"));
+        return unknown(msg!("an operator decides what happens to the Pods"));
     }
     let nodes = sides.old.status.schedulable;
-    if nodes > 0 && nodes < workload.count() && workload.keeps_apart(workload) {
+    if nodes > 0 && nodes < workload.count() && workload.has_anti_affinity(workload) {
         return harmful(
             Severity::Stop,
-            say!(
+            msg!(
                 "New Pods stay Pending and block rollouts: their anti-affinity needs {} nodes, and {} are schedulable",
                 workload.count(),
                 nodes
@@ -98,19 +99,19 @@ fn grown(sides: &Comparison<'_>, view: &View<'_>, workload: &Workload, ordinals:
         );
     }
     if view.component(Role::Broker).is_none() {
-        return small(say!("Pods are added")).into();
+        return small(msg!("Pods are added")).into();
     }
     let groups: Option<Vec<_>> =
         ordinals.clone().map(|ordinal| view.side.analysis.group(workload, &workload.pod_name(ordinal))).collect();
     let Some(groups) = groups else {
-        return unknown(say!("the manifests do not show which broker group these Pods belong to"));
+        return unknown(msg!("the manifests do not show which broker group these Pods belong to"));
     };
     let mut seen = BTreeSet::new();
     let existed = |pod: &String| sides.old.analysis.counterpart(workload, pod).is_some();
     if groups.into_iter().filter(|(index, _)| seen.insert(*index)).all(|(_, group)| group.pods.iter().any(existed)) {
-        return small(say!("Broker replicas are added, and replicate from their master")).into();
+        return small(msg!("Broker replicas are added, and replicate from their master")).into();
     }
-    small(say!("A broker group is added. It serves the topics in your values; create any other topics on it yourself"))
+    small(msg!("A broker group is added. It serves the topics in your values; create any other topics on it yourself"))
         .guide("groups.md")
         .into()
 }
@@ -129,7 +130,7 @@ impl RemovedPods<'_> {
         pods(self.workload, self.ordinals.clone(), '-', self.deletes_claims)
     }
 
-    fn effect(&self, severity: Severity, message: Sentence) -> Effect {
+    fn effect(&self, severity: Severity, message: Message) -> Effect {
         Effect::new(severity, message).with_changes(self.pods())
     }
 
@@ -142,13 +143,17 @@ impl RemovedPods<'_> {
             () if self.ordinals.is_empty() => return None,
             () if self.view.component(Role::Broker).is_some() => return Some(self.brokers()),
             () if is_last(Role::NameServer) => {
-                self.effect(Severity::Stop, say!("No name server remains: clients cannot look up any broker"))
+                self.effect(Severity::Stop, msg!("No name server remains: clients cannot look up any broker"))
             }
             () if is_last(Role::Proxy) => self.effect(
                 Severity::Stop,
-                say!("No proxy remains: gRPC clients and other clients of the proxies can no longer send or receive"),
+                msg!("No proxy remains: gRPC clients and other clients of the proxies can no longer send or receive"),
             ),
-            () if self.view.components().any(|component| self.view.side.inventory.keeps_files(component)) => {
+            () if self
+                .view
+                .components()
+                .any(|component| self.view.side.inventory.needs_persistent_store(component)) =>
+            {
                 return Some(self.controllers());
             }
             () => return None,
@@ -158,12 +163,12 @@ impl RemovedPods<'_> {
 
     fn controllers(&self) -> Verdict {
         if self.view.component(Role::Proxy).is_some() {
-            return unknown(say!("these proxies run a broker in the same process"));
+            return unknown(msg!("these proxies run a broker in the same process"));
         }
         // If the list of peers shrinks too, `config` reports the transition.
         let new = self.sides.new;
         let mut components =
-            self.sides.successor(self.workload).into_iter().flat_map(|workload| new.inventory.parts_of(workload));
+            self.sides.successor(self.workload).into_iter().flat_map(|workload| new.inventory.components_of(workload));
         let peers = components.find_map(|component| new.inventory.common_setting(component, "controllerDLegerPeers"));
         let peers =
             peers.and_then(|peers| u32::try_from(peers.split(';').count()).ok()).unwrap_or(self.workload.count());
@@ -171,11 +176,11 @@ impl RemovedPods<'_> {
             return self
                 .effect(
                     Severity::Restart,
-                    say!("Controllers are removed, so the remaining ones tolerate fewer failures"),
+                    msg!("Controllers are removed, so the remaining ones tolerate fewer failures"),
                 )
                 .into();
         }
-        self.effect(Severity::Stop, say!("The controllers lose their quorum, so no master can be elected")).into()
+        self.effect(Severity::Stop, msg!("The controllers lose their quorum, so no master can be elected")).into()
     }
 
     fn brokers(&self) -> Verdict {
@@ -194,7 +199,7 @@ impl RemovedPods<'_> {
                 // Without a successor, all brokers of this workload are removed.
                 None if self.ordinals.start == 0 => (0, false, 0),
                 None => {
-                    return unknown(say!(
+                    return unknown(msg!(
                         "the manifests do not show whether other brokers have the messages of the removed Pods"
                     ));
                 }
@@ -205,38 +210,38 @@ impl RemovedPods<'_> {
             }
         }
         worst.map_or(UNKNOWN, |effect| {
-            let help = say!("Make the group read-only and let consumers catch up first");
+            let help = msg!("Make the group read-only and let consumers catch up first");
             if effect.severity > Severity::Stop { effect.help(help).guide("groups.md") } else { effect }.into()
         })
     }
 
     /// `survivors` brokers remain in the group, of which `quorum` must run.
-    fn consequence(&self, survivors: usize, is_master: bool, quorum: u32) -> (Severity, Sentence) {
+    fn consequence(&self, survivors: usize, is_master: bool, quorum: u32) -> (Severity, Message) {
         match survivors {
             0 if self.deletes_claims => (
                 Severity::Loss,
-                say!("Messages are lost: the retention policy deletes the PVCs together with these brokers"),
+                msg!("Messages are lost: the retention policy deletes the PVCs together with these brokers"),
             ),
             0 if self.workload.loss.is_some() => {
-                (Severity::Loss, say!("Messages are lost: the store of these brokers does not outlive their Pods"))
+                (Severity::Loss, msg!("Messages are lost: the store of these brokers does not outlive their Pods"))
             }
             0 => (
                 Severity::Unread,
-                say!(
+                msg!(
                     "Brokers are removed, and their unconsumed messages stay on their volumes where no consumer can read them"
                 ),
             ),
             _ if is_master => (
                 Severity::Stop,
-                say!("The master is removed, and this mode has no failover: its group stops accepting messages"),
+                msg!("The master is removed, and this mode has no failover: its group stops accepting messages"),
             ),
             _ if u32::try_from(survivors).is_ok_and(|survivors| survivors < quorum) => {
-                (Severity::Stop, say!("Too few brokers remain in the group to acknowledge a message"))
+                (Severity::Stop, msg!("Too few brokers remain in the group to acknowledge a message"))
             }
             _ if self.deletes_claims => {
-                (Severity::Restart, say!("Broker replicas are removed, and the retention policy deletes their PVCs"))
+                (Severity::Restart, msg!("Broker replicas are removed, and the retention policy deletes their PVCs"))
             }
-            _ => (Severity::Restart, say!("Broker replicas are removed; sending pauses if the master is among them")),
+            _ => (Severity::Restart, msg!("Broker replicas are removed; sending pauses if the master is among them")),
         }
     }
 }

@@ -1,12 +1,12 @@
 //! Whether brokers and controllers find their data again after a restart.
 
 use super::Context;
-use crate::analysis::discovery::{ELECTING, entries};
+use crate::analysis::discovery::{ELECTION_KEYS, entries};
 use crate::analysis::plan::comparison::Pair;
 use crate::analysis::plan::verdict::{Verdict, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use crate::values::PersistenceType;
 
 /// What happens to the store of a workload.
@@ -26,7 +26,7 @@ pub(super) fn compare(pair: &Pair<'_>) -> Store {
     let (Some([old_component, new_component]), Some([before, after])) =
         (pair.components(Role::Broker), pair.workloads())
     else {
-        return if pair.old.components().any(|component| old.inventory.keeps_files(component)) {
+        return if pair.old.components().any(|component| old.inventory.needs_persistent_store(component)) {
             Store::Unknown
         } else {
             Store::None
@@ -38,11 +38,11 @@ pub(super) fn compare(pair: &Pair<'_>) -> Store {
     }
     let lost = |message, help| Effect::new(Severity::Loss, message).help(help);
     match (entries(&old.inventory, old.sources, old_component), entries(&new.inventory, new.sources, new_component)) {
-        (Ok(before), Ok(after)) if ELECTING.iter().any(|key| before.is_on(key) != after.is_on(key)) => {
+        (Ok(before), Ok(after)) if ELECTION_KEYS.iter().any(|key| before.is_on(key) != after.is_on(key)) => {
             let message =
-                say!("Messages are lost: brokers in the new replication mode do not read the store of the old one");
+                msg!("Messages are lost: brokers in the new replication mode do not read the store of the old one");
             return Store::Moved(
-                lost(message, say!("Create a new cluster and migrate your applications")).guide("move.md"),
+                lost(message, msg!("Create a new cluster and migrate your applications")).guide("move.md"),
             );
         }
         (Ok(_), Ok(_)) | (Err(_), Err(_)) => {}
@@ -51,15 +51,17 @@ pub(super) fn compare(pair: &Pair<'_>) -> Store {
     }
     let mut store = Store::Unknown;
     for pod in 0..before.pods().min(after.pods()) {
-        let (kept, used) =
-            (old.inventory.kept_folders(old_component, pod), new.inventory.kept_folders(new_component, pod));
+        let (kept, used) = (
+            old.inventory.persistent_directories(old_component, pod),
+            new.inventory.persistent_directories(new_component, pod),
+        );
         if kept.iter().any(|directory| !used.contains(directory)) {
             let message = if after.loss.is_some() && (before.loss.is_none() || used.is_empty()) {
-                say!("Messages are lost: the store is no longer on a persistent volume")
+                msg!("Messages are lost: the store is no longer on a persistent volume")
             } else {
-                say!("Messages are lost: these brokers start with an empty store, and the old one stays where it was")
+                msg!("Messages are lost: these brokers start with an empty store, and the old one stays where it was")
             };
-            return Store::Moved(lost(message, say!("Keep the path and the volume of the store")));
+            return Store::Moved(lost(message, msg!("Keep the path and the volume of the store")));
         }
         if !kept.is_empty() {
             store = Store::Same;
@@ -72,22 +74,22 @@ pub(super) fn compare(pair: &Pair<'_>) -> Store {
 pub(super) fn on_restart(context: &Context<'_>) -> Option<Verdict> {
     let reason = context.old.loss.clone().filter(|_| !matches!(context.store, Store::Moved(_)))?;
     let (view, inventory) = (&context.pair.old, &context.pair.old.side.inventory);
-    let component = view.components().find(|component| inventory.keeps_files(component))?;
+    let component = view.components().find(|component| inventory.needs_persistent_store(component))?;
     let is_broker = !matches!(component.role, Role::Controller | Role::NameServer);
     let effect = match inventory.store_of(component) {
         Err(_) => return Some(unknown(reason)),
         Ok((PersistenceType::HostPath, _)) => Effect::new(
             Severity::Unread,
-            say!("A Pod that restarts on another node leaves its data behind: the store is a hostPath volume"),
+            msg!("A Pod that restarts on another node leaves its data behind: the store is a hostPath volume"),
         )
-        .help(say!("Pin each Pod to the node that it runs on now")),
+        .help(msg!("Pin each Pod to the node that it runs on now")),
         Ok(_) if is_broker => Effect::new(
             Severity::Loss,
-            say!("Messages are lost: these brokers restart, and their store is not on a persistent volume"),
+            msg!("Messages are lost: these brokers restart, and their store is not on a persistent volume"),
         ),
         Ok(_) => Effect::new(
             Severity::Stop,
-            say!(
+            msg!(
                 "Controllers can lose their metadata and then refuse every broker: their store is not on a persistent volume"
             ),
         ),

@@ -2,7 +2,7 @@
 
 use crate::clients::coredns::Strategy;
 use crate::clients::coredns::distribution::Distribution;
-use crate::clients::coredns::remarks::AFTERWARDS;
+use crate::clients::coredns::remarks::POST_CHANGE_NOTES;
 use crate::diagnostic::Diagnostics;
 use clap::{ArgMatches, Command};
 
@@ -26,7 +26,7 @@ fn define(command: Command) -> Command {
     let distribution = "Your Kubernetes distribution";
     let node_local = "Add what NodeLocal DNSCache needs, if your nodes run it";
     let strategy = "How to add the names: a hosts block, a zone of their own, or rewrite rules. Default: dns.strategy, or what suits the distribution";
-    let distributions: Vec<&str> = Distribution::words().collect();
+    let distributions: Vec<&str> = Distribution::names().collect();
     inputs::define(command).args([
         flags::choice("distribution", "DISTRIBUTION", &distributions, distribution).required(true),
         flags::switch("nodelocaldns", node_local),
@@ -44,6 +44,6 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let printed = session.check(printed)?;
     session.hint(&printed.beside);
     io::write_stdout(&printed.text)?;
-    session.hint_on_terminal(&language::lines(AFTERWARDS));
+    session.hint_on_terminal(&language::lines(POST_CHANGE_NOTES));
     Ok(())
 }

@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use crate::clients::coredns::Strategy;
-use crate::clients::coredns::merge::Job;
-use crate::clients::coredns::remarks::AFTERWARDS;
+use crate::clients::coredns::merge::MergeAction;
+use crate::clients::coredns::remarks::POST_CHANGE_NOTES;
 use crate::cluster::RequestedRelease;
-use crate::diagnostic::{Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostics, Message, msg};
 use crate::output::diff;
 use crate::pipeline;
 use clap::{Arg, ArgMatches, Command};
@@ -48,13 +48,13 @@ fn define(command: Command) -> Command {
     ])
 }
 
-fn validate(matches: &ArgMatches) -> Option<Sentence> {
+fn validate(matches: &ArgMatches) -> Option<Message> {
     let Some((_, file)) = positionals(matches) else {
-        return Some(say!("a FILE is missing: name a Corefile, or - for stdin"));
+        return Some(msg!("a FILE is missing: name a Corefile, or - for stdin"));
     };
     let mut values = matches.get_many::<PathBuf>("values").into_iter().flatten();
     let both = inputs::is_stdin(&file) && values.any(|path| inputs::is_stdin(path));
-    both.then(|| say!("stdin can be read only once: give the values or the Corefile by a file"))
+    both.then(|| msg!("stdin can be read only once: give the values or the Corefile by a file"))
 }
 
 /// Returns the positional arguments NAME and FILE. A single argument is the file.
@@ -75,9 +75,9 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let (file, corefile, encoding) = inputs::read_for_editing(&path)?;
     let source = session.sources.add(file.clone(), corefile);
     let job = match (matches.get_flag("remove"), matches.get_flag("nodelocaldns")) {
-        (true, _) => Some(Job::Remove),
-        (false, true) => Some(Job::AskCoreDns),
-        (false, false) => text(matches, "strategy").and_then(Strategy::parse).map(Job::Put),
+        (true, _) => Some(MergeAction::Remove),
+        (false, true) => Some(MergeAction::AskCoreDns),
+        (false, false) => text(matches, "strategy").and_then(Strategy::parse).map(MergeAction::Put),
     };
     let port = matches.get_one::<u16>("port").copied();
     let cluster = pipeline::access(&session.sources, &session.inputs, &release);
@@ -85,11 +85,11 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let merged = session.check(inputs::with_pasted_hint(session, source, merged))?;
     if matches.get_flag("diff") {
         let (before, after) = &merged.compared;
-        return io::write_stdout_as(encoding.of_lines(), [diff::unified(&file, before, after).as_str()]);
+        return io::write_stdout_as(encoding.for_embedded_lines(), [diff::unified(&file, before, after).as_str()]);
     }
     io::write_stdout_as(encoding, [merged.text.as_str()])?;
-    if job != Some(Job::Remove) {
-        session.hint_on_terminal(&language::lines(AFTERWARDS));
+    if job != Some(MergeAction::Remove) {
+        session.hint_on_terminal(&language::lines(POST_CHANGE_NOTES));
     }
     Ok(())
 }

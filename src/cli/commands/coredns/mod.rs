@@ -24,5 +24,5 @@ Examples:
 };
 
 fn strategy(help: &'static str) -> Arg {
-    flags::choice("strategy", "STRATEGY", Strategy::WORDS, help)
+    flags::choice("strategy", "STRATEGY", Strategy::NAMES, help)
 }

@@ -5,7 +5,7 @@ use clap::{ArgMatches, Command, value_parser};
 use super::super::{Subcommand, flags, inputs};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
-use crate::clients::coredns::remarks::AFTERWARDS;
+use crate::clients::coredns::remarks::POST_CHANGE_NOTES;
 use crate::clients::coredns::{PORT, Strategy};
 use crate::diagnostic::Diagnostics;
 use crate::pipeline;
@@ -54,6 +54,6 @@ fn print(matches: &ArgMatches, session: &mut Session, strategy: Strategy, port: 
     let cluster = inputs::access(matches, session)?;
     let lines = cluster.and_then(|cluster| pipeline::coredns(&cluster, Some(strategy), port, io::language()));
     io::write_stdout(&session.check(lines)?)?;
-    session.hint_on_terminal(&language::lines(AFTERWARDS));
+    session.hint_on_terminal(&language::lines(POST_CHANGE_NOTES));
     Ok(())
 }

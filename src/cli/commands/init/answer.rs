@@ -1,8 +1,8 @@
 //! Validates the answers for `rmq init`, whether they come from flags or from prompts.
 
 use crate::diagnostic::redact::MASK;
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
-use crate::values::schema::format::{ABSOLUTE_PATH, ADDRESS, Format, NAME, REGISTRY, Refusal};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
+use crate::values::schema::format::{ABSOLUTE_PATH, ADDRESS, Format, FormatError, NAME, REGISTRY};
 use crate::values::{Mode, Storage, default_at};
 use crate::yaml::Value;
 
@@ -10,7 +10,7 @@ const DEFAULT_LOCAL_PATH: &str = "/var/lib/rocketmq";
 
 /// Why an answer is rejected.
 pub(in crate::cli::commands) struct InvalidAnswer {
-    pub(super) message: Sentence,
+    pub(super) message: Message,
     pub(super) help: &'static str,
 }
 
@@ -31,7 +31,7 @@ pub(super) fn mode(answer: &str) -> Result<Mode, InvalidAnswer> {
     match answer.to_ascii_lowercase().as_str() {
         "" | "no" | "n" => Ok(Mode::Controller),
         "yes" | "y" => Ok(Mode::Standalone),
-        _ => reject(say!("expected no or yes, found `{}`", answer), "type one of the two words"),
+        _ => reject(msg!("expected no or yes, found `{}`", answer), "type one of the two words"),
     }
 }
 
@@ -60,23 +60,23 @@ pub(super) fn check_node_count(nodes: &[(String, String)], mode: Mode) -> Result
     if actual == 0 || actual >= expected {
         return Ok(());
     }
-    reject(say!("expected {} nodes, one for each broker, found {}", expected, actual), "name the others too")
+    reject(msg!("expected {} nodes, one for each broker, found {}", expected, actual), "name the others too")
 }
 
 /// Returns the error for local storage without nodes.
 pub(super) fn no_nodes(mode: Mode) -> Diagnostics {
-    let message = say!("local storage needs {} nodes, one for each broker", brokers(mode));
+    let message = msg!("local storage needs {} nodes, one for each broker", brokers(mode));
     Diagnostic::error(code::INVALID_VALUE, message).help("name each with `--node NAME=ADDRESS`").into()
 }
 
 /// Parses `NAME=ADDRESS`, and rejects a name that is already in `known`.
 pub(super) fn node(answer: &str, known: &[(String, String)]) -> Result<(String, String), InvalidAnswer> {
     let Some((node, address)) = answer.split_once('=') else {
-        return reject(say!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
+        return reject(msg!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
     };
     let (node, address) = (parse_format(node.trim(), &NAME)?, parse_format(address.trim(), &ADDRESS)?);
     if known.iter().any(|(other, _)| *other == node) {
-        return reject(say!("the node `{}` is given twice", node), "give each node once");
+        return reject(msg!("the node `{}` is given twice", node), "give each node once");
     }
     Ok((node, address))
 }
@@ -107,24 +107,24 @@ pub(super) fn is_local(answer: &str) -> Result<bool, InvalidAnswer> {
     match answer {
         "claim" => Ok(false),
         "local" => Ok(true),
-        _ => reject(say!("expected claim or local, found `{}`", answer), "type one of the two words"),
+        _ => reject(msg!("expected claim or local, found `{}`", answer), "type one of the two words"),
     }
 }
 
 fn parse_format(answer: &str, format: &Format) -> Result<String, InvalidAnswer> {
     match (format.check)(answer) {
         Ok(()) => Ok(answer.to_owned()),
-        Err(Refusal::Plain) => reject(mismatch(answer, format), format.help),
-        Err(Refusal::Because(help)) => reject(mismatch(answer, format), help),
+        Err(FormatError::Plain) => reject(mismatch(answer, format), format.help),
+        Err(FormatError::Because(help)) => reject(mismatch(answer, format), help),
     }
 }
 
-fn mismatch(answer: &str, format: &Format) -> Sentence {
+fn mismatch(answer: &str, format: &Format) -> Message {
     // The text before an `@` may be a password.
     let masked = answer.rsplit_once('@').map_or(answer.to_owned(), |(_, host)| format!("{MASK}@{host}"));
-    say!("expected {}, found `{}`", format.expected, masked)
+    msg!("expected {}, found `{}`", format.expected, masked)
 }
 
-fn reject<T>(message: Sentence, help: &'static str) -> Result<T, InvalidAnswer> {
+fn reject<T>(message: Message, help: &'static str) -> Result<T, InvalidAnswer> {
     Err(InvalidAnswer { message, help })
 }

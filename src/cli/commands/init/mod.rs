@@ -6,10 +6,10 @@ mod prompt;
 use std::path::PathBuf;
 
 use crate::cluster::RequestedRelease;
-use crate::diagnostic::{Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostics, Message, msg};
 use crate::i18n::Language;
 use crate::pipeline;
-use crate::render::shell_word;
+use crate::render::shell_quote;
 use crate::values::{self, Exposure, Input, Mode, Starter, Storage};
 use clap::{Arg, ArgMatches, Command};
 
@@ -46,23 +46,23 @@ fn define(command: Command) -> Command {
     command.arg(paths::written(file)).args([
         option("name", "NAME", "Name of the cluster").default_value("rocketmq"),
         option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
-        choice("mode", "MODE", Mode::WORDS, mode),
+        choice("mode", "MODE", Mode::NAMES, mode),
         repeated("node", "NAME=ADDRESS", node),
         option("registry", "REGISTRY", "Registry that all images are pulled from, e.g. registry.example:5000"),
         choice("storage", "TYPE", &["claim", "local"], storage),
         option("storage-class", "CLASS", "Storage class of the claims"),
         option("path", "PATH", "Folder on the nodes, with --storage local, e.g. /data/rocketmq"),
         option("schema", "FILE|URL", "JSON Schema for editors, as `rmq schema` prints it"),
-        choice("lang", "LANGUAGE", Language::WORDS, language),
+        choice("lang", "LANGUAGE", Language::NAMES, language),
         switch("force", "Overwrite the file if it exists").requires("file"),
     ])
 }
 
-fn validate(matches: &ArgMatches) -> Option<Sentence> {
+fn validate(matches: &ArgMatches) -> Option<Message> {
     match (text(matches, "storage"), text(matches, "storage-class"), text(matches, "path")) {
-        (_, Some(_), Some(_)) => Some(say!("`--storage-class` belongs to claims, `--path` to local storage")),
-        (Some("local"), Some(_), _) => Some(say!("`--storage-class` has no effect on `--storage local`")),
-        (Some("claim"), _, Some(_)) => Some(say!("`--path` has no effect on `--storage claim`")),
+        (_, Some(_), Some(_)) => Some(msg!("`--storage-class` belongs to claims, `--path` to local storage")),
+        (Some("local"), Some(_), _) => Some(msg!("`--storage-class` has no effect on `--storage local`")),
+        (Some("claim"), _, Some(_)) => Some(msg!("`--path` has no effect on `--storage claim`")),
         _ => None,
     }
 }
@@ -81,7 +81,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let Some(path) = file else { return io::write_stdout(&text) };
     if is_forced { io::overwrite_file(path, &text) } else { io::write_new_file(path, &text) }?;
     let next = format!("{} {}", session.caller.program, starter.render());
-    session.hint_message_on_terminal(&say!("{} is written; next: {}", path.display(), next));
+    session.hint_message_on_terminal(&msg!("{} is written; next: {}", path.display(), next));
     Ok(())
 }
 
@@ -136,7 +136,7 @@ fn starter(
     let external = if nodes.is_empty() { Exposure::Inside } else { Exposure::NodePort };
     let schema = text(matches, "schema").map(str::to_owned);
     let language = text(matches, "lang").and_then(Language::parse).unwrap_or_else(io::language);
-    let file = output_file(matches).map_or("values.yaml".to_owned(), |path| shell_word(&path.display().to_string()));
+    let file = output_file(matches).map_or("values.yaml".to_owned(), |path| shell_quote(&path.display().to_string()));
     Ok(Starter { language, name, namespace, file, mode, nodes, registry, storage, external, schema })
 }
 

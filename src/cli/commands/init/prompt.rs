@@ -1,6 +1,6 @@
 //! The interactive prompts of `rmq init`. An invalid answer is explained, and the prompt is repeated.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::values::{Mode, Storage};
 
 use super::answer::{self, InvalidAnswer};
@@ -9,13 +9,13 @@ use crate::cli::{io, language};
 /// The user's terminal, or a script of answers in tests.
 pub(super) trait Dialogue {
     /// Translates a message; `None` keeps the English text.
-    fn translate(&self, message: &Sentence) -> Option<String>;
+    fn translate(&self, message: &Message) -> Option<String>;
     fn print(&mut self, text: &str);
     /// Reads one trimmed line; `None` at the end of the input.
     fn read_line(&mut self) -> Result<Option<String>, Diagnostics>;
 
     /// Prints a translated message between two pieces of layout, which are not translated.
-    fn print_message(&mut self, before: &str, message: &Sentence, after: &str) {
+    fn print_message(&mut self, before: &str, message: &Message, after: &str) {
         let text = self.translate(message).unwrap_or_else(|| message.to_string());
         self.print(&[before, &text, after].concat());
     }
@@ -25,7 +25,7 @@ pub(super) trait Dialogue {
 pub(super) struct Terminal;
 
 impl Dialogue for Terminal {
-    fn translate(&self, message: &Sentence) -> Option<String> {
+    fn translate(&self, message: &Message) -> Option<String> {
         language::try_message(message)
     }
 
@@ -40,18 +40,18 @@ impl Dialogue for Terminal {
 
 /// Asks whether message loss is acceptable, which decides the mode.
 pub(super) fn mode(dialogue: &mut dyn Dialogue) -> Result<Mode, Diagnostics> {
-    let no = say!("three brokers hold each message, and another one takes over within seconds");
-    let yes = say!("one broker holds it: cheaper, but its messages wait while it is down");
-    dialogue.print_message("\n", &say!("May a message be lost when one machine dies?"), "\n");
+    let no = msg!("three brokers hold each message, and another one takes over within seconds");
+    let yes = msg!("one broker holds it: cheaper, but its messages wait while it is down");
+    dialogue.print_message("\n", &msg!("May a message be lost when one machine dies?"), "\n");
     dialogue.print_message("  no   ", &no, "\n");
     dialogue.print_message("  yes  ", &yes, "\n");
-    ask(dialogue, "", &say!("no or yes [no]:"), answer::mode)
+    ask(dialogue, "", &msg!("no or yes [no]:"), answer::mode)
 }
 
 /// Asks for the nodes, one per line, until the user enters an empty line.
 pub(super) fn nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
-    let question = say!("Will clients outside of the Kubernetes cluster connect? If not, press Enter.");
-    let instruction = say!(
+    let question = msg!("Will clients outside of the Kubernetes cluster connect? If not, press Enter.");
+    let instruction = msg!(
         "If so, name a node for each of the {} brokers, and the address at which clients reach it: NAME=ADDRESS.",
         answer::brokers(mode)
     );
@@ -59,7 +59,7 @@ pub(super) fn nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(Stri
     dialogue.print_message("", &instruction, "\n");
     let mut nodes = Vec::new();
     loop {
-        let next = ask(dialogue, "", &say!("node {}:", nodes.len() + 1), |line| match line {
+        let next = ask(dialogue, "", &msg!("node {}:", nodes.len() + 1), |line| match line {
             "" => answer::check_node_count(&nodes, mode).map(|()| None),
             line => answer::node(line, &nodes).map(Some),
         })?;
@@ -71,25 +71,25 @@ pub(super) fn nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(Stri
 }
 
 pub(super) fn registry(dialogue: &mut dyn Dialogue) -> Result<String, Diagnostics> {
-    ask(dialogue, "\n", &say!("Registry that every image is pulled from, empty for Docker Hub:"), answer::registry)
+    ask(dialogue, "\n", &msg!("Registry that every image is pulled from, empty for Docker Hub:"), answer::registry)
 }
 
 /// Asks for the storage. Local storage is offered only if the user has named nodes.
 pub(super) fn storage(dialogue: &mut dyn Dialogue, has_nodes: bool) -> Result<Storage, Diagnostics> {
     let prompt =
-        say!("Storage, `claim` (a storage class makes the volumes) or `local` (folders of the nodes) [local]:");
+        msg!("Storage, `claim` (a storage class makes the volumes) or `local` (folders of the nodes) [local]:");
     let is_local = |line: &str| answer::is_local(if line.is_empty() { "local" } else { line });
     if has_nodes && ask(dialogue, "\n", &prompt, is_local)? {
-        return ask(dialogue, "", &say!("Folder on every node [/var/lib/rocketmq]:"), answer::path);
+        return ask(dialogue, "", &msg!("Folder on every node [/var/lib/rocketmq]:"), answer::path);
     }
-    ask(dialogue, "\n", &say!("Storage class, empty for the default of the cluster:"), answer::storage_class)
+    ask(dialogue, "\n", &msg!("Storage class, empty for the default of the cluster:"), answer::storage_class)
 }
 
 /// Prompts until `parse` accepts an answer. `before` is printed before each prompt.
 fn ask<T>(
     dialogue: &mut dyn Dialogue,
     before: &str,
-    prompt: &Sentence,
+    prompt: &Message,
     parse: impl Fn(&str) -> Result<T, InvalidAnswer>,
 ) -> Result<T, Diagnostics> {
     // A Chinese prompt ends in a full-width colon, which needs no space after it.
@@ -104,7 +104,7 @@ fn ask<T>(
             Ok(value) => return Ok(value),
             Err(InvalidAnswer { message, help }) => {
                 dialogue.print_message("  ", &message, "");
-                dialogue.print_message("", &say!("; {}", help), "\n");
+                dialogue.print_message("", &msg!("; {}", help), "\n");
             }
         }
     }

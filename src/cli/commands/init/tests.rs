@@ -11,7 +11,7 @@ struct Script {
 }
 
 impl Dialogue for Script {
-    fn translate(&self, _: &Sentence) -> Option<String> {
+    fn translate(&self, _: &Message) -> Option<String> {
         None
     }
 

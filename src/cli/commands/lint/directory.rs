@@ -9,16 +9,16 @@ use crate::analysis::lint::{self, Relevance};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::diagnostic::source::{SourceId, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, say};
-use crate::k8s::documents::{self, Pasted};
-use crate::pipeline::Linted;
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
+use crate::k8s::documents::{self, CleanedText};
+use crate::pipeline::LintReport;
 
 /// Path fragments that suggest RocketMQ, for files whose content cannot be read.
 const ROCKETMQ_PATH_HINTS: [&str; 7] =
     ["mq", "broker", "namesrv", "nameserver", "controller.conf", "values", "plain_acl"];
 
 /// Lints the files under a directory.
-pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) -> Result<Vec<Linted>, Diagnostics> {
+pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) -> Result<Vec<LintReport>, Diagnostics> {
     let tree = io::search(root)?;
     let charts = tree.files.iter().chain(&tree.linked_files).filter(|path| is_third_party_chart(path));
     let charts = charts.filter_map(|path| path.parent()).collect();
@@ -34,9 +34,9 @@ pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) ->
         reader.read(&mut session.sources, path);
     }
     for (path, reason) in &tree.failed_links {
-        let message = say!("the symbolic link `{}` is not checked: {}", path.display(), reason);
+        let message = msg!("the symbolic link `{}` is not checked: {}", path.display(), reason);
         let error = Diagnostic::error(code::FILE_NOT_CHECKED, message);
-        reader.unreadable(path, &error.help(say!("repair the link, or name its target on the command line")).into());
+        reader.unreadable(path, &error.help(msg!("repair the link, or name its target on the command line")).into());
     }
     let Reader { files, findings, .. } = reader;
     for (reason, paths) in [
@@ -50,13 +50,13 @@ pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) ->
         }
     }
     if files.is_empty() && findings.is_empty() {
-        let message = say!("nothing below `{}` describes RocketMQ", root.display());
+        let message = msg!("nothing below `{}` describes RocketMQ", root.display());
         let help = "name a folder with manifests, values or config files; of a chart, lint what it renders: `helm template . | rmq lint -`";
         session.details(&skipped.lines(io::language()));
         return Err(Diagnostic::error(code::NOTHING_TO_LINT, message).help(help).into());
     }
     let mut linted = lint_together(&session.sources, &files);
-    linted.push(Linted { findings, ..Linted::default() });
+    linted.push(LintReport { findings, ..LintReport::default() });
     Ok(linted)
 }
 
@@ -97,8 +97,8 @@ impl Reader<'_> {
         // For a file that is not UTF-8, its ASCII characters decide whether it is relevant.
         let ascii = std::str::from_utf8(&bytes).is_err() || bytes.contains(&0);
         let ascii = ascii.then(|| String::from_utf8_lossy(&documents::searchable(&bytes)).replace('\u{fffd}', "?"));
-        let pasted = match lint::text_of(&name, bytes) {
-            Ok(text) => Pasted::new(text),
+        let pasted = match lint::decode_file(&name, bytes) {
+            Ok(text) => CleanedText::new(text),
             Err(error) if lint::relevance(&name, &ascii.unwrap_or_default()) == Relevance::RocketMq => {
                 self.findings.extend(error);
                 return self.skipped.add(Reason::Unreadable, name);
@@ -114,7 +114,7 @@ impl Reader<'_> {
                 self.skipped.add(Reason::DuplicateLink, name);
             }
             Relevance::RocketMq | Relevance::Context => {
-                let is_template = lint::Left::of(&pasted.text, None).is_some();
+                let is_template = lint::SkippedFile::classify(&pasted.text, None).is_some();
                 let (file, notices) = pasted.add(sources, name);
                 // Conditional branches in a Helm template repeat keys, so drop the notices for templates.
                 self.findings.extend(if is_template { Diagnostics::new() } else { notices });
@@ -140,7 +140,7 @@ impl Reader<'_> {
     fn unreadable(&mut self, path: &Path, errors: &Diagnostics) {
         let is_too_large = errors.iter().any(|error| error.code == code::INPUT_TOO_LARGE);
         let is_relevant = self.path_suggests_rocketmq(path)
-            || is_too_large && io::read_start(path).is_some_and(|start| !documents::is_foreign(&start));
+            || is_too_large && io::read_start(path).is_some_and(|start| !documents::is_unrelated(&start));
         let severity = if is_relevant { Severity::Error } else { Severity::Warning };
         self.findings.extend(errors.iter().map(|error| Diagnostic { severity, ..error.clone() }).collect());
         self.skipped.add(Reason::Unreadable, path.display().to_string());

@@ -6,10 +6,10 @@ mod summary;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::lint::{self, Left};
+use crate::analysis::lint::{self, SkippedFile};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, say};
-use crate::pipeline::{self, Linted};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
+use crate::pipeline::{self, LintReport};
 use crate::values::Input;
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
@@ -43,7 +43,7 @@ fn define(command: Command) -> Command {
         .required_unless_present("values")
         .help("Files and folders to check, or - for stdin: values, manifests of any chart, config files of RocketMQ");
     let deny = "Exit with 1 if anything of this severity or above is found";
-    let deny = flags::choice("deny", "SEVERITY", Severity::WORDS, deny).default_value(Severity::Error.word());
+    let deny = flags::choice("deny", "SEVERITY", Severity::NAMES, deny).default_value(Severity::Error.as_str());
     // Accept `-f`, because the other commands take their files that way.
     let values = paths::read(flags::repeated("values", "FILE", "Checks this file too")).short('f').hide(true);
     let ignore =
@@ -53,14 +53,14 @@ fn define(command: Command) -> Command {
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let (mut named, mut results, mut skipped) = (Vec::new(), Vec::new(), Skipped::default());
-    let mut all = Linted::default();
+    let mut all = LintReport::default();
     for path in ["file", "values"].into_iter().filter_map(|name| matches.get_many::<PathBuf>(name)).flatten() {
         if !inputs::is_stdin(path) && io::is_directory(path) {
             results.extend(directory::lint(session, path, &mut skipped)?);
         } else {
             let (file, notices) = inputs::read_stream(session, path)?;
             named.push(file);
-            if Left::of(session.sources.text(file), None).is_none() {
+            if SkippedFile::classify(session.sources.text(file), None).is_none() {
                 all.findings.extend(notices);
             }
         }
@@ -96,7 +96,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 
 /// Lints files together. If two files define the same workload, as overlays do, each directory is linted separately.
 /// If the two files are in the same directory, each file there is linted separately.
-fn lint_together(sources: &Sources, files: &[SourceId]) -> Vec<Linted> {
+fn lint_together(sources: &Sources, files: &[SourceId]) -> Vec<LintReport> {
     let mut directories: BTreeMap<Option<&Path>, Vec<SourceId>> = BTreeMap::new();
     for file in files {
         let directory = sources.get(*file).and_then(|source| Path::new(&source.name).parent());
@@ -104,26 +104,31 @@ fn lint_together(sources: &Sources, files: &[SourceId]) -> Vec<Linted> {
     }
     let lint_directory = |files: &Vec<SourceId>| {
         let each = || files.iter().map(|file| pipeline::lint(sources, &[*file])).collect();
-        pipeline::lint_unless_twins(sources, files).map_or_else(each, |linted| vec![linted])
+        pipeline::lint_unless_duplicates(sources, files).map_or_else(each, |linted| vec![linted])
     };
-    let combined = (directories.len() > 1).then(|| pipeline::lint_unless_twins(sources, files)).flatten();
+    let combined = (directories.len() > 1).then(|| pipeline::lint_unless_duplicates(sources, files)).flatten();
     combined.map_or_else(|| directories.values().flat_map(lint_directory).collect(), |combined| vec![combined])
 }
 
 /// Returns the sorted findings that are not suppressed, and the number of suppressed findings.
-fn filter_findings(matches: &ArgMatches, sources: &Sources, all: &Linted, named: &[SourceId]) -> (Diagnostics, usize) {
+fn filter_findings(
+    matches: &ArgMatches,
+    sources: &Sources,
+    all: &LintReport,
+    named: &[SourceId],
+) -> (Diagnostics, usize) {
     let named: BTreeSet<&SourceId> = named.iter().collect();
     let mut reported = all.findings.clone();
     for (file, skip) in &all.left {
         let at = Location { source: *file, span: Span::new(0, 0) };
-        if !named.contains(file) && *skip == Left::ChartValues && lint::is_ambiguous(sources.text(*file)) {
+        if !named.contains(file) && *skip == SkippedFile::ChartValues && lint::is_ambiguous(sources.text(*file)) {
             let message =
-                say!("this file is not checked: it has several unknown keys, like the values of another chart");
-            let help = say!("if these are values of `rmq`, `rmq render -f FILE` lists the unknown keys");
+                msg!("this file is not checked: it has several unknown keys, like the values of another chart");
+            let help = msg!("if these are values of `rmq`, `rmq render -f FILE` lists the unknown keys");
             reported.push(Diagnostic::warning(code::FILE_NOT_CHECKED, message).at(at).help(help));
         }
     }
-    let mut kept = lint::known(sources, &sources.ids().collect::<Vec<_>>(), &reported);
+    let mut kept = lint::apply_ignores(sources, &sources.ids().collect::<Vec<_>>(), &reported);
     let lists = texts(matches, "ignore");
     let words = lists.iter().flat_map(|list| list.split(|ch: char| ch.is_whitespace() || ",;，".contains(ch)));
     for word in words.filter(|word| !word.is_empty()) {
@@ -136,11 +141,11 @@ fn filter_findings(matches: &ArgMatches, sources: &Sources, all: &Linted, named:
         |findings: &Diagnostics| findings.iter().filter(|finding| finding.code != code::IGNORE_WITHOUT_EFFECT).count();
     let ignored = count(&reported) - count(&kept);
     let templates: Vec<SourceId> =
-        all.left.iter().filter(|(_, skip)| *skip == Left::Template).map(|(file, _)| *file).collect();
-    let mut kept = pipeline::in_charts(sources, &kept, &templates);
+        all.left.iter().filter(|(_, skip)| *skip == SkippedFile::Template).map(|(file, _)| *file).collect();
+    let mut kept = pipeline::add_chart_origins(sources, &kept, &templates);
     // A file that was given explicitly but cannot be checked is an error.
     for (file, skip) in all.left.iter().filter(|(file, _)| named.contains(file)) {
-        kept.push(skip.refuse(sources, Location { source: *file, span: Span::new(0, 0) }));
+        kept.push(skip.to_error(sources, Location { source: *file, span: Span::new(0, 0) }));
     }
     // In a file of pasted terminal output, syntax errors are only symptoms, so drop them.
     let is_cause = |finding: &&Diagnostic| finding.code == code::PASTED_TEXT && finding.severity == Severity::Error;
@@ -152,14 +157,14 @@ fn filter_findings(matches: &ArgMatches, sources: &Sources, all: &Linted, named:
     (kept, ignored)
 }
 
-fn summary(all: &Linted, skipped: &Skipped, counts: &Counts<'_>) -> Vec<String> {
+fn summary(all: &LintReport, skipped: &Skipped, counts: &Counts<'_>) -> Vec<String> {
     let mut seen = BTreeSet::new();
     let unchecked = all.unseen_said.iter().filter(|object| seen.insert(object.as_str()));
     let mut lines: Vec<String> =
-        unchecked.map(|object| language::message(&say!("Config keys are not checked in {}.", object))).collect();
+        unchecked.map(|object| language::message(&msg!("Config keys are not checked in {}.", object))).collect();
     lines.extend(skipped.lines(io::language()));
     lines.push(if all.seen == 0 && counts.findings.is_empty() {
-        language::message(&say!("No RocketMQ found in these files, so nothing was checked."))
+        language::message(&msg!("No RocketMQ found in these files, so nothing was checked."))
     } else {
         counts.line(io::language())
     });

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::lint::Left;
+use crate::analysis::lint::SkippedFile;
 use crate::diagnostic::{Diagnostics, Severity};
-use crate::i18n::{Language, Said};
+use crate::i18n::{Language, Localized};
 use crate::output::grouped;
 
 /// The maximum number of paths that are listed for one reason.
@@ -29,43 +29,45 @@ pub(super) enum Reason {
     OtherExtension,
 }
 
-impl From<Left> for Reason {
-    fn from(skip: Left) -> Self {
+impl From<SkippedFile> for Reason {
+    fn from(skip: SkippedFile) -> Self {
         match skip {
-            Left::Template => Self::Template,
-            Left::ChartValues => Self::ChartValues,
-            Left::Compose => Self::Compose,
-            Left::Kustomization => Self::Kustomization,
-            Left::Settings => Self::Unrelated,
+            SkippedFile::Template => Self::Template,
+            SkippedFile::ChartValues => Self::ChartValues,
+            SkippedFile::Compose => Self::Compose,
+            SkippedFile::Kustomization => Self::Kustomization,
+            SkippedFile::Settings => Self::Unrelated,
         }
     }
 }
 
 impl Reason {
-    fn text(self) -> Said {
+    fn text(self) -> Localized {
         match self {
-            Self::Unreadable => Said("cannot be read", "无法读取"),
-            Self::InvalidYaml => Said("invalid YAML that does not mention RocketMQ", "YAML 无效，且未提及 RocketMQ"),
-            Self::NotText => Said("not UTF-8, and does not mention RocketMQ", "不是 UTF-8，且未提及 RocketMQ"),
-            Self::Template => Said(
+            Self::Unreadable => Localized("cannot be read", "无法读取"),
+            Self::InvalidYaml => {
+                Localized("invalid YAML that does not mention RocketMQ", "YAML 无效，且未提及 RocketMQ")
+            }
+            Self::NotText => Localized("not UTF-8, and does not mention RocketMQ", "不是 UTF-8，且未提及 RocketMQ"),
+            Self::Template => Localized(
                 "Helm template; run `helm template CHART | rmq lint -`",
                 "Helm 模板；请运行 `helm template CHART | rmq lint -`",
             ),
-            Self::Kustomization => Said(
+            Self::Kustomization => Localized(
                 "kustomization; run `kubectl kustomize DIR | rmq lint -`",
                 "kustomization；请运行 `kubectl kustomize DIR | rmq lint -`",
             ),
-            Self::ChartValues => Said("values of another chart or tool", "其他 Chart 或工具的配置"),
-            Self::Compose => Said("Docker Compose file", "Docker Compose 文件"),
-            Self::NestedLink => Said("linked directory inside a linked directory", "链接目录中的链接目录"),
-            Self::SpecialFile => Said("not a regular file", "不是普通文件"),
-            Self::Empty => Said("empty", "空文件"),
-            Self::DuplicateLink => Said("link to a file that is already checked", "链接指向已检查的文件"),
+            Self::ChartValues => Localized("values of another chart or tool", "其他 Chart 或工具的配置"),
+            Self::Compose => Localized("Docker Compose file", "Docker Compose 文件"),
+            Self::NestedLink => Localized("linked directory inside a linked directory", "链接目录中的链接目录"),
+            Self::SpecialFile => Localized("not a regular file", "不是普通文件"),
+            Self::Empty => Localized("empty", "空文件"),
+            Self::DuplicateLink => Localized("link to a file that is already checked", "链接指向已检查的文件"),
             Self::Unrelated => {
-                Said("not a manifest, values or RocketMQ config file", "不是清单、values 或 RocketMQ 配置文件")
+                Localized("not a manifest, values or RocketMQ config file", "不是清单、values 或 RocketMQ 配置文件")
             }
-            Self::ExcludedDirectory => Said("hidden or generated directory", "隐藏目录或生成的目录"),
-            Self::OtherExtension => Said(
+            Self::ExcludedDirectory => Localized("hidden or generated directory", "隐藏目录或生成的目录"),
+            Self::OtherExtension => Localized(
                 "not .yaml, .yml, .json, .conf or .properties",
                 "扩展名不是 .yaml、.yml、.json、.conf 或 .properties",
             ),
@@ -86,12 +88,13 @@ impl Skipped {
     pub(super) fn lines(&self, language: Language) -> Vec<String> {
         let line = |(reason, paths): (&Reason, &Vec<String>)| {
             let named: Vec<&str> = paths.iter().take(MAX_NAMED).map(String::as_str).collect();
-            let (named, rest) = (named.join(Said(", ", "、").text(language)), paths.len().saturating_sub(MAX_NAMED));
+            let (named, rest) =
+                (named.join(Localized(", ", "、").text(language)), paths.len().saturating_sub(MAX_NAMED));
             let template = match rest {
-                0 => Said("Skipped ({}): {}", "已跳过（{}）：{}"),
-                _ => Said("Skipped ({}): {} and {} more", "已跳过（{}）：{}，另有 {} 个"),
+                0 => Localized("Skipped ({}): {}", "已跳过（{}）：{}"),
+                _ => Localized("Skipped ({}): {} and {} more", "已跳过（{}）：{}，另有 {} 个"),
             };
-            template.with(language, &[reason.text().text(language), &named, &rest.to_string()])
+            template.format(language, &[reason.text().text(language), &named, &rest.to_string()])
         };
         self.0.iter().map(line).collect()
     }
@@ -112,29 +115,33 @@ pub(super) struct Counts<'a> {
 impl Counts<'_> {
     /// Returns a line such as `Checked 3 files, skipped 1: 1 error, 2 warnings, at 7 locations.`
     pub(super) fn line(&self, language: Language) -> String {
-        let count = |number: usize, singular: Said, plural: &'static str| {
-            if number == 1 { singular } else { Said(plural, singular.1) }.with(language, &[&number.to_string()])
+        let count = |number: usize, singular: Localized, plural: &'static str| {
+            if number == 1 { singular } else { Localized(plural, singular.1) }.format(language, &[&number.to_string()])
         };
-        let mut files = vec![count(self.checked, Said("Checked {} file", "已检查 {} 个文件"), "Checked {} files")];
-        files.extend((self.skipped > 0).then(|| count(self.skipped, Said("skipped {}", "跳过 {} 个"), "skipped {}")));
+        let mut files = vec![count(self.checked, Localized("Checked {} file", "已检查 {} 个文件"), "Checked {} files")];
+        files.extend(
+            (self.skipped > 0).then(|| count(self.skipped, Localized("skipped {}", "跳过 {} 个"), "skipped {}")),
+        );
         let groups = grouped::groups(self.findings);
         let mut parts = Vec::new();
         for (severity, singular, plural) in [
-            (Severity::Error, Said("{} error", "{} 个错误"), "{} errors"),
-            (Severity::Warning, Said("{} warning", "{} 个警告"), "{} warnings"),
-            (Severity::Info, Said("{} info", "{} 条提示"), "{} info"),
+            (Severity::Error, Localized("{} error", "{} 个错误"), "{} errors"),
+            (Severity::Warning, Localized("{} warning", "{} 个警告"), "{} warnings"),
+            (Severity::Info, Localized("{} info", "{} 条提示"), "{} info"),
         ] {
             let number = groups.iter().filter(|group| group.first.severity == severity).count();
             parts.extend((number > 0).then(|| count(number, singular, plural)));
         }
         let locations = self.findings.iter().count();
         if locations == 0 {
-            parts.push(Said("no findings", "未发现问题").text(language).to_owned());
+            parts.push(Localized("no findings", "未发现问题").text(language).to_owned());
         } else if locations > groups.len() {
-            parts.push(Said("at {} locations", "共 {} 处").with(language, &[&locations.to_string()]));
+            parts.push(Localized("at {} locations", "共 {} 处").format(language, &[&locations.to_string()]));
         }
-        parts.extend((self.ignored > 0).then(|| count(self.ignored, Said("{} ignored", "已忽略 {} 处"), "{} ignored")));
-        let comma = Said(", ", "，").text(language);
-        Said("{}: {}.", "{}：{}。").with(language, &[&files.join(comma), &parts.join(comma)])
+        parts.extend(
+            (self.ignored > 0).then(|| count(self.ignored, Localized("{} ignored", "已忽略 {} 处"), "{} ignored")),
+        );
+        let comma = Localized(", ", "，").text(language);
+        Localized("{}: {}.", "{}：{}。").format(language, &[&files.join(comma), &parts.join(comma)])
     }
 }

@@ -6,7 +6,7 @@ use super::*;
 use crate::cli::{args, io};
 
 /// The launcher's list of arguments, which this test generates.
-const LIST: &str = "edges/launcher/src/words/list.txt";
+const LIST: &str = "edges/launcher/src/args/list.txt";
 
 const HEADER: &str = "\
 # What follows a word of the command line, for the launcher: value, or a file or folder and what happens to it.

@@ -1,8 +1,8 @@
 //! The `import` directive. It refers to a snippet in the same Corefile, or to files that only CoreDNS can read.
 
-use super::Fault;
+use super::ParseError;
 use super::lexer::Token;
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use crate::diagnostic::source::Span;
 
 /// An `import` of files.
@@ -28,16 +28,16 @@ pub enum ImportPlace {
 }
 
 /// Rejects a pattern that CoreDNS rejects regardless of which files exist.
-pub(super) fn check(pattern: &Token) -> Result<(), Fault> {
+pub(super) fn check(pattern: &Token) -> Result<(), ParseError> {
     let count = |wildcard: char| pattern.text.matches(wildcard).count();
     let has_class = pattern.text.contains('[') && pattern.text.contains(']');
     if count('*') > 1 || count('?') > 1 || has_class {
-        let message = say!("`import {}` has more than one wildcard", pattern.text);
-        return Err(Fault::new(pattern.span, message, "keep one `*` or `?`"));
+        let message = msg!("`import {}` has more than one wildcard", pattern.text);
+        return Err(ParseError::new(pattern.span, message, "keep one `*` or `?`"));
     }
     if is_malformed(&pattern.text) {
-        let message = say!("`import {}` is no pattern for files", pattern.text);
-        return Err(Fault::new(pattern.span, message, "take out the `[`, or the `\\` at the end"));
+        let message = msg!("`import {}` is no pattern for files", pattern.text);
+        return Err(ParseError::new(pattern.span, message, "take out the `[`, or the `\\` at the end"));
     }
     Ok(())
 }

@@ -1,9 +1,9 @@
 //! The keys of a server block: the zones and ports that it serves.
 
-use crate::diagnostic::say;
+use crate::diagnostic::msg;
 use std::net::IpAddr;
 
-use super::{Fault, Token};
+use super::{ParseError, Token};
 
 /// A zone and port that a server block serves.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,7 +49,7 @@ impl Key {
     }
 
     /// Parses the token into transport, zone and port.
-    pub(super) fn normalise(&mut self) -> Result<(), Fault> {
+    pub(super) fn normalise(&mut self) -> Result<(), ParseError> {
         let text = self.token.text.as_str();
         let scheme = TRANSPORTS.iter().find_map(|(transport, port)| {
             let rest = text.strip_prefix(transport)?.strip_prefix("://")?;
@@ -69,17 +69,17 @@ impl Key {
         Ok(())
     }
 
-    fn error(&self, reason: &str) -> Fault {
+    fn error(&self, reason: &str) -> ParseError {
         let text = &self.token.text;
         let help = "a server block begins with names of zones, each with its port if it has one: `.:53 {`";
-        let error = Fault::new(self.token.span, say!("`{}` is no zone: {}", text, reason), help);
-        Fault { is_of_variable: self.token.has_variable, ..error }
+        let error = ParseError::new(self.token.span, msg!("`{}` is no zone: {}", text, reason), help);
+        ParseError { is_of_variable: self.token.has_variable, ..error }
     }
 }
 
 impl Zone {
     /// Returns true if the zone contains `name`, which must be lower-case with a trailing dot.
-    pub fn holds(&self, name: &str) -> bool {
+    pub fn contains(&self, name: &str) -> bool {
         match self {
             Self::Domain(domain) if domain == "." => true,
             Self::Domain(domain) => {

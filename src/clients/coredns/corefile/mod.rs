@@ -9,7 +9,7 @@ mod lexer;
 mod parser;
 mod variables;
 
-use crate::diagnostic::Sentence;
+use crate::diagnostic::Message;
 use crate::diagnostic::source::Span;
 pub use import::{Import, ImportPlace};
 pub(crate) use key::qualified;
@@ -49,19 +49,19 @@ pub struct Directive {
 
 /// A syntax error that prevents CoreDNS from starting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fault {
+pub struct ParseError {
     /// The span of the error in the Corefile.
     pub span: Span,
     /// The description of the error.
-    pub message: Sentence,
+    pub message: Message,
     /// How to fix the error.
-    pub help: Sentence,
+    pub help: Message,
     /// True if the error is caused by an environment variable, which may be set when CoreDNS runs.
     pub is_of_variable: bool,
 }
 
-impl Fault {
-    fn new(span: Span, message: impl Into<Sentence>, help: impl Into<Sentence>) -> Self {
+impl ParseError {
+    fn new(span: Span, message: impl Into<Message>, help: impl Into<Message>) -> Self {
         Self { span, message: message.into(), help: help.into(), is_of_variable: false }
     }
 }
@@ -72,7 +72,7 @@ impl Corefile {
     /// # Errors
     ///
     /// The first error that would prevent CoreDNS from starting.
-    pub fn parse(text: &str) -> Result<Self, Fault> {
+    pub fn parse(text: &str) -> Result<Self, ParseError> {
         let mut corefile = parser::parse(text)?;
         for block in &mut corefile.blocks {
             let normalised = block.keys.iter_mut().try_for_each(Key::normalise);
@@ -83,7 +83,7 @@ impl Corefile {
 }
 
 /// Returns the first `{` at the end of a line that has no space before it. CoreDNS reads it as part of a word.
-pub(crate) fn attached_brace(text: &str) -> Option<Fault> {
+pub(crate) fn attached_brace(text: &str) -> Option<ParseError> {
     let tokens = lexer::tokens(text);
     let next_lines = tokens.iter().skip(1).map(|next| Some(next.line)).chain([None]);
     let (token, _) = tokens.iter().zip(next_lines).find(|(token, next_line)| {
@@ -91,7 +91,7 @@ pub(crate) fn attached_brace(text: &str) -> Option<Fault> {
         written.len() > 1 && written.ends_with('{') && *next_line != Some(token.line)
     })?;
     let message = "there is no space before this `{`, so it opens no block and CoreDNS does not start";
-    Some(Fault::new(token.span, message, "put a space before the `{`"))
+    Some(ParseError::new(token.span, message, "put a space before the `{`"))
 }
 
 impl Directive {
@@ -123,9 +123,9 @@ impl Directive {
 
 impl ServerBlock {
     /// Returns an error if the first key starts with `//`, which is not a comment in a Corefile.
-    pub(super) fn slash_comment_error(&self) -> Option<Fault> {
+    pub(super) fn slash_comment_error(&self) -> Option<ParseError> {
         let first = self.keys.first().filter(|key| key.token.text.starts_with("//"))?;
-        Some(Fault::new(first.token.span, "`//` begins no comment in a Corefile", "use `#`"))
+        Some(ParseError::new(first.token.span, "`//` begins no comment in a Corefile", "use `#`"))
     }
 
     /// Returns the directives of this name.

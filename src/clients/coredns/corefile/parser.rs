@@ -3,12 +3,12 @@
 //! CoreDNS detects line breaks by comparing line numbers, even for tokens that `import` copied from elsewhere in the
 //! file. Such quirks are deliberate: the tests compare this parser with the real one.
 
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::{Message, msg};
 use std::collections::BTreeMap;
 
 use super::import::{self, Import, ImportPlace};
 use super::lexer::{self, Token};
-use super::{Corefile, Directive, Fault, Key, ServerBlock, variables};
+use super::{Corefile, Directive, Key, ParseError, ServerBlock, variables};
 use crate::diagnostic::source::Span;
 
 /// CoreDNS stops after this many snippet imports, to break cycles.
@@ -17,7 +17,7 @@ const MAX_IMPORTS: usize = 10_000;
 const MAX_TOKENS: usize = 500_000;
 
 /// Parses the server blocks of a Corefile.
-pub(super) fn parse(text: &str) -> Result<Corefile, Fault> {
+pub(super) fn parse(text: &str) -> Result<Corefile, ParseError> {
     let mut rest = lexer::tokens(text);
 
     rest.reverse();
@@ -79,15 +79,15 @@ impl Parser {
         self.current.as_ref().map_or(Span::new(self.end, self.end), |token| token.span)
     }
 
-    fn error<T>(&self, message: impl Into<Sentence>, help: impl Into<Sentence>) -> Result<T, Fault> {
-        Err(Fault::new(self.span(), message, help))
+    fn error<T>(&self, message: impl Into<Message>, help: impl Into<Message>) -> Result<T, ParseError> {
+        Err(ParseError::new(self.span(), message, help))
     }
 
     fn block_index(&self) -> usize {
         self.corefile.blocks.len()
     }
 
-    fn server_block(&mut self) -> Result<(), Fault> {
+    fn server_block(&mut self) -> Result<(), ParseError> {
         self.block = ServerBlock::default();
         if self.keys()? {
             match self.snippet_name() {
@@ -105,7 +105,7 @@ impl Parser {
     }
 
     /// Parses the keys of a server block. Returns false if the file ends after them.
-    fn keys(&mut self) -> Result<bool, Fault> {
+    fn keys(&mut self) -> Result<bool, ParseError> {
         let mut expects_key = false;
         loop {
             let Some(mut token) = self.current.clone() else { return Ok(false) };
@@ -142,11 +142,11 @@ impl Parser {
         }
     }
 
-    fn keys_end(&self, expects_key: bool) -> Result<bool, Fault> {
+    fn keys_end(&self, expects_key: bool) -> Result<bool, ParseError> {
         if expects_key {
             let message = "the file ends behind a comma";
             let help = "write the name that is missing, or take the comma away";
-            return Err(Fault::new(Span::new(self.end, self.end), message, help));
+            return Err(ParseError::new(Span::new(self.end, self.end), message, help));
         }
         Ok(false)
     }
@@ -157,9 +157,9 @@ impl Parser {
         key.token.text.ends_with(')').then(|| name.strip_suffix(')').unwrap_or(name).to_owned())
     }
 
-    fn snippet(&mut self, name: String) -> Result<(), Fault> {
+    fn snippet(&mut self, name: String) -> Result<(), ParseError> {
         if self.snippets.contains_key(&name) {
-            return self.error(say!("the snippet `({})` is there twice", name), "give one of them another name");
+            return self.error(msg!("the snippet `({})` is there twice", name), "give one of them another name");
         }
         let opening = self.span();
         if !self.is_at("{") {
@@ -180,7 +180,7 @@ impl Parser {
             body.extend(self.current.clone());
         }
         if depth > 0 {
-            return Err(unclosed_error(opening, say!("the snippet `({})`", name)));
+            return Err(unclosed_error(opening, msg!("the snippet `({})`", name)));
         }
         reject_self_import(&name, &body)?;
         for token in &mut body {
@@ -190,7 +190,7 @@ impl Parser {
         Ok(())
     }
 
-    fn body(&mut self) -> Result<(), Fault> {
+    fn body(&mut self) -> Result<(), ParseError> {
         if !self.is_at("{") {
             // A file with a single server block needs no braces: this token is the first directive.
             self.retreat();
@@ -205,7 +205,7 @@ impl Parser {
         Ok(())
     }
 
-    fn directives(&mut self) -> Result<(), Fault> {
+    fn directives(&mut self) -> Result<(), ParseError> {
         while self.advance() {
             if self.is_at("}") {
                 self.block.close = self.current.clone();
@@ -220,7 +220,7 @@ impl Parser {
         Ok(())
     }
 
-    fn directive(&mut self) -> Result<(), Fault> {
+    fn directive(&mut self) -> Result<(), ParseError> {
         let Some(first) = self.current.clone() else { return Ok(()) };
         let mut directive = Directive { name: variables::strip(&first.text), tokens: vec![first] };
         let mut open: Vec<Span> = Vec::new();
@@ -254,7 +254,7 @@ impl Parser {
     }
 
     /// Replaces `import` and its argument with the imported tokens, and makes the preceding token current.
-    fn import(&mut self, place: ImportPlace) -> Result<(), Fault> {
+    fn import(&mut self, place: ImportPlace) -> Result<(), ParseError> {
         let (before, import) = (self.previous.clone(), self.span());
         if !self.advance_on_line() {
             return self.error("`import` names nothing", "name a snippet or a file on the same line, or take it away");
@@ -286,19 +286,19 @@ impl Parser {
     }
 }
 
-fn unclosed_error(opening: Span, what: impl Into<Sentence>) -> Fault {
-    Fault::new(opening, say!("{} is not closed", what.into()), "add the `}` that is missing")
+fn unclosed_error(opening: Span, what: impl Into<Message>) -> ParseError {
+    ParseError::new(opening, msg!("{} is not closed", what.into()), "add the `}` that is missing")
 }
 
 /// Rejects a snippet that imports itself.
-fn reject_self_import(name: &str, body: &[Token]) -> Result<(), Fault> {
+fn reject_self_import(name: &str, body: &[Token]) -> Result<(), ParseError> {
     let mut before: Option<&Token> = None;
     for pair in body.windows(2) {
         let [import, argument] = pair else { continue };
         let is_first = before.is_none_or(|before| before.line != import.line);
         if import.text == "import" && is_first && variables::strip(&argument.text) == name {
-            let message = say!("the snippet `({})` imports itself", name);
-            return Err(Fault::new(import.span, message, "take the `import` out of it"));
+            let message = msg!("the snippet `({})` imports itself", name);
+            return Err(ParseError::new(import.span, message, "take the `import` out of it"));
         }
         before = Some(import);
     }

@@ -1,10 +1,10 @@
 //! Alibaba Cloud ACK with managed CoreDNS: the object `CustomDNSConfig`.
 
 use super::object::{document, list, mapping, object};
-use super::{Context, Distribution, NodeLocal, Printed, stock};
-use crate::clients::coredns::{Strategy, addressed};
+use super::{Context, Distribution, DnsConfig, NodeLocal, stock};
+use crate::clients::coredns::{Strategy, records_with_addresses};
 use crate::diagnostic::Diagnostics;
-use crate::i18n::Said;
+use crate::i18n::Localized;
 use crate::yaml::Value;
 
 pub(super) const DISTRIBUTION: Distribution = Distribution {
@@ -12,7 +12,7 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     title: "ACK",
     default_strategy: Strategy::Zone,
     unsupported: &[(Strategy::Hosts, ZONES_ONLY), (Strategy::Rewrite, ZONES_ONLY)],
-    node_local: NodeLocal::ForwardsToCoreDns(Said(
+    node_local: NodeLocal::ForwardsToCoreDns(Localized(
         "ACK documents it as a cache before CoreDNS, which is the place to configure",
         "按 ACK 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
     )),
@@ -21,18 +21,18 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
 
 const ZONES_ONLY: &str = "managed CoreDNS takes zones with host names from a CustomDNSConfig and nothing else";
 
-const MERGE_WITH_EXISTING: Said = Said(
+const MERGE_WITH_EXISTING: Localized = Localized(
     "There is one such object. If `kubectl get customdnsconfig default -o yaml` shows zones, add this one to them.",
     "这种对象只有一个。如果 `kubectl get customdnsconfig default -o yaml` 显示已有 zone，请把这个 zone 加进去。",
 );
-const UNTESTED_NOTE: Said = Said(
+const UNTESTED_NOTE: Localized = Localized(
     "Names without a domain stand in the zone `.`, which was not tried on ACK: try it apart from production, or\n\
      give the names a domain by `external.domain`.",
     "不带域的名称放在 zone `.` 中，这在 ACK 上没有测试过：请先在非生产环境试用，或用 `external.domain` 给名称加上域。",
 );
 
-fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
-    let records = addressed(context.cluster)?;
+fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
+    let records = records_with_addresses(context.cluster)?;
     let hosts = records.iter().map(|(address, record)| {
         mapping([("hostName", Value::from(record.name.as_str())), ("ipAddress", Value::from(address.to_string()))])
     });
@@ -43,11 +43,11 @@ fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
     let object =
         object("networking.alibabacloud.com/v1beta1", "CustomDNSConfig", ("default", "default"), ("spec", spec));
     let mut comments = vec![
-        context.heading(Said("the managed CoreDNS of {}", "{} 的托管 CoreDNS")),
+        context.heading(Localized("the managed CoreDNS of {}", "{} 的托管 CoreDNS")),
         context.apply_comment(),
         context.comment(MERGE_WITH_EXISTING, &[]),
         context.comment(
-            Said(
+            Localized(
                 "Where CoreDNS is not managed, its Corefile is edited:",
                 "CoreDNS 不是托管的时，请修改它的 Corefile：",
             ),
@@ -59,5 +59,5 @@ fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
         comments.push(context.comment(UNTESTED_NOTE, &[]));
     }
     comments.extend(context.node_local()?);
-    Ok(Printed::with_comments(&comments, &document(object)))
+    Ok(DnsConfig::with_comments(&comments, &document(object)))
 }

@@ -2,10 +2,10 @@
 //! its `*.server` keys at the top level.
 
 use super::object::{config_map, document, lines};
-use super::{CORE_DNS, Context, Distribution, NodeLocal, Printed};
+use super::{CORE_DNS, Context, Distribution, DnsConfig, NodeLocal};
 use crate::clients::coredns::Strategy;
 use crate::diagnostic::Diagnostics;
-use crate::i18n::Said;
+use crate::i18n::Localized;
 
 /// k3s, which regenerates the Corefile whenever a server starts.
 pub(super) const K3S: Distribution = Distribution {
@@ -23,7 +23,7 @@ pub(super) const AKS: Distribution = Distribution {
     title: "AKS",
     default_strategy: Strategy::Zone,
     unsupported: &[],
-    node_local: NodeLocal::ForwardsToCoreDns(Said(
+    node_local: NodeLocal::ForwardsToCoreDns(Localized(
         "LocalDNS, `kubeDNSOverrides`: the zone `.` is forwarded to ClusterCoreDNS unless you changed it",
         "LocalDNS 的 `kubeDNSOverrides`：除非你修改过，zone `.` 会转发给 ClusterCoreDNS",
     )),
@@ -35,19 +35,19 @@ pub(super) const AKS: Distribution = Distribution {
     },
 };
 
-const RELOAD_NOTE: Said =
-    Said("CoreDNS reads it within two minutes, without a restart.", "CoreDNS 会在两分钟内读取，无需重启。");
-const RESTART_NOTE: Said = Said(
+const RELOAD_NOTE: Localized =
+    Localized("CoreDNS reads it within two minutes, without a restart.", "CoreDNS 会在两分钟内读取，无需重启。");
+const RESTART_NOTE: Localized = Localized(
     "Then: kubectl -n kube-system rollout restart deployment coredns",
     "然后：kubectl -n kube-system rollout restart deployment coredns",
 );
-const PRIVATE_CLUSTER_NOTE: Said = Said(
+const PRIVATE_CLUSTER_NOTE: Localized = Localized(
     "Private clusters have a hosts block already, and CoreDNS takes only one: there, `--strategy zone`.",
     "私有集群已有 hosts 块，而 CoreDNS 只接受一个：此时请用 `--strategy zone`。",
 );
 
 /// Returns the ConfigMap. Server-side apply preserves keys that other managers own.
-fn generate(context: &Context<'_>, notes: &[Said]) -> Result<Printed, Diagnostics> {
+fn generate(context: &Context<'_>, notes: &[Localized]) -> Result<DnsConfig, Diagnostics> {
     let extension = match context.strategy {
         Strategy::Zone => "server",
         Strategy::Hosts | Strategy::Rewrite => "override",
@@ -57,11 +57,11 @@ fn generate(context: &Context<'_>, notes: &[Said]) -> Result<Printed, Diagnostic
     let patch = format!(
         "kubectl -n kube-system patch configmap coredns-custom --type=json -p '[{{\"op\":\"remove\",\"path\":\"/data/{key}\"}}]'"
     );
-    let remove_comment = context.comment(Said("Take out: {}", "删除：{}"), &[&patch]);
+    let remove_comment = context.comment(Localized("Take out: {}", "删除：{}"), &[&patch]);
     let mut comments = vec![context.heading(CORE_DNS), context.apply_comment(), remove_comment];
     comments.extend(notes.iter().map(|note| context.comment(*note, &[])));
     comments.extend(context.node_local()?);
-    Ok(Printed::with_comments(
+    Ok(DnsConfig::with_comments(
         &comments,
         &document(config_map("coredns-custom", &key, lines(&context.snippet()?.lines))),
     ))

@@ -1,10 +1,10 @@
 //! `KubeKey`, which generates the ConfigMaps from the `dns:` section of its cluster file.
 
 use super::object::{document, list, mapping};
-use super::{Context, Distribution, NodeLocal, Printed, node_local, object};
+use super::{Context, Distribution, DnsConfig, NodeLocal, node_local, object};
 use crate::clients::coredns::{Snippet, Strategy};
 use crate::diagnostic::Diagnostics;
-use crate::i18n::Said;
+use crate::i18n::Localized;
 use crate::yaml::Value;
 
 pub(super) const DISTRIBUTION: Distribution = Distribution {
@@ -16,32 +16,32 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     generate,
 };
 
-const WHERE_TO_PUT: Said = Said(
+const WHERE_TO_PUT: Localized = Localized(
     "Put it under `spec:` of the Cluster file of KubeKey 3.1 before `kk create cluster`. For a cluster that runs, edit\n\
      its Corefiles with the same lines: `rmq coredns merge`.",
     "执行 `kk create cluster` 之前，把它放到 KubeKey 3.1 的 Cluster 文件的 `spec:` 之下。\n\
      集群已在运行时，用 `rmq coredns merge` 把同样的行加入它的 Corefile。",
 );
-const HOSTS_NOTE: Said = Said(
+const HOSTS_NOTE: Localized = Localized(
     "CoreDNS and NodeLocal DNSCache both answer from dnsEtcHosts.\n\
      KubeKey 4.0 has two lists for it, and NodeLocal DNSCache answers only with both:",
     "CoreDNS 和 NodeLocal DNSCache 都按 dnsEtcHosts 应答。\n\
      KubeKey 4.0 为此有两个列表，两个都填写时 NodeLocal DNSCache 才会应答：",
 );
-const REWRITE_NOTE: Said = Said(
+const REWRITE_NOTE: Localized = Localized(
     "KubeKey 4.0 has no rewriteBlock: there, each line is an item of additional_configs in the zone `.:53` of\n\
      dns.coredns.zone_configs, whose other keys must then stand in the file too.",
     "KubeKey 4.0 没有 rewriteBlock：每一行写成 dns.coredns.zone_configs 中 zone `.:53` 的 additional_configs 的一项，\n\
      此时 zone_configs 的其他键也必须写在文件中。",
 );
-const PLACEHOLDER_NOTE: Said = Said(
+const PLACEHOLDER_NOTE: Localized = Localized(
     "Replace COREDNS by what `kubectl -n kube-system get service coredns -o jsonpath='{.spec.clusterIP}'` prints.",
     "把 COREDNS 替换为 `kubectl -n kube-system get service coredns -o jsonpath='{.spec.clusterIP}'` 的输出。",
 );
 
-fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
+fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let Snippet { lines, entries, .. } = context.snippet()?;
-    let mut comments = vec![context.heading(Said("{}", "{}")), context.comment(WHERE_TO_PUT, &[])];
+    let mut comments = vec![context.heading(Localized("{}", "{}")), context.comment(WHERE_TO_PUT, &[])];
     let mut fields = Vec::new();
     if context.strategy == Strategy::Hosts {
         comments.push(context.comment(HOSTS_NOTE, &[]));
@@ -58,7 +58,7 @@ fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
             ));
         }
     }
-    Ok(Printed::with_comments(&comments, &document(mapping([("dns", mapping(fields))]))))
+    Ok(DnsConfig::with_comments(&comments, &document(mapping([("dns", mapping(fields))]))))
 }
 
 fn kubekey_4_example(entries: &[String]) -> Vec<String> {

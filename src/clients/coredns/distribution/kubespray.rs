@@ -1,10 +1,10 @@
 //! kubespray, which regenerates the ConfigMaps from `group_vars` at every run.
 
 use super::object::{document, mapping};
-use super::{Context, Distribution, NodeLocal, Printed, node_local, object};
+use super::{Context, Distribution, DnsConfig, NodeLocal, node_local, object};
 use crate::clients::coredns::{Snippet, Strategy};
 use crate::diagnostic::Diagnostics;
-use crate::i18n::Said;
+use crate::i18n::Localized;
 
 pub(super) const DISTRIBUTION: Distribution = Distribution {
     word: "kubespray",
@@ -15,7 +15,7 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     generate,
 };
 
-const WHERE_TO_PUT: Said = Said(
+const WHERE_TO_PUT: Localized = Localized(
     "Put it into inventory/CLUSTER/group_vars/k8s_cluster/, beside what you have for the same variables; then:\n  \
      ansible-playbook -i inventory/CLUSTER/inventory.ini -b cluster.yml --tags coredns,nodelocaldns\n\
      Edits of the ConfigMaps would be lost at the next run.",
@@ -23,18 +23,18 @@ const WHERE_TO_PUT: Said = Said(
      ansible-playbook -i inventory/CLUSTER/inventory.ini -b cluster.yml --tags coredns,nodelocaldns\n\
      直接修改 ConfigMap 的内容会在下次运行时丢失。",
 );
-const HOSTS_NOTE: Said = Said(
+const HOSTS_NOTE: Localized = Localized(
     "CoreDNS and NodeLocal DNSCache (enable_nodelocaldns) both answer from dns_etchosts.",
     "CoreDNS 和 NodeLocal DNSCache（enable_nodelocaldns）都按 dns_etchosts 应答。",
 );
-const FORWARDING_NOTE: Said = Said(
+const FORWARDING_NOTE: Localized = Localized(
     "nodelocaldns_external_zones makes NodeLocal DNSCache ask CoreDNS for the names.",
     "nodelocaldns_external_zones 让 NodeLocal DNSCache 向 CoreDNS 查询这些名称。",
 );
 
-fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
+fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let Snippet { lines, entries, .. } = context.snippet()?;
-    let mut comments = vec![context.heading(Said("{}", "{}")), context.comment(WHERE_TO_PUT, &[])];
+    let mut comments = vec![context.heading(Localized("{}", "{}")), context.comment(WHERE_TO_PUT, &[])];
     let mut variables = Vec::new();
     if context.strategy == Strategy::Hosts {
         comments.push(context.comment(HOSTS_NOTE, &[]));
@@ -47,5 +47,5 @@ fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
             variables.push(("nodelocaldns_external_zones", zones));
         }
     }
-    Ok(Printed::with_comments(&comments, &document(mapping(variables))))
+    Ok(DnsConfig::with_comments(&comments, &document(mapping(variables))))
 }

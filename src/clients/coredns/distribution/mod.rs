@@ -17,9 +17,9 @@ mod stock;
 
 use super::{PORT, Snippet, Strategy, commented, remarks, snippet, title};
 use crate::cluster::reach::Access;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
-use crate::i18n::{Language, Said};
-use crate::values::schema::shown::either;
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
+use crate::i18n::{Language, Localized};
+use crate::values::schema::display::format_alternatives;
 
 /// A Kubernetes distribution.
 #[derive(Debug)]
@@ -34,7 +34,7 @@ pub struct Distribution {
     unsupported: &'static [(Strategy, &'static str)],
     /// How its `NodeLocal DNSCache` resolves names outside the cluster domain.
     node_local: NodeLocal,
-    generate: fn(&Context<'_>) -> Result<Printed, Diagnostics>,
+    generate: fn(&Context<'_>) -> Result<DnsConfig, Diagnostics>,
 }
 
 /// How the `NodeLocal DNSCache` of a distribution resolves names outside the cluster domain.
@@ -45,7 +45,7 @@ enum NodeLocal {
     /// Bypasses CoreDNS, but the distribution also gives it CoreDNS' hosts entries.
     ServesHosts,
     /// Forwards them to CoreDNS. The text says where the distribution documents this.
-    ForwardsToCoreDns(Said),
+    ForwardsToCoreDns(Localized),
 }
 
 /// All distributions, in the order in which `--help` lists them.
@@ -73,12 +73,12 @@ struct Context<'a> {
 }
 
 /// The end of the heading for most distributions.
-const CORE_DNS: Said = Said("the CoreDNS of {}", "{} 的 CoreDNS");
+const CORE_DNS: Localized = Localized("the CoreDNS of {}", "{} 的 CoreDNS");
 const APPLY: &str = "kubectl apply --server-side --field-manager=rmq -f -";
 
 impl Distribution {
     /// Returns the names of all distributions, in the order of [`ALL`].
-    pub fn words() -> impl Iterator<Item = &'static str> {
+    pub fn names() -> impl Iterator<Item = &'static str> {
         ALL.iter().map(|distribution| distribution.word)
     }
 
@@ -93,37 +93,37 @@ impl Distribution {
     /// # Diagnostics
     ///
     /// RMQ029 and RMQ030 as in [`super::snippet`]; RMQ040 for an unsupported strategy; RMQ041 to RMQ044 as in
-    /// [`remarks::remarks`].
+    /// [`check_names::check_names`].
     pub fn custom(
         &self,
         cluster: &Access,
         requested: Option<Strategy>,
         has_node_local: bool,
         language: Language,
-    ) -> Report<Printed> {
-        let strategy = requested.or_else(|| Strategy::of(cluster)).unwrap_or(self.default_strategy);
+    ) -> Report<DnsConfig> {
+        let strategy = requested.or_else(|| Strategy::configured(cluster)).unwrap_or(self.default_strategy);
         if let Some((_, reason)) = self.unsupported.iter().find(|(unsupported, _)| *unsupported == strategy) {
             let error = self.unsupported_error(strategy, reason);
             let location = if requested.is_none() { cluster.dns_strategy.location } else { None };
             return Report::failed(error.at(location));
         }
         let node_local = self.node_local;
-        let mut diagnostics = remarks::remarks(cluster, strategy);
+        let mut diagnostics = remarks::check_names(cluster, strategy);
         if !diagnostics.has_errors() && !has_node_local && node_local.bypasses(strategy) {
             diagnostics.push(remarks::node_local(cluster, "custom"));
         }
         let context = Context { name: self.title, cluster, strategy, has_node_local, node_local, language };
-        Report::from((self.generate)(&context)).after(diagnostics)
+        Report::from((self.generate)(&context)).prepend(diagnostics)
     }
 
     fn unsupported_error(&self, strategy: Strategy, reason: &str) -> Diagnostic {
-        let message = say!("the strategy `{}` cannot work on {}: {}", strategy.word(), self.title, reason);
+        let message = msg!("the strategy `{}` cannot work on {}: {}", strategy.as_str(), self.title, reason);
         let supported = Strategy::ALL
             .iter()
             .copied()
             .filter(|strategy| self.unsupported.iter().all(|(unsupported, _)| unsupported != strategy));
-        let supported: Vec<String> = supported.map(|strategy| format!("--strategy {}", strategy.word())).collect();
-        Diagnostic::error(code::STRATEGY_NOT_SUPPORTED, message).help(say!("take {}", either(&supported)))
+        let supported: Vec<String> = supported.map(|strategy| format!("--strategy {}", strategy.as_str())).collect();
+        Diagnostic::error(code::STRATEGY_NOT_SUPPORTED, message).help(msg!("take {}", format_alternatives(&supported)))
     }
 }
 
@@ -145,19 +145,19 @@ impl Context<'_> {
     }
 
     /// Returns a localized comment with its placeholders filled in.
-    fn comment(&self, text: Said, args: &[&str]) -> String {
-        text.with(self.language, args)
+    fn comment(&self, text: Localized, args: &[&str]) -> String {
+        text.format(self.language, args)
     }
 
     /// Returns the first comment, which says what the output is for.
-    fn heading(&self, target: Said) -> String {
+    fn heading(&self, target: Localized) -> String {
         let title = title(&self.cluster.release, self.language);
-        self.comment(Said("{}, for {}", "{}，用于 {}"), &[&title, &self.comment(target, &[self.name])])
+        self.comment(Localized("{}, for {}", "{}，用于 {}"), &[&title, &self.comment(target, &[self.name])])
     }
 
     /// Returns the comment with the apply command.
     fn apply_comment(&self) -> String {
-        self.comment(Said("Apply: {}", "部署：{}"), &[APPLY])
+        self.comment(Localized("Apply: {}", "部署：{}"), &[APPLY])
     }
 
     /// Returns a ConfigMap key that is unique to the cluster.
@@ -174,14 +174,14 @@ impl Context<'_> {
 
 /// The DNS configuration for a distribution.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Printed {
+pub struct DnsConfig {
     /// The text to apply or save, starting with comments.
     pub text: String,
     /// The comments, if the format of `text` does not allow any.
     pub beside: String,
 }
 
-impl Printed {
+impl DnsConfig {
     /// Prepends comments to `body`.
     fn with_comments(comments: &[String], body: &str) -> Self {
         Self { text: commented(comments) + body, beside: String::new() }

@@ -1,11 +1,11 @@
 //! RKE2: values of its chart `rke2-coredns`, in a `HelmChartConfig`.
 
 use super::object::{config_map, document, lines, list, mapping, object};
-use super::{CORE_DNS, Context, Distribution, NodeLocal, Printed};
+use super::{CORE_DNS, Context, Distribution, DnsConfig, NodeLocal};
 use crate::clients::coredns::snippet::zones;
 use crate::clients::coredns::{Snippet, Strategy};
 use crate::diagnostic::Diagnostics;
-use crate::i18n::Said;
+use crate::i18n::Localized;
 use crate::yaml::Value;
 
 pub(super) const DISTRIBUTION: Distribution = Distribution {
@@ -20,22 +20,22 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
 /// The mount path of the extra server blocks, separate from the directory of the Corefile.
 const MOUNT_PATH: &str = "/etc/coredns-custom";
 
-const MERGE_WITH_EXISTING: Said = Said(
+const MERGE_WITH_EXISTING: Localized = Localized(
     "There is one HelmChartConfig rke2-coredns. If you have one, put these values into it; then only the rest is applied.",
     "HelmChartConfig rke2-coredns 只有一个。如果已经存在，请把这些 values 合并进去，然后只部署其余部分。",
 );
-const FULL_BLOCK_NOTE: Said = Said(
+const FULL_BLOCK_NOTE: Localized = Localized(
     "A list of values replaces that of the chart, so all of its server block stands here (chart of CoreDNS 1.45).",
     "values 中的列表会整体替换 chart 中的列表，因此这里是完整的 server block（CoreDNS chart 1.45）。",
 );
-const FORWARDING_NOTE: Said = Said(
+const FORWARDING_NOTE: Localized = Localized(
     "nodelocal.extraClusterDomains makes NodeLocal DNSCache ask CoreDNS for the names. RKE2 has it since July 2026\n\
      (v1.33.13, v1.35.7, v1.36.3); an older one ignores it, and its NodeLocal DNSCache cannot be told.",
     "nodelocal.extraClusterDomains 让 NodeLocal DNSCache 向 CoreDNS 查询这些名称。RKE2 从 2026 年 7 月起支持它\n\
      （v1.33.13、v1.35.7、v1.36.3）；更早的版本会忽略它，也无法让 NodeLocal DNSCache 解析这些名称。",
 );
 
-fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
+fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let mut comments =
         vec![context.heading(CORE_DNS), context.apply_comment(), context.comment(MERGE_WITH_EXISTING, &[])];
     let mut values = Vec::new();
@@ -58,7 +58,7 @@ fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
     }
     let spec = mapping([("valuesContent", Value::from(document(mapping(values))))]);
     let config = object("helm.cattle.io/v1", "HelmChartConfig", ("kube-system", "rke2-coredns"), ("spec", spec));
-    Ok(Printed::with_comments(&comments, &(document(config) + &body)))
+    Ok(DnsConfig::with_comments(&comments, &(document(config) + &body)))
 }
 
 /// Returns the chart values that make the Corefile import server blocks from a ConfigMap.

@@ -1,12 +1,12 @@
 //! Distributions in which you edit the Corefile itself, and the Corefile that each of them installs.
 
 use super::object::{config_map, document};
-use super::{CORE_DNS, Context, Distribution, NodeLocal, Printed};
-use crate::clients::coredns::merge::{Job, Places, merge};
+use super::{CORE_DNS, Context, Distribution, DnsConfig, NodeLocal};
+use crate::clients::coredns::merge::{MergeAction, SourceMap, merge};
 use crate::clients::coredns::{Strategy, commented};
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::Sources;
-use crate::i18n::Said;
+use crate::i18n::Localized;
 use crate::yaml::{Node, Value, mapping, write};
 
 /// kubeadm, whose Corefile imports nothing.
@@ -28,7 +28,7 @@ pub(super) const TKE: Distribution = Distribution {
     title: "TKE",
     default_strategy: Strategy::Hosts,
     unsupported: &[],
-    node_local: NodeLocal::ForwardsToCoreDns(Said(
+    node_local: NodeLocal::ForwardsToCoreDns(Localized(
         "TKE documents it as a cache before CoreDNS, which is the place to configure",
         "按 TKE 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
     )),
@@ -124,16 +124,16 @@ const DOMAIN_PLACEHOLDER: &str = "CLUSTER_DOMAIN";
 /// Returns a default Corefile with the names added, as `rmq coredns merge` would add them.
 fn corefile(context: &Context<'_>, stock: &str) -> Result<String, Diagnostics> {
     let stock = stock.replace(DOMAIN_PLACEHOLDER, &context.cluster.cluster_domain);
-    let source_map = Places::whole(Sources::new().add(context.name, stock.as_str()));
-    let merged = merge(context.cluster, &stock, &source_map, Job::Put(context.strategy), None);
+    let source_map = SourceMap::from_plain_text(Sources::new().add(context.name, stock.as_str()));
+    let merged = merge(context.cluster, &stock, &source_map, MergeAction::Put(context.strategy), None);
     merged.value.ok_or(merged.diagnostics)
 }
 
-const EDIT_NOTE: Said = Said(
+const EDIT_NOTE: Localized = Localized(
     "Its Corefile is one key of ConfigMap kube-system/coredns, so what is there is edited:",
     "它的 Corefile 是 ConfigMap kube-system/coredns 的一个键，因此要修改现有的内容：",
 );
-const REPLACE_NOTE: Said = Said(
+const REPLACE_NOTE: Localized = Localized(
     "Below stands the Corefile that {} installs, with the names in it. It takes the place of the one that is\n\
      there, and of all that others have written into it:\n  \
      kubectl apply --server-side --force-conflicts --field-manager=rmq -f -",
@@ -142,19 +142,19 @@ const REPLACE_NOTE: Said = Said(
 );
 
 /// Returns the commands that edit the live Corefile, and the default Corefile with the names added.
-fn generate(context: &Context<'_>, stock: &str) -> Result<Printed, Diagnostics> {
+fn generate(context: &Context<'_>, stock: &str) -> Result<DnsConfig, Diagnostics> {
     let mut comments = vec![context.heading(CORE_DNS), context.comment(EDIT_NOTE, &[])];
     comments.extend(edit_commands(context, "coredns", ""));
     comments.push(context.comment(REPLACE_NOTE, &[context.name]));
     comments.extend(context.node_local()?);
     let object = config_map("coredns", "Corefile", corefile(context, stock)?.into());
-    Ok(Printed::with_comments(&comments, &document(object)))
+    Ok(DnsConfig::with_comments(&comments, &document(object)))
 }
 
 /// Returns the commands that edit the Corefile in a `ConfigMap`.
 pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, option: &str) -> [String; 2] {
     let strategy = match (option, context.strategy) {
-        ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", context.strategy.word()),
+        ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", context.strategy.as_str()),
         _ => option.to_owned(),
     };
     [
@@ -163,7 +163,7 @@ pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, option: &st
     ]
 }
 
-const ADD_ON_NOTE: Said = Said(
+const ADD_ON_NOTE: Localized = Localized(
     "Apply, where CLUSTER is the EKS cluster:\n  \
      aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://FILE\n\
      The configuration replaces the one that is there: aws eks describe-addon shows it as configurationValues.\n\
@@ -175,12 +175,12 @@ const ADD_ON_NOTE: Said = Said(
 );
 
 /// Returns the configuration of the EKS add-on. JSON has no comments, so they are returned separately.
-fn generate_add_on(context: &Context<'_>) -> Result<Printed, Diagnostics> {
+fn generate_add_on(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let corefile = corefile(context, EKS_COREFILE)?;
-    let target = Said("the {} add-on coredns", "{} 插件（add-on）coredns");
+    let target = Localized("the {} add-on coredns", "{} 插件（add-on）coredns");
     let mut comments = vec![context.heading(target), context.comment(ADD_ON_NOTE, &[])];
     comments.extend(edit_commands(context, "coredns", ""));
     comments.extend(context.node_local()?);
     let configuration = Node::generated(mapping([("corefile", Value::from(corefile))]));
-    Ok(Printed { text: write::flow(&configuration) + "\n", beside: commented(&comments) })
+    Ok(DnsConfig { text: write::flow(&configuration) + "\n", beside: commented(&comments) })
 }

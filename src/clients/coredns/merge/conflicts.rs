@@ -3,14 +3,14 @@
 use std::net::IpAddr;
 
 use super::hosts::Hosts;
-use super::source_map::Places;
+use super::source_map::SourceMap;
 use crate::clients::coredns::Record;
 use crate::clients::coredns::corefile::{Directive, ServerBlock};
 use crate::diagnostic::source::Span;
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// Returns an error for each line that resolves a name differently, and an info for each redundant line.
-pub(super) fn check(block: &ServerBlock, source_map: &Places, records: &[Record]) -> Diagnostics {
+pub(super) fn check(block: &ServerBlock, source_map: &SourceMap, records: &[Record]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for directive in block.directives_of("hosts") {
         let Ok(hosts) = Hosts::read(directive) else { continue };
@@ -30,15 +30,15 @@ pub(super) fn check(block: &ServerBlock, source_map: &Places, records: &[Record]
     diagnostics
 }
 
-fn conflict(source_map: &Places, span: Span, record: &Record, to: &str, is_same: bool) -> Diagnostic {
+fn conflict(source_map: &SourceMap, span: Span, record: &Record, to: &str, is_same: bool) -> Diagnostic {
     let name = &record.name;
     if is_same {
-        let message = say!("a line that is not of this cluster leads `{}` to the same place already", name);
+        let message = msg!("a line that is not of this cluster leads `{}` to the same place already", name);
         let info = Diagnostic::info(code::NAME_TAKEN, message);
         return source_map
             .at(span, info.help("it stays as it is; take it out, so that only the marked lines have to be kept"));
     }
-    let message = say!("another line leads `{}` to {}", name, to);
+    let message = msg!("another line leads `{}` to {}", name, to);
     let error = Diagnostic::error(code::NAME_TAKEN, message);
     source_map.at(span, error.help("take the line out, or give the cluster another name or `external.domain`"))
 }

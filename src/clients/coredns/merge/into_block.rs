@@ -4,7 +4,7 @@ use super::verify::Expected;
 use super::{Insertion, MergeContext, Strategy, splice};
 use crate::clients::coredns::corefile::{Corefile, Directive, ImportPlace, Key, ServerBlock, Zone};
 use crate::clients::coredns::snippet::{forwarding_block, snippet};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// Plans `rewrite` lines. They precede existing ones, because the first matching rule wins.
 pub(super) fn rewrite<'a>(context: &MergeContext<'a>) -> Result<Insertion<'a>, Diagnostics> {
@@ -51,7 +51,7 @@ pub(super) fn forward<'a>(
     let servers: Vec<String> =
         block.iter().flat_map(|block| block.directives_of("forward")).flat_map(arguments).skip(1).collect();
     if servers.is_empty() {
-        let message = say!(
+        let message = msg!(
             "no server block forwards the names of `{}`, so this is not the Corefile of NodeLocal DNSCache",
             context.cluster.cluster_domain
         );
@@ -77,7 +77,7 @@ fn server_block<'a>(
     let keys: Vec<&Key> = keys.iter().flat_map(|block| &block.keys).collect();
     reject_duplicate_zone(context, &keys)?;
     for import in context.corefile.imports.iter().filter(|import| import.place == ImportPlace::Top) {
-        let message = say!(
+        let message = msg!(
             "`import {}` may bring a server block for the same zone: CoreDNS would not start then",
             import.pattern
         );
@@ -95,7 +95,7 @@ fn reject_duplicate_zone(context: &MergeContext<'_>, new_keys: &[&Key]) -> Resul
         new_keys.iter().any(|new| new.zone == key.zone && new.port == key.port && new.transport == key.transport)
     };
     let Some(same) = context.corefile.blocks.iter().flat_map(|block| &block.keys).find(is_same) else { return Ok(()) };
-    let message = say!("a server block for `{}` is there already, and it is not ours", same.token.text);
+    let message = msg!("a server block for `{}` is there already, and it is not ours", same.token.text);
     let help = "use `--strategy hosts`, which puts the lines into it";
     Err(context.source_map.error(same.token.span, code::STRATEGY_UNFIT, message, help))
 }

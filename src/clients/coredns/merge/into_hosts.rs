@@ -7,7 +7,7 @@ use super::{Insertion, MergeContext, Strategy, display_name, into_block, qualifi
 use crate::clients::coredns::corefile::{Directive, ImportPlace, Zone};
 use crate::clients::coredns::snippet;
 use crate::diagnostic::source::Span;
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The plugin's default file, which has only the names of the CoreDNS Pod.
 const DEFAULT_FILE: &str = "/etc/hosts";
@@ -62,7 +62,7 @@ fn insert_position(
     reject_nested_import(context, start)?;
     let hosts = Hosts::read(directive).map_err(|(span, error)| layout_error(context, span, error))?;
     if let Some(file) = hosts.file.filter(|file| file.text != DEFAULT_FILE || file.has_variable) {
-        let message = say!("`hosts` reads {}, which rmq does not see: a name in it would get two answers", file.text);
+        let message = msg!("`hosts` reads {}, which rmq does not see: a name in it would get two answers", file.text);
         return Err(context.source_map.error(file.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES));
     }
     check_zones(context, &hosts)?;
@@ -97,7 +97,7 @@ fn warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, start: Span) -> Diagn
         );
     }
     for token in hosts.ignored_lines() {
-        let message = say!("CoreDNS drops this line of `hosts` without a word: `{}` is no address", token.text);
+        let message = msg!("CoreDNS drops this line of `hosts` without a word: `{}` is no address", token.text);
         let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
         diagnostics.push(
             context
@@ -117,11 +117,11 @@ fn warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, start: Span) -> Diagn
 fn check_zones(context: &MergeContext<'_>, hosts: &Hosts<'_>) -> Result<(), Diagnostics> {
     let Some(first) = hosts.zones.first() else { return Ok(()) };
     let zones: Vec<Zone> = hosts.zones.iter().map(|zone| Zone::Domain(qualified(&zone.text))).collect();
-    let is_outside = |name: &String| !zones.iter().any(|zone| zone.holds(name));
+    let is_outside = |name: &String| !zones.iter().any(|zone| zone.contains(name));
     let Some(name) = context.records.iter().map(|record| qualified(&record.name)).find(is_outside) else {
         return Ok(());
     };
-    let message = say!("this `hosts` takes names of its zones only and drops `{}` without a word", display_name(&name));
+    let message = msg!("this `hosts` takes names of its zones only and drops `{}` without a word", display_name(&name));
     Err(context.source_map.error(first.span, code::HOSTS_UNFIT, message, OTHER_STRATEGIES))
 }
 
@@ -129,7 +129,7 @@ fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
     let level = ImportPlace::Block(context.target.index);
     let Some(import) = context.corefile.imports.iter().find(|import| import.place == level) else { return Ok(()) };
     let message =
-        say!("`import {}` may bring a `hosts` of its own: with two of them CoreDNS does not start", import.pattern);
+        msg!("`import {}` may bring a `hosts` of its own: with two of them CoreDNS does not start", import.pattern);
     Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES))
 }
 
@@ -140,7 +140,7 @@ fn reject_nested_import(context: &MergeContext<'_>, start: Span) -> Result<(), D
     let is_inside = |span: Span| span.start > start.start && span.start < end;
     let inside = context.corefile.imports.iter().find(|import| import.place == level && is_inside(import.span));
     let Some(import) = inside else { return Ok(()) };
-    let message = say!("`import {}` brings lines into this `hosts` that rmq does not see", import.pattern);
+    let message = msg!("`import {}` brings lines into this `hosts` that rmq does not see", import.pattern);
     Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES))
 }
 

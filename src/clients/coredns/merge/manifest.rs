@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use super::source_map::Places;
+use super::source_map::SourceMap;
 use super::{not_found, owner};
 use crate::diagnostic::source::{SourceId, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents::{self, Document, Identity};
 use crate::yaml::edit::{self, Change};
 use crate::yaml::{FieldPath, Node, Value};
@@ -22,11 +22,11 @@ const SERVER_SET_FIELDS: [&str; 6] =
 
 /// The input Corefile: plain text, or a ConfigMap in a multi-document YAML file.
 #[derive(Clone, Debug)]
-pub struct Live<'a> {
+pub struct CorefileInput<'a> {
     /// The Corefile.
     pub corefile: String,
     /// Maps offsets in the Corefile to locations in the input.
-    pub places: Places,
+    pub places: SourceMap,
     input: &'a str,
     config_map: Option<ConfigMapSource<'a>>,
 }
@@ -44,9 +44,14 @@ struct ConfigMapSource<'a> {
 /// # Diagnostics
 ///
 /// RMQ032 if the manifests have no Corefile or several; RMQ001 if they cannot be parsed.
-pub fn live(source: SourceId, input: &str) -> Result<Live<'_>, Diagnostics> {
+pub fn find_corefile(source: SourceId, input: &str) -> Result<CorefileInput<'_>, Diagnostics> {
     if !is_manifest(source, input) {
-        return Ok(Live { corefile: input.to_owned(), places: Places::whole(source), input, config_map: None });
+        return Ok(CorefileInput {
+            corefile: input.to_owned(),
+            places: SourceMap::from_plain_text(source),
+            input,
+            config_map: None,
+        });
     }
     let mut candidates = Vec::new();
     for document in documents::split(source, input)? {
@@ -58,9 +63,10 @@ pub fn live(source: SourceId, input: &str) -> Result<Live<'_>, Diagnostics> {
             let Some(text) = object.node.get("data").and_then(|data| data.get(KEY)) else { continue };
             let Some(corefile) = text.as_str() else { continue };
             let span = text.location.map_or(Span::new(0, 0), |location| location.span);
-            let places = Places::string(source, input, span, corefile);
+            let places = SourceMap::from_yaml_string(source, input, span, corefile);
             let config_map = Some(ConfigMapSource { document, tree: tree.clone(), path: object.path });
-            candidates.push((object.identity, Live { corefile: corefile.to_owned(), places, input, config_map }));
+            candidates
+                .push((object.identity, CorefileInput { corefile: corefile.to_owned(), places, input, config_map }));
         }
     }
     if candidates.is_empty() {
@@ -84,13 +90,13 @@ fn is_manifest(source: SourceId, input: &str) -> bool {
     documents.iter().any(|document| document.read().is_ok_and(|node| is_object(&node))) || has_manifest_key()
 }
 
-fn select_corefile(mut candidates: Vec<(Identity, Live<'_>)>) -> Result<Live<'_>, Diagnostics> {
+fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result<CorefileInput<'_>, Diagnostics> {
     let is_default = |identity: &Identity| identity.name == NAME && identity.namespace.as_deref() == Some(NAMESPACE);
     if candidates.iter().filter(|(identity, _)| is_default(identity)).count() == 1 {
         candidates.retain(|(identity, _)| is_default(identity));
     }
     let names: Vec<String> = candidates.iter().map(|(identity, _)| identity.to_string()).collect();
-    let message = say!("there are {} Corefiles: {}", names.len(), not_found::list(&names));
+    let message = msg!("there are {} Corefiles: {}", names.len(), not_found::list(&names));
     let several = Diagnostic::error(code::NO_COREFILE, message).help("give the one that Pods ask");
     match (candidates.pop(), names.as_slice()) {
         (Some((_, live)), [_]) => Ok(live),
@@ -99,7 +105,7 @@ fn select_corefile(mut candidates: Vec<(Identity, Live<'_>)>) -> Result<Live<'_>
     }
 }
 
-impl Live<'_> {
+impl CorefileInput<'_> {
     /// Returns true if the Corefile is a quoted string rather than a block scalar.
     pub fn is_quoted(&self) -> bool {
         self.places.is_quoted()
@@ -136,7 +142,7 @@ impl Live<'_> {
 
 /// Returns the error for a failed in-place edit. Only the Corefile may change, so the document is never reserialized.
 fn edit_error(document: &Document<'_>, reason: &dyn fmt::Display) -> Diagnostics {
-    let message = say!("the Corefile cannot be changed where it stands: {}", reason);
+    let message = msg!("the Corefile cannot be changed where it stands: {}", reason);
     let help = "give the Corefile alone: kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'";
     Diagnostic::error(code::NO_COREFILE, message).at(document.location()).help(help).into()
 }

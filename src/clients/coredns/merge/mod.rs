@@ -18,21 +18,21 @@ mod verify;
 
 use std::ops::Range;
 
-pub use manifest::{Live, live};
-pub use source_map::Places;
+pub use manifest::{CorefileInput, find_corefile};
+pub use source_map::SourceMap;
 
-use super::corefile::{Corefile, Fault, ServerBlock, Token, attached_brace, qualified as with_dot};
+use super::corefile::{Corefile, ParseError, ServerBlock, Token, attached_brace, qualified as with_dot};
 use super::{PORT, Record, Strategy, plugins, records};
 use crate::clients::managed_block::{self, Markers};
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::Span;
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Report, code, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Report, code, msg};
 use target::TargetBlock;
 use verify::Expected;
 
 /// The operation on a cluster's managed block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Job {
+pub enum MergeAction {
     /// Adds or updates the block.
     Put(Strategy),
     /// Adds a block to the Corefile of `NodeLocal DNSCache` that forwards the names to CoreDNS.
@@ -56,13 +56,19 @@ const MAX_COREFILE_BYTES: usize = 1 << 20;
 ///
 /// RMQ023 if it exceeds the size of a ConfigMap, RMQ029 if the cluster advertises no names, RMQ031 if CoreDNS cannot
 /// load the Corefile, RMQ032 if the text is not a Corefile, RMQ033 to RMQ038 if the merge would break something.
-pub fn merge(cluster: &Access, text: &str, source_map: &Places, job: Job, port: Option<u16>) -> Report<String> {
+pub fn merge(
+    cluster: &Access,
+    text: &str,
+    source_map: &SourceMap,
+    job: MergeAction,
+    port: Option<u16>,
+) -> Report<String> {
     let mut diagnostics = Diagnostics::new();
     let merged = try_merge(cluster, text, source_map, job, port, &mut diagnostics);
     let merged = merged
         .and_then(|text| if text.len() > MAX_COREFILE_BYTES { Err(too_large_error(source_map)) } else { Ok(text) });
     let brace = (text.len() <= MAX_COREFILE_BYTES).then(|| attached_brace(text)).flatten();
-    if let Some(Fault { span, message, help, .. }) = brace.clone().filter(|_| merged.is_ok()) {
+    if let Some(ParseError { span, message, help, .. }) = brace.clone().filter(|_| merged.is_ok()) {
         diagnostics.push(source_map.at(span, Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help)));
     }
     let merged = merged.map_err(|errors| {
@@ -71,14 +77,14 @@ pub fn merge(cluster: &Access, text: &str, source_map: &Places, job: Job, port: 
         // The misread block makes every other error misleading.
         wrong_input.map(Into::into).or_else(|| Some(syntax_error(source_map, brace?))).unwrap_or(errors)
     });
-    Report::from(merged).after(diagnostics).sound()
+    Report::from(merged).prepend(diagnostics).fail_on_errors()
 }
 
 fn try_merge(
     cluster: &Access,
     text: &str,
-    source_map: &Places,
-    job: Job,
+    source_map: &SourceMap,
+    job: MergeAction,
     port: Option<u16>,
     diagnostics: &mut Diagnostics,
 ) -> Result<String, Diagnostics> {
@@ -86,13 +92,13 @@ fn try_merge(
         return Err(too_large_error(source_map));
     }
     parse(text, source_map)?;
-    let markers = Markers::of(&cluster.release);
+    let markers = Markers::new(&cluster.release);
     let old = splice::find(text, &markers).map_err(|span| broken_marker_error(source_map, span))?;
     let without = managed_block::without(text, old.clone());
     let source_map = &source_map.without(old.clone());
-    if job == Job::Remove {
+    if job == MergeAction::Remove {
         if old.is_none() {
-            diagnostics.push(markers.nothing_to_take_out());
+            diagnostics.push(markers.nothing_to_remove());
         }
         return Ok(without);
     }
@@ -113,10 +119,10 @@ fn try_merge(
     diagnostics.extend(conflicts::check(context.target.block, source_map, &records));
     diagnostics.extend(check_k3s(&context).into_iter().collect());
     let plan = match job {
-        Job::Put(Strategy::Hosts) => into_hosts::plan(&context, diagnostics)?,
-        Job::Put(Strategy::Zone) => into_block::zone(&context, diagnostics)?,
-        Job::Put(Strategy::Rewrite) => into_block::rewrite(&context)?,
-        Job::AskCoreDns | Job::Remove => into_block::forward(&context, diagnostics)?,
+        MergeAction::Put(Strategy::Hosts) => into_hosts::plan(&context, diagnostics)?,
+        MergeAction::Put(Strategy::Zone) => into_block::zone(&context, diagnostics)?,
+        MergeAction::Put(Strategy::Rewrite) => into_block::rewrite(&context)?,
+        MergeAction::AskCoreDns | MergeAction::Remove => into_block::forward(&context, diagnostics)?,
     };
     let previous_offset = old.map(|old| old.start);
     if let Some(owner) = splice::owner(&without, plan.at) {
@@ -130,7 +136,7 @@ struct MergeContext<'a> {
     cluster: &'a Access,
     corefile: &'a Corefile,
     text: &'a str,
-    source_map: &'a Places,
+    source_map: &'a SourceMap,
     records: &'a [Record],
     target: TargetBlock<'a>,
     line_end: &'a str,
@@ -180,7 +186,7 @@ fn display_name(name: &str) -> &str {
 }
 
 /// Parses a Corefile, and rejects a directive whose name no plugin could have.
-fn parse(text: &str, source_map: &Places) -> Result<Corefile, Diagnostics> {
+fn parse(text: &str, source_map: &SourceMap) -> Result<Corefile, Diagnostics> {
     let corefile = Corefile::parse(text).map_err(|error| syntax_error(source_map, error))?;
     if let Some(error) = corefile.blocks.iter().find_map(ServerBlock::slash_comment_error) {
         return Err(syntax_error(source_map, error));
@@ -193,7 +199,7 @@ fn parse(text: &str, source_map: &Places) -> Result<Corefile, Diagnostics> {
 }
 
 /// Reports unknown plugins and options. CoreDNS fails to start with them, unless it is a custom build.
-fn check_plugins(corefile: &Corefile, source_map: &Places) -> Diagnostics {
+fn check_plugins(corefile: &Corefile, source_map: &SourceMap) -> Diagnostics {
     let directives = corefile.blocks.iter().flat_map(|block| &block.directives);
     let findings = directives.flat_map(|directive| {
         let first = directive.tokens.first().filter(|first| first.text == directive.name);
@@ -206,20 +212,20 @@ fn check_plugins(corefile: &Corefile, source_map: &Places) -> Diagnostics {
     findings.take(MAX_UNKNOWN_NAMES).map(|(token, finding)| source_map.at(token.span, finding)).collect()
 }
 
-fn syntax_error(source_map: &Places, error: Fault) -> Diagnostics {
+fn syntax_error(source_map: &SourceMap, error: ParseError) -> Diagnostics {
     if error.is_of_variable {
         return variable_key_error(source_map, error.span);
     }
     source_map.error(error.span, code::COREFILE_SYNTAX, error.message, &error.help)
 }
 
-fn variable_key_error(source_map: &Places, span: Span) -> Diagnostics {
+fn variable_key_error(source_map: &SourceMap, span: Span) -> Diagnostics {
     let message = "a variable of the environment decides what this server block answers";
     source_map.error(span, code::COREFILE_UNSEEN, message, "write the zone and the port in its place")
 }
 
-fn invalid_plugin_error(source_map: &Places, token: &Token) -> Diagnostics {
-    let message = say!("expected the name of a plugin, found `{}`", token.text);
+fn invalid_plugin_error(source_map: &SourceMap, token: &Token) -> Diagnostics {
+    let message = msg!("expected the name of a plugin, found `{}`", token.text);
     let help = if token.text.starts_with("//") {
         "`//` begins no comment in a Corefile: use `#`"
     } else {
@@ -228,7 +234,7 @@ fn invalid_plugin_error(source_map: &Places, token: &Token) -> Diagnostics {
     source_map.error(token.span, code::COREFILE_SYNTAX, message, help)
 }
 
-fn too_large_error(source_map: &Places) -> Diagnostics {
+fn too_large_error(source_map: &SourceMap) -> Diagnostics {
     let message = "the Corefile is larger than the 1 MiB that Kubernetes takes in a ConfigMap";
     source_map.error(
         Span::new(0, 0),
@@ -238,7 +244,7 @@ fn too_large_error(source_map: &Places) -> Diagnostics {
     )
 }
 
-fn broken_marker_error(source_map: &Places, span: Span) -> Diagnostics {
+fn broken_marker_error(source_map: &SourceMap, span: Span) -> Diagnostics {
     let message = "this marker of the cluster has no partner, or stands twice";
     let help = "take out both markers and what is left between them, then merge again";
     source_map.error(span, code::BROKEN_MARKERS, message, help)
@@ -259,7 +265,7 @@ fn check_k3s(context: &MergeContext<'_>) -> Option<Diagnostic> {
 
 fn other_cluster_error(context: &MergeContext<'_>, owner: &str) -> Diagnostics {
     let owner = owner.rsplit(' ').next().unwrap_or_default();
-    let message = say!("the block that would take the names belongs to the marked lines of {}", owner);
+    let message = msg!("the block that would take the names belongs to the marked lines of {}", owner);
     let help =
         "merge that cluster with `--strategy hosts` first, which leaves room for others, or use another strategy";
     context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help)

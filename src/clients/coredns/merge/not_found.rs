@@ -1,9 +1,9 @@
 //! Diagnostics for input that contains no Corefile. They describe what it contains instead.
 
-use super::source_map::Places;
+use super::source_map::SourceMap;
 use crate::clients::coredns::plugins;
 use crate::diagnostic::source::{Location, SourceId, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents::{self, Identity};
 use crate::yaml::Node;
 
@@ -41,13 +41,13 @@ pub(super) fn manifests_error(source: SourceId, input: &str) -> Result<Diagnosti
             descriptions.push(describe(&object.identity, object.node));
         }
     }
-    let message = say!("there is no ConfigMap with the key `Corefile`; found: {}", list(&descriptions));
+    let message = msg!("there is no ConfigMap with the key `Corefile`; found: {}", list(&descriptions));
     Ok(Diagnostic::error(code::NO_COREFILE, message).at(location).help(help))
 }
 
 /// Returns an error if the text is not a Corefile at all: it does not start with a server block, and no line or block
 /// starts with a plugin name.
-pub(super) fn text_error(text: &str, source_map: &Places) -> Option<Diagnostic> {
+pub(super) fn text_error(text: &str, source_map: &SourceMap) -> Option<Diagnostic> {
     let is_skipped = |line: &&str| line.trim().is_empty() || line.starts_with('#');
     let start = text.split_inclusive('\n').take_while(is_skipped).map(str::len).sum();
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
@@ -61,7 +61,7 @@ pub(super) fn text_error(text: &str, source_map: &Places) -> Option<Diagnostic> 
         Some((end, _)) => format!("`{}…`", line.get(..end).unwrap_or_default()),
         None => format!("`{line}`"),
     };
-    let message = say!("expected a Corefile or the ConfigMap that holds it, found {}", excerpt);
+    let message = msg!("expected a Corefile or the ConfigMap that holds it, found {}", excerpt);
     let error = Diagnostic::error(code::NO_COREFILE, message).help(HELP);
     Some(source_map.at(Span::new(start, start + line.len()), error))
 }

@@ -2,7 +2,7 @@
 //!
 //! tests/data/coredns/README.md lists the sources.
 
-use crate::diagnostic::{Diagnostic, code, say};
+use crate::diagnostic::{Diagnostic, code, msg};
 use crate::yaml::Node;
 
 const GITOPS_HELP: &str = "commit the printed ConfigMap to the repository from which it comes";
@@ -44,7 +44,7 @@ pub(super) fn check(object: &Node) -> Option<Diagnostic> {
     let value = |key: &str| ["labels", "annotations"].iter().find_map(|field| metadata.get(field)?.get(key));
     OWNERS.iter().find_map(|(key, start, owner, help)| {
         let value = value(key).filter(|value| value.as_str().is_some_and(|text| text.starts_with(start)))?;
-        let message = say!("{} restores this ConfigMap, and the names are lost then", owner);
+        let message = msg!("{} restores this ConfigMap, and the names are lost then", owner);
         Some(Diagnostic::warning(code::COREFILE_BEHAVIOUR, message).at(value.location).help(*help))
     })
 }

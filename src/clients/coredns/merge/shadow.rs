@@ -1,16 +1,16 @@
 //! Finds plugins that run before `hosts` and may answer for the cluster's names instead.
 
-use super::source_map::Places;
+use super::source_map::SourceMap;
 use super::{display_name, qualified};
 use crate::clients::coredns::Record;
 use crate::clients::coredns::corefile::{Directive, ServerBlock, Token, Zone};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The query types that ask for an address.
 const ADDRESS_TYPES: [&str; 3] = ["ANY", "A", "AAAA"];
 
 /// Warns about directives that match one of the names before `hosts` sees the query.
-pub(super) fn check(block: &ServerBlock, source_map: &Places, records: &[Record]) -> Diagnostics {
+pub(super) fn check(block: &ServerBlock, source_map: &SourceMap, records: &[Record]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for directive in &block.directives {
         let matches_name = match directive.name.as_str() {
@@ -21,7 +21,7 @@ pub(super) fn check(block: &ServerBlock, source_map: &Places, records: &[Record]
         let shadowed = records.iter().map(|record| qualified(&record.name)).find(|name| matches_name(directive, name));
         if let Some((name, first)) = shadowed.zip(directive.tokens.first()) {
             let message =
-                say!("CoreDNS asks this `{}` before `hosts`, and `{}` fits it", first.text, display_name(&name));
+                msg!("CoreDNS asks this `{}` before `hosts`, and `{}` fits it", first.text, display_name(&name));
             let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
             let help = "see that it does not answer the names of the cluster, or use `--strategy zone`";
             diagnostics.push(source_map.at(first.span, warning.help(help)));
@@ -38,7 +38,7 @@ fn template_matches(directive: &Directive, name: &str) -> bool {
     let is_address_query =
         tokens.get(1).is_none_or(|kind| ADDRESS_TYPES.contains(&kind.text.to_ascii_uppercase().as_str()));
     let mut zones = tokens.iter().skip(2).map(|zone| Zone::Domain(qualified(&zone.text))).peekable();
-    is_address_query && (zones.peek().is_none() || zones.any(|zone| zone.holds(name)))
+    is_address_query && (zones.peek().is_none() || zones.any(|zone| zone.contains(name)))
 }
 
 /// Returns true if a prefix, suffix or substring rule matches. Regular expressions are not evaluated.

@@ -3,11 +3,11 @@
 use std::ops::Range;
 
 use crate::diagnostic::source::{Location, SourceId, Span};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 
 /// Maps offsets in a Corefile to offsets in the text that it came in, such as a ConfigMap.
 #[derive(Clone, Debug)]
-pub struct Places {
+pub struct SourceMap {
     source: SourceId,
     layout: Layout,
     /// The byte range that was removed from the Corefile.
@@ -24,14 +24,14 @@ enum Layout {
     Quoted(Span, Vec<usize>),
 }
 
-impl Places {
+impl SourceMap {
     /// Returns the source map for an input that is a plain Corefile.
-    pub fn whole(source: SourceId) -> Self {
+    pub fn from_plain_text(source: SourceId) -> Self {
         Self { source, layout: Layout::Plain, removed: 0..0 }
     }
 
     /// Returns the source map for a Corefile in a YAML string. `written` is the span of that string in `stream`.
-    pub fn string(source: SourceId, stream: &str, written: Span, corefile: &str) -> Self {
+    pub fn from_yaml_string(source: SourceId, stream: &str, written: Span, corefile: &str) -> Self {
         let quoted = || {
             let starts = corefile.match_indices('\n').map(|(end, _)| end + 1);
             Layout::Quoted(written, std::iter::once(0).chain(starts).collect())
@@ -57,19 +57,19 @@ impl Places {
         match &self.layout {
             Layout::Quoted(_, starts) => {
                 let line = starts.partition_point(|start| *start <= span.range().start);
-                diagnostic.note(say!("it is line {} of the Corefile", line))
+                diagnostic.note(msg!("it is line {} of the Corefile", line))
             }
             _ => diagnostic,
         }
     }
 
     /// Returns an error at a span of the Corefile.
-    pub(super) fn error(&self, span: Span, code: Code, message: impl Into<Sentence>, help: &str) -> Diagnostics {
+    pub(super) fn error(&self, span: Span, code: Code, message: impl Into<Message>, help: &str) -> Diagnostics {
         self.at(span, Diagnostic::error(code, message).help(help)).into()
     }
 
     /// Adds a secondary label to a diagnostic.
-    pub(super) fn label(&self, span: Span, text: impl Into<Sentence>, diagnostic: Diagnostic) -> Diagnostic {
+    pub(super) fn label(&self, span: Span, text: impl Into<Message>, diagnostic: Diagnostic) -> Diagnostic {
         diagnostic.label(self.location(self.original_span(span)), text)
     }
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::display_name;
-use super::source_map::Places;
+use super::source_map::SourceMap;
 use crate::clients::coredns::corefile::{Corefile, Key, ServerBlock, Zone};
 use crate::diagnostic::source::Span;
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 
 /// The server block that receives the queries, with its index and port.
 #[derive(Clone, Copy, Debug)]
@@ -30,7 +30,7 @@ impl TargetBlock<'_> {
 /// RMQ033 if there is none or more than one; RMQ034 if it depends on an environment variable.
 pub(super) fn find<'a>(
     corefile: &'a Corefile,
-    source_map: &Places,
+    source_map: &SourceMap,
     names: &[String],
     port: Option<u16>,
 ) -> Result<TargetBlock<'a>, Diagnostics> {
@@ -63,7 +63,7 @@ type Candidate<'a> = (usize, &'a ServerBlock, &'a Key);
 fn candidates<'a>(corefile: &'a Corefile, name: &str, port: &str) -> Vec<Candidate<'a>> {
     let mut all: Vec<Candidate<'a>> = Vec::new();
     for (index, block) in corefile.blocks.iter().enumerate() {
-        let keys = block.keys.iter().filter(|key| is_plain_dns(key) && key.port == port && key.zone.holds(name));
+        let keys = block.keys.iter().filter(|key| is_plain_dns(key) && key.port == port && key.zone.contains(name));
         all.extend(keys.map(|key| (index, block, key)));
     }
     let longest = all.iter().map(|(.., key)| length(&key.zone)).max();
@@ -88,8 +88,8 @@ fn is_plain_dns(key: &Key) -> bool {
 }
 
 /// Returns the port that Pods query: the only candidate, or else the only one with the `kubernetes` plugin.
-fn queried_port(corefile: &Corefile, source_map: &Places, names: &[String]) -> Result<String, Diagnostics> {
-    let serves_names = |key: &&Key| is_plain_dns(key) && names.iter().any(|name| key.zone.holds(name));
+fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -> Result<String, Diagnostics> {
+    let serves_names = |key: &&Key| is_plain_dns(key) && names.iter().any(|name| key.zone.contains(name));
     let ports = |include: &dyn Fn(&ServerBlock) -> bool| {
         let blocks = corefile.blocks.iter().filter(|block| include(block));
         let mut ports = BTreeSet::new();
@@ -103,33 +103,33 @@ fn queried_port(corefile: &Corefile, source_map: &Places, names: &[String]) -> R
         ([], _) => Err(no_block_error(corefile, source_map, names.first().map_or(".", String::as_str), "53")),
         _ => {
             let serving: Vec<&Key> = keys(corefile).filter(serves_names).collect();
-            let message = say!("the names are answered on several ports: {}", all.join(", "));
+            let message = msg!("the names are answered on several ports: {}", all.join(", "));
             let help = "say with `--port` on which one Pods ask: the targetPort of the Service of the cluster DNS";
             Err(error_with_labels(source_map, &serving, message).help(help).into())
         }
     }
 }
 
-fn no_block_error(corefile: &Corefile, source_map: &Places, name: &str, port: &str) -> Diagnostics {
+fn no_block_error(corefile: &Corefile, source_map: &SourceMap, name: &str, port: &str) -> Diagnostics {
     let all: Vec<&Key> = corefile.blocks.iter().filter_map(|block| block.keys.first()).collect();
     let (message, help) = match all.as_slice() {
         [] => ("there is no server block".into(), "give the Corefile that CoreDNS runs with"),
         _ => (
-            say!("no server block answers `{}` on port {}", display_name(name), port),
+            msg!("no server block answers `{}` on port {}", display_name(name), port),
             "give the port of the Pods' queries with `--port`, or the Corefile that they reach",
         ),
     };
     error_with_labels(source_map, &all, message).help(help).into()
 }
 
-fn ambiguous_error(source_map: &Places, name: &str, several: &[Candidate<'_>]) -> Diagnostics {
-    let message = say!("{} server blocks answer `{}` on one port", several.len(), display_name(name));
+fn ambiguous_error(source_map: &SourceMap, name: &str, several: &[Candidate<'_>]) -> Diagnostics {
+    let message = msg!("{} server blocks answer `{}` on one port", several.len(), display_name(name));
     let help =
         "only `view` or `bind` tells them apart: put the lines of `rmq coredns hosts` into the right one yourself";
     error_with_labels(source_map, &several.iter().map(|(.., key)| *key).collect::<Vec<_>>(), message).help(help).into()
 }
 
-fn split_names_error(source_map: &Places, first: &Key, other: &Key) -> Diagnostics {
+fn split_names_error(source_map: &SourceMap, first: &Key, other: &Key) -> Diagnostics {
     let message = "the names are answered by two server blocks";
     let error = Diagnostic::error(code::SERVER_BLOCK_UNCLEAR, message);
     let error =
@@ -138,7 +138,7 @@ fn split_names_error(source_map: &Places, first: &Key, other: &Key) -> Diagnosti
 }
 
 /// Returns an error that points at each candidate.
-fn error_with_labels(source_map: &Places, candidates: &[&Key], message: Sentence) -> Diagnostic {
+fn error_with_labels(source_map: &SourceMap, candidates: &[&Key], message: Message) -> Diagnostic {
     let mut spans = candidates.iter().map(|key| key.token.span);
     let first = spans.next().unwrap_or(Span::new(0, 0));
     let error = source_map.at(first, Diagnostic::error(code::SERVER_BLOCK_UNCLEAR, message));

@@ -90,7 +90,7 @@ impl ResourceKind<'_> {
             SUB => Permission::Subscribe,
             _ => return None,
         };
-        Some(mapping([(self.field, name.into()), ("allow", allow.word().into())]))
+        Some(mapping([(self.field, name.into()), ("allow", allow.as_str().into())]))
     }
 
     fn old_rule(&self, name: &str, actions: Actions) -> String {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::values::schema::format;
 use crate::yaml::{Node, mapping, write};
 
@@ -79,6 +79,6 @@ pub(in crate::pipeline::import) fn check_release(release: &str) -> Result<(), Di
     if release.len() <= MAX_RELEASE_BYTES && format::SECRET_NAME.accepts(&Secrets::new(release).admin_name()) {
         return Ok(());
     }
-    let error = Diagnostic::error(code::INVALID_NAME, say!("`{}` cannot start the name of a Secret", release));
-    Err(error.help(say!("set `--name` to the name of the new cluster: lower-case letters, digits and `-`")).into())
+    let error = Diagnostic::error(code::INVALID_NAME, msg!("`{}` cannot start the name of a Secret", release));
+    Err(error.help(msg!("set `--name` to the name of the new cluster: lower-case letters, digits and `-`")).into())
 }

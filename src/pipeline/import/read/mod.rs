@@ -5,7 +5,7 @@ mod yaml;
 
 use super::item::{FileLine, Item};
 use crate::diagnostic::source::{SourceId, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, msg};
 use crate::k8s::documents;
 
 /// Returns each document of a file, with its text.
@@ -35,9 +35,9 @@ fn without_passwords(errors: &Diagnostics, text: &str) -> Diagnostics {
     let explained = |error: &Diagnostic| {
         let mut error = error.clone().secret();
         if error.message.contains("`!!") {
-            error = error.say_instead(say!("this value does not match its YAML tag"));
+            error = error.with_message(msg!("this value does not match its YAML tag"));
         }
-        if is_truncated { error.help(say!("the file is truncated: copy it again")) } else { error }
+        if is_truncated { error.help(msg!("the file is truncated: copy it again")) } else { error }
     };
     errors.iter().map(explained).collect()
 }

@@ -2,7 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-use super::{Format, Refusal, check_dns_name, require};
+use super::{Format, FormatError, check_dns_name, require};
 
 /// The address of a node: IPv4 or a DNS name.
 pub const ADDRESS: Format = Format {
@@ -43,61 +43,63 @@ pub const CIDR: Format = Format {
 };
 
 /// Validates a CIDR. The API server rejects one with host bits set, such as `10.0.0.1/24`.
-fn check_cidr(text: &str) -> Result<(), Refusal> {
+fn check_cidr(text: &str) -> Result<(), FormatError> {
     let range = text.split_once('/').and_then(|(address, bits)| Some((address.parse().ok()?, bits.parse().ok()?)));
-    let (address, bits): (IpAddr, u32) = range.ok_or(Refusal::Plain)?;
+    let (address, bits): (IpAddr, u32) = range.ok_or(FormatError::Plain)?;
     let (number, width) = match address {
         IpAddr::V4(address) => (u128::from(address.to_bits()), 32),
         IpAddr::V6(address) => (address.to_bits(), 128),
     };
     if bits > width {
-        return Err(Refusal::Plain);
+        return Err(FormatError::Plain);
     }
     let host_mask = u128::MAX.checked_shr(128 - width + bits).unwrap_or(0);
     if number & host_mask != 0 {
-        return Err(Refusal::Because("write the first address of the range: bits behind those that are shared are 0"));
+        return Err(FormatError::Because(
+            "write the first address of the range: bits behind those that are shared are 0",
+        ));
     }
     Ok(())
 }
 
-fn check_address(text: &str) -> Result<(), Refusal> {
+fn check_address(text: &str) -> Result<(), FormatError> {
     match text.parse::<Ipv4Addr>() {
         Ok(address) if !address.is_loopback() && !address.is_unspecified() => return Ok(()),
         Err(_) if text != "localhost" => {}
         _ => {
-            return Err(Refusal::Because(
+            return Err(FormatError::Because(
                 "give the address that `kubectl get nodes -o wide` shows: this one leads each client to its own machine",
             ));
         }
     }
     if text.trim_matches(['[', ']']).parse::<Ipv6Addr>().is_ok() {
-        return Err(Refusal::Because("give an IPv4 address or a name: `rmq` does not support IPv6 addresses here"));
+        return Err(FormatError::Because("give an IPv4 address or a name: `rmq` does not support IPv6 addresses here"));
     }
     if text.contains([':', '/']) {
-        return Err(Refusal::Because("write the bare address, without a scheme, a port or a path"));
+        return Err(FormatError::Because("write the bare address, without a scheme, a port or a path"));
     }
     if text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
-        return Err(Refusal::Plain);
+        return Err(FormatError::Plain);
     }
     check_dns_name(text)
 }
 
-fn check_server(text: &str) -> Result<(), Refusal> {
+fn check_server(text: &str) -> Result<(), FormatError> {
     if text.contains([';', ',']) {
-        return Err(Refusal::Because("make each server an item of the list"));
+        return Err(FormatError::Because("make each server an item of the list"));
     }
     if text.contains("://") {
-        return Err(Refusal::Because("write `HOST:PORT`, without `http://` or another scheme"));
+        return Err(FormatError::Because("write `HOST:PORT`, without `http://` or another scheme"));
     }
-    let (host, port) = text.rsplit_once(':').ok_or(Refusal::Because("add the port, which is mostly 9876"))?;
+    let (host, port) = text.rsplit_once(':').ok_or(FormatError::Because("add the port, which is mostly 9876"))?;
     check_address(host)?;
     require(port.parse::<u16>().is_ok_and(|number| number > 0) && !port.starts_with(['0', '+']))
 }
 
-fn check_domain(text: &str) -> Result<(), Refusal> {
+fn check_domain(text: &str) -> Result<(), FormatError> {
     let is_number = text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     if text.starts_with('.') || text.ends_with('.') {
-        return Err(Refusal::Because("leave the dot at the start or the end out"));
+        return Err(FormatError::Because("leave the dot at the start or the end out"));
     }
     require(!is_number)?;
     check_dns_name(text)
@@ -140,7 +142,7 @@ mod tests {
 
     #[test]
     fn an_ipv6_address_is_rejected_with_specific_help() {
-        let Err(Refusal::Because(help)) = check_address("fe80::1") else { panic!("accepted") };
+        let Err(FormatError::Because(help)) = check_address("fe80::1") else { panic!("accepted") };
         assert!(help.contains("does not support IPv6"), "{help}");
     }
 
@@ -155,8 +157,8 @@ mod tests {
             (&DOMAIN, "MQ.example.com", Some("lower case")),
         ] {
             match ((format.check)(text), want) {
-                (Err(Refusal::Because(help)), Some(expected)) => assert!(help.contains(expected), "{text}: {help}"),
-                (result, want) => assert_eq!((result, want), (Err(Refusal::Plain), None), "{text}"),
+                (Err(FormatError::Because(help)), Some(expected)) => assert!(help.contains(expected), "{text}: {help}"),
+                (result, want) => assert_eq!((result, want), (Err(FormatError::Plain), None), "{text}"),
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::net::Ipv6Addr;
 
 use super::rocketmq::{is_name_char, is_port};
-use super::{Format, Refusal, has_alphanumeric_ends, is_dns_name, require};
+use super::{Format, FormatError, has_alphanumeric_ends, is_dns_name, require};
 
 /// An image reference.
 pub const IMAGE: Format = Format {
@@ -91,7 +91,7 @@ fn parse_unambiguous(text: &str) -> Option<Reference<'_>> {
     Reference::parse(text).filter(|reference| reference.registry.is_none_or(is_registry))
 }
 
-fn check_registry(text: &str) -> Result<(), Refusal> {
+fn check_registry(text: &str) -> Result<(), FormatError> {
     let (host, path) = text.split_once('/').unwrap_or((text, ""));
     let help = match () {
         () if text.contains("://") => {
@@ -101,7 +101,7 @@ fn check_registry(text: &str) -> Result<(), Refusal> {
             "leave the user and the password out: log in with the tool that copies, and give Pods a pull Secret"
         }
         () if !is_host_and_port(host) || !(path.is_empty() || is_path(path.strip_suffix('/').unwrap_or(path))) => {
-            return Err(Refusal::Plain);
+            return Err(FormatError::Plain);
         }
         () if is_registry(host) => return Ok(()),
         () => {
@@ -109,7 +109,7 @@ fn check_registry(text: &str) -> Result<(), Refusal> {
              a bare name is taken for a user of Docker Hub"
         }
     };
-    Err(Refusal::Because(help))
+    Err(FormatError::Because(help))
 }
 
 fn is_host_and_port(text: &str) -> bool {
@@ -208,7 +208,7 @@ mod tests {
             ("registry", "a bare name"),
             ("registry/mirror", "a bare name"),
         ] {
-            let Err(Refusal::Because(help)) = check_registry(text) else { panic!("{text}") };
+            let Err(FormatError::Because(help)) = check_registry(text) else { panic!("{text}") };
             assert!(help.contains(expected), "{text}: {help}");
         }
     }

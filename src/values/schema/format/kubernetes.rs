@@ -1,6 +1,6 @@
 //! String formats that the Kubernetes API server requires.
 
-use super::{Format, Refusal, has_alphanumeric_ends, is_dns_name, require};
+use super::{Format, FormatError, has_alphanumeric_ends, is_dns_name, require};
 use crate::k8s::Quantity;
 
 /// Any single-line or multi-line string.
@@ -35,7 +35,7 @@ pub const LABEL_KEY: Format = Format {
 };
 
 /// The key of a user-defined label that `rmq` adds to objects.
-pub const OWN_LABEL_KEY: Format = Format { check: check_user_label, ..LABEL_KEY };
+pub const USER_LABEL_KEY: Format = Format { check: check_user_label, ..LABEL_KEY };
 
 /// The key of an annotation.
 pub const ANNOTATION_KEY: Format = Format { expected: "an annotation key", ..LABEL_KEY };
@@ -72,19 +72,21 @@ pub const SIZE: Format = Format {
     check: check_size,
 };
 
-fn check_quantity(text: &str) -> Result<(), Refusal> {
+fn check_quantity(text: &str) -> Result<(), FormatError> {
     if Quantity::parse(text).is_some() {
         return Ok(());
     }
     let lower = text.to_ascii_lowercase();
     Err(match () {
-        () if text.starts_with('-') => Refusal::Because("write an amount that is not negative"),
+        () if text.starts_with('-') => FormatError::Because("write an amount that is not negative"),
         () if lower.ends_with('b') => {
-            Refusal::Because("leave the `B` out: Kubernetes writes `Gi` for 1024^3 bytes and `G` for 1000^3 bytes")
+            FormatError::Because("leave the `B` out: Kubernetes writes `Gi` for 1024^3 bytes and `G` for 1000^3 bytes")
         }
-        () if text.contains(char::is_whitespace) => Refusal::Because("write the number and its suffix without a space"),
-        () if has_wrong_case(text) => Refusal::Because("mind the case: `Ki`, `Mi`, `Gi`, `Ti`, but `k` and `m`"),
-        () => Refusal::Plain,
+        () if text.contains(char::is_whitespace) => {
+            FormatError::Because("write the number and its suffix without a space")
+        }
+        () if has_wrong_case(text) => FormatError::Because("mind the case: `Ki`, `Mi`, `Gi`, `Ti`, but `k` and `m`"),
+        () => FormatError::Plain,
     })
 }
 
@@ -96,31 +98,31 @@ fn has_wrong_case(text: &str) -> bool {
     valid_suffixes.iter().any(|valid| valid.to_ascii_lowercase() == suffix)
 }
 
-fn check_size(text: &str) -> Result<(), Refusal> {
+fn check_size(text: &str) -> Result<(), FormatError> {
     check_quantity(text)?;
     let quantity = Quantity::parse(text);
     if text.ends_with('m') {
-        return Err(Refusal::Because("write `M` or `Mi`: the suffix `m` means a thousandth of a byte"));
+        return Err(FormatError::Because("write `M` or `Mi`: the suffix `m` means a thousandth of a byte"));
     }
     let is_bare = text.bytes().all(|byte| byte.is_ascii_digit());
     if quantity.is_some_and(|quantity| quantity.units() >= 1 << 20) {
         return Ok(());
     }
-    let missing_suffix = Refusal::Because("add a suffix, such as `Mi` or `Gi`: a bare number means bytes");
-    Err(if is_bare { missing_suffix } else { Refusal::Plain })
+    let missing_suffix = FormatError::Because("add a suffix, such as `Mi` or `Gi`: a bare number means bytes");
+    Err(if is_bare { missing_suffix } else { FormatError::Plain })
 }
 
-fn check_user_label(text: &str) -> Result<(), Refusal> {
+fn check_user_label(text: &str) -> Result<(), FormatError> {
     let is_reserved = ["app.kubernetes.io/", "rmq.dev/"].iter().any(|prefix| text.starts_with(prefix));
     if is_reserved {
-        return Err(Refusal::Because(
+        return Err(FormatError::Because(
             "leave it out: `rmq` sets the labels under `app.kubernetes.io/` and `rmq.dev/` itself, and selectors use them",
         ));
     }
     require(is_qualified_name(text))
 }
 
-fn check_resource(text: &str) -> Result<(), Refusal> {
+fn check_resource(text: &str) -> Result<(), FormatError> {
     let is_native = matches!(text, "cpu" | "memory" | "ephemeral-storage") || text.starts_with("hugepages-");
     require((is_native || text.contains('/')) && is_qualified_name(text))
 }
@@ -155,9 +157,9 @@ mod tests {
             (&LABEL_KEY, "a/b/c", false),
             (&LABEL_KEY, "/b", false),
             (&LABEL_KEY, &long, false),
-            (&OWN_LABEL_KEY, "team", true),
-            (&OWN_LABEL_KEY, "app.kubernetes.io/name", false),
-            (&OWN_LABEL_KEY, "rmq.dev/group", false),
+            (&USER_LABEL_KEY, "team", true),
+            (&USER_LABEL_KEY, "app.kubernetes.io/name", false),
+            (&USER_LABEL_KEY, "rmq.dev/group", false),
             (&LABEL_VALUE, "", true),
             (&LABEL_VALUE, "v1.2_x-y", true),
             (&LABEL_VALUE, "a b", false),
@@ -186,7 +188,7 @@ mod tests {
         for (text, expected) in
             [("2GB", "leave the `B`"), ("2gi", "mind the case"), ("2 Gi", "without a space"), ("-1", "not negative")]
         {
-            let Err(Refusal::Because(help)) = check_quantity(text) else { panic!("{text}") };
+            let Err(FormatError::Because(help)) = check_quantity(text) else { panic!("{text}") };
             assert!(help.contains(expected), "{text}: {help}");
         }
     }

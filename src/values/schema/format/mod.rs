@@ -13,7 +13,7 @@ pub(crate) use address::SERVER;
 pub use address::{ADDRESS, CIDR, CLUSTER_DOMAIN, DOMAIN};
 pub use image::{IMAGE, REGISTRY, REPOSITORY, Reference, TAG};
 pub use kubernetes::{
-    ANNOTATION_KEY, LABEL_KEY, LABEL_VALUE, NAME, OWN_LABEL_KEY, QUANTITY, RESOURCE_NAME, SECRET_NAME, SIZE, TEXT,
+    ANNOTATION_KEY, LABEL_KEY, LABEL_VALUE, NAME, QUANTITY, RESOURCE_NAME, SECRET_NAME, SIZE, TEXT, USER_LABEL_KEY,
 };
 pub use patch::{KIND, PATCH_OPERATION, POINTER};
 pub(crate) use rocketmq::contains_second_option;
@@ -33,12 +33,12 @@ pub struct Format {
     /// A JSON Schema pattern that matches every valid string. It may match invalid ones too.
     pub pattern: Option<&'static str>,
     /// Validates a string. The error may carry more specific help.
-    pub check: fn(&str) -> Result<(), Refusal>,
+    pub check: fn(&str) -> Result<(), FormatError>,
 }
 
 /// The error for a string that does not match a format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Refusal {
+pub enum FormatError {
     /// The format's general help applies.
     Plain,
     /// More specific help for this string.
@@ -52,8 +52,8 @@ impl Format {
     }
 }
 
-fn require(is_valid: bool) -> Result<(), Refusal> {
-    if is_valid { Ok(()) } else { Err(Refusal::Plain) }
+fn require(is_valid: bool) -> Result<(), FormatError> {
+    if is_valid { Ok(()) } else { Err(FormatError::Plain) }
 }
 
 /// Returns true for an RFC 1123 label: lower-case letters, digits and inner `-`.
@@ -67,9 +67,9 @@ fn is_dns_name(text: &str) -> bool {
     text.len() <= 253 && text.split('.').all(is_dns_label)
 }
 
-fn check_dns_name(text: &str) -> Result<(), Refusal> {
+fn check_dns_name(text: &str) -> Result<(), FormatError> {
     if !is_dns_name(text) && is_dns_name(&text.to_ascii_lowercase()) {
-        return Err(Refusal::Because("write the name in lower case"));
+        return Err(FormatError::Because("write the name in lower case"));
     }
     require(is_dns_name(text))
 }

@@ -1,6 +1,6 @@
 //! String formats for RocketMQ names and settings, JVM options, durations and paths.
 
-use super::{Format, Refusal, has_no_control_chars, is_dns_name, is_number, require};
+use super::{Format, FormatError, has_no_control_chars, is_dns_name, is_number, require};
 use crate::k8s::PortRange;
 
 /// A RocketMQ version.
@@ -108,16 +108,18 @@ pub const JVM_OPTION: Format = Format {
 };
 
 /// Rejects memory options, among others, because they would bypass the check against the container's memory limit.
-fn check_jvm_option(text: &str) -> Result<(), Refusal> {
+fn check_jvm_option(text: &str) -> Result<(), FormatError> {
     if ["-Xms", "-Xmx"].iter().any(|option| text.starts_with(option)) {
-        return Err(Refusal::Because("set `heap` instead: it is checked against the memory limit"));
+        return Err(FormatError::Because("set `heap` instead: it is checked against the memory limit"));
     }
     if text.starts_with("-XX:MaxDirectMemorySize") {
-        return Err(Refusal::Because("set `direct` of the brokers instead: it is checked against the memory limit"));
+        return Err(FormatError::Because(
+            "set `direct` of the brokers instead: it is checked against the memory limit",
+        ));
     }
     let head = text.split(char::is_whitespace).next().unwrap_or_default();
     if head.starts_with("--") && !head.contains('=') && head != text {
-        return Err(Refusal::Because(
+        return Err(FormatError::Because(
             "write `=` in place of the space, as in `--add-opens=java.base/java.nio=ALL-UNNAMED`",
         ));
     }
@@ -193,14 +195,14 @@ pub const PORT_RANGE: Format = Format {
     check: |text| require(PortRange::parse(text).is_some()),
 };
 
-fn check_version(text: &str) -> Result<(), Refusal> {
+fn check_version(text: &str) -> Result<(), FormatError> {
     if text.split('.').count() == 3 && text.split('.').all(|part| is_number(part, 4)) {
         return Ok(());
     }
     if text.strip_prefix('v').is_some_and(|rest| check_version(rest).is_ok()) {
-        return Err(Refusal::Because("leave the `v` out"));
+        return Err(FormatError::Because("leave the `v` out"));
     }
-    Err(Refusal::Plain)
+    Err(FormatError::Plain)
 }
 
 pub(super) fn is_name_char(byte: u8) -> bool {

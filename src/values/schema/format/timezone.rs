@@ -1,6 +1,6 @@
 //! Names of time zones.
 
-use super::{Format, Refusal};
+use super::{Format, FormatError};
 
 /// A time zone ID that Java recognizes.
 ///
@@ -13,19 +13,19 @@ pub const TIMEZONE: Format = Format {
     check,
 };
 
-fn check(text: &str) -> Result<(), Refusal> {
+fn check(text: &str) -> Result<(), FormatError> {
     if include_str!("timezones.txt").lines().any(|name| name == text) {
         return Ok(());
     }
     Err(match text {
         "Asia/Beijing" | "Asia/Peking" | "Asia/Shenzhen" | "Asia/Guangzhou" => {
-            Refusal::Because("write `Asia/Shanghai`: Java does not know this name, and takes GMT")
+            FormatError::Because("write `Asia/Shanghai`: Java does not know this name, and takes GMT")
         }
-        "Europe/Kyiv" => Refusal::Because("write `Europe/Kiev`: the Java of older images knows only that name"),
+        "Europe/Kyiv" => FormatError::Because("write `Europe/Kiev`: the Java of older images knows only that name"),
         _ if text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic()) => {
-            Refusal::Because("write the region and city, such as `Asia/Shanghai`: to Java `CST` is Chicago")
+            FormatError::Because("write the region and city, such as `Asia/Shanghai`: to Java `CST` is Chicago")
         }
-        _ => Refusal::Plain,
+        _ => FormatError::Plain,
     })
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Assignment, Segment, ValueSyntax, parse, value::set_locations};
 use crate::diagnostic::source::{Location, SourceId, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::values::schema::merge::merge;
 use crate::yaml::{Entry, Mapping, Node, Step, Value};
 
@@ -72,7 +72,7 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
             _ => None,
         };
         node = child.ok_or_else(|| {
-            let message = say!("the path goes through a {}, but the value there is {}", expected, actual);
+            let message = msg!("the path goes through a {}, but the value there is {}", expected, actual);
             let help = "set the whole value with `--set-json`, or change the file that gives it";
             Diagnostic::error(code::INVALID_SET, message).at(location).help(help)
         })?;

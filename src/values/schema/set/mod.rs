@@ -16,7 +16,7 @@ pub(crate) use value::ValueSyntax;
 use scan::Scanner;
 
 use crate::diagnostic::source::{Location, SourceId, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::yaml::{Node, Step, Value};
 
 /// The maximum list index, as in Helm.
@@ -110,7 +110,7 @@ impl Parser<'_> {
             return Ok(());
         }
         let span = Span::new(0, self.scanner.offset());
-        let message = say!("the path is nested more than {} levels deep", MAX_DEPTH);
+        let message = msg!("the path is nested more than {} levels deep", MAX_DEPTH);
         self.error(span, message, "put the values into a file and give it with `-f`")
     }
 
@@ -127,7 +127,7 @@ impl Parser<'_> {
         match usize::try_from(number) {
             Ok(index) if index <= MAX_INDEX => Ok((Step::Index(index), location)),
             _ => {
-                let message = say!("the index {} does not lie between {} and {}", number, 0, MAX_INDEX);
+                let message = msg!("the index {} does not lie between {} and {}", number, 0, MAX_INDEX);
                 self.error(token.span, message, "count list items from 0: `list[0]`")
             }
         }
@@ -147,7 +147,7 @@ impl Parser<'_> {
         self.source.map(|source| Location { source, span })
     }
 
-    fn error<T>(&self, span: Span, message: impl Into<Sentence>, help: &str) -> Result<T, Diagnostics> {
+    fn error<T>(&self, span: Span, message: impl Into<Message>, help: &str) -> Result<T, Diagnostics> {
         Err(Diagnostic::error(code::INVALID_SET, message).at(self.locate(span)).help(help).into())
     }
 }

@@ -6,12 +6,12 @@ mod scalar;
 mod unknown;
 mod wrong_type;
 
-use super::field::{Field, Fields, Kind, each, find};
+use super::field::{Field, Fields, Kind, find, iter_fields};
 use super::format::Format;
 use super::path::{item, join};
 use super::quoted::coerce;
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::schema::{Fragment, check_fragment};
 use crate::yaml::typo::is_lookalike;
 use crate::yaml::{Entry, Node, Value};
@@ -86,9 +86,9 @@ impl Validator<'_> {
 
     fn required(&mut self, fields: Fields, node: &Node, path: &str) {
         let is_missing = |field: &&Field| node.get(field.name).is_none_or(|value| value.value == Value::Null);
-        for field in each(fields).filter(|field| field.kind.is_required()).filter(is_missing) {
-            let diagnostic = Diagnostic::error(code::INVALID_VALUE, say!("`{}` has no `{}`", path, field.name));
-            let help = say!("add `{}` to this item", field.name);
+        for field in iter_fields(fields).filter(|field| field.kind.is_required()).filter(is_missing) {
+            let diagnostic = Diagnostic::error(code::INVALID_VALUE, msg!("`{}` has no `{}`", path, field.name));
+            let help = msg!("add `{}` to this item", field.name);
             self.report(diagnostic.at(node.location).path(join(path, field.name)).help(help));
         }
     }
@@ -134,7 +134,7 @@ impl Validator<'_> {
             let path = join(target.path, &entry.key);
             self.key(key, entry, target.path);
             if entry.value.value != Value::Null {
-                let is_secret = target.is_secret || crate::diagnostic::redact::is_name(&entry.key);
+                let is_secret = target.is_secret || crate::diagnostic::redact::is_secret_name(&entry.key);
                 visit(self, FieldValue { node: &entry.value, path: &path, is_secret });
             }
         }

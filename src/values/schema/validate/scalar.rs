@@ -1,11 +1,11 @@
 //! Validates the ranges of numbers and the formats of strings.
 
 use super::{FieldValue, Validator};
-use crate::diagnostic::{Diagnostic, Sentence, code, nearest, say};
+use crate::diagnostic::{Diagnostic, Message, code, msg, nearest};
 use crate::values::schema::Kind;
 use crate::values::schema::defaults::scalar_to_string;
-use crate::values::schema::display::{clip, either, quote};
-use crate::values::schema::format::{CONFIG_VALUE, Format, Refusal, SECRET_NAME, contains_second_option};
+use crate::values::schema::display::{clip, format_alternatives, quote};
+use crate::values::schema::format::{CONFIG_VALUE, Format, FormatError, SECRET_NAME, contains_second_option};
 
 use crate::yaml::{Entry, Node, Value};
 
@@ -19,8 +19,8 @@ impl Validator<'_> {
         if (i128::from(min)..=i128::from(max)).contains(&number) {
             return self.warn_if_octal(target);
         }
-        let message = say!("`{}` is {}, but it must lie between {} and {}", target.path, number, min, max);
-        let help = say!("write a whole number from {} to {}", min, max);
+        let message = msg!("`{}` is {}, but it must lie between {} and {}", target.path, number, min, max);
+        let help = msg!("write a whole number from {} to {}", min, max);
         self.report(target.locate(Diagnostic::error(code::OUT_OF_RANGE, message)).help(help));
     }
 
@@ -45,7 +45,7 @@ impl Validator<'_> {
         if decimal != parsed {
             let message = changed_number_message(target.path, &literal, &parsed);
             let diagnostic = target.locate(Diagnostic::warning(code::INVALID_VALUE, message));
-            self.report(diagnostic.help(say!("write `{}`, or `{}` if that is meant", parsed, decimal)));
+            self.report(diagnostic.help(msg!("write `{}`, or `{}` if that is meant", parsed, decimal)));
         }
     }
 
@@ -53,7 +53,7 @@ impl Validator<'_> {
     pub(super) fn item_text(&mut self, target: FieldValue, format: &'static Format) {
         self.map_text(target, format);
         if target.node.as_str().is_some_and(|text| format.accepts(text) && contains_second_option(text)) {
-            let message = say!("`{}` holds a second option, which Java takes for a part of the first", target.path);
+            let message = msg!("`{}` holds a second option, which Java takes for a part of the first", target.path);
             let diagnostic = target.locate(Diagnostic::warning(code::INVALID_VALUE, message));
             self.report(diagnostic.help("write each option as an item of its own"));
         }
@@ -105,7 +105,7 @@ impl Validator<'_> {
 
     fn report_changed_number(&mut self, target: FieldValue, literal: &str, parsed: &str) {
         let message = if target.is_secret {
-            say!("`{}` is a number that YAML reads as another text", target.path)
+            msg!("`{}` is a number that YAML reads as another text", target.path)
         } else {
             changed_number_message(target.path, literal, parsed)
         };
@@ -115,7 +115,7 @@ impl Validator<'_> {
 
     pub(super) fn key(&mut self, format: &Format, entry: &Entry, path: &str) {
         let Err(error) = (format.check)(&entry.key) else { return };
-        let message = say!("`{}` has the key {}, but {} is expected", path, quote(&entry.key), format.expected);
+        let message = msg!("`{}` has the key {}, but {} is expected", path, quote(&entry.key), format.expected);
         let diagnostic = Diagnostic::error(code::INVALID_VALUE, message)
             .at(entry.key_location.or(entry.value.location))
             .path(path)
@@ -125,11 +125,11 @@ impl Validator<'_> {
 
     pub(super) fn choice(&mut self, target: FieldValue, choices: &[&str]) {
         let Some(text) = target.node.as_str().filter(|text| !choices.contains(text)) else { return };
-        let message = say!("`{}` is {}, but {} is expected", target.path, quote(text), either(choices));
+        let message = msg!("`{}` is {}, but {} is expected", target.path, quote(text), format_alternatives(choices));
         let case_insensitive_match = choices.iter().copied().find(|choice| choice.eq_ignore_ascii_case(text));
         let help = match case_insensitive_match.or_else(|| nearest(text, choices.iter().copied())) {
-            Some(choice) if !choice.is_empty() => say!("did you mean `{}`?", choice),
-            _ => say!("write {}", either(choices)),
+            Some(choice) if !choice.is_empty() => msg!("did you mean `{}`?", choice),
+            _ => msg!("write {}", format_alternatives(choices)),
         };
         let diagnostic = target.locate(Diagnostic::error(code::INVALID_VALUE, message)).help(help);
         self.report_invalid(text, diagnostic, |text| choices.contains(&text));
@@ -140,9 +140,9 @@ impl Validator<'_> {
         // An invalid Secret name may be the secret itself, pasted by mistake.
         let is_content = format.expected == SECRET_NAME.expected;
         let message = match (target.is_secret || is_content, text.is_empty()) {
-            (true, _) => say!("`{}` is not {}", target.path, format.expected),
-            (false, true) => say!("`{}` is empty, but {} is expected", target.path, format.expected),
-            (false, false) => say!("`{}` is `{}`, but {} is expected", target.path, clip(text), format.expected),
+            (true, _) => msg!("`{}` is not {}", target.path, format.expected),
+            (false, true) => msg!("`{}` is empty, but {} is expected", target.path, format.expected),
+            (false, false) => msg!("`{}` is `{}`, but {} is expected", target.path, clip(text), format.expected),
         };
         let diagnostic = target.locate(Diagnostic::error(code::INVALID_VALUE, message));
         let help_text =
@@ -152,8 +152,8 @@ impl Validator<'_> {
     }
 }
 
-fn changed_number_message(path: &str, literal: &str, parsed: &str) -> Sentence {
-    say!("`{}` is {}, which YAML reads as {}", path, quote(literal), quote(parsed))
+fn changed_number_message(path: &str, literal: &str, parsed: &str) -> Message {
+    msg!("`{}` is {}, which YAML reads as {}", path, quote(literal), quote(parsed))
 }
 
 /// Suggests the default if `text` is a prefix of it, such as `5.5` for `5.5.0`.
@@ -166,9 +166,9 @@ fn is_same_number(literal: &str, parsed: &str) -> bool {
     literal.parse::<i128>().is_ok_and(|number| parsed.parse() == Ok(number))
 }
 
-fn format_help(format: &Format, error: Refusal) -> String {
+fn format_help(format: &Format, error: FormatError) -> String {
     match error {
-        Refusal::Plain => format.help.to_owned(),
-        Refusal::Because(help) => help.to_owned(),
+        FormatError::Plain => format.help.to_owned(),
+        FormatError::Because(help) => help.to_owned(),
     }
 }

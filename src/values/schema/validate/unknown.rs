@@ -1,16 +1,16 @@
 //! Reports unknown keys and suggests the intended ones.
 
-use crate::diagnostic::{Diagnostic, Sentence, code, nearest, say};
-use crate::values::schema::display::{clip, either};
+use crate::diagnostic::{Diagnostic, Message, code, msg, nearest};
+use crate::values::schema::display::{clip, format_alternatives};
 use crate::values::schema::path::join;
-use crate::values::schema::{Field, Fields, Kind, each, find};
+use crate::values::schema::{Field, Fields, Kind, find, iter_fields};
 use crate::yaml::{Entry, Node, typo};
 
 /// Returns the diagnostic for an unknown key.
 pub(super) fn diagnostic(root: Fields, fields: Fields, entry: &Entry, parent: &str) -> Diagnostic {
     let path = join(parent, &entry.key);
-    let suffix = if parent.is_empty() { Sentence::default() } else { say!(" in `{}`", parent) };
-    Diagnostic::error(code::UNKNOWN_KEY, say!("unknown key `{}`{}", clip(&entry.key), suffix))
+    let suffix = if parent.is_empty() { Message::default() } else { msg!(" in `{}`", parent) };
+    Diagnostic::error(code::UNKNOWN_KEY, msg!("unknown key `{}`{}", clip(&entry.key), suffix))
         .at(entry.key_location.or(entry.value.location))
         .help(help(root, fields, &entry.key))
         .path(path)
@@ -23,7 +23,7 @@ const MIN_UNRELATED_KEYS: usize = 3;
 pub(super) fn other_chart_diagnostic(root: Fields, tree: &Node) -> Option<Diagnostic> {
     let entries = tree.as_mapping()?;
     let is_unrelated = |entry: &&Entry| {
-        find(root, &entry.key).is_none() && nearest(&entry.key, each(root).map(|field| field.name)).is_none()
+        find(root, &entry.key).is_none() && nearest(&entry.key, iter_fields(root).map(|field| field.name)).is_none()
     };
     let unrelated: Vec<&Entry> = entries.iter().filter(is_unrelated).collect();
     if unrelated.len() < MIN_UNRELATED_KEYS || unrelated.len() * 2 <= entries.iter().count() {
@@ -31,7 +31,7 @@ pub(super) fn other_chart_diagnostic(root: Fields, tree: &Node) -> Option<Diagno
     }
     let first = unrelated.first()?;
     let names: Vec<String> = unrelated.iter().take(4).map(|entry| clip(&entry.key)).collect();
-    let message = say!("these values are for another chart: `rmq` knows none of `{}`", names.join("`, `"));
+    let message = msg!("these values are for another chart: `rmq` knows none of `{}`", names.join("`, `"));
     let diagnostic = Diagnostic::error(code::UNKNOWN_KEY, message).at(first.key_location.or(first.value.location));
     let help = "write values to start from with `rmq init`; `rmq lint` checks the manifests of any chart";
     Some(diagnostic.path(&first.key).help(help))
@@ -41,26 +41,26 @@ pub(super) fn other_chart_diagnostic(root: Fields, tree: &Node) -> Option<Diagno
 const SYNONYMS: [(&str, &str); 4] =
     [("dashboard", "console"), ("nameserver", "namesrv"), ("name-server", "namesrv"), ("auth", "acl")];
 
-fn help(root: Fields, fields: Fields, key: &str) -> Sentence {
+fn help(root: Fields, fields: Fields, key: &str) -> Message {
     if let Some(missing_space_help) = typo::missing_space_help(key) {
         return missing_space_help.into();
     }
     if let Some((parent, nested)) = key.split_once('.').filter(|(parent, _)| find(fields, parent).is_some()) {
-        return say!("write `{}:`, and `{}:` indented below it", parent, clip(nested));
+        return msg!("write `{}:`, and `{}:` indented below it", parent, clip(nested));
     }
-    if let Some(suggestion) = nearest(key, each(fields).map(|field| field.name)) {
-        return Sentence::suggestion(suggestion);
+    if let Some(suggestion) = nearest(key, iter_fields(fields).map(|field| field.name)) {
+        return Message::suggestion(suggestion);
     }
     let synonym = SYNONYMS.iter().find(|(other, _)| other.eq_ignore_ascii_case(key));
     if let Some((_, equivalent)) = synonym.filter(|(_, equivalent)| find(fields, equivalent).is_some()) {
-        return Sentence::suggestion(equivalent);
+        return Message::suggestion(equivalent);
     }
     let sections = sections_with_key(root, key);
     if !sections.is_empty() {
-        return say!("`{}` belongs under {}", clip(key), either(&sections));
+        return msg!("`{}` belongs under {}", clip(key), format_alternatives(&sections));
     }
-    let names: Vec<&str> = each(fields).map(|field| field.name).take(12).collect();
-    say!("use one of the keys that are known here, such as {}", either(&names))
+    let names: Vec<&str> = iter_fields(fields).map(|field| field.name).take(12).collect();
+    msg!("use one of the keys that are known here, such as {}", format_alternatives(&names))
 }
 
 /// Returns up to four sections that have a field named `key`, broker sections first.
@@ -75,7 +75,7 @@ fn sections_with_key(root: Fields, key: &str) -> Vec<String> {
 }
 
 fn collect_sections(fields: Fields, key: &str, path: &str, sections: &mut Vec<String>) {
-    for Field { name, kind, .. } in each(fields) {
+    for Field { name, kind, .. } in iter_fields(fields) {
         if *name == key && !path.is_empty() {
             sections.push(path.to_owned());
         }

@@ -3,9 +3,9 @@
 use super::FieldValue;
 use super::scalar::suggest_default;
 use crate::diagnostic::source::{Location, Sources};
-use crate::diagnostic::{Diagnostic, Sentence, code, say};
+use crate::diagnostic::{Diagnostic, Message, code, msg};
 use crate::values::schema::Kind;
-use crate::values::schema::display::{clip, either};
+use crate::values::schema::display::{clip, format_alternatives};
 use crate::values::schema::format::Format;
 use crate::yaml::{Node, Value, typo};
 
@@ -29,19 +29,19 @@ impl Kind {
 /// Returns the diagnostic for a value of the wrong type.
 pub(super) fn diagnostic(sources: &Sources, target: FieldValue, kind: &Kind) -> Diagnostic {
     let actual = target.node.value.type_name();
-    let message = say!("`{}` is {}, but {} is expected", target.path, actual, kind.expected());
+    let message = msg!("`{}` is {}, but {} is expected", target.path, actual, kind.expected());
     target.locate(Diagnostic::error(code::WRONG_TYPE, message)).help(help(sources, target, kind))
 }
 
-fn help(sources: &Sources, target: FieldValue, kind: &Kind) -> Sentence {
+fn help(sources: &Sources, target: FieldValue, kind: &Kind) -> Message {
     match (&target.node.value, kind) {
         (Value::Null, _) => "give every item of the list a value, from `[0]` on".into(),
         (Value::String(text), Kind::Number { .. }) if !target.is_secret => match extract_number(text) {
-            Some(number) => say!("write `{}`", number),
+            Some(number) => msg!("write `{}`", number),
             None => general_help(kind).into(),
         },
         (Value::Sequence(_) | Value::Mapping(_), Kind::Text { .. } | Kind::Choice { .. }) => "write one text".into(),
-        (_, Kind::Choice { words, .. }) => say!("write {}", either(words)),
+        (_, Kind::Choice { words, .. }) => msg!("write {}", format_alternatives(words)),
         (_, Kind::Text { default, format }) => string_help(sources, target, *default, format),
         // Items such as `HOST:PORT` contain a colon, so suggest a list rather than a space after the colon.
         (Value::String(text), Kind::Texts(_)) if !text.starts_with('-') => general_help(kind).into(),
@@ -56,16 +56,16 @@ fn extract_number(text: &str) -> Option<u64> {
 }
 
 /// Returns help for a number or boolean in a string field. Quoting is suggested only if the result would be valid.
-fn string_help(sources: &Sources, target: FieldValue, default: Option<&str>, format: &Format) -> Sentence {
+fn string_help(sources: &Sources, target: FieldValue, default: Option<&str>, format: &Format) -> Message {
     let key = target.path.rsplit_once('.').map_or(target.path, |(_, key)| key);
     let literal = source_text(sources, target.node);
     match target.node.location.and_then(|location| source_option(sources, location)) {
         _ if target.is_secret => "put it in quotes".into(),
         _ if !format.accepts(&literal) => default
             .and_then(|default| suggest_default(default, &literal))
-            .map_or_else(|| format.help.into(), Sentence::from),
+            .map_or_else(|| format.help.into(), Message::from),
         Some("--set") => "use `--set-string` instead of `--set`".into(),
-        _ => say!("put it in quotes: `{}: \"{}\"`", key, literal),
+        _ => msg!("put it in quotes: `{}: \"{}\"`", key, literal),
     }
 }
 

@@ -21,7 +21,7 @@ pub fn compile(module: &Path, file: &Path, machine: &str) -> Result<()> {
     let code = engine.precompile_module(&wasm)?;
     // Rename instead of overwriting: a running launcher has the old file mapped.
     let temporary = file.with_extension("cwasm.part");
-    fs::write(&temporary, artifact::seal(code, artifact::VERSION, machine))?;
+    fs::write(&temporary, artifact::append_footer(code, artifact::VERSION, machine))?;
     fs::rename(&temporary, file)?;
     Ok(fs::write(key_file, key)?)
 }

@@ -7,7 +7,7 @@ use std::process::{Command, Output};
 
 use anyhow::{Context, Result, ensure};
 use rmq_launcher::limits::Limits;
-use rmq_launcher::{Call, artifact, engine};
+use rmq_launcher::{Invocation, artifact, engine};
 use wasmtime::Engine;
 
 use crate::compile::compile;
@@ -97,7 +97,7 @@ impl Fixture {
     fn new(launcher: &Path, module: &Path, root: &Path) -> Result<Self> {
         fs::create_dir_all(root)?;
         replace(&launcher.join(PROGRAM), &root.join(PROGRAM))?;
-        compile(module, &root.join(artifact::NAME), &artifact::machine())?;
+        compile(module, &root.join(artifact::NAME), &artifact::platform())?;
         Ok(Self { dir: root.join("place"), root: root.to_owned() })
     }
 
@@ -134,7 +134,7 @@ impl Fixture {
             artifact::load(&engine, &self.root.join(artifact::NAME)).map_err(|error| anyhow::anyhow!("{error}"))?;
         let words = ["rmq", "render", "--", "spin"].map(Into::into).to_vec();
         let limits = Limits { seconds: 1, ..Limits::default() };
-        let outcome = rmq_launcher::run(&engine, &module, &Call { words, environment: Vec::new() }, limits);
+        let outcome = rmq_launcher::run(&engine, &module, &Invocation { words, environment: Vec::new() }, limits);
         let text = outcome.err().map(|error| error.to_string()).unwrap_or_default();
         ensure!(text.starts_with("the work takes more than 1 s"), "an infinite loop in the guest failed with `{text}`");
         Ok(())

@@ -53,8 +53,9 @@ fn cases(valid: &[u8]) -> Result<Vec<Case>> {
         bytes[offset] ^= 1 << (offset % 8);
         cases.push((format!("byte {offset} flipped"), Some(bytes), "is damaged"));
     }
-    let (version, machine) = (artifact::VERSION, artifact::machine());
-    let sealed = |code: &[u8], version: &str, machine: &str| Some(artifact::seal(code.to_vec(), version, machine));
+    let (version, machine) = (artifact::VERSION, artifact::platform());
+    let sealed =
+        |code: &[u8], version: &str, machine: &str| Some(artifact::append_footer(code.to_vec(), version, machine));
     cases.push(("another rmq".to_owned(), sealed(&valid[..body], "0.0.9", &machine), "is rmq 0.0.9"));
     cases.push((
         "another machine".to_owned(),

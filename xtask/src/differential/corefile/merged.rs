@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 use rmq::clients::coredns::Strategy;
-use rmq::clients::coredns::merge::{self, Job, Places};
+use rmq::clients::coredns::merge::{self, MergeAction, SourceMap};
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::Access;
 use rmq::diagnostic::source::Sources;
@@ -29,8 +29,8 @@ pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<
     let mut pairs = Vec::new();
     for text in seeds.iter().chain(inputs).take(COUNT) {
         for strategy in STRATEGIES {
-            let places = Places::whole(Sources::new().add("Corefile", text.as_str()));
-            let merged = merge::merge(&cluster, text, &places, Job::Put(strategy), None).value;
+            let places = SourceMap::from_plain_text(Sources::new().add("Corefile", text.as_str()));
+            let merged = merge::merge(&cluster, text, &places, MergeAction::Put(strategy), None).value;
             pairs.extend(merged.map(|merged| (text.as_str(), merged, strategy)));
         }
     }
@@ -72,7 +72,7 @@ fn is_as_planned(before: &Value, after: &Value, strategy: Strategy) -> bool {
     let changed = before.iter().zip(after).filter(|(before, after)| block_tokens(before) != block_tokens(after));
     let changed: Vec<(&Value, &Value)> = changed.collect();
     let [(old_block, new_block)] = changed.as_slice() else { return false };
-    let name = strategy.word();
+    let name = strategy.as_str();
     let (mut old_block, mut new_block) = (block_tokens(old_block), block_tokens(new_block));
     let old_tokens = old_block.remove(name).unwrap_or_default();
     let Some(new_tokens) = new_block.remove(name) else { return false };

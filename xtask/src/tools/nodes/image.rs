@@ -12,7 +12,7 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use crate::judges::rocketmq;
+use crate::tools::rocketmq;
 use crate::{cache, process};
 
 /// The image of the process that holds a Pod's namespaces.

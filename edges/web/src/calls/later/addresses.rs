@@ -42,13 +42,14 @@ pub(crate) struct Response {
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     request.cluster.access(sources).map(|cluster| {
         let addresses = all(&cluster);
-        let translate = translator(request.language).text;
-        let purpose = |address: &Address| translate(address.purpose).unwrap_or_else(|| address.purpose.to_owned());
+        let translator = translator(request.language);
+        let purpose =
+            |address: &Address| (translator.text)(address.purpose).unwrap_or_else(|| address.purpose.to_owned());
         let output = match request.format {
-            Format::Table => addresses::table(&addresses, translate),
+            Format::Table => addresses::table_in(&addresses, translator),
             Format::Csv => addresses::csv(&addresses),
             Format::Json => addresses::json(&addresses),
-            Format::Firewalld => addresses::firewalld(&addresses, translate),
+            Format::Firewalld => addresses::firewalld_in(&addresses, translator),
         };
         Response { output, purposes: addresses.iter().map(purpose).collect(), addresses }
     })

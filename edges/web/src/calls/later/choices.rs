@@ -30,11 +30,11 @@ struct Choice {
 
 pub(crate) fn handle(_: Request, _: &mut Sources) -> Report<Response> {
     let response = Response {
-        strategies: Strategy::WORDS,
+        strategies: Strategy::NAMES,
         distributions: distribution::ALL.iter().map(|entry| Choice { word: entry.word, title: entry.title }).collect(),
         languages: code::ALL.iter().map(|language| language.word).collect(),
-        positions: Position::WORDS,
-        systems: Os::WORDS,
+        positions: Position::NAMES,
+        systems: Os::NAMES,
     };
-    Report::done(response)
+    Report::ok(response)
 }

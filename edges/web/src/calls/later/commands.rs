@@ -3,7 +3,7 @@
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::render::install_notes::{self, Way};
+use rmq::render::install_notes::{self, InstallMethod};
 use serde::{Deserialize, Serialize};
 
 use crate::request::Cluster;
@@ -16,10 +16,11 @@ pub(crate) struct Request {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    ways: Vec<Way>,
+    ways: Vec<InstallMethod>,
 }
 
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
-    pipeline::known(sources, &inputs, &release).map(|cluster| Response { ways: install_notes::ways(&cluster) })
+    pipeline::cluster_without_notes(sources, &inputs, &release)
+        .map(|cluster| Response { ways: install_notes::install_methods(&cluster) })
 }

@@ -22,7 +22,7 @@ pub(crate) fn handle(cursor: Cursor, _: &mut Sources) -> Report<Response> {
     let at = byte_offset(&text, offset);
     let (range, items) =
         editor::complete(&text, at).map_or((at..at, Vec::new()), |completions| (completions.range, completions.items));
-    Report::done(Response { range: Utf16Index::new(&text).range(&range), items })
+    Report::ok(Response { range: Utf16Index::new(&text).range(&range), items })
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! `rmq coredns merge`.
 
 use rmq::clients::coredns::Strategy;
-use rmq::clients::coredns::merge::Job;
+use rmq::clients::coredns::merge::MergeAction;
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
@@ -47,9 +47,9 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     let cluster = request.cluster.access(sources);
     let file = sources.add(request.file.name, request.file.text);
     let job = match request.job {
-        Action::Put => request.strategy.map(Job::Put),
-        Action::Remove => Some(Job::Remove),
-        Action::NodeLocalDns => Some(Job::AskCoreDns),
+        Action::Put => request.strategy.map(MergeAction::Put),
+        Action::Remove => Some(MergeAction::Remove),
+        Action::NodeLocalDns => Some(MergeAction::AskCoreDns),
     };
     let merged = cluster.and_then(|cluster| pipeline::merge_corefile(&cluster, sources, file, job, None));
     merged.map(|merged| {

@@ -15,5 +15,5 @@ pub(crate) struct Response {
 }
 
 pub(crate) fn handle(_: Request, _: &mut Sources) -> Report<Response> {
-    Report::done(Response { fields: editor::fields() })
+    Report::ok(Response { fields: editor::fields() })
 }

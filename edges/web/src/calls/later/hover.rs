@@ -30,7 +30,7 @@ pub(crate) fn handle(cursor: Cursor, _: &mut Sources) -> Report<Response> {
         Hover { range, hover }
     };
     let hover = editor::hover(&text, byte_offset(&text, offset)).map(with_range);
-    Report::done(Response { hover })
+    Report::ok(Response { hover })
 }
 
 #[cfg(test)]

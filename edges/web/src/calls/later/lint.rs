@@ -1,8 +1,8 @@
 //! `rmq lint`.
 
-use rmq::analysis::lint::{self, Left};
+use rmq::analysis::lint::{self, SkippedFile};
 use rmq::diagnostic::source::{Location, SourceId, Sources, Span};
-use rmq::diagnostic::{Diagnostics, Report, Sentence};
+use rmq::diagnostic::{Diagnostics, Message, Report};
 use rmq::i18n::Language;
 use rmq::k8s::documents;
 use rmq::pipeline;
@@ -48,16 +48,16 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
         result.findings.extend(notices);
     }
     let tool = result.left.iter().find_map(|(_, skipped)| match skipped {
-        Left::Template | Left::ChartValues => Some("helm"),
-        Left::Kustomization => Some("kustomize"),
-        Left::Compose | Left::Settings => None,
+        SkippedFile::Template | SkippedFile::ChartValues => Some("helm"),
+        SkippedFile::Kustomization => Some("kustomize"),
+        SkippedFile::Compose | SkippedFile::Settings => None,
     });
     let translate =
-        |message: &Sentence| (translator(request.language).sentence)(message).unwrap_or_else(|| message.to_string());
+        |message: &Message| (translator(request.language).sentence)(message).unwrap_or_else(|| message.to_string());
     let unseen = result.unseen_said.iter().map(translate).collect();
-    let mut diagnostics = lint::known(sources, &files, &result.findings);
+    let mut diagnostics = lint::apply_ignores(sources, &files, &result.findings);
     for (source, skipped) in &result.left {
-        diagnostics.push(skipped.refuse(sources, Location { source: *source, span: Span::new(0, 0) }));
+        diagnostics.push(skipped.to_error(sources, Location { source: *source, span: Span::new(0, 0) }));
     }
     Report { value: Some(Response { seen: result.seen, unseen, tool }), diagnostics }
 }

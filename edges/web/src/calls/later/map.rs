@@ -1,10 +1,10 @@
 //! `rmq addresses -o svg`, and `rmq survives` for the nodes and Pods that the user marks as failed.
 
-use rmq::analysis::survival::{Loss, Setup};
+use rmq::analysis::survival::{Failure, Setup};
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
-use rmq::output::diagram::{self, Look, Picture, Width};
+use rmq::output::diagram::{self, Diagram, SvgOptions, Width};
 use rmq::output::survival;
 use rmq::pipeline;
 use serde::{Deserialize, Serialize};
@@ -46,28 +46,29 @@ impl From<String> for Response {
 
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
-    let mut report = pipeline::known(sources, &inputs, &release);
+    let mut report = pipeline::cluster_without_notes(sources, &inputs, &release);
     let Some(cluster) = report.value.take() else { return Report::failed(report.diagnostics) };
-    let diagram = Picture::of(&cluster, &report.diagnostics);
-    let diagram = if request.examples { diagram.of_examples() } else { diagram };
-    let options = Look { width: request.width, language: request.language, is_alone: false };
-    Report::done(draw_and_assess(diagram, Setup::from(&cluster), options, request.without)).after(report.diagnostics)
+    let diagram = Diagram::from_cluster(&cluster, &report.diagnostics);
+    let diagram = if request.examples { diagram.with_example_nodes() } else { diagram };
+    let options = SvgOptions { width: request.width, language: request.language, is_alone: false };
+    Report::ok(draw_and_assess(diagram, Setup::from(&cluster), options, request.without)).prepend(report.diagnostics)
 }
 
 /// Draws a diagram, and reports the outcome when the nodes and Pods in `without` fail.
-pub(crate) fn draw_and_assess(diagram: Picture, setup: Setup, options: Look, without: Vec<String>) -> Response {
+pub(crate) fn draw_and_assess(diagram: Diagram, setup: Setup, options: SvgOptions, without: Vec<String>) -> Response {
     let model = setup.model();
     let label = |name: &String| diagram.label(name, options.language).or_else(|| model.has(name).then(|| name.clone()));
     // The user may have edited the input since selecting these names.
     let without: Vec<String> = without.into_iter().filter(|name| label(name).is_some()).collect();
     let labels = without.iter().filter_map(label).collect();
     let [failure, labelled] = if without.is_empty() {
-        [Loss::OneNode, Loss::OneNode]
+        [Failure::OneNode, Failure::OneNode]
     } else {
-        [Loss::Named(without.clone()), Loss::Named(labels)]
+        [Failure::Named(without.clone()), Failure::Named(labels)]
     };
     let assessment = setup.with_nodes(&without).assess(&failure);
-    let diagram = if without.is_empty() { diagram } else { diagram.after(&without, assessment.as_ref().ok()) };
+    let diagram =
+        if without.is_empty() { diagram } else { diagram.with_assessment(&without, assessment.as_ref().ok()) };
     Response {
         svg: diagram::svg(&diagram, options),
         is_survived: assessment.as_ref().ok().map(|assessment| assessment.outcome().is_survived()),

@@ -25,8 +25,7 @@ use rmq::cluster::reach::Access;
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
-use rmq::i18n::chinese;
-use rmq::output::report::Tongue;
+use rmq::output::report::Translator;
 use rmq::pipeline;
 use serde::{Deserialize, Serialize};
 
@@ -62,11 +61,8 @@ impl request::Cluster {
 }
 
 /// Returns the translator for a language. The default is English.
-fn translator(language: Option<Language>) -> Tongue {
-    match language {
-        None | Some(Language::English) => Tongue { text: |_| None, sentence: |_| None },
-        Some(Language::Chinese) => Tongue { text: chinese::sentence, sentence: chinese::said_in_chinese },
-    }
+fn translator(language: Option<Language>) -> Translator {
+    Translator::new(language.unwrap_or(Language::English))
 }
 
 #[cfg(test)]

@@ -34,6 +34,7 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Output> 
         [old, new].map(|file| documents::add_pasted(sources, file.name, file.text));
     notices.extend(new_notices);
     let release = RequestedRelease { name, namespace, helm_namespace: None };
-    let assessment = pipeline::assess(sources, &Input::File(old), &Input::File(new), &release).after(notices).sound();
+    let assessment =
+        pipeline::assess(sources, &Input::File(old), &Input::File(new), &release).prepend(notices).fail_on_errors();
     assessment.map(|assessment| Output { output: assessment::text(&assessment, language) })
 }

@@ -38,11 +38,11 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     let (inputs, release) = request.cluster.load(sources);
     let reasons_for = |object: &Rendered| {
         let utf16 = Utf16Index::new(&object.text);
-        let locate = |annotation: rationale::Found| LocatedReason {
+        let locate = |annotation: rationale::Annotation| LocatedReason {
             range: utf16.range(&annotation.range),
             reason: annotation.reason,
         };
-        rationale::of(object).into_iter().map(locate).collect()
+        rationale::annotate(object).into_iter().map(locate).collect()
     };
     let manifests = pipeline::render(sources, &inputs, &release, &[request.object]);
     manifests.map(|manifests| Response { reasons: manifests.objects.first().map(reasons_for).unwrap_or_default() })

@@ -8,7 +8,7 @@ use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
-use rmq::output::diagram::{self, Look, Picture, Width};
+use rmq::output::diagram::{self, Diagram, SvgOptions, Width};
 use rmq::pipeline;
 use rmq::values::Input;
 use serde::Deserialize;
@@ -32,11 +32,11 @@ pub(crate) struct Request {
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     // The `lint` call reports what was pasted with the files.
     let (files, _) = add_pasted(request.files, sources);
-    let options = Look { width: request.width, language: request.language, is_alone: false };
+    let options = SvgOptions { width: request.width, language: request.language, is_alone: false };
     let survey = pipeline::survey(sources, &files);
     if let Some(mut survey) = survey.value {
         let findings = survey.faults.iter().map(|entry| entry.finding.clone()).collect();
-        let reported = lint::known(sources, &files, &findings);
+        let reported = lint::apply_ignores(sources, &files, &findings);
         let mut by_location: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for finding in reported.iter() {
             by_location.entry(finding.location).or_default().push(finding);
@@ -44,11 +44,11 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
         survey
             .faults
             .retain(|entry| by_location.get(&entry.finding.location).is_some_and(|all| all.contains(&&entry.finding)));
-        let diagram = Picture::of_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
+        let diagram = Diagram::from_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
         let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
         let diagram = with_connectivity(diagram, sources, &inputs);
         let setup = pipeline::setup(sources, &inputs, &RequestedRelease::default()).value;
-        return Report::done(draw_and_assess(
+        return Report::ok(draw_and_assess(
             diagram,
             setup.unwrap_or_else(|| survey.model.into()),
             options,
@@ -59,23 +59,26 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     let Some(file) = files.first().filter(|_| linted.seen > 0) else { return Report::failed(survey.diagnostics) };
     // The values are either the whole file, or one document in the `helm template` output of our chart.
     let values = [pipeline::cluster_documents(sources, *file).into_iter().next().unwrap_or(Input::File(*file))];
-    let Report { value, diagnostics } = pipeline::known(sources, &values, &RequestedRelease::default());
+    let Report { value, diagnostics } = pipeline::cluster_without_notes(sources, &values, &RequestedRelease::default());
     if let Some(cluster) = value {
         let setup = pipeline::setup(sources, &values, &RequestedRelease::default()).value;
         let setup = setup.unwrap_or_else(|| Setup::from(&cluster));
-        return Report::done(draw_and_assess(
-            with_connectivity(Picture::of(&cluster, &diagnostics), sources, &values),
+        return Report::ok(draw_and_assess(
+            with_connectivity(Diagram::from_cluster(&cluster, &diagnostics), sources, &values),
             setup,
             options,
             request.without,
         ));
     }
-    match Picture::of_config(sources.text(*file), &lint::known(sources, &files, &linted.findings)) {
-        Some(diagram) => Report::done(Response::from(diagram::svg(&diagram, options))),
+    match Diagram::from_config(sources.text(*file), &lint::apply_ignores(sources, &files, &linted.findings)) {
+        Some(diagram) => Report::ok(Response::from(diagram::svg(&diagram, options))),
         None => Report::failed(diagnostics),
     }
 }
 
-fn with_connectivity(diagram: Picture, sources: &Sources, inputs: &[Input]) -> Picture {
-    pipeline::connectivity(sources, inputs, &RequestedRelease::default()).value.iter().fold(diagram, Picture::checked)
+fn with_connectivity(diagram: Diagram, sources: &Sources, inputs: &[Input]) -> Diagram {
+    pipeline::connectivity(sources, inputs, &RequestedRelease::default())
+        .value
+        .iter()
+        .fold(diagram, Diagram::with_connectivity)
 }

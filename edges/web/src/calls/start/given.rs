@@ -24,6 +24,6 @@ pub(crate) struct Response {
 
 pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
     let Request { text } = request;
-    let tree = editor::given(&text);
-    Report::done(Response { readable: tree.is_some(), tree, defaults: editor::defaults(&text) })
+    let tree = editor::explicit_values(&text);
+    Report::ok(Response { readable: tree.is_some(), tree, defaults: editor::defaults(&text) })
 }

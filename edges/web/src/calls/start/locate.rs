@@ -24,7 +24,7 @@ pub(crate) struct Response {
 
 pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
     let utf16 = Utf16Index::new(&request.text);
-    let bytes = editor::place(&request.text, &path(request.path));
+    let bytes = editor::locate(&request.text, &path(request.path));
     let place = bytes.map(|bytes| utf16.range(&bytes));
-    Report::done(Response { place })
+    Report::ok(Response { place })
 }

@@ -6,7 +6,7 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 408, name: "accounts-unfit" };
@@ -26,7 +26,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         && let Some(acl) = cluster.acl.as_ref()
     {
         diagnostics.push(
-            acl.error(CODE, say!("`acl` needs RocketMQ {} or later, and this is {}", MIN_VERSION, *cluster.version))
+            acl.error(CODE, msg!("`acl` needs RocketMQ {} or later, and this is {}", MIN_VERSION, *cluster.version))
                 .note("before, a broker with accounts refuses the other brokers of its group: after a failover topics are missing")
                 .help("set `version: 5.5.0`, or take `acl.enabled` out"),
         );

@@ -6,11 +6,11 @@ use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, acl_without_effect, default_login};
 use crate::analysis::discovery::{ConfigText, Locator};
-use crate::analysis::lint::kind::is_accounts_file;
+use crate::analysis::lint::kind::is_acl_file;
 use crate::analysis::lint::shared::acl::{mounted_acl_file, reads_acl_file};
 use crate::cluster::Role;
 use crate::diagnostic::source::{Sources, Span};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::yaml::{self, Duplicates, Node};
 
 pub(crate) const CODE: Code = Code { number: 706, name: "acl-file-unreadable" };
@@ -29,29 +29,26 @@ fn check_acl_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
         .with_role(Role::Broker)
         .filter(|server| reads_acl_file(server))
         .filter_map(|server| mounted_acl_file(context, server));
-    let unmounted = context
-        .unmounted
-        .iter()
-        .flat_map(|config_map| &config_map.map.entries)
-        .filter(|file| is_accounts_file(&file.text));
+    let unmounted =
+        context.unmounted.iter().flat_map(|config_map| &config_map.map.entries).filter(|file| is_acl_file(&file.text));
     // Many brokers can mount one file.
     let mut seen = BTreeSet::new();
     for file in mounted.chain(unmounted).filter(|file| seen.insert(file.text.location)) {
-        findings.extend(accounts_file(context.sources, file).iter().cloned());
+        findings.extend(check_acl_file(context.sources, file).iter().cloned());
     }
 }
 
 /// Checks a `plain_acl.yml`.
 ///
 /// **Invariant:** no finding contains a password.
-pub fn accounts_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
+pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
     let (Some(file_location), text) = (file.text.location, &file.text) else { return Diagnostics::new() };
     let locator = Locator::new(sources, file);
     let node = match yaml::parse(file_location.source, text, Span::new(0, text.len()), Duplicates::LastWins) {
         Ok(node) => node,
         Err(errors) => return errors.iter().map(|error| syntax_error(&locator, error)).collect(),
     };
-    let field = |node: &Node, key: &str| node.get(key).and_then(Node::as_word).unwrap_or_default();
+    let field = |node: &Node, key: &str| node.get(key).and_then(Node::scalar_to_string).unwrap_or_default();
     let locate = |node: &Node| locator.span(node.location?.span);
     let mut diagnostics = Diagnostics::new();
     for item in node.items("globalWhiteRemoteAddresses") {
@@ -72,7 +69,7 @@ pub fn accounts_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
         let grants = grants.filter_map(|item| Some((item, item.as_str()?)));
         let parsed = grants.filter_map(|(item, grant)| Some((item, grant, grant.split_once('=')?.1.trim())));
         for (item, grant, permission) in parsed.filter(|(.., permission)| !PERMISSIONS.contains(permission)) {
-            let message = say!("`{}` forbids it: RocketMQ does not know the right `{}`", grant, permission);
+            let message = msg!("`{}` forbids it: RocketMQ does not know the right `{}`", grant, permission);
             let finding = Diagnostic::warning(CODE, message).at(locate(item));
             diagnostics.push(finding.help("write `PUB`, `SUB`, `PUB|SUB` or `DENY`"));
         }
@@ -82,7 +79,7 @@ pub fn accounts_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
 
 fn check_length(name: &str, password: &str) -> Option<Diagnostic> {
     (name.len() <= MAX_REJECTED_LENGTH || password.len() <= MAX_REJECTED_LENGTH).then(|| {
-        let message = say!(
+        let message = msg!(
             "the broker ends when it starts: name and password of `{}` must both have more than {} letters",
             name,
             MAX_REJECTED_LENGTH
@@ -93,9 +90,9 @@ fn check_length(name: &str, password: &str) -> Option<Diagnostic> {
 
 /// Reports a YAML error at its line, without showing the line: it can hold a password.
 fn syntax_error(locator: &Locator, error: &Diagnostic) -> Diagnostic {
-    let message = match error.said.first().filter(|cause| cause.gaps().is_empty() && !cause.contains(['`', '\'', '"']))
+    let message = match error.said.first().filter(|cause| cause.args().is_empty() && !cause.contains(['`', '\'', '"']))
     {
-        Some(cause) => say!("the broker exits at startup because its ACL file is not valid YAML: {}", cause),
+        Some(cause) => msg!("the broker exits at startup because its ACL file is not valid YAML: {}", cause),
         None => "the broker exits at startup because its ACL file is not valid YAML".into(),
     };
     let help = error.help.clone().unwrap_or_else(|| "check the indentation and the quotes in it".to_owned());

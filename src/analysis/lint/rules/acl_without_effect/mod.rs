@@ -4,7 +4,7 @@ use super::{Check, LintContext, Rule, Server};
 use crate::analysis::lint::shared::BROKERS;
 use crate::analysis::lint::shared::acl::mounted_acl_file;
 use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
-use crate::diagnostic::{Code, Diagnostic, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 703, name: "acl-without-effect" };
@@ -32,7 +32,7 @@ const ACL_ENABLE_REMOVED: HarmfulSetting = HarmfulSetting {
 fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_unset = server.settings.lacks("aclEnable") && server.settings.lacks("authenticationEnabled");
     let mount = server.container.mounts.iter().find(|mount| is_unset && mount.path.contains("plain_acl"))?;
-    let message = say!(
+    let message = msg!(
         "this broker takes messages from everybody: without `aclEnable`, nobody reads `{}`",
         mounted_acl_file(context, server)?.key
     );
@@ -47,7 +47,7 @@ fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<
 /// Checks an entry of `globalWhiteRemoteAddresses`. Called by `acl-file-unreadable`, which parses the file.
 pub(super) fn check_global_whitelist(address: &str) -> Option<Diagnostic> {
     ANY_ADDRESS.contains(&address).then(|| {
-        let message = say!("everybody may send and read, without an account: `{}` is every address", address);
+        let message = msg!("everybody may send and read, without an account: `{}` is every address", address);
         Diagnostic::error(CODE, message).help("take it out, and name single addresses where clients have no account")
     })
 }
@@ -55,7 +55,7 @@ pub(super) fn check_global_whitelist(address: &str) -> Option<Diagnostic> {
 /// Checks the `whiteRemoteAddress` of one user, for the same caller.
 pub(super) fn check_user_whitelist(user: &str, address: &str) -> Option<Diagnostic> {
     ANY_ADDRESS.contains(&address).then(|| {
-        let message = say!("nobody needs the password of `{}`: `whiteRemoteAddress` lets every address in", user);
+        let message = msg!("nobody needs the password of `{}`: `whiteRemoteAddress` lets every address in", user);
         Diagnostic::error(CODE, message).help("leave `whiteRemoteAddress` empty")
     })
 }

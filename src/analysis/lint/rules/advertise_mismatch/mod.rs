@@ -5,8 +5,8 @@
 
 use super::{ModelCheck, Rule, Suppression, inside_address};
 use crate::cluster::Advertised;
-use crate::cluster::model::{Brokers, Model, Road};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::cluster::model::{Brokers, Model, ModelSource};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::values::Exposure;
 
 pub(crate) const CODE: Code = Code { number: 502, name: "advertise-mismatch" };
@@ -22,33 +22,33 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     model.brokers.iter().for_each(|brokers| check_brokers(model.road, brokers, diagnostics));
 }
 
-fn check_brokers(road: Road, brokers: &Brokers, diagnostics: &mut Diagnostics) {
+fn check_brokers(road: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnostics) {
     let Ok(advertise) = &brokers.advertised else { return };
-    let (is_exposed, name) = (brokers.exposure.is_open(), advertise.word());
+    let (is_exposed, name) = (brokers.exposure.is_exposed(), advertise.as_str());
     // A load balancer without an address has nothing else to advertise. `load-balancer-unknown` reports that.
     let is_waiting = brokers.exposure == Exposure::LoadBalancer && advertise.field != "external.advertise";
     let (message, note, help) = match **advertise {
         Advertised::Service if is_exposed && !is_waiting => (
-            road.sentence(
+            road.select_message(
                 "`advertise: service` leaves clients outside without an address that they can reach",
                 "`brokerIP1` leaves clients outside without an address that they can reach",
             ),
             "name servers would give them names that only the DNS of the Kubernetes cluster knows",
-            road.sentence(
+            road.select_message(
                 "set `external.advertise` to `address`, or to `name` with DNS or hosts lines for the clients",
                 "set `brokerIP1` of each broker to the address of its node",
             ),
         ),
-        Advertised::Name if is_exposed && brokers.exposure != Exposure::NodePort && road == Road::Values => (
+        Advertised::Name if is_exposed && brokers.exposure != Exposure::NodePort && road == ModelSource::Values => (
             "names of Pods lead clients outside to node ports alone".into(),
             "a load balancer and a broker in the network of its node go by their addresses",
             "take `external.advertise` out; with `external.domain` each load balancer has a name there".into(),
         ),
         // In manifests, the Service may be in a file that is not in the input.
-        Advertised::Address | Advertised::Name if !is_exposed && road == Road::Values => (
-            say!("`external.advertise: {}` needs `external.type`", name),
+        Advertised::Address | Advertised::Name if !is_exposed && road == ModelSource::Values => (
+            msg!("`external.advertise: {}` needs `external.type`", name),
             "without it, no port of any broker is open outside of the Kubernetes cluster",
-            say!("set `external.type`, or take `external.advertise: {}` out", name),
+            msg!("set `external.type`, or take `external.advertise: {}` out", name),
         ),
         _ => return,
     };

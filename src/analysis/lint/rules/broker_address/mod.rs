@@ -6,7 +6,7 @@ use crate::analysis::lint::settings::{Completeness, is_unexpanded};
 use crate::analysis::lint::shared::BROKERS;
 use crate::analysis::lint::shared::hosts::{is_placeholder, pod_name_problem, service_name_problem};
 use crate::cluster::{ConfigEntry, Role};
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 519, name: "broker-address" };
 
@@ -38,7 +38,7 @@ fn check_dns_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
     let host = entry.value.trim();
     let (_, reason, help) =
         pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))?;
-    Some(entry.value.error(CODE, say!("no client finds the broker: {}", reason)).help(help))
+    Some(entry.value.error(CODE, msg!("no client finds the broker: {}", reason)).help(help))
 }
 
 /// Name servers keep only one broker for each address.
@@ -46,7 +46,7 @@ fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> O
     let address = |server: &Server<'_>| {
         let config = &server.settings;
         let host = config
-            .says("brokerIP1")
+            .value("brokerIP1")
             .filter(|host| !host.is_empty() && !is_unexpanded(host) && config.completeness != Completeness::PerPod)?;
         Some(format!("{host}:{}", config.value_or("listenPort", "10911")?))
     };
@@ -54,7 +54,7 @@ fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> O
     let mut earlier = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
     let is_certain = matches!(server.settings.completeness, Completeness::Complete | Completeness::Scripted(Some(_)));
     let is_shared = server.workload.count() > 1 || earlier.any(|other| address(other).as_ref() == Some(&advertised));
-    let message = say!("clients end at the wrong broker: several tell them `{}`", advertised);
+    let message = msg!("clients end at the wrong broker: several tell them `{}`", advertised);
     let help = "give each broker a `brokerIP1` or a `listenPort` of its own";
     (is_certain && is_shared).then(|| Some(server.settings.get("brokerIP1")?.value.error(CODE, message).help(help)))?
 }

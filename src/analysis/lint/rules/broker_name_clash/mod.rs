@@ -16,7 +16,7 @@ use crate::analysis::lint::shared::BROKERS;
 use crate::analysis::lint::shared::name_servers::name_server_list;
 use crate::cluster::Role;
 use crate::cluster::model::{Group, Model};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::FieldPath;
 
@@ -47,14 +47,14 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         owners.extend(group.members.iter().map(|member| (key(&member.id), group)));
         let Some(other) = other else { continue };
         let (chosen, second) = if group.name.location.is_some() { (group, other) } else { (other, group) };
-        let message = say!("{} and {} have the same name `{}`", other.label, group.label, group.name.value);
+        let message = msg!("{} and {} have the same name `{}`", other.label, group.label, group.name.value);
         diagnostics.push(
             chosen
                 .name
                 .error(CODE, message)
                 .label(second.name.location, "the same name here")
                 .note("name servers keep one address for each broker name and id, so the groups overwrite each other's routes")
-                .help(model.road.sentence(
+                .help(model.road.select_message(
                     "give each group a `brokerName` of its own, or take the override out",
                     "give each group a `brokerName` of its own, or each of its brokers another `brokerId`",
                 )),
@@ -66,7 +66,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 fn check_shared_config(group: &Group) -> Option<Diagnostic> {
     let pods = group.repeated.as_ref()?;
     let message =
-        say!("{} makes {} brokers with the same name `{}` and the same id", group.label, **pods, group.name.value);
+        msg!("{} makes {} brokers with the same name `{}` and the same id", group.label, **pods, group.name.value);
     let finding = group
         .name
         .error(CODE, message)
@@ -84,7 +84,7 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         .filter(|name| server.is_kind(WorkloadKind::DaemonSet) && !is_unexpanded(&name.value))?;
     let is_single_node = server.pod.at(&FieldPath::from(["nodeSelector", "kubernetes.io/hostname"])).is_some();
     let message =
-        say!("each node starts a broker `{}`, and they push each other out of the name servers", name.value.trim());
+        msg!("each node starts a broker `{}`, and they push each other out of the name servers", name.value.trim());
     let help = "leave `brokerName` out: each broker is then called like its Pod or its node";
     let location = name.value.location.or_else(|| server.command_location());
     (server.settings.is_complete() && !server.settings.is_elected() && !is_single_node)
@@ -102,7 +102,7 @@ fn check_indirect_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) ->
         let id = config.value_or("brokerId", "0")?;
         let has_name_server_sidecar = context.has_in_pod(server, Role::NameServer);
         (!has_name_server_sidecar)
-            .then(|| Some((config.says("brokerName")?.to_owned(), id.to_owned(), name_server_list(server)?.list)))?
+            .then(|| Some((config.value("brokerName")?.to_owned(), id.to_owned(), name_server_list(server)?.list)))?
     };
     let key = identity(server)?;
     let brokers = context.in_namespace(server.namespace(), Role::Broker);
@@ -112,7 +112,7 @@ fn check_indirect_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) ->
         return None;
     }
     let message =
-        say!("brokers push each other out of the name servers: several are `{}` with the id {}", key.0, key.1);
+        msg!("brokers push each other out of the name servers: several are `{}` with the id {}", key.0, key.1);
     let location = server.settings.get("brokerName")?.value.location.or(count.and_then(|count| count.location));
     let help = "give each broker a config file with a `brokerName` of its own; without `brokerName`, each Pod of a StatefulSet has its own name";
     Some(Diagnostic::error(CODE, message).at(location.or_else(|| server.command_location())).help(help))
@@ -123,10 +123,10 @@ fn check_unmounted_files(context: &LintContext<'_>, findings: &mut Vec<Diagnosti
     for map in &context.unmounted {
         let mut seen = BTreeSet::new();
         for file in map.files.iter().filter(|file| file.role == Role::Broker && !file.is_elected()) {
-            let (Some(name), Some(id)) = (file.get("brokerName"), file.says("brokerId")) else { continue };
-            if !seen.insert((file.says("brokerClusterName"), name.value.trim(), id)) {
+            let (Some(name), Some(id)) = (file.get("brokerName"), file.value("brokerId")) else { continue };
+            if !seen.insert((file.value("brokerClusterName"), name.value.trim(), id)) {
                 let message =
-                    say!("another of these files makes a broker `{}` with the id {} too", name.value.trim(), id);
+                    msg!("another of these files makes a broker `{}` with the id {} too", name.value.trim(), id);
                 let help = "give a slave the name of its own master, and each broker of one name another `brokerId`";
                 findings.push(name.value.error(CODE, message).help(help));
             }

@@ -9,7 +9,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::Fact;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity, msg};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{Key, ValueProblem, check_value};
 
@@ -37,25 +37,25 @@ pub(super) fn check_config_value(key: &Key, value: &Fact<String>, version: Optio
     let is_trimmed = key.is_text() && version.is_none_or(Version::trims_text_values);
     let problem = check_value(key, if is_trimmed { value.trim() } else { value }).err()?;
     let severity = if matches!(problem, ValueProblem::BoolCase(_)) { Severity::Warning } else { Severity::Error };
-    let message = say!("`{}` is not read as it is written: {}", key.name, describe_expected(problem));
+    let message = msg!("`{}` is not read as it is written: {}", key.name, describe_expected(problem));
     Some(value.finding(severity, CODE, message).note(consequence(problem)).help(help(problem)))
 }
 
 /// Describes a valid value, as a clause.
-pub(crate) fn describe_expected(problem: ValueProblem) -> Sentence {
+pub(crate) fn describe_expected(problem: ValueProblem) -> Message {
     match problem {
         ValueProblem::OuterBlanks => "expected no blank at either end".into(),
         ValueProblem::ControlCharacter(ch) => {
-            say!("expected one line of text, found the character {}", format!("{ch:?}"))
+            msg!("expected one line of text, found the character {}", format!("{ch:?}"))
         }
         ValueProblem::NotBool => "expected `true` or `false`".into(),
-        ValueProblem::BoolCase(value) => say!("expected `{}` in lower case", value),
-        ValueProblem::NotInt => say!("expected a whole number from {} to {}", i32::MIN, i32::MAX),
-        ValueProblem::NotLong => say!("expected a whole number from {} to {}", i64::MIN, i64::MAX),
+        ValueProblem::BoolCase(value) => msg!("expected `{}` in lower case", value),
+        ValueProblem::NotInt => msg!("expected a whole number from {} to {}", i32::MIN, i32::MAX),
+        ValueProblem::NotLong => msg!("expected a whole number from {} to {}", i64::MIN, i64::MAX),
         ValueProblem::NotDouble => "expected a decimal number".into(),
         ValueProblem::NotOneOf(choices) => {
-            let quoted: Vec<String> = choices.words().map(|choice| format!("`{choice}`")).collect();
-            say!("expected one of {}", quoted.join(", "))
+            let quoted: Vec<String> = choices.names().map(|choice| format!("`{choice}`")).collect();
+            msg!("expected one of {}", quoted.join(", "))
         }
         ValueProblem::NotHours => "expected hours from 0 to 23, with `;` between them".into(),
         ValueProblem::KeepsNothing => "expected a whole number from 1".into(),

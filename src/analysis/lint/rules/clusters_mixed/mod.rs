@@ -6,7 +6,7 @@ use super::{Check, LintContext, Rule};
 use crate::analysis::lint::settings::is_unexpanded;
 use crate::analysis::lint::shared::name_servers::name_server_list;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 316, name: "clusters-mixed" };
 
@@ -29,7 +29,7 @@ fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>
         let name = cluster.value.trim();
         let first = *clusters.entry(list_key).or_insert(name);
         if first != name && !is_unexpanded(name) && !is_unexpanded(first) {
-            let message = say!(
+            let message = msg!(
                 "clients of `{}` and of `{}` get the brokers of both: the two share their name servers",
                 name,
                 first

@@ -4,7 +4,7 @@ use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::volume::{Mount, VolumeSource};
 use crate::analysis::lint::shared::SERVERS;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 321, name: "config-folder-hidden" };
 
@@ -40,9 +40,9 @@ fn check_mount(context: &LintContext<'_>, server: &Server<'_>, mount: &Mount) ->
     {
         return None;
     }
-    let message = say!(
+    let message = msg!(
         "the {} ends when it starts: this volume hides `{}`, which it wants in `conf`",
-        server.role.word(),
+        server.role.as_str(),
         required_file
     );
     let help = "mount only the file: add `subPath`, and its name to `mountPath`";

@@ -7,9 +7,9 @@ use super::{
 use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::config_keys::newest_key;
 use crate::cluster::{ConfigEntry, Role};
-use crate::diagnostic::{Code, Diagnostic, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 use crate::rocketmq::keys::{ConfigFile, Table};
-use crate::yaml::slip;
+use crate::yaml::typo;
 
 pub(crate) const CODE: Code = Code { number: 325, name: "config-line" };
 
@@ -43,7 +43,7 @@ fn check_trailing_space(settings: &Settings, entry: &ConfigEntry) -> Option<Diag
         || entry.key.starts_with("storePath");
     (settings.version.is_none() && is_name && entry.value.ends_with([' ', '\t']) && !entry.value.trim().is_empty())
         .then(|| {
-            let message = say!("before 5.2.0, the blank at the end is a part of the value of `{}`", entry.key.value);
+            let message = msg!("before 5.2.0, the blank at the end is a part of the value of `{}`", entry.key.value);
             entry.value.info(CODE, message).help("take the blanks out")
         })
 }
@@ -73,34 +73,34 @@ fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> 
         // The YAML block style `>` folds the whole file into one line.
         Some(_) if file.entries.len() == 1 && other_keys.next().is_some() => (
             Severity::Error,
-            say!("the whole file is one line, so only `{}` is set, to all the rest of it", key),
+            msg!("the whole file is one line, so only `{}` is set, to all the rest of it", key),
             "write `|` in place of `>` behind the name of the file",
         ),
         Some(second) if !has_comment => (
             Severity::Error,
-            say!("`{}` is ignored: it is part of the value of `{}`", second, key),
+            msg!("`{}` is ignored: it is part of the value of `{}`", second, key),
             "give each key a line of its own",
         ),
         _ if PLACEHOLDERS.iter().any(|opening| value.contains(opening)) => (
             Severity::Error,
-            say!("the value of `{}` contains a variable or a command, which RocketMQ does not expand", key),
+            msg!("the value of `{}` contains a variable or a command, which RocketMQ does not expand", key),
             "let a script write the file when the Pod starts, or write the value itself",
         ),
         _ if is_advertised && value.contains(['\n', '\r']) => {
-            (Severity::Error, say!("the value of `{}` contains a line break", key), "write only the address")
+            (Severity::Error, msg!("the value of `{}` contains a line break", key), "write only the address")
         }
         _ if has_comment => (
             stray_text,
-            say!("the comment is part of the value of `{}`: RocketMQ has no inline comments", key),
+            msg!("the comment is part of the value of `{}`: RocketMQ has no inline comments", key),
             "move the comment to a line of its own that starts with `#`",
         ),
         // Quotes in the name server list are reported by `name-server-address`.
         _ if is_quoted && key != "namesrvAddr" && (value.starts_with('"') || is_accepted()) => {
-            (stray_text, say!("the quotes are part of the value of `{}`", key), "remove the quotes")
+            (stray_text, msg!("the quotes are part of the value of `{}`", key), "remove the quotes")
         }
-        _ if value.contains(slip::is_invisible) && is_accepted() => (
+        _ if value.contains(typo::is_invisible) && is_accepted() => (
             stray_text,
-            say!("the value of `{}` contains an invisible character, such as a no-break space", key),
+            msg!("the value of `{}` contains an invisible character, such as a no-break space", key),
             "delete the value and type it again",
         ),
         _ => return None,
@@ -111,7 +111,7 @@ fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> 
 /// Applies only to a complete config: per-Pod files may set a key to different values.
 fn check_duplicate_key(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     let last = file.get(&entry.key).filter(|last| file.is_complete() && last.value.value != entry.value.value)?;
-    let finding = last.value.warning(CODE, say!("`{}` stands twice, and only this line counts", entry.key.value));
+    let finding = last.value.warning(CODE, msg!("`{}` stands twice, and only this line counts", entry.key.value));
     Some(finding.help("take one of them out").label(entry.value.location, "this line does nothing"))
 }
 

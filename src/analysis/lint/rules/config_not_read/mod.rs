@@ -1,12 +1,12 @@
 //! A config file that is not where the command expects it, or that no command reads.
 
 use super::{Check, LintContext, Rule, Server, Suppression, default_login, name_server_address};
-use crate::analysis::discovery::volume::{self, Mount, Mounted, VolumeSource, absolute, is_plain};
+use crate::analysis::discovery::volume::{self, FileSource, Mount, VolumeSource, absolute, is_literal_path};
 use crate::analysis::discovery::{Config, FileId};
 use crate::analysis::lint::shared::acl::{mounted_acl_file, reads_acl_file};
 use crate::analysis::lint::shared::{BROKERS, SERVERS};
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::view::Container;
 use crate::yaml::Node;
 
@@ -37,7 +37,7 @@ fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
         return None;
     }
     let finding = if let Some(file) = mounted_acl_file(context, server) {
-        let message = say!(
+        let message = msg!(
             "nobody reads `{}` here, and the accounts of the image count: the broker looks in `{}`",
             file.key,
             directory
@@ -46,7 +46,7 @@ fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
     } else {
         default_login::example_acl_file_finding(server)?
     };
-    Some(finding.help(say!("mount your accounts as `{}/plain_acl.yml`, with `subPath`", directory)))
+    Some(finding.help(msg!("mount your accounts as `{}/plain_acl.yml`, with `subPath`", directory)))
 }
 
 /// Detects a server that reads a missing file, or that ignores the file mounted for it.
@@ -67,23 +67,23 @@ fn check_command(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagn
         server.program().is_some_and(|program| program.config_path().is_none()) && !server.has_custom_scripts();
     let (message, help) = match (&server.part.config, mounted, missing_config_path(context, server)) {
         (_, mounted, Some(path)) => (
-            say!("the {} ends when it starts: its container has no `{}`", server.role.word(), path),
+            msg!("the {} ends when it starts: its container has no `{}`", server.role.as_str(), path),
             mounted.map_or_else(
                 || "mount the file there".into(),
-                |path| say!("write `{} {}`, or mount the file there", option, path),
+                |path| msg!("write `{} {}`, or mount the file there", option, path),
             ),
         ),
         (_, Some(path), _) if reads_none => (
-            say!("nobody reads `{}`: the command has no `{}`, so what it sets does nothing", path, option),
-            say!("add `{} {}` to the command", option, path),
+            msg!("nobody reads `{}`: the command has no `{}`, so what it sets does nothing", path, option),
+            msg!("add `{} {}` to the command", option, path),
         ),
         (Config::Files(files), Some(path), _) if files.contains(&FileId::SHIPPED) => (
-            say!("nobody reads `{}`: the broker reads the file of its image, so what it sets does nothing", path),
-            say!("write `-c {}`", path),
+            msg!("nobody reads `{}`: the broker reads the file of its image, so what it sets does nothing", path),
+            msg!("write `-c {}`", path),
         ),
         (Config::Unknown(_), Some(path), _) if !server.part.can_read_mounted => (
-            say!("nobody reads `{}`: the command names another file, so what it sets does nothing", path),
-            say!("write `{} {}`", option, path),
+            msg!("nobody reads `{}`: the command names another file, so what it sets does nothing", path),
+            msg!("write `{} {}`", option, path),
         ),
         _ => return None,
     };
@@ -103,16 +103,16 @@ fn broker_conf_mount_path(server: &Server<'_>) -> Option<String> {
 /// Returns the config path in the server's command, if that file cannot exist.
 fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option<String> {
     let program = server.program()?;
-    let path =
-        absolute(program.config_path()?, server.container.folder(program).as_deref()).filter(|path| is_plain(path))?;
+    let path = absolute(program.config_path()?, server.container.working_directory(program).as_deref())
+        .filter(|path| is_literal_path(path))?;
     let is_missing = match volume::file_at(&server.workload.volumes, &server.container.mounts, &path) {
         // A script may have created the file.
-        Mounted::Image => {
+        FileSource::Image => {
             let home = server.home()?;
             let may_be_in_image = path.starts_with(&format!("{home}/")) && !path.starts_with(&format!("{home}/bin/"));
             !server.part.can_read_mounted && !may_be_in_image
         }
-        Mounted::ConfigMaps(maps, file) => {
+        FileSource::ConfigMaps(maps, file) => {
             !maps.is_empty()
                 && maps.iter().all(|source| {
                     let map = context.inventory.config_map(server.workload, &source.name);
@@ -122,7 +122,7 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
                 })
         }
         // Nothing writes to the volume before the server starts.
-        Mounted::Volume(volume) => {
+        FileSource::Volume(volume) => {
             volume.source == VolumeSource::EmptyDir
                 && !server.has_init_containers()
                 && server.shell_script().is_none()
@@ -164,10 +164,11 @@ fn check_unmounted(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
         !brokers.is_empty() && brokers.iter().all(lacks_config)
     });
     for map in declared.chain(unreferenced) {
-        let Some(file) = map.entries.iter().find(|file| matches!(file.telling_keys(), Some((Role::Broker, _)))) else {
+        let Some(file) = map.entries.iter().find(|file| matches!(file.identifying_keys(), Some((Role::Broker, _))))
+        else {
             continue;
         };
-        let message = say!("nobody reads `{}`: no broker mounts it, so what it sets does nothing", file.key);
+        let message = msg!("nobody reads `{}`: no broker mounts it, so what it sets does nothing", file.key);
         findings.push(
             file.text.error(CODE, message).help("mount it in the container of the broker, and name it with `-c`"),
         );
@@ -183,7 +184,7 @@ fn check_directory_mount(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount
     }
     let (message, help) = match &server.volume(mount)?.source {
         VolumeSource::Claim(_) | VolumeSource::EmptyDir => (
-            say!("`{}` is an empty folder here, and no file that RocketMQ can read", mount.path),
+            msg!("`{}` is an empty folder here, and no file that RocketMQ can read", mount.path),
             "put the file into a ConfigMap, and mount that with `subPath`",
         ),
         _ => return None,

@@ -25,7 +25,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                 .is_outside
                 .error(CODE, "everyone who reaches the console from outside can use it without a login")
                 .note("the console can delete topics, reset the offsets of consumers and send messages")
-                .help(model.road.sentence(
+                .help(model.road.select_message(
                     "set `console.auth.existingSecret` to a Secret with a key `users.properties`, or `console.auth.open: true` if the network is trusted",
                     "make the dashboard ask for a login, or let nobody outside reach its Service",
                 )),
@@ -36,7 +36,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// Covers `hostPort` and the host network. `check_model` covers Services and Ingresses.
 fn check_host_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let port = server.host_port().or_else(|| server.pod.host_network())?;
-    let requires_login = server.container.asks_for_login || context.inventory.can_ask_for_login(server.part);
+    let requires_login = server.container.asks_for_login || context.inventory.may_require_login(server.part);
     (!requires_login && !is_exposed(context, server)).then(|| {
         Diagnostic::error(CODE, "everyone who reaches the console from outside can use it without a login")
             .at(port.location)

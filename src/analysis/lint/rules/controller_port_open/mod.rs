@@ -8,7 +8,7 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::rocketmq::ports;
 
 pub(crate) const CODE: Code = Code { number: 709, name: "controller-port-open" };
@@ -24,7 +24,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if !cluster.has_network_policies || !cluster.external.is_on_host_network() || cluster.controllers.is_none() {
         return;
     }
-    let message = say!(
+    let message = msg!(
         "with `hostNetwork`, the NetworkPolicy leaves controller port {} open: any Pod can trigger a failover",
         ports::CONTROLLER
     );

@@ -6,7 +6,7 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::values::{Acknowledge, Mode};
 
 pub(crate) const CODE: Code = Code { number: 404, name: "copies-missing" };
@@ -28,7 +28,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
     let finding = match (**replicas, *cluster.brokers.acknowledge) {
         (1, _) => replicas
-            .error(CODE, say!("`mode: {}` keeps copies, but a group has one member", mode.word()))
+            .error(CODE, msg!("`mode: {}` keeps copies, but a group has one member", mode.as_str()))
             .label(cluster.mode.location, "the mode")
             .note("there would be nobody to copy a message to, and nobody to take over")
             .help("set `broker.replicas: 3`, or `mode: standalone` for brokers without copies"),

@@ -13,11 +13,11 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Port(check_exposed_port)], suppresses: &[] };
 
 fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
-    service.door()?;
+    service.external_exposure()?;
     let message = context.backends(service).find_map(|server| {
         let target = server.target_port(port)?;
         let is_replication_port =
-            match context.inventory.listens(server.part, service.ordinal(server.workload).unwrap_or(0)) {
+            match context.inventory.listen_ports(server.part, service.ordinal(server.workload).unwrap_or(0)) {
                 Some(listeners) => listeners.iter().any(|(listener, port)| {
                     *port == target && matches!(listener, Listener::Replication | Listener::Raft)
                 }),
@@ -27,7 +27,7 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
                 }
             };
         let is_controller_port =
-            server.settings.says("controllerDLegerPeers").is_some_and(|peers| peers.contains(&format!(":{target}")));
+            server.settings.value("controllerDLegerPeers").is_some_and(|peers| peers.contains(&format!(":{target}")));
         match server.role {
             Role::Broker if is_replication_port => {
                 Some("everybody outside can copy all messages: over this port brokers copy them, without any account")

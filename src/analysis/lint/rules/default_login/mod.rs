@@ -3,7 +3,7 @@
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::entries_of;
 use crate::analysis::lint::shared::dashboards::{DASHBOARDS, is_exposed};
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 707, name: "default-login" };
 
@@ -49,7 +49,7 @@ fn check_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Di
 /// Checks one user of a `plain_acl.yml`. Called by `acl-file-unreadable`, which parses the file.
 pub(super) fn check_acl_user(name: &str, password: &str) -> Option<Diagnostic> {
     (EXAMPLE_USERS.contains(&name) && password == EXAMPLE_PASSWORD).then(|| {
-        let message = say!("everybody knows the password of `{}`: it is that of RocketMQ's example", name);
+        let message = msg!("everybody knows the password of `{}`: it is that of RocketMQ's example", name);
         Diagnostic::error(CODE, message).help("choose another one")
     })
 }

@@ -8,9 +8,9 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, Sentence, say};
+use crate::diagnostic::{Code, Diagnostics, Message, msg};
 use crate::values::Mode;
-use crate::values::derived_keys::{DERIVED, OF_MODES};
+use crate::values::derived_keys::{DERIVED_KEYS, MODE_SPECIFIC_KEYS};
 
 pub(crate) const CODE: Code = Code { number: 304, name: "derived-broker-key" };
 
@@ -31,12 +31,12 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn key_problem(key: &str, mode: Mode) -> Option<(Sentence, &'static str)> {
-    let derived = || say!("`{}` is not yours to set: `rmq` derives it from other values", key);
-    if let Some((_, help)) = DERIVED.iter().find(|(known, _)| *known == key) {
+fn key_problem(key: &str, mode: Mode) -> Option<(Message, &'static str)> {
+    let derived = || msg!("`{}` is not yours to set: `rmq` derives it from other values", key);
+    if let Some((_, help)) = DERIVED_KEYS.iter().find(|(known, _)| *known == key) {
         return Some((derived(), help));
     }
-    let (_, modes, help) = OF_MODES.iter().find(|(known, ..)| *known == key)?;
+    let (_, modes, help) = MODE_SPECIFIC_KEYS.iter().find(|(known, ..)| *known == key)?;
     if modes.contains(&mode) {
         return Some((derived(), help));
     }
@@ -44,6 +44,7 @@ fn key_problem(key: &str, mode: Mode) -> Option<(Sentence, &'static str)> {
     if key == "haListenPort" {
         return None;
     }
-    let message = say!("`{}` belongs to `mode: {}`, and this is `mode: {}`", key, modes.first()?.word(), mode.word());
+    let message =
+        msg!("`{}` belongs to `mode: {}`, and this is `mode: {}`", key, modes.first()?.as_str(), mode.as_str());
     Some((message, "take it out, or choose the other mode before there is any data"))
 }

@@ -6,8 +6,8 @@
 
 use super::{ModelCheck, Rule};
 use crate::analysis::lint::shared::data_loss_severity;
-use crate::cluster::model::{Model, Road};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::cluster::model::{Model, ModelSource};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 301, name: "dledger-message-loss" };
@@ -16,17 +16,17 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let subject = if model.road == Road::Values { "`mode: dledger`" } else { "a DLedger group" };
-    for brokers in model.brokers.iter().filter(|brokers| brokers.is_in(Mode::Dledger)) {
+    let subject = if model.road == ModelSource::Values { "`mode: dledger`" } else { "a DLedger group" };
+    for brokers in model.brokers.iter().filter(|brokers| brokers.has_mode(Mode::Dledger)) {
         let Some(version) = brokers.version.as_ref().ok().filter(|version| version.dledger_loses_messages()) else {
             continue;
         };
-        let message = say!("{} loses acknowledged messages on RocketMQ {}", subject, version.value);
+        let message = msg!("{} loses acknowledged messages on RocketMQ {}", subject, version.value);
         diagnostics.push(
             version
             .finding(data_loss_severity(model), CODE, message)
             .note("after a broker was killed, restarted and elected again, its consume queue is cut short, and no consumer can read the messages behind the cut (measured: 933 of 12,374 on 5.5.0, none on 4.9.7)")
-            .help(model.road.sentence(
+            .help(model.road.select_message(
                 "take `mode: dledger` out for a new cluster; one that exists stays on `version: 4.9.7`",
                 "stay on 4.9.x, or build a cluster in controller mode and move to it",
             )),

@@ -5,7 +5,7 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 312, name: "duplicate-node" };
 
@@ -21,7 +21,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         let Some(first) = cluster.nodes.iter().take(index).find(|other| *other.name == *node.name) else { continue };
         diagnostics.push(
             node.name
-                .error(CODE, say!("node `{}` is listed twice", *node.name))
+                .error(CODE, msg!("node `{}` is listed twice", *node.name))
                 .label(first.name.location, "first here")
                 .note("member i of every group belongs to node i, and no two members of a group share a node")
                 .help("list each node once, by the value of its label kubernetes.io/hostname"),

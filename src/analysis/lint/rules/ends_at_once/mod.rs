@@ -1,15 +1,15 @@
 //! A container that exits at startup, or never starts its server.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::discovery::shell::{self, End};
+use crate::analysis::discovery::shell::{self, Terminator};
 use crate::analysis::discovery::volume::Mount;
-use crate::analysis::discovery::{Call, Program, is_shell, java_size};
+use crate::analysis::discovery::{LaunchMethod, Program, is_shell, java_size};
 use crate::analysis::lint::shared::SERVERS;
 use crate::analysis::lint::shared::memory::GIB;
 use crate::analysis::lint::shared::programs::{find_broken_call, rocketmq_home};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Code, Diagnostic, Sentence, say};
+use crate::diagnostic::{Code, Diagnostic, Message, msg};
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 330, name: "ends-at-once" };
@@ -39,7 +39,7 @@ const COMMON_OPTIONS: [CliOption; 2] = [("-h", "--help", false), ("-n", "--names
 const PRINT_OPTIONS: [CliOption; 3] =
     [("-h", "--help", false), ("-p", "--printConfigItem", false), ("-m", "--printImportantConfig", false)];
 
-fn finding(message: impl Into<Sentence>, location: Option<Location>, help: impl Into<Sentence>) -> Diagnostic {
+fn finding(message: impl Into<Message>, location: Option<Location>, help: impl Into<Message>) -> Diagnostic {
     Diagnostic::error(CODE, message).at(location).help(help)
 }
 
@@ -47,7 +47,7 @@ fn check_sub_path(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Op
     let is_single_file =
         mount.sub_path.is_some() && matches!(server.host_path_type(&mount.volume), Some("File" | "FileOrCreate"));
     is_single_file.then(|| {
-        let message = say!(
+        let message = msg!(
             "the container cannot be made: the volume `{}` is a single file, and `subPath` looks for one in it",
             mount.volume
         );
@@ -64,9 +64,9 @@ fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     let explicit = java_size(variable.text(), "-Xms");
     let initial_heap = explicit.or(uses_script_default.then_some(if has_larger_default { 2 * GIB } else { GIB }))?;
     let message = if explicit.is_some() {
-        say!("the JVM does not start: `-Xms` is {} MiB, and `-Xmx` only {} MiB", initial_heap >> 20, max_heap >> 20)
+        msg!("the JVM does not start: `-Xms` is {} MiB, and `-Xmx` only {} MiB", initial_heap >> 20, max_heap >> 20)
     } else {
-        say!(
+        msg!(
             "the JVM does not start: the start script sets `-Xms` to {} MiB or more, and `-Xmx` is {} MiB",
             initial_heap >> 20,
             max_heap >> 20
@@ -88,11 +88,11 @@ fn check_hidden_programs(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount
 fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (home, program) = (rocketmq_home(server)?, server.program().filter(|program| program.word.starts_with("mq"))?);
     let args = server.container_spec.command_line();
-    let message = say!(
+    let message = msg!(
         "the container ends at once: its image has no program `{}`",
         find_broken_call(server, &home, &program.word, server.shell_script(), args)?
     );
-    let help = say!("write `sh {}`: containers start in `{}/bin`", program.word, home.replace('?', "VERSION"));
+    let help = msg!("write `sh {}`: containers start in `{}/bin`", program.word, home.replace('?', "VERSION"));
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }
 
@@ -105,14 +105,14 @@ fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     let is_bare_shell = matches!(environment.words.as_slice(), [only] if is_shell(only));
     let help = "set the command, such as `[sh, mqnamesrv]` or `[sh, mqbroker, -c, FILE]`";
     (server.container.start.is_idle || is_bare_shell || (needs_command && environment.words.is_empty())).then(|| {
-        finding(say!("no {} runs here: nothing starts it", server.role.word()), server.command_location(), help)
+        finding(msg!("no {} runs here: nothing starts it", server.role.as_str()), server.command_location(), help)
     })
 }
 
 fn check_background(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    shell::read(server.shell_script()?).commands.last().filter(|command| command.end == End::Background)?;
+    shell::read(server.shell_script()?).commands.last().filter(|command| command.end == Terminator::Background)?;
     let name = server.program().map_or("it", |program| program.word.as_str());
-    let message = say!("the container ends as soon as `{}` has begun, again and again: nothing waits for it", name);
+    let message = msg!("the container ends as soon as `{}` has begun, again and again: nothing waits for it", name);
     Some(finding(message, server.command_location(), "take the `&` at the end away"))
 }
 
@@ -121,7 +121,7 @@ fn check_blocked_by_other_server(_: &LintContext<'_>, server: &Server<'_>) -> Op
     let first =
         start.programs.first().filter(|first| first.range.start < program.range.start && first.role != program.role)?;
     let line = start.line.as_ref().filter(|line| line.is_plain && !line.has_background)?;
-    let message = say!("no {} runs here: `{}` stands before it and never ends", server.role.word(), first.word);
+    let message = msg!("no {} runs here: `{}` stands before it and never ends", server.role.as_str(), first.word);
     Some(finding(message, server.argument_location(&line.text), "give each server a container of its own"))
 }
 
@@ -154,16 +154,16 @@ fn role_options(role: Role) -> &'static [CliOption] {
 fn check_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     // For a broker with an embedded proxy, a script processes the options first.
     let program =
-        server.program().filter(|program| program.call != Call::Wrapped && !program.is_broker_with_proxy())?;
+        server.program().filter(|program| program.call != LaunchMethod::Wrapped && !program.is_broker_with_proxy())?;
     let arg = first_exiting_option(program)?;
     let is_printing = PRINT_OPTIONS.iter().any(|option| matches_option(option, arg))
         && role_options(program.role).iter().any(|option| matches_option(option, arg));
     let message = if is_printing || matches_option(&COMMON_OPTIONS[0], arg) {
-        say!("the container ends at once: with `{}`, `{}` only prints something", arg, program.word)
+        msg!("the container ends at once: with `{}`, `{}` only prints something", arg, program.word)
     } else {
         // The value of an unknown option may be a password.
         let option = arg.split('=').next().unwrap_or_default();
-        say!("the container ends at once: `{}` has no option `{}`", program.word, option)
+        msg!("the container ends at once: `{}` has no option `{}`", program.word, option)
     };
     Some(finding(message, server.argument_location(arg), "take it out"))
 }

@@ -5,8 +5,8 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::cluster::node_ports::LEAST_STEP;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::cluster::node_ports::MIN_PORT_STEP;
+use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 505, name: "group-stride-too-small" };
 
@@ -23,18 +23,18 @@ const HOST_PORTS_PER_GROUP: u32 = 4;
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let brokers = &cluster.brokers;
-    let (stride, step) = (&brokers.group_port_stride, u32::from((*brokers.port_step).max(LEAST_STEP)));
-    let is_numbered = cluster.external.exposure.numbers_members();
+    let (stride, step) = (&brokers.group_port_stride, u32::from((*brokers.port_step).max(MIN_PORT_STEP)));
+    let is_numbered = cluster.external.exposure.has_port_per_replica();
     let needed = if is_numbered { step.saturating_mul(*brokers.replicas) } else { HOST_PORTS_PER_GROUP };
-    if cluster.external.exposure.is_open() && u32::from(**stride) < needed {
+    if cluster.external.exposure.is_exposed() && u32::from(**stride) < needed {
         diagnostics.push(
             stride
                 .error(
                     CODE,
-                    say!("a group of {} takes {} ports, but the next group begins {} ports further on", *brokers.replicas, needed, **stride),
+                    msg!("a group of {} takes {} ports, but the next group begins {} ports further on", *brokers.replicas, needed, **stride),
                 )
                 .note("ports never move when groups or members are added, so every group needs its room from the first install")
-                .help(say!("set `broker.groupPortStride: {}` or more before the first install", needed)),
+                .help(msg!("set `broker.groupPortStride: {}` or more before the first install", needed)),
         );
     }
 }

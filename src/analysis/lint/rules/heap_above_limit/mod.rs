@@ -12,7 +12,7 @@ use crate::analysis::lint::shared::{BROKERS, per_pod_configs};
 use crate::cluster::Role;
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::model::{Container, Model};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity, msg};
 
 pub(crate) const CODE: Code = Code { number: 306, name: "heap-above-limit" };
 
@@ -31,22 +31,25 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let sum = if jvm.direct.is_some() { "heap, direct memory and" } else { "heap and" };
         // In manifests the location identifies the container, and equal messages are grouped in the report.
         let (severity, message) = if *limit < minimum_usage(jvm) {
-            let named = say!("the Java process of `{}` needs more memory than its limit", name);
-            (Severity::Error, model.road.sentence(named, "the JVM needs more memory than the limit of its container"))
+            let named = msg!("the Java process of `{}` needs more memory than its limit", name);
+            (
+                Severity::Error,
+                model.road.select_message(named, "the JVM needs more memory than the limit of its container"),
+            )
         } else {
-            let named = say!("the Java process of `{}` can need more memory than its limit", name);
+            let named = msg!("the Java process of `{}` can need more memory than its limit", name);
             (
                 Severity::Warning,
-                model.road.sentence(named, "the JVM can need more memory than the limit of its container"),
+                model.road.select_message(named, "the JVM can need more memory than the limit of its container"),
             )
         };
         diagnostics.push(
             jvm.heap
                 .finding(severity, CODE, message)
-                .label(limit.location, say!("the limit is {}", format_mebibytes(*limit)))
-                .note(say!("{} what Java itself takes come to {}, the limit is {}; the kernel kills a container that reaches its limit", sum, format_mebibytes(expected_usage(jvm)), format_mebibytes(*limit)))
-                .help(model.road.sentence(
-                    say!("raise `{}` or lower `{}.jvm.heap`", limit.field, name),
+                .label(limit.location, msg!("the limit is {}", format_mebibytes(*limit)))
+                .note(msg!("{} what Java itself takes come to {}, the limit is {}; the kernel kills a container that reaches its limit", sum, format_mebibytes(expected_usage(jvm)), format_mebibytes(*limit)))
+                .help(model.road.select_message(
+                    msg!("raise `{}` or lower `{}.jvm.heap`", limit.field, name),
                     "raise the memory limit of the container, or lower `-Xmx`",
                 )),
         );
@@ -57,15 +60,15 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagnostic> {
     let required = (JVM_OVERHEAD_MIB + MIN_HEAP_MIB) << 20;
     let limit = limit(&memory.resources).filter(|limit| name == Role::Topics.section() && limit.value < required)?;
-    let message = say!("the topics Job runs a JVM that needs {}, so it can be OOMKilled", format_mebibytes(required));
-    Some(limit.warning(CODE, message).help(say!("raise `{}` to 128Mi, or remove it", limit.field)))
+    let message = msg!("the topics Job runs a JVM that needs {}, so it can be OOMKilled", format_mebibytes(required));
+    Some(limit.warning(CODE, message).help(msg!("raise `{}` to 128Mi, or remove it", limit.field)))
 }
 
 /// The pool holds `transientStorePoolSize` buffers of the size of a commit log file, in direct memory.
 fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let direct = server.container.memory.jvm.as_ref()?.direct.as_ref()?.value;
     let finding = |file: &Settings| {
-        let pool = file.switch("transientStorePoolEnable").filter(|_| has_pool(file))?;
+        let pool = file.enabled_entry("transientStorePoolEnable").filter(|_| has_pool(file))?;
         let number = |key, default| file.value_or(key, default)?.parse::<u64>().ok();
         let size =
             number("transientStorePoolSize", "5")?.saturating_mul(number("mappedFileSizeCommitLog", "1073741824")?);
@@ -73,12 +76,12 @@ fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) ->
             return None;
         }
         let mebibytes = size.div_ceil(1 << 20);
-        let message = say!(
+        let message = msg!(
             "the broker exits at startup: `transientStorePoolEnable` needs {} MiB of direct memory, and the JVM allows {} MiB",
             mebibytes,
             direct >> 20
         );
-        let help = say!(
+        let help = msg!(
             "remove `transientStorePoolEnable`, or raise `-XX:MaxDirectMemorySize` above {} MiB and the memory limit with it",
             mebibytes
         );
@@ -93,6 +96,6 @@ fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) ->
 
 /// `isTransientStorePoolEnable` of 4.9.7, 5.0.0 and 5.1.0: a static slave has no pool, nor has 4.x with `SYNC_FLUSH`.
 fn has_pool(file: &Settings) -> bool {
-    let is_static_slave = file.says("brokerRole") == Some("SLAVE") && !file.is_on("enableControllerMode");
-    !is_static_slave && (may_be_at_least(file, V5) || file.says("flushDiskType") != Some("SYNC_FLUSH"))
+    let is_static_slave = file.value("brokerRole") == Some("SLAVE") && !file.is_on("enableControllerMode");
+    !is_static_slave && (may_be_at_least(file, V5) || file.value("flushDiskType") != Some("SYNC_FLUSH"))
 }

@@ -1,11 +1,11 @@
 //! A `preStop` hook or `exec` probe that calls a program at a path that the image does not have.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::discovery::{hook, is_shell};
+use crate::analysis::discovery::{is_shell, pre_stop_command};
 use crate::analysis::lint::shared::SERVERS;
 use crate::analysis::lint::shared::ports::probe_failure_effect;
 use crate::analysis::lint::shared::programs::{find_broken_call, rocketmq_home};
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::yaml::Node;
 
 pub(crate) const CODE: Code = Code { number: 329, name: "hook-fails" };
@@ -22,7 +22,7 @@ pub(super) fn check_probe(_: &LintContext<'_>, server: &Server<'_>, name: &str, 
     let args = exec.items("command");
     let call =
         find_broken_call(server, &home, "mqadmin", shell_script(args.iter().filter_map(Node::as_str)), args.iter())?;
-    let message = say!("{}: `{}` is not in this image", probe_failure_effect(name), call);
+    let message = msg!("{}: `{}` is not in this image", probe_failure_effect(name), call);
     Some(Diagnostic::error(CODE, message).at(exec.location).help("ask the port instead, with `tcpSocket`"))
 }
 
@@ -32,10 +32,10 @@ fn check_hook(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
         server,
         &home,
         "mqshutdown",
-        shell_script(hook(&server.container_spec)),
+        shell_script(pre_stop_command(&server.container_spec)),
         exec.items("command").iter(),
     )?;
-    let message = say!("the hook fails, and the server is killed: `{}` is not in this image", call);
+    let message = msg!("the hook fails, and the server is killed: `{}` is not in this image", call);
     Some(
         Diagnostic::warning(CODE, message)
             .at(exec.location)

@@ -9,7 +9,7 @@ use std::net::Ipv4Addr;
 
 use super::{ModelCheck, Rule};
 use crate::cluster::{Advertised, Cluster};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 507, name: "host-alias-without-ip" };
 
@@ -22,7 +22,8 @@ pub(super) const RULE: Rule = Rule {
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let external = &cluster.external;
-    let aliases = external.exposure.is_open() && *external.advertise == Advertised::Name && !external.domain.is_empty();
+    let aliases =
+        external.exposure.is_exposed() && *external.advertise == Advertised::Name && !external.domain.is_empty();
     if !aliases {
         return;
     }
@@ -30,7 +31,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         if node.address.parse::<Ipv4Addr>().is_err() {
             diagnostics.push(
                 node.address
-                    .error(CODE, say!("node `{}` has a DNS name as its address where an IP address is needed", *node.name))
+                    .error(CODE, msg!("node `{}` has a DNS name as its address where an IP address is needed", *node.name))
                     .note("a broker must resolve its own name in `external.domain` when it starts, so its Pod gets hostAliases, which take only IP addresses")
                     .help("write the IP address of the node, or take `external.domain` out"),
             );

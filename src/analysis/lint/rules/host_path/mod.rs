@@ -5,7 +5,7 @@
 //! - Kubernetes documentation, "Volumes" (`hostPath`) and "Pod Security Standards".
 
 use super::{ModelCheck, Rule};
-use crate::cluster::model::{Model, Road};
+use crate::cluster::model::{Model, ModelSource};
 use crate::diagnostic::{Code, Diagnostics};
 use crate::values::PersistenceType;
 
@@ -21,7 +21,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             store
                 .warning(CODE, "a host path does not follow its Pod to another node")
                 .note("on another node the broker starts with an empty store; Pod Security `baseline` forbids host paths, and the folder must be given to uid 3000 on each node")
-                .help(model.road.sentence(
+                .help(model.road.select_message(
                     "set `broker.persistence.type: local` and list `nodes`: it pins each broker to its node",
                     "use local volumes, which pin each broker to its node",
                 )),
@@ -29,7 +29,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
     // In values, one field sets the store of both brokers and controllers, so it is already reported.
     let stores = model.controllers.iter().filter_map(|controllers| controllers.store.as_ref().ok());
-    for store in stores.filter(|store| model.road == Road::Manifests && ***store == PersistenceType::HostPath) {
+    for store in stores.filter(|store| model.road == ModelSource::Manifests && ***store == PersistenceType::HostPath) {
         let message = "on another node, a controller has forgotten which brokers have every message: a host path does not follow its Pod";
         diagnostics.push(store.warning(CODE, message).help("use local volumes, or claims"));
     }

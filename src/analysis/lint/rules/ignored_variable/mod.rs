@@ -4,7 +4,7 @@ use super::{Check, Rule, Server};
 use crate::analysis::discovery::{Image, Variable};
 use crate::analysis::lint::shared::SERVERS;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::Table;
 
@@ -51,7 +51,7 @@ fn check_server(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> 
     if is_read_by_script || server.environment.uses(name) {
         return None;
     }
-    let message = say!("`{}` does nothing: no script of this image reads it", name);
+    let message = msg!("`{}` does nothing: no script of this image reads it", name);
     Some(Diagnostic::warning(CODE, message).at(variable.location).help(help))
 }
 

@@ -3,7 +3,7 @@
 use super::{Check, LintContext, Rule, Server, Suppression, config_not_read};
 use crate::analysis::discovery::refers_to;
 use crate::analysis::lint::shared::SERVERS;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 322, name: "ignored-word" };
 
@@ -44,7 +44,7 @@ fn check_positional_settings(_: &LintContext<'_>, server: &Server<'_>) -> Option
         !is_value && !arg.starts_with('-') && arg.contains('=')
     })?;
     let (key, _) = arg.split_once('=')?;
-    let message = say!("`{}` is ignored: `{}` accepts only options", key, program.word);
+    let message = msg!("`{}` is ignored: `{}` accepts only options", key, program.word);
     let help = "move the setting into the config file, and pass that file with `-c`";
     Some(Diagnostic::warning(CODE, message).at(server.argument_location(arg)).help(help))
 }
@@ -59,6 +59,6 @@ fn check_unexpanded_variables(_: &LintContext<'_>, server: &Server<'_>) -> Optio
         let mut args = program.arguments.iter().filter(|arg| !arg.contains("$("));
         Some((args.find(|arg| refers_to(arg, &variable.name))?, &variable.name))
     })?;
-    let message = say!("nothing fills in `{}`: no shell reads this command", arg);
-    Some(Diagnostic::error(CODE, message).at(server.argument_location(arg)).help(say!("write `$({})`", name)))
+    let message = msg!("nothing fills in `{}`: no shell reads this command", arg);
+    Some(Diagnostic::error(CODE, message).at(server.argument_location(arg)).help(msg!("write `$({})`", name)))
 }

@@ -6,7 +6,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::model::Model;
 use crate::cluster::{Fact, Role};
-use crate::diagnostic::{Code, Diagnostics, Sentence, say};
+use crate::diagnostic::{Code, Diagnostics, Message, msg};
 use crate::k8s::Quantity;
 
 pub(crate) const CODE: Code = Code { number: 313, name: "implausible-amount" };
@@ -29,7 +29,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let limits = resources.limits.iter().map(|limit| (limit, !resources.requests.contains_key(limit.0)));
         for ((name, amount), is_request) in requests.chain(limits) {
             let Some((meaning, help)) = problem(name, amount) else { continue };
-            let message = say!("`{}: {}` means {}", name, amount.value, meaning);
+            let message = msg!("`{}: {}` means {}", name, amount.value, meaning);
             // A cluster works without the dashboard, but not without these roles.
             let is_essential = matches!(container.role, Role::NameServer | Role::Broker | Role::Controller);
             let finding = if name == "cpu" && is_request && is_essential && amount.units() > MAX_SCHEDULABLE_CPUS {
@@ -43,16 +43,16 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn problem(name: &str, amount: &Fact<Quantity>) -> Option<(Sentence, Sentence)> {
+fn problem(name: &str, amount: &Fact<Quantity>) -> Option<(Message, Message)> {
     let number = amount.units();
     match name {
         "cpu" if number > MAX_PLAUSIBLE_CPUS => {
             // `500M` is a typo for `500m`.
             let millicores = amount.value.as_str().trim_end_matches('M').parse().unwrap_or(number);
-            Some((say!("{} processors", number), say!("write `{}m` for thousandths of a processor", millicores)))
+            Some((msg!("{} processors", number), msg!("write `{}m` for thousandths of a processor", millicores)))
         }
         "memory" if number < MIN_PLAUSIBLE_MEMORY => {
-            Some((say!("{} bytes", number), say!("write a suffix, such as `{}Mi`", number)))
+            Some((msg!("{} bytes", number), msg!("write a suffix, such as `{}Mi`", number)))
         }
         _ => None,
     }

@@ -8,7 +8,7 @@
 use super::{Check, ModelCheck, Rule};
 use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, Severity, say};
+use crate::diagnostic::{Code, Diagnostics, Severity, msg};
 use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 305, name: "ineffective-broker-key" };
@@ -38,7 +38,7 @@ const FLUSH_TYPE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
 
 const INTERVAL_WITH_SYNC_FLUSH: HarmfulSetting = HarmfulSetting {
     line: "flushIntervalCommitLog",
-    applies: |file| file.says("flushDiskType") == Some("SYNC_FLUSH"),
+    applies: |file| file.value("flushDiskType") == Some("SYNC_FLUSH"),
     severity: Severity::Info,
     code: CODE,
     message: "`flushIntervalCommitLog` has no effect with `SYNC_FLUSH`: each message is written at once",
@@ -46,13 +46,13 @@ const INTERVAL_WITH_SYNC_FLUSH: HarmfulSetting = HarmfulSetting {
 };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let dledger_brokers = model.brokers.iter().filter(|brokers| brokers.is_in(Mode::Dledger));
+    let dledger_brokers = model.brokers.iter().filter(|brokers| brokers.has_mode(Mode::Dledger));
     for entry in dledger_brokers.filter_map(|brokers| brokers.config.as_ref().ok()).flatten() {
         let Some((key, reason)) = IGNORED_BY_DLEDGER.iter().find(|(key, _)| *key == entry.key.value) else { continue };
         diagnostics.push(
             entry
                 .key
-                .info(CODE, say!("`{}` has no effect in DLedger mode", key))
+                .info(CODE, msg!("`{}` has no effect in DLedger mode", key))
                 .note(*reason)
                 .help("take it out, so that nobody relies on it"),
         );

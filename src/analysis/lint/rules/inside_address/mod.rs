@@ -3,7 +3,7 @@
 use super::{Check, LintContext, Rule, Server, broker_address, node_port_differs};
 use crate::analysis::discovery::{Service, ServicePort};
 use crate::cluster::{Listener, Role};
-use crate::diagnostic::{Code, Diagnostic, Sentence, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Message, Severity, msg};
 use crate::rocketmq::ports;
 
 pub(crate) const CODE: Code = Code { number: 511, name: "inside-address" };
@@ -23,12 +23,12 @@ pub(super) fn check_host_port(server: &Server<'_>) -> Option<Diagnostic> {
 
 /// Clients connect to exactly `brokerIP1:listenPort`. If the address is reachable, `node-port-differs` checks the port.
 fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
-    let exposure = service.door()?;
+    let exposure = service.external_exposure()?;
     let server = context.backends(service).find(|server| server.is_broker() && !server.workload.is_on_host_network)?;
     let (port, listen_port) = client_port(context, server, service)?;
     if let Some((address, severity)) = internal_address(context, server) {
         let message =
-            say!("no client outside reaches the broker: name servers tell them {}, and port {}", address, listen_port);
+            msg!("no client outside reaches the broker: name servers tell them {}, and port {}", address, listen_port);
         let help = match exposure.as_str() {
             "NodePort" => {
                 "set `brokerIP1` to the address of the node, and `listenPort`, `port`, `targetPort` and `nodePort` to one number"
@@ -43,11 +43,12 @@ fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> 
 
 /// Exposing only the name servers is not enough: they just return the addresses of the brokers.
 fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
-    let exposure = service.door()?;
+    let exposure = service.external_exposure()?;
     let name_server = context.backends(service).find(|server| server.role == Role::NameServer)?;
     service.ports.iter().find(|port| name_server.target_port(port) == Some(ports::NAME_SERVER))?;
     let is_exposed_server = |server: &Server<'_>| {
-        let mut exposed = context.inventory.services_of(server.workload).filter(|service| service.door().is_some());
+        let mut exposed =
+            context.inventory.services_of(server.workload).filter(|service| service.external_exposure().is_some());
         server.host_port().is_some()
             || exposed.any(|service| !server.is_broker() || client_port(context, server, service).is_some())
     };
@@ -56,10 +57,10 @@ fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service
     if brokers.iter().chain(&proxies).any(|server| is_exposed_server(server)) {
         return None;
     }
-    let addresses: Vec<(Sentence, Severity)> =
+    let addresses: Vec<(Message, Severity)> =
         brokers.iter().map(|broker| internal_address(context, broker)).collect::<Option<_>>()?;
     let message =
-        say!("clients outside reach the name server, and then no broker: they are told {}", addresses.first()?.0);
+        msg!("clients outside reach the name server, and then no broker: they are told {}", addresses.first()?.0);
     let help = "open each broker too, and set `brokerIP1` to its address outside; if all clients are inside, close this Service";
     Some(exposure.warning(CODE, message).help(help))
 }
@@ -70,17 +71,17 @@ fn client_port<'s>(
     server: &Server<'_>,
     service: &'s Service,
 ) -> Option<(&'s ServicePort, u16)> {
-    let listeners = context.inventory.listens(server.part, service.ordinal(server.workload).unwrap_or(0));
+    let listeners = context.inventory.listen_ports(server.part, service.ordinal(server.workload).unwrap_or(0));
     let discovered =
         listeners.iter().flatten().find(|(listener, _)| *listener == Listener::Main).map(|(_, port)| *port);
     // If `listenPort` is unknown, assume the default: otherwise a Service for the default port would be useless anyway.
-    let listen_port = discovered.or_else(|| server.settings.says("listenPort")?.parse().ok()).unwrap_or(ports::BROKER);
+    let listen_port = discovered.or_else(|| server.settings.value("listenPort")?.parse().ok()).unwrap_or(ports::BROKER);
     Some((service.ports.iter().find(|port| server.target_port(port) == Some(listen_port))?, listen_port))
 }
 
 /// Describes the advertised address if only Pods can reach it. The severity is a warning if that is uncertain.
-fn internal_address(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Sentence, Severity)> {
-    match server.settings.says("brokerIP1") {
+fn internal_address(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Message, Severity)> {
+    match server.settings.value("brokerIP1") {
         _ if server.workload.is_on_host_network => None,
         _ if server.settings.lacks("brokerIP1") => Some(("the address of its Pod".into(), Severity::Error)),
         Some(name) if name.contains(".svc") => Some((format!("`{name}`").into(), Severity::Error)),

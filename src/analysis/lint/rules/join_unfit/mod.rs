@@ -7,9 +7,9 @@
 use std::collections::BTreeSet;
 
 use super::{ModelCheck, Rule};
-use crate::cluster::reach::{Access, Endpoint, Outside};
+use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
 use crate::cluster::{Cluster, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::values::Exposure;
 
 pub(crate) const CODE: Code = Code { number: 202, name: "join-unfit" };
@@ -27,13 +27,13 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         if !seen.insert(address.as_str()) {
             diagnostics.push(
                 address
-                    .error(CODE, say!("`{}` stands twice in `namesrv.join`", **address))
+                    .error(CODE, msg!("`{}` stands twice in `namesrv.join`", **address))
                     .help("take one of them out"),
             );
         } else if is_own_name_server(cluster, address) {
             diagnostics.push(
                 address
-                    .error(CODE, say!("`{}` is a name server of this cluster", **address))
+                    .error(CODE, msg!("`{}` is a name server of this cluster", **address))
                     .note("its brokers register there in any case")
                     .help("write what the clients of the other cluster are configured with"),
             );
@@ -52,14 +52,14 @@ fn is_own_name_server(cluster: &Cluster, address: &str) -> bool {
     let is_internal = |endpoint: &Endpoint| {
         endpoint.port.to_string() == port && endpoint.fqdn.strip_prefix(host).is_some_and(is_suffix)
     };
-    let is_external = |outside: &Outside| outside.port.to_string() == port && outside.host() == host;
+    let is_external = |outside: &ExternalEndpoint| outside.port.to_string() == port && outside.host() == host;
     let endpoints = Access::from(cluster).endpoints;
     let mut endpoints = endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer);
     endpoints.any(|endpoint| is_internal(endpoint) || endpoint.outside.as_ref().is_some_and(is_external))
 }
 
 fn check_tls(cluster: &Cluster) -> Option<Diagnostic> {
-    if !cluster.speaks_tls() {
+    if !cluster.uses_internal_tls() {
         return None;
     }
     let first = cluster.name_servers.joined.first()?;
@@ -82,7 +82,7 @@ fn check_reachability(cluster: &Cluster) -> Option<Diagnostic> {
             CODE,
             "clients of the other cluster that run outside of this Kubernetes cluster will not reach the new brokers",
         )
-        .note(say!("they are told to connect to `{}:{}`", broker.advertised, broker.port))
+        .note(msg!("they are told to connect to `{}:{}`", broker.advertised, broker.port))
         .help("if there are any, set `external.type`");
     Some(finding)
 }

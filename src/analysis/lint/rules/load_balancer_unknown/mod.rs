@@ -26,7 +26,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             advertised
                 .warning(CODE, "clients outside cannot come in yet: brokers do not know the addresses of their load balancers")
                 .note("until then they tell clients names that only the DNS of this Kubernetes cluster knows")
-                .help(model.road.sentence(
+                .help(model.road.select_message(
                     "apply, and write the addresses that Kubernetes shows into `external.loadBalancer.addresses`; or set `external.domain`, if ExternalDNS runs",
                     "set `brokerIP1` of each broker to the address of its load balancer",
                 )),

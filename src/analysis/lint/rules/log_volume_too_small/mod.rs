@@ -6,7 +6,7 @@
 use super::{ModelCheck, Rule};
 use crate::analysis::lint::shared::memory::format_mebibytes;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 603, name: "log-volume-too-small" };
 
@@ -18,9 +18,9 @@ const MIN_SIZE: u64 = 64 << 20;
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for size in model.log_volumes.iter().filter(|size| ***size < MIN_SIZE) {
         diagnostics.push(
-            size.error(CODE, say!("a log volume of {} has no room for its log files", format_mebibytes(**size)))
+            size.error(CODE, msg!("a log volume of {} has no room for its log files", format_mebibytes(**size)))
                 .note("log files are kept up to half of it, and above it the kubelet evicts the Pod")
-                .help(model.road.sentence(
+                .help(model.road.select_message(
                     "set `logs.sizeLimit: 64Mi` or more",
                     "give it 64Mi or more, and bound the files in the logback configuration",
                 )),

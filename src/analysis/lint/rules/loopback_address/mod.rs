@@ -3,7 +3,7 @@
 use super::{Check, Rule, Settings, Suppression, broker_address};
 use crate::analysis::lint::shared::hosts::{is_loopback, is_placeholder};
 use crate::cluster::{ConfigEntry, Role};
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 510, name: "loopback-address" };
 
@@ -21,7 +21,7 @@ fn check_broker_ip(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     }
     let address = entry.value.trim();
     if entry.key.value == "brokerIP2" && is_loopback(address) {
-        let message = say!("no replica copies from this broker: each is told `{}`, and asks itself", address);
+        let message = msg!("no replica copies from this broker: each is told `{}`, and asks itself", address);
         return Some(entry.value.error(CODE, message).help("take `brokerIP2` out: it is the address of the Pod then"));
     }
     let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
@@ -29,9 +29,9 @@ fn check_broker_ip(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     let message = match () {
         () if entry.key.value != "brokerIP1" => return None,
         () if is_loopback(address) || (has_port && is_loopback(host)) => {
-            say!("every client is told `{}`, and connects to itself", address)
+            msg!("every client is told `{}`, and connects to itself", address)
         }
-        () if has_port => say!("no client finds the broker: RocketMQ puts its port behind `{}` once more", address),
+        () if has_port => msg!("no client finds the broker: RocketMQ puts its port behind `{}` once more", address),
         () => return broker_address::check_placeholder(file, entry),
     };
     Some(entry.value.error(CODE, message).help(broker_address::BROKER_IP_HELP))

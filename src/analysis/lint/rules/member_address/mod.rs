@@ -5,7 +5,7 @@ use crate::analysis::lint::settings::is_unexpanded;
 use crate::analysis::lint::shared::SERVERS;
 use crate::analysis::lint::shared::hosts::{is_loopback, pod_name_problem, service_name_problem};
 use crate::analysis::lint::shared::raft::{peer_list, split_peers};
-use crate::diagnostic::{Code, Diagnostic, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 415, name: "member-address" };
@@ -21,7 +21,7 @@ fn check_missing_controllers(file: &Settings) -> Option<Diagnostic> {
     if file.is_on("enableDLegerCommitLog") {
         return None;
     }
-    let mode = file.switch("enableControllerMode")?;
+    let mode = file.enabled_entry("enableControllerMode")?;
     let message = "this broker never takes a message: it waits for controllers, and `controllerAddr` names none";
     (file.lacks("controllerAddr") && file.version.is_none_or(Version::is_v5)).then(|| {
         mode.value
@@ -47,13 +47,13 @@ fn check_addresses<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option
             return (!may_be_local).then(|| {
                 (
                     Severity::Error,
-                    say!("`{}` is each Pod itself", host),
+                    msg!("`{}` is each Pod itself", host),
                     "write the name of each Pod, as `POD.SERVICE`".into(),
                 )
             });
         }
         pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))
     })?;
-    let message = say!("a member of `{}` is never reached: {}", list.key.value, reason);
+    let message = msg!("a member of `{}` is never reached: {}", list.key.value, reason);
     Some(list.value.finding(severity, CODE, message).help(help))
 }

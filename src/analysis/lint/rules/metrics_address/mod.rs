@@ -15,7 +15,7 @@ pub(super) const RULE: Rule =
 fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let file = &server.settings;
     let kind = file.get("metricsExporterType").filter(|kind| matches!(kind.value.trim(), "PROM" | "2"))?;
-    let address = file.says("brokerIP1")?;
+    let address = file.value("brokerIP1")?;
     let is_pod_name = address.starts_with(&server.workload.pod_name(0)) || address.contains(['$', '{']);
     let is_external = if is_ip_address(address) {
         !is_loopback(address)

@@ -5,7 +5,7 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::{Cluster, Fact, Metrics};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 409, name: "monitoring-without-metrics" };
 
@@ -24,14 +24,14 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         if let Some((reason, help)) = missing_series_problem(cluster) {
             diagnostics.push(
                 is_enabled
-                    .error(CODE, say!("{} would ask for metrics that are not there", subject))
+                    .error(CODE, msg!("{} would ask for metrics that are not there", subject))
                     .note(reason)
                     .help(help),
             );
         } else if !cluster.version.names_units_in_metrics() {
             diagnostics.push(
                 is_enabled
-                    .warning(CODE, say!("without RocketMQ 5.1.4 or later, {} will not be rendered", subject))
+                    .warning(CODE, msg!("without RocketMQ 5.1.4 or later, {} will not be rendered", subject))
                     .note("before 5.1.4 most metrics have other names, so some alerts would fire for ever, and others never")
                     .help("set `version: 5.5.0`"),
             );

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, Server, Settings};
-use crate::analysis::discovery::{Nodes, Service, Workload};
+use crate::analysis::discovery::{NodeConstraint, Service, Workload};
 use crate::analysis::lint::settings::{Completeness, is_unexpanded};
 use crate::analysis::lint::shared::hosts::{DnsName, Problem, is_loopback, is_placeholder, pod_name_problem};
 use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, NameServerList, name_server_list};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Code, Diagnostic, Sentence, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Message, Severity, msg};
 use crate::k8s::view::Container;
 use crate::rocketmq::ports;
 use crate::yaml::Node;
@@ -95,7 +95,7 @@ fn check_operator_list(_: &LintContext<'_>, workload: &Workload, object: &Node) 
     Some(Diagnostic::new(severity, CODE, message).at(list.location).help(help))
 }
 
-fn error(message: impl Into<Sentence>, help: impl Into<Sentence>) -> Problem {
+fn error(message: impl Into<Message>, help: impl Into<Message>) -> Problem {
     (Severity::Error, message.into(), help.into())
 }
 
@@ -114,7 +114,7 @@ fn syntax_problem(role: Role, list: &str) -> Option<Problem> {
     }
     if list.contains(',') && role != Role::Console {
         return Some(error(
-            say!("no name server is found: `{}` is one address for RocketMQ, which parts them at `;`", list),
+            msg!("no name server is found: `{}` is one address for RocketMQ, which parts them at `;`", list),
             help,
         ));
     }
@@ -128,14 +128,14 @@ fn syntax_problem(role: Role, list: &str) -> Option<Problem> {
     list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()).find_map(|address| {
         match address.rsplit_once(':') {
             _ if is_placeholder(address.split(':').next()?) => {
-                Some(error(say!("no name server is found: `{}` is no address", address), help))
+                Some(error(msg!("no name server is found: `{}` is no address", address), help))
             }
             None if role == Role::Broker => {
-                Some(error(say!("the broker ends when it starts: `{}` has no port", address), help))
+                Some(error(msg!("the broker ends when it starts: `{}` has no port", address), help))
             }
             _ if !seen.insert(address) => Some((
                 Severity::Warning,
-                say!("`{}` stands twice in the list of name servers", address),
+                msg!("`{}` stands twice in the list of name servers", address),
                 "name each name server once".into(),
             )),
             _ => None,
@@ -158,7 +158,7 @@ fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list:
 }
 
 fn partial_registration_problem(listed: u32, count: u32) -> Option<Problem> {
-    let message = say!(
+    let message = msg!(
         "the broker is known to {} of {} name servers only, and clients that ask another find nothing",
         listed,
         count
@@ -171,19 +171,19 @@ fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &st
         // With the host network, the loopback address reaches a name server on the same node.
         let name_servers = context.in_namespace(server.namespace(), Role::NameServer);
         let may_share_node = |other: &&Server<'_>| {
-            other.workload.nodes == Nodes::Chosen
+            other.workload.nodes == NodeConstraint::Chosen
                 || other.workload.affinity.is_some()
                 || server.workload.affinity.is_some()
         };
         let is_on_node =
             server.workload.is_on_host_network && (name_servers.is_empty() || name_servers.iter().any(may_share_node));
         let is_local = context.has_in_pod(server, Role::NameServer) || is_on_node;
-        let message = say!("no name server answers at `{}`: none runs in this Pod", host);
+        let message = msg!("no name server answers at `{}`: none runs in this Pod", host);
         return (!is_local).then(|| error(message, "write the name of the Service of the name servers"));
     }
     let name = DnsName::parse(context, server.namespace(), host)?;
     if let Some((severity, reason, help)) = pod_name_problem(context, server, host) {
-        return Some((severity, say!("a name server is never reached: {}", reason), help));
+        return Some((severity, msg!("a name server is never reached: {}", reason), help));
     }
     let service = context.service(name.namespace, name.service);
     let selects_name_server =
@@ -205,7 +205,7 @@ fn service_problem(
     if !service.is_headless && name.pod.is_none() && !service.ports.iter().any(|service_port| service_port.port == port)
     {
         return Some(error(
-            say!("the Service `{}` has no port {}", service.identity.name, port),
+            msg!("the Service `{}` has no port {}", service.identity.name, port),
             "write the port of the Service behind its name",
         ));
     }
@@ -215,7 +215,7 @@ fn service_problem(
         && service.is_headless
         && name.pod.is_none()
     {
-        let message = say!(
+        let message = msg!(
             "some questions find no name server: `{}` also leads to Pods of {}",
             service.identity.name,
             other.workload.identity
@@ -266,15 +266,15 @@ fn missing_service_problem<'a>(
             return None;
         }
         if context.backends(service).next().is_none() {
-            let message = say!("no name server answers at `{}`: the selector of this Service fits no Pod", host);
+            let message = msg!("no name server answers at `{}`: the selector of this Service fits no Pod", host);
             return Some(error(message, "repeat the labels of the Pods of the name servers there"));
         }
     }
     let correct = namesake.or_else(|| context.inventory.services_of(local?.workload).next());
     match (correct, local) {
         (Some(correct), _) => Some(error(
-            say!("`{}` leads to no name server of these manifests", host),
-            say!("the Service of the name servers is `{}`", correct.identity),
+            msg!("`{}` leads to no name server of these manifests", host),
+            msg!("the Service of the name servers is `{}`", correct.identity),
         )),
         // The input may have no Services, but a StatefulSet still names its own.
         (None, Some(name_server))
@@ -286,7 +286,7 @@ fn missing_service_problem<'a>(
             partial_registration_problem(1, name_server.workload.count())
         }
         (None, Some(_)) if !context.inventory.services.is_empty() && named.is_none() => Some(error(
-            say!("no name server answers at `{}`: there is no Service of this name", host),
+            msg!("no name server answers at `{}`: there is no Service of this name", host),
             "add a Service in front of the name servers, and call it so",
         )),
         _ => None,

@@ -19,7 +19,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             replicas
                 .warning(CODE, "there is only one name server")
                 .note("while it restarts, new clients find no route, and running ones keep the routes that they know")
-                .help(model.road.sentence(
+                .help(model.road.select_message(
                     "set `namesrv.replicas: 3`",
                     "run three name servers, and list all of them in `namesrvAddr`",
                 )),

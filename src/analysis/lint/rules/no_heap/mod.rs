@@ -4,7 +4,7 @@ use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::Variable;
 use crate::analysis::lint::shared::SERVERS;
 use crate::analysis::lint::shared::memory::GIB;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 326, name: "no-heap" };
@@ -15,7 +15,8 @@ pub(super) const RULE: Rule =
 fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let environment = server.environment;
     let is_custom_path = |text: &str| text.contains("/bin/mq") && !text.contains("/home/rocketmq/");
-    let is_official = server.container.is_copy() && !environment.words.iter().any(|arg| is_custom_path(arg));
+    let is_official =
+        server.container.is_official_or_mirror() && !environment.words.iter().any(|arg| is_custom_path(arg));
     // `overridden-option` reports a heap size that has no effect.
     let may_set_heap = |variable: &Variable| match variable.name.as_str() {
         "JAVA_OPT" | "JAVA_OPT_EXT" => {
@@ -43,7 +44,7 @@ fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
         if limit > default_gib * GIB {
             return None;
         }
-        say!("no heap size is set: this image uses {} GiB, and the memory limit is {} MiB", default_gib, limit >> 20)
+        msg!("no heap size is set: this image uses {} GiB, and the memory limit is {} MiB", default_gib, limit >> 20)
     } else {
         "no heap is set: this image takes up to half of the memory of its node, whatever its container may have".into()
     };

@@ -3,7 +3,7 @@
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::Program;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 518, name: "no-http" };
 
@@ -24,7 +24,7 @@ fn check_ingress(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagn
         return None;
     }
     let service = context.inventory.ingress_to(server.workload)?;
-    let message = say!("no client gets through: an Ingress speaks HTTP, and the {} does not", server.role.word());
+    let message = msg!("no client gets through: an Ingress speaks HTTP, and the {} does not", server.role.as_str());
     Some(
         service
             .error(CODE, message)

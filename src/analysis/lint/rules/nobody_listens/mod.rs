@@ -4,7 +4,7 @@ use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::{Service, ServicePort, TargetPort};
 use crate::analysis::lint::shared::ports::{is_listening, pod_ports, probe_failure_effect};
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, Sentence, say};
+use crate::diagnostic::{Code, Diagnostic, Message, msg};
 use crate::k8s::view::Container;
 use crate::rocketmq::ports;
 use crate::yaml::Node;
@@ -29,15 +29,15 @@ pub(super) fn check_probe(
     probe: &Node,
 ) -> Option<Diagnostic> {
     let port = ["tcpSocket", "httpGet"].iter().find_map(|kind| probe.get(kind)?.get("port"))?;
-    let port_text = port.as_word()?;
+    let port_text = port.scalar_to_string()?;
     let (message, help) = match server.container.named_port(&port_text).or_else(|| port_text.parse().ok()) {
         None if has_named_port(server, &port_text) => return None,
         None => (
-            say!("{}: no port of it is called `{}`", probe_failure_effect(name), port_text),
+            msg!("{}: no port of it is called `{}`", probe_failure_effect(name), port_text),
             "write the number of the port".into(),
         ),
         Some(number) if !is_listening(context, server, number)? => (
-            say!("{}: nobody listens at port {}", probe_failure_effect(name), number),
+            msg!("{}: nobody listens at port {}", probe_failure_effect(name), number),
             listening_ports_help(context, server),
         ),
         // Servers use HTTP only for metrics.
@@ -45,7 +45,7 @@ pub(super) fn check_probe(
             if probe.get("httpGet").is_some() && server.role != Role::Console && !is_metrics_port(server, number) =>
         {
             (
-                say!("the probe fails for ever: nobody speaks HTTP at port {}", number),
+                msg!("the probe fails for ever: nobody speaks HTTP at port {}", number),
                 "write `tcpSocket` in place of `httpGet`".into(),
             )
         }
@@ -61,7 +61,7 @@ fn check_container_ports(context: &LintContext<'_>, server: &Server<'_>) -> Opti
         |service: &Service| service.ports.iter().any(|port| server.target_port(port) == Some(first.value));
     let is_reported_at_service =
         context.inventory.services_of(server.workload).any(|service| !service.is_headless && targets_port(service));
-    let message = say!("whoever trusts this port is refused: nobody listens at port {}", first.value);
+    let message = msg!("whoever trusts this port is refused: nobody listens at port {}", first.value);
     (!is_reported_at_service && server.container.ports.iter().all(|(_, port)| !open.contains(port)))
         .then(|| first.warning(CODE, message).help(listening_ports_help(context, server)))
 }
@@ -74,7 +74,7 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     let first = context.backends(service).next()?;
     let (message, help) = match &port.target {
         TargetPort::Name(name) if !context.backends(service).any(|server| has_named_port(server, name)) => (
-            say!(
+            msg!(
                 "every connection to port {} is refused: no port of {} is called `{}`",
                 port.port,
                 first.workload.identity,
@@ -87,7 +87,7 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
         }) =>
         {
             (
-                say!(
+                msg!(
                     "every connection to port {} is refused: nobody listens at port {} of the Pod",
                     port.port,
                     first.target_port(port)?
@@ -110,9 +110,9 @@ fn has_named_port(server: &Server<'_>, name: &str) -> bool {
     ports.filter_map(|port| port.get("name")?.as_str()).any(|port_name| port_name == name)
 }
 
-fn listening_ports_help(context: &LintContext<'_>, server: &Server<'_>) -> Sentence {
+fn listening_ports_help(context: &LintContext<'_>, server: &Server<'_>) -> Message {
     match pod_ports(context, server) {
-        Some(open) => say!("it listens at {}", open.iter().map(u16::to_string).collect::<Vec<_>>().join(", ")),
+        Some(open) => msg!("it listens at {}", open.iter().map(u16::to_string).collect::<Vec<_>>().join(", ")),
         None => "write the port on which its server listens".into(),
     }
 }

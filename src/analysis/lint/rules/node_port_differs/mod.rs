@@ -2,7 +2,7 @@
 
 use super::{LintContext, Rule};
 use crate::analysis::discovery::{Service, ServicePort};
-use crate::diagnostic::{Code, Diagnostic, Sentence, say};
+use crate::diagnostic::{Code, Diagnostic, Message, msg};
 
 pub(crate) const CODE: Code = Code { number: 512, name: "node-port-differs" };
 
@@ -15,19 +15,18 @@ pub(super) fn check_exposed_port(
     port: &ServicePort,
     listen_port: u16,
 ) -> Option<Diagnostic> {
-    let is_node_port = service.door()?.as_str() == "NodePort";
+    let is_node_port = service.external_exposure()?.as_str() == "NodePort";
     let node_port = port.node_port.as_ref().map(|port| port.value);
     let exposed = if is_node_port { node_port } else { Some(port.port) };
     // A LoadBalancer Service has node ports too.
     if exposed == Some(listen_port) || node_port == Some(listen_port) {
         return None;
     }
-    let exposed: Sentence =
-        exposed.map_or_else(|| "one that Kubernetes chooses".into(), |port| port.to_string().into());
+    let exposed: Message = exposed.map_or_else(|| "one that Kubernetes chooses".into(), |port| port.to_string().into());
     let message = if is_node_port {
-        say!("no client outside reaches the broker: they are told port {}, and the nodes open {}", listen_port, exposed)
+        msg!("no client outside reaches the broker: they are told port {}, and the nodes open {}", listen_port, exposed)
     } else {
-        say!(
+        msg!(
             "no client outside reaches the broker: they are told port {}, and this Service opens {}",
             listen_port,
             exposed

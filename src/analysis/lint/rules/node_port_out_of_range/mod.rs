@@ -6,7 +6,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::node_ports::node_ports;
 use crate::cluster::{Cluster, DEFAULT_NODE_PORT_RANGE, Fact};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 503, name: "node-port-out-of-range" };
 
@@ -31,11 +31,11 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         reported.push(port.port.field.clone());
         diagnostics.push(
             port.port
-                .error(CODE, say!("node port {} of `{}` is outside the range {}-{}", port.port.value, port.owner, range.first, range.last))
+                .error(CODE, msg!("node port {} of `{}` is outside the range {}-{}", port.port.value, port.owner, range.first, range.last))
                 .label(range.location, "the range")
                 .note(port.rule)
                 .note("the API server gives out and accepts only node ports of its own range, 30000-32767 by default")
-                .help(say!("choose a port inside it, or, if kube-apiserver runs with another --service-node-port-range, set `{}` to that", range.field)),
+                .help(msg!("choose a port inside it, or, if kube-apiserver runs with another --service-node-port-range, set `{}` to that", range.field)),
         );
     }
 }
@@ -43,7 +43,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 /// Checks a node port in manifests. Called by `port-clash`, because each Service gets one finding for both rules.
 pub(super) fn check_default_range(node_port: &Fact<u16>) -> Option<Diagnostic> {
     let range = DEFAULT_NODE_PORT_RANGE;
-    let message = say!(
+    let message = msg!(
         "Kubernetes refuses this Service: node ports are {} to {}, unless the API server has another range",
         range.first,
         range.last

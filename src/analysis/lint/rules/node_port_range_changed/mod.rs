@@ -6,7 +6,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::node_ports::needs_other_range;
 use crate::cluster::{Cluster, DEFAULT_NODE_PORT_RANGE};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::k8s::PortRange;
 
 pub(crate) const CODE: Code = Code { number: 506, name: "node-port-range-changed" };
@@ -26,9 +26,9 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             range
                 .info(
                     CODE,
-                    say!("kube-apiserver must run with --service-node-port-range={}-{}", range.first, range.last),
+                    msg!("kube-apiserver must run with --service-node-port-range={}-{}", range.first, range.last),
                 )
-                .note(say!("with its default range {}-{} it refuses Services with other node ports", first, last))
+                .note(msg!("with its default range {}-{} it refuses Services with other node ports", first, last))
                 .help(
                     "change the flag on every control plane node first, or choose node ports inside the default range",
                 ),

@@ -7,7 +7,7 @@ use crate::analysis::discovery::Service;
 use crate::analysis::discovery::volume::Mount;
 use crate::analysis::lint::settings::is_unexpanded;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::schema;
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::Node;
@@ -139,7 +139,7 @@ fn check_mount(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Optio
             .object
             .get("spec")
             .is_some_and(|spec| spec.get("volumes").is_some() && !server.is_kind(WorkloadKind::Pod));
-    let message = say!("Kubernetes makes no Pod of this: it has no volume `{}`", mount.volume);
+    let message = msg!("Kubernetes makes no Pod of this: it has no volume `{}`", mount.volume);
     (server.volume(mount).is_none() && !is_misplaced && server.pod.get("volumeClaimTemplates").is_none()).then(|| {
         Diagnostic::error(CODE, message)
             .at(mount.location)
@@ -179,7 +179,7 @@ fn check_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<
             port.location,
             "set `type: NodePort`",
         ),
-        _ if service.is_outside() && service.is_headless => (
+        _ if service.is_external() && service.is_headless => (
             "Kubernetes refuses this Service: a headless one cannot be opened to the outside",
             service.kind.location,
             "take `clusterIP: None` out",

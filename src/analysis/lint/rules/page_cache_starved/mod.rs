@@ -7,7 +7,7 @@ use super::{ModelCheck, Rule};
 use crate::analysis::lint::shared::memory::{expected_usage, format_mebibytes, limit};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 307, name: "page-cache-starved" };
 
@@ -23,15 +23,15 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         if *limit < required || *limit - required >= *limit / 5 {
             continue;
         }
-        let message = model.road.sentence(
-            say!("the memory limit of `{}` leaves little room for the page cache", container.name),
+        let message = model.road.select_message(
+            msg!("the memory limit of `{}` leaves little room for the page cache", container.name),
             "the memory limit of the broker leaves little room for the page cache",
         );
         diagnostics.push(
             limit
                 .warning(CODE, message)
-                .note(say!("Java takes {} of {}; messages are read and written through the page cache, which counts against the same limit", format_mebibytes(required), format_mebibytes(*limit)))
-                .help(say!("set `{}` to {} or more", limit.field, format_mebibytes(required / 4 * 5))),
+                .note(msg!("Java takes {} of {}; messages are read and written through the page cache, which counts against the same limit", format_mebibytes(required), format_mebibytes(*limit)))
+                .help(msg!("set `{}` to {} or more", limit.field, format_mebibytes(required / 4 * 5))),
         );
     }
 }

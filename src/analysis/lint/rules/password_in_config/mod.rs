@@ -5,11 +5,11 @@
 
 use super::{Check, LintContext, ModelCheck, Rule};
 use crate::analysis::discovery::is_rendered;
-use crate::analysis::lint::kind::{SECRET_KEY_VARIABLE, is_accounts_file};
+use crate::analysis::lint::kind::{SECRET_KEY_VARIABLE, is_acl_file};
 use crate::analysis::lint::settings::is_unexpanded;
-use crate::cluster::model::{Model, Road};
+use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{Cluster, ConfigEntry, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::values::schema::without_secrets;
 use crate::yaml::Node;
 
@@ -32,27 +32,27 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 fn check_unchecked_config(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let config = cluster.brokers.config_unchecked.iter();
-    config.filter_map(|entry| check_entry(Road::Values, entry)).for_each(|finding| diagnostics.push(finding));
+    config.filter_map(|entry| check_entry(ModelSource::Values, entry)).for_each(|finding| diagnostics.push(finding));
 }
 
 /// Reports a config line that contains a password.
 ///
 /// **Invariant:** the finding never contains the value.
-fn check_entry(road: Road, entry: &ConfigEntry) -> Option<Diagnostic> {
+fn check_entry(road: ModelSource, entry: &ConfigEntry) -> Option<Diagnostic> {
     let key = entry.key.escape_debug();
     let help = match road {
-        Road::Manifests => "keep the whole file in a Secret, and mount that instead of the ConfigMap",
-        Road::Values if ACL_KEYS.contains(&entry.key.as_str()) => {
+        ModelSource::Manifests => "keep the whole file in a Secret, and mount that instead of the ConfigMap",
+        ModelSource::Values if ACL_KEYS.contains(&entry.key.as_str()) => {
             "take it out, and set `acl.enabled: true` and `acl.adminSecret`: the password then comes from a Secret"
         }
-        Road::Values => {
+        ModelSource::Values => {
             "write this line into the key `broker.conf` of a Secret, and set `broker.configSecret` to its name"
         }
     };
     is_secret(&entry.key, &entry.value).then(|| {
         entry
             .key
-            .warning(CODE, say!("`{}` holds a password in plain text", key))
+            .warning(CODE, msg!("`{}` holds a password in plain text", key))
             .note("it lies in a ConfigMap, which more people may read than Secrets, and in Git if the manifests do")
             .help(help)
     })
@@ -81,16 +81,16 @@ fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) 
         .unmounted
         .iter()
         .flat_map(|config_map| &config_map.map.entries)
-        .filter(|file| file.key == SECRET_KEY_VARIABLE || is_accounts_file(&file.text));
+        .filter(|file| file.key == SECRET_KEY_VARIABLE || is_acl_file(&file.text));
     for file in mounted.chain(unmounted) {
         let is_login = file.key == "users.properties" && file.settings().iter().any(|user| !is_unexpanded(&user.value));
         if is_login || has_secret_key(&file.text) || (file.key == SECRET_KEY_VARIABLE && !file.text.trim().is_empty()) {
-            let message = say!("`{}` holds a password in plain text", file.key);
+            let message = msg!("`{}` holds a password in plain text", file.key);
             findings.push(file.text.warning(CODE, message).help("keep it in a Secret, and take it from there"));
         }
     }
     let proxies = context.with_role(Role::Proxy).map(|server| &server.settings);
     let lines =
         proxies.chain(context.unmounted.iter().flat_map(|config_map| &config_map.files)).flat_map(|file| file.iter());
-    findings.extend(lines.filter_map(|entry| check_entry(Road::Manifests, entry)));
+    findings.extend(lines.filter_map(|entry| check_entry(ModelSource::Manifests, entry)));
 }

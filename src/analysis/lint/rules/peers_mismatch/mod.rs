@@ -5,8 +5,8 @@
 //! - apache/rocketmq#3840, a replica that its peers do not know.
 
 use super::{ModelCheck, Rule};
-use crate::cluster::model::{Group, Member, Model, Road};
-use crate::diagnostic::{Code, Diagnostics, Sentence, Severity, say};
+use crate::cluster::model::{Group, Member, Model, ModelSource};
+use crate::diagnostic::{Code, Diagnostics, Message, Severity, msg};
 
 pub(crate) const CODE: Code = Code { number: 402, name: "peers-mismatch" };
 
@@ -16,15 +16,15 @@ pub(super) const RULE: Rule =
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for Group { label, members, peers, repeated, .. } in &model.groups {
         let Some(peers) = peers.as_ref().filter(|_| !members.is_empty() && repeated.is_none()) else { continue };
-        if model.road == Road::Manifests && lists_additional_peers(peers, members) {
+        if model.road == ModelSource::Manifests && lists_additional_peers(peers, members) {
             continue;
         }
         let Some((severity, problem)) = list_problem(peers, members) else { continue };
         diagnostics.push(
             peers
-                .finding(severity, CODE, say!("the peers of {} do not fit its members: {}", label, problem))
+                .finding(severity, CODE, msg!("the peers of {} do not fit its members: {}", label, problem))
                 .note("every member starts with the same list and finds itself in it by its id")
-                .help(model.road.sentence(
+                .help(model.road.select_message(
                     "take `peers` out: the names of the Pods are worked out",
                     "list each member once in `dLegerPeers`, by its `dLegerSelfId`",
                 )),
@@ -38,27 +38,27 @@ fn lists_additional_peers(peers: &str, members: &[Member]) -> bool {
     ids.len() > members.len() && members.iter().all(|member| ids.contains(&member.id.as_str()))
 }
 
-fn list_problem(peers: &str, members: &[Member]) -> Option<(Severity, Sentence)> {
+fn list_problem(peers: &str, members: &[Member]) -> Option<(Severity, Message)> {
     let peers: Vec<&str> = peers.split(';').map(str::trim).collect();
     if peers.len() != members.len() {
-        return Some((Severity::Error, say!("expected {} peers, found {}", members.len(), peers.len())));
+        return Some((Severity::Error, msg!("expected {} peers, found {}", members.len(), peers.len())));
     }
     members.iter().find_map(|member| {
         let listed = peers.iter().find_map(|peer| peer.strip_prefix(&member.id)?.strip_prefix('-'));
         match listed.and_then(|address| address.rsplit_once(':')) {
             Some((host, port)) => address_problem(member, host, port),
-            None => Some((Severity::Error, say!("none of them is `{}-HOST:PORT`", member.id))),
+            None => Some((Severity::Error, msg!("none of them is `{}-HOST:PORT`", member.id))),
         }
     })
 }
 
 /// Returns why the peers cannot reach `member` at `host:port`.
-fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity, Sentence)> {
+fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity, Message)> {
     let (actual_host, actual_port) = member.address.as_ref().ok()?;
     if port.parse() != Ok(*actual_port) {
         return Some((
             Severity::Error,
-            say!("`{}` is to listen on {}, but {} is opened", member.id, port, actual_port),
+            msg!("`{}` is to listen on {}, but {} is opened", member.id, port, actual_port),
         ));
     }
     let pod = actual_host.split('.').next().unwrap_or_default();
@@ -67,7 +67,7 @@ fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity,
     match host {
         _ if is_match => None,
         // A Service with the name of the Pod exposes only the client ports.
-        _ if host == pod => Some((Severity::Error, say!("no Service `{}` opens port {}", host, port))),
-        _ => Some((Severity::Warning, say!("nothing that `rmq` renders leads `{}` to `{}`", host, pod))),
+        _ if host == pod => Some((Severity::Error, msg!("no Service `{}` opens port {}", host, port))),
+        _ => Some((Severity::Warning, msg!("nothing that `rmq` renders leads `{}` to `{}`", host, pod))),
     }
 }

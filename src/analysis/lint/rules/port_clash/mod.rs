@@ -7,10 +7,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Check, LintContext, ModelCheck, Rule, node_port_out_of_range};
-use crate::analysis::discovery::{Place, Service, ServicePort, is_rendered};
-use crate::cluster::node_ports::{LEAST_STEP, NodePort, node_ports, other_ports_of_pod};
+use crate::analysis::discovery::{ObjectPath, Service, ServicePort, is_rendered};
+use crate::cluster::node_ports::{MIN_PORT_STEP, NodePort, auxiliary_ports, node_ports};
 use crate::cluster::{Cluster, Fact, Metrics};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 use crate::rocketmq::ports;
 
 pub(crate) const CODE: Code = Code { number: 504, name: "port-clash" };
@@ -39,8 +39,8 @@ fn check_node_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         let (cause, help) = suggest_fix(cluster, other, &port);
         diagnostics.push(
             cause
-                .error(CODE, say!("`{}` and `{}` have the same node port {}", other.owner, port.owner, port.port.value))
-                .label(other.port.location, say!("the ports of `{}`", other.owner))
+                .error(CODE, msg!("`{}` and `{}` have the same node port {}", other.owner, port.owner, port.port.value))
+                .label(other.port.location, msg!("the ports of `{}`", other.owner))
                 .note(allocation_note(other, &port))
                 .help(help),
         );
@@ -53,8 +53,8 @@ fn check_name_server_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let port = &cluster.name_servers.port;
     if cluster.has_embedded_controllers() && **port == ports::CONTROLLER {
         diagnostics.push(
-            port.error(CODE, say!("the name server takes {} of the controller inside it", **port))
-                .help(say!("set `namesrv.port` to another port, such as {}", ports::NAME_SERVER)),
+            port.error(CODE, msg!("the name server takes {} of the controller inside it", **port))
+                .help(msg!("set `namesrv.port` to another port, such as {}", ports::NAME_SERVER)),
         );
     }
 }
@@ -72,8 +72,8 @@ fn check_metrics_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
     if let Some((_, owner)) = used.into_iter().find(|(used, _)| *used == **port) {
         diagnostics.push(
-            port.error(CODE, say!("the metrics of {} would take {}, its own port", owner, **port))
-                .help(say!("set `metrics.port` to another port, such as {}", ports::METRICS)),
+            port.error(CODE, msg!("the metrics of {} would take {}, its own port", owner, **port))
+                .help(msg!("set `metrics.port` to another port, such as {}", ports::METRICS)),
         );
     }
 }
@@ -86,43 +86,43 @@ fn check_broker_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         if member.port <= 2 {
             diagnostics.push(
                 first_port
-                    .error(CODE, say!("there is no port two below {}, the port of `{}`", member.port, member.pod))
+                    .error(CODE, msg!("there is no port two below {}, the port of `{}`", member.port, member.pod))
                     .note("a broker also listens there, and stops at start when it cannot")
                     .help("set `broker.port` to 1024 or more"),
             );
             return;
         }
         let is_broker_port = |port: u32| port == member.port || port.checked_add(2) == Some(member.port);
-        let Some((port, purpose)) = other_ports_of_pod(cluster, group).find(|(port, _)| is_broker_port(*port)) else {
+        let Some((port, purpose)) = auxiliary_ports(cluster, group).find(|(port, _)| is_broker_port(*port)) else {
             continue;
         };
         diagnostics.push(
             first_port
-                .error(CODE, say!("the broker in `{}` takes {} {} of its own Pod", member.pod, purpose, port))
-                .note(say!("a broker listens on its port, here {}, and on the port two below it", member.port))
+                .error(CODE, msg!("the broker in `{}` takes {} {} of its own Pod", member.pod, purpose, port))
+                .note(msg!("a broker listens on its port, here {}, and on the port two below it", member.port))
                 .help("change `broker.port`"),
         );
         return;
     }
 }
 
-fn allocation_note(first: &NodePort, second: &NodePort) -> Sentence {
+fn allocation_note(first: &NodePort, second: &NodePort) -> Message {
     if first.rule == second.rule {
         return first.rule.clone();
     }
-    say!("{}; {}", first.rule, second.rule)
+    msg!("{}; {}", first.rule, second.rule)
 }
 
 /// Returns the field to change and the help: the step or stride if two brokers clash, otherwise one of the base ports.
-fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<()>, Sentence) {
+fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<()>, Message) {
     let brokers = &cluster.brokers;
     if first.port.field != second.port.field {
         let help =
-            say!("change `{}` or `{}` so that the two rows of ports do not meet", first.port.field, second.port.field);
+            msg!("change `{}` or `{}` so that the two rows of ports do not meet", first.port.field, second.port.field);
         return (second.port.with(()), help);
     }
-    if *brokers.replicas > 1 && *brokers.port_step < LEAST_STEP {
-        return (brokers.port_step.with(()), say!("set `broker.portStep: {}` or more", LEAST_STEP));
+    if *brokers.replicas > 1 && *brokers.port_step < MIN_PORT_STEP {
+        return (brokers.port_step.with(()), msg!("set `broker.portStep: {}` or more", MIN_PORT_STEP));
     }
     let help = "raise `broker.groupPortStride` so that a group has room for all its members";
     (brokers.group_port_stride.with(()), help.into())
@@ -130,7 +130,7 @@ fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<
 
 /// Reports one finding for each Service, with a label for each further port that is in use or out of range.
 fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let selecting: BTreeSet<&Place> = context.services().map(|service| &service.place).collect();
+    let selecting: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect();
     let is_relevant = |service: &&Service| {
         let has_port = service.ports.iter().any(|port| matches!(port.port, ports::NAME_SERVER | ports::BROKER));
         // Manifests that `rmq` rendered may need another port range. The checks of their values report that.
@@ -161,7 +161,7 @@ fn check_service_port(
         context.inventory.node_ports.get(number).filter(|owner| is_duplicate || **owner != service.identity)
     {
         let message =
-            say!("Kubernetes refuses this Service: node port {} belongs to `{}` already", number.value, owner);
+            msg!("Kubernetes refuses this Service: node port {} belongs to `{}` already", number.value, owner);
         return Some(Diagnostic::error(CODE, message).at(number.location).help("choose another one"));
     }
     node_port_out_of_range::check_default_range(number)

@@ -4,7 +4,7 @@
 use super::{Check, LintContext, Rule, Server, hook_fails, nobody_listens};
 use crate::analysis::discovery::Program;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::yaml::Node;
 
 pub(crate) const CODE: Code = Code { number: 338, name: "probe-kills-recovery" };
@@ -46,7 +46,7 @@ fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Optio
     if seconds > if is_large { MIN_SECONDS_FOR_LARGE_STORE } else { MIN_SECONDS } {
         return None;
     }
-    let message = say!(
+    let message = msg!(
         "`{}` restarts the broker about {} s after it starts: a longer crash recovery never finishes",
         name,
         seconds
@@ -72,7 +72,7 @@ fn needs_open_port(probe: &Node) -> bool {
 /// Returns the seconds from the start of the container to the last failure that a probe tolerates.
 fn deadline(probe: &Node) -> Option<u64> {
     // Kubernetes replaces 0 by the default.
-    let number = |field, default: u64| match probe.get(field).and_then(Node::as_word) {
+    let number = |field, default: u64| match probe.get(field).and_then(Node::scalar_to_string) {
         Some(text) => text.parse().ok().map(|number| if number == 0 { default } else { number }),
         None => Some(default),
     };

@@ -4,7 +4,7 @@ use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::{Service, ServicePort};
 use crate::analysis::lint::settings::Completeness;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::rocketmq::ports;
 
 pub(crate) const CODE: Code = Code { number: 515, name: "proxy-address" };
@@ -14,7 +14,7 @@ pub(super) const RULE: Rule =
 
 /// A proxy advertises its container port to gRPC clients, and `remotingAccessAddr` with its port to remoting clients.
 fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
-    let is_node_port = service.door()?.as_str() == "NodePort";
+    let is_node_port = service.external_exposure()?.as_str() == "NodePort";
     // Without `-pc` or a mounted config, a proxy uses the file of its image, which sets no addresses.
     let uses_image_config = |server: &Server<'_>| {
         let has_custom_config = server.environment.mentions(&["-pc", "--proxyConfigPath"])
@@ -38,7 +38,7 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
         uses_image_config(server) || file.value_or("useEndpointPortFromRequest", "false") == Some("false");
     let (message, help) = if is_target("grpcServerPort", ports::PROXY_GRPC) && !is_same_port && ignores_request_port {
         (
-            say!(
+            msg!(
                 "clients outside that speak gRPC lose the proxy after their first question: it sends them to port {}",
                 target
             ),
@@ -48,7 +48,7 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
         && (!is_same_port || uses_image_config(server) || file.lacks("remotingAccessAddr"))
     {
         (
-            say!("clients outside that speak remoting are sent to port {} of the Pod, which they do not reach", target),
+            msg!("clients outside that speak remoting are sent to port {} of the Pod, which they do not reach", target),
             "set `remotingAccessAddr` to the address outside, and `remotingListenPort` to the port that is open there",
         )
     } else {

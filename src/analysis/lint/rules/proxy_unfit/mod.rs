@@ -6,9 +6,9 @@
 //!   false".
 
 use super::{ModelCheck, Rule};
-use crate::cluster::model::{Brokers, Model, Road};
+use crate::cluster::model::{Brokers, Model, ModelSource};
 use crate::cluster::{ConfigEntry, Role};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 407, name: "proxy-unfit" };
@@ -37,12 +37,12 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn check_version(road: Road, brokers: &Brokers, diagnostics: &mut Diagnostics) {
+fn check_version(road: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnostics) {
     let Ok(version) = &brokers.version else { return };
-    if road == Road::Values && version.value < MIN_VERSION {
+    if road == ModelSource::Values && version.value < MIN_VERSION {
         diagnostics.push(
             version
-                .error(CODE, say!("`proxy` needs RocketMQ {} or later, and this is {}", MIN_VERSION, version.value))
+                .error(CODE, msg!("`proxy` needs RocketMQ {} or later, and this is {}", MIN_VERSION, version.value))
                 .note(
                     "RocketMQ 4 has no proxy, and when an older one restarts, consumers get nothing for half a minute",
                 )

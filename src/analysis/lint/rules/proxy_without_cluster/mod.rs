@@ -2,7 +2,7 @@
 
 use super::{Check, LintContext, Rule, Server};
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 335, name: "proxy-without-cluster" };
 
@@ -25,14 +25,14 @@ fn check_cluster_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
         return None;
     }
     let first = clusters.first()?;
-    let message = say!("the proxy finds no broker: no cluster is called `{}`", name);
+    let message = msg!("the proxy finds no broker: no cluster is called `{}`", name);
     let (location, help) = match configured {
         Some(configured) => {
-            (configured.value.location, say!("write the `brokerClusterName` of the brokers: `{}`", first))
+            (configured.value.location, msg!("write the `brokerClusterName` of the brokers: `{}`", first))
         }
         None => (
             server.command_location(),
-            say!("give it a file with `\"rocketMQClusterName\": \"{}\"`, and name that with `-pc`", first),
+            msg!("give it a file with `\"rocketMQClusterName\": \"{}\"`, and name that with `-pc`", first),
         ),
     };
     Some(Diagnostic::error(CODE, message).at(location).help(help))

@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 use super::{Check, LintContext, ModelCheck, Rule};
 use crate::analysis::lint::shared::raft::{peer_list, split_peers};
 use crate::cluster::Fact;
-use crate::cluster::model::{Brokers, Model, Road};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::cluster::model::{Brokers, Model, ModelSource};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 401, name: "raft-group-size" };
@@ -31,7 +31,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let counts =
         model.controllers.iter().map(|controllers| &controllers.replicas).filter(|count| !is_one_of_several(count));
     counts.filter_map(|count| check_controller_count(model.road, count)).for_each(|finding| diagnostics.push(finding));
-    for brokers in model.brokers.iter().filter(|brokers| brokers.is_in(Mode::Dledger) && !may_have_more_peers(brokers))
+    for brokers in
+        model.brokers.iter().filter(|brokers| brokers.has_mode(Mode::Dledger) && !may_have_more_peers(brokers))
     {
         if let Some(finding) =
             brokers.replicas.as_ref().ok().and_then(|replicas| check_broker_count(model.road, replicas))
@@ -50,25 +51,25 @@ fn may_have_more_peers(brokers: &Brokers) -> bool {
     peers.is_some_and(|peers| peers > usize::try_from(replicas).unwrap_or(usize::MAX))
 }
 
-fn check_broker_count(road: Road, replicas: &Fact<u32>) -> Option<Diagnostic> {
+fn check_broker_count(road: ModelSource, replicas: &Fact<u32>) -> Option<Diagnostic> {
     let finding = match **replicas {
         1 => replicas
             .warning(CODE, "a Raft group of one member survives no failure")
             .note("while that broker is down, the group takes and gives out no messages")
-            .help(road.sentence("set `broker.replicas: 3`", THREE_PEERS_HELP)),
+            .help(road.select_message("set `broker.replicas: 3`", THREE_PEERS_HELP)),
         2 => replicas
             .error(CODE, "a Raft group of two members stops when either of them fails")
             .note("two are a majority only together, so they fail more often than a single broker")
-            .help(road.sentence(
+            .help(road.select_message(
                 "set `broker.replicas: 3`, or 1 for a test; capacity grows with `broker.groups`",
                 THREE_PEERS_HELP,
             )),
         even if even % 2 == 0 => replicas
-            .warning(CODE, say!("a Raft group of {} members survives no more failures than one of {}", even, even - 1))
+            .warning(CODE, msg!("a Raft group of {} members survives no more failures than one of {}", even, even - 1))
             .note("the majority of an even number needs one member more")
-            .help(road.sentence(
-                say!("set `broker.replicas: {}`; capacity grows with `broker.groups`", even - 1),
-                say!("give the group {} members; capacity grows with further groups", even - 1),
+            .help(road.select_message(
+                msg!("set `broker.replicas: {}`; capacity grows with `broker.groups`", even - 1),
+                msg!("give the group {} members; capacity grows with further groups", even - 1),
             )),
         _ => return None,
     };
@@ -76,8 +77,9 @@ fn check_broker_count(road: Road, replicas: &Fact<u32>) -> Option<Diagnostic> {
 }
 
 /// Controllers form a Raft group too: without a quorum, they elect no master.
-fn check_controller_count(road: Road, count: &Fact<u32>) -> Option<Diagnostic> {
-    let help = road.sentence(say!("set `{}: 3`", count.field), "run three controllers, each with all three as peers");
+fn check_controller_count(road: ModelSource, count: &Fact<u32>) -> Option<Diagnostic> {
+    let help =
+        road.select_message(msg!("set `{}: 3`", count.field), "run three controllers, each with all three as peers");
     let finding = match **count {
         1 => count
             .warning(CODE, "there is only one controller")
@@ -86,7 +88,7 @@ fn check_controller_count(road: Road, count: &Fact<u32>) -> Option<Diagnostic> {
             .error(CODE, "two controllers stop when either of them fails")
             .note("two are a majority only together, so they fail more often than a single one"),
         even if even % 2 == 0 => count
-            .warning(CODE, say!("{} controllers survive no more failures than {}", even, even - 1))
+            .warning(CODE, msg!("{} controllers survive no more failures than {}", even, even - 1))
             .note("the majority of an even number needs one more"),
         _ => return None,
     };

@@ -8,7 +8,7 @@ use crate::analysis::lint::settings::{Completeness, is_unexpanded};
 use crate::analysis::lint::shared::SERVERS;
 use crate::analysis::lint::shared::raft::{peer_list, split_peers};
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 414, name: "raft-id" };
 
@@ -35,19 +35,19 @@ fn check_unlisted_id(file: &Settings) -> Option<Diagnostic> {
     let id = file
         .get(id_key)
         .filter(|id| !is_unexpanded(&id.value) && split_peers(peers).all(|(name, _)| name != id.value.trim()))?;
-    let message = say!("this member ends when it starts: `{}` is not in `{}`", id.value.trim(), peers.key.value);
+    let message = msg!("this member ends when it starts: `{}` is not in `{}`", id.value.trim(), peers.key.value);
     Some(id.value.error(CODE, message).help("write the id under which the list has this member"))
 }
 
 fn check_duplicate_address(file: &Settings) -> Option<Diagnostic> {
     let (mut seen, (_, peers)) = (BTreeSet::new(), peer_list(file)?);
     let (_, address) = split_peers(peers).find(|(_, address)| !seen.insert(*address))?;
-    let message = say!("a member is never reached: two of this list have the address `{}`", address);
+    let message = msg!("a member is never reached: two of this list have the address `{}`", address);
     Some(peers.value.error(CODE, message).help("give each member its own address"))
 }
 
 fn check_missing_id(file: &Settings) -> Option<Diagnostic> {
-    let group = file.switch("enableDLegerCommitLog")?;
+    let group = file.enabled_entry("enableDLegerCommitLog")?;
     let message = "the broker ends when it starts: `dLegerSelfId` is missing";
     file.lacks("dLegerSelfId")
         .then(|| group.value.error(CODE, message).help("add the id of this member, such as `dLegerSelfId=n0`"))
@@ -59,7 +59,7 @@ fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
     }
     let (_, peers) = peer_list(&server.settings)?;
     let (listed, count) = (split_peers(peers).count(), server.workload.count());
-    let message = say!("only {} of {} members stand in this list: the others end when they start", listed, count);
+    let message = msg!("only {} of {} members stand in this list: the others end when they start", listed, count);
     (listed < count as usize).then(|| peers.value.error(CODE, message).help("list every member, as `n0-HOST:PORT`"))
 }
 
@@ -68,7 +68,7 @@ fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnosti
     let (file, count) = (&server.settings, server.workload.count());
     let id_key = peer_list(file).map_or("jRaftServerId", |(id_key, _)| id_key);
     let id = file.get(id_key).filter(|id| count > 1 && !is_unexpanded(&id.value) && !id.value.contains('_'))?;
-    let message = say!("all {} members start as `{}`, and no majority ever forms", count, id.value.trim());
+    let message = msg!("all {} members start as `{}`, and no majority ever forms", count, id.value.trim());
     let help = "give each Pod a file of its own, such as `-c /etc/rocketmq/$(POD_NAME).conf`";
     matches!(file.completeness, Completeness::Complete | Completeness::Scripted(Some(_)))
         .then(|| id.value.error(CODE, message).help(help))

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule};
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::documents::Object;
 
 pub(crate) const CODE: Code = Code { number: 120, name: "removed-api" };
@@ -41,18 +41,18 @@ fn check_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
         let (removed_in, help) = if identity.kind == "Ingress" {
             ("1.22", "write `networking.k8s.io/v1`, where `backend` has `service.name` and `service.port`, and each path a `pathType`".into())
         } else {
-            (*removed_in, say!("write `{}`", replacement))
+            (*removed_in, msg!("write `{}`", replacement))
         };
-        let message = say!("Kubernetes refuses this object from {} on: `{}` is gone", removed_in, name);
+        let message = msg!("Kubernetes refuses this object from {} on: `{}` is gone", removed_in, name);
         findings.push(version.error(CODE, message).help(help));
     }
 }
 
 /// Reports an object that has a kind and a name but no `apiVersion`.
-pub fn without_version(object: &Object<'_>) -> Option<Diagnostic> {
+pub fn check_missing_api_version(object: &Object<'_>) -> Option<Diagnostic> {
     let identity = &object.identity;
     let lacks_version = identity.api_version.is_empty() && !identity.kind.is_empty() && !identity.name.is_empty();
-    let message = say!("Kubernetes refuses {}: it has no `apiVersion`", identity);
+    let message = msg!("Kubernetes refuses {}: it has no `apiVersion`", identity);
     let location = object.node.get("kind").and_then(|kind| kind.location);
     lacks_version
         .then(|| Diagnostic::error(CODE, message).at(location).help("write it in the first line of the object"))

@@ -5,7 +5,7 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 308, name: "request-above-limit" };
 
@@ -18,13 +18,13 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             let Some(limit) = resources.limits.get(name).filter(|limit| limit.milli() < request.milli()) else {
                 continue;
             };
-            let message = say!("the {} request {} is above the {} limit {}", name, request.value, name, limit.value);
+            let message = msg!("the {} request {} is above the {} limit {}", name, request.value, name, limit.value);
             diagnostics.push(
                 request
                     .error(CODE, message)
                     .label(limit.location, "the limit")
                     .note("the API server refuses every Pod with such a container")
-                    .help(say!("lower `{}` or raise `{}`", request.field, limit.field)),
+                    .help(msg!("lower `{}` or raise `{}`", request.field, limit.field)),
             );
         }
     }

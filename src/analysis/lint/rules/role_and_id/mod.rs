@@ -21,7 +21,7 @@ fn check_role_and_id(file: &Settings) -> Option<Diagnostic> {
     let value = &id.or(role)?.value;
     match (
         id.map_or(Some(0), |id| id.value.trim().parse::<i64>().ok())?,
-        file.says("brokerRole").unwrap_or("ASYNC_MASTER"),
+        file.value("brokerRole").unwrap_or("ASYNC_MASTER"),
     ) {
         (..=0, "SLAVE") => Some(
             value

@@ -4,7 +4,7 @@ use super::{Check, LintContext, Rule};
 use crate::analysis::discovery::Service;
 use crate::analysis::lint::shared::ports::is_listening;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 514, name: "roles-behind-service" };
 
@@ -27,7 +27,7 @@ fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> 
         };
         Some((port.port, &find_backend(true)?.workload.identity, &find_backend(false)?.workload.identity))
     })?;
-    let message = say!(
+    let message = msg!(
         "some connections to port {} fail: behind this Service stand Pods of {} and of {}",
         port,
         listening,
@@ -53,7 +53,7 @@ fn check_empty_selection(context: &LintContext<'_>, findings: &mut Vec<Diagnosti
             && !server.is_operator_console()
         {
             let message =
-                say!("nobody is behind this Service: its selector does not fit the Pods of {}", workload.identity);
+                msg!("nobody is behind this Service: its selector does not fit the Pods of {}", workload.identity);
             let help = "repeat the labels of the Pod template there";
             findings.push(Diagnostic::error(CODE, message).at(service.selector_at).help(help));
         }

@@ -45,11 +45,11 @@ fn check_other_roles(context: &LintContext<'_>, broker: &Server<'_>) -> Option<D
 }
 
 fn check_replicas(context: &LintContext<'_>, broker: &Server<'_>) -> Option<Diagnostic> {
-    let name = broker.settings.says("brokerName")?;
+    let name = broker.settings.value("brokerName")?;
     let is_replica = |other: &Server<'_>| {
-        !other.runs_in(broker.container_spec) && other.is_broker() && other.settings.says("brokerName") == Some(name)
+        !other.runs_in(broker.container_spec) && other.is_broker() && other.settings.value("brokerName") == Some(name)
     };
-    (broker.settings.says("brokerRole") != Some("SLAVE") && context.in_same_pod(broker).any(is_replica)).then(|| {
+    (broker.settings.value("brokerRole") != Some("SLAVE") && context.in_same_pod(broker).any(is_replica)).then(|| {
         Diagnostic::warning(CODE, "this broker and its copies are in one Pod, and end together")
             .at(broker.container_spec.get("name").unwrap_or(&broker.container_spec).location)
             .help("give each copy a Pod of its own, on another node")

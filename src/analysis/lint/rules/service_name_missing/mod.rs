@@ -3,7 +3,7 @@
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::lint::shared::name_servers::name_server_list;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 
 pub(crate) const CODE: Code = Code { number: 122, name: "service-name-missing" };
 
@@ -32,9 +32,9 @@ fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
         () => Severity::Info,
     };
     let help = match headless {
-        Some(headless) => say!("write `{}`, or add a headless Service of this name", headless.identity.name),
+        Some(headless) => msg!("write `{}`, or add a headless Service of this name", headless.identity.name),
         None => "add a headless Service of this name".into(),
     };
-    let message = say!("its Pods have no names in the DNS: there is no Service `{}`", name.value);
+    let message = msg!("its Pods have no names in the DNS: there is no Service `{}`", name.value);
     Some(name.finding(severity, CODE, message).help(help))
 }

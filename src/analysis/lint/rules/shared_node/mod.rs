@@ -7,7 +7,7 @@
 use super::{Check, LintContext, ModelCheck, Rule, Server};
 use crate::analysis::discovery::Workload;
 use crate::cluster::Role;
-use crate::cluster::model::{Model, Road};
+use crate::cluster::model::{Model, ModelSource};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics};
 use crate::values::{AntiAffinity, Mode};
 use crate::yaml::Node;
@@ -25,19 +25,20 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
         let (Ok(anti_affinity), Ok(replicas)) = (&brokers.anti_affinity, &brokers.replicas) else { continue };
         // A group that is spread over several workloads is reported once, at the workload of its master.
-        let is_reported_elsewhere = model.road == Road::Manifests && brokers.known_teams().is_ok_and(<[_]>::is_empty);
+        let is_reported_elsewhere =
+            model.road == ModelSource::Manifests && brokers.known_pod_groups().is_ok_and(<[_]>::is_empty);
         if **anti_affinity == AntiAffinity::Required || **replicas < 2 || is_reported_elsewhere {
             continue;
         }
         diagnostics.push(
             anti_affinity
                 .warning(CODE, "members of one broker group may run on the same node")
-                .note(if brokers.is_in(Mode::Dledger) || brokers.is_in(Mode::Controller) {
+                .note(if brokers.has_mode(Mode::Dledger) || brokers.has_mode(Mode::Controller) {
                     "when that node dies, the group can lose its majority and stops taking messages"
                 } else {
                     "when that node dies, several copies of a message are gone at once"
                 })
-                .help(model.road.sentence(
+                .help(model.road.select_message(
                     values_help(model.nodes.len() >= **replicas as usize),
                     "with a node for each, add a required pod anti-affinity on kubernetes.io/hostname; `rmq post-render --harden` adds it unless the Pods are pinned to one node",
                 )),
@@ -66,7 +67,7 @@ fn check_operator_brokers(_: &LintContext<'_>, workload: &Workload, object: &Nod
 
 fn check_controllers(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let workload = server.workload;
-    let is_spread = workload.avoids(workload)
+    let is_spread = workload.has_any_anti_affinity(workload)
         || workload.is_on_host_network
         || server.pod.get("topologySpreadConstraints").is_some();
     let count = workload.replicas.as_ref().filter(|count| count.value > 2 && !is_spread && !server.is_rendered())?;

@@ -1,9 +1,9 @@
 //! A shell that does not forward SIGTERM to the JVM, or that keeps running after the JVM exits.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::discovery::{calls_for_stop, hook, shell};
+use crate::analysis::discovery::{has_shutdown_hook, pre_stop_command, shell};
 use crate::analysis::lint::shared::{BROKERS, SERVERS};
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 327, name: "shell-in-front" };
 
@@ -21,9 +21,9 @@ fn check_lingering_shell(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     }
     let commands = shell::read(server.shell_script()?).commands;
     commands.last()?.words.first().filter(|word| matches!(word.as_str(), "tail" | "sleep"))?;
-    let message = say!(
+    let message = msg!(
         "nobody starts this {} again when it ends: its Pod keeps running for the shell beside it",
-        server.role.word()
+        server.role.as_str()
     );
     Some(
         Diagnostic::warning(CODE, message)
@@ -50,13 +50,13 @@ fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Op
     if !is_started_by_script
         || forwards_signals
         || is_unknown
-        || calls_for_stop(&server.container_spec)
+        || has_shutdown_hook(&server.container_spec)
         || check_lingering_shell(context, server).is_some()
     {
         return None;
     }
     // The effect of a script in a hook is unknown.
-    if hook(&server.container_spec).any(|arg| arg.contains(".sh")) {
+    if pre_stop_command(&server.container_spec).any(|arg| arg.contains(".sh")) {
         return None;
     }
     let message = "every stop kills the broker: its shell keeps SIGTERM from Java, so its store is never closed, and each \

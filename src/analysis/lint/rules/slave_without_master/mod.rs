@@ -6,7 +6,7 @@ use super::{Check, LintContext, Rule, Server, Settings};
 use crate::analysis::lint::shared::BROKERS;
 use crate::analysis::lint::shared::brokers::{is_slave, namespace_configs};
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 315, name: "slave-without-master" };
 
@@ -43,11 +43,11 @@ fn check_slave(slave: &Settings, configs: &[&Settings]) -> Option<Diagnostic> {
         return Some(role.value.error(CODE, message).help("write the `brokerName` of its master"));
     };
     let masters: BTreeSet<&str> =
-        configs.iter().filter(|file| !is_slave(file)).filter_map(|file| file.says("brokerName")).collect();
+        configs.iter().filter(|file| !is_slave(file)).filter_map(|file| file.value("brokerName")).collect();
     if masters.contains(name.value.trim()) {
         return None;
     }
     let master = masters.first()?;
-    let message = say!("this slave copies from nobody: no master is called `{}`", name.value.trim());
-    Some(name.value.error(CODE, message).help(say!("give it the name of its master, such as `{}`", master)))
+    let message = msg!("this slave copies from nobody: no master is called `{}`", name.value.trim());
+    Some(name.value.error(CODE, message).help(msg!("give it the name of its master, such as `{}`", master)))
 }

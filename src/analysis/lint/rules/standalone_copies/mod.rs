@@ -5,7 +5,7 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 403, name: "standalone-copies" };
@@ -25,12 +25,12 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if *cluster.mode == Mode::Standalone && **replicas > 1 {
         diagnostics.push(
             replicas
-                .error(CODE, say!("`mode: standalone` keeps no copies, but a group has {} members", **replicas))
+                .error(CODE, msg!("`mode: standalone` keeps no copies, but a group has {} members", **replicas))
                 .label(cluster.mode.location, "the mode")
                 .note(
                     "nothing would copy messages between them, and name servers would keep only one of their addresses",
                 )
-                .help(say!(
+                .help(msg!(
                     "set `broker.groups: {}` for as many brokers, or `mode: controller` for copies",
                     cluster.brokers.groups.value.saturating_mul(**replicas)
                 )),

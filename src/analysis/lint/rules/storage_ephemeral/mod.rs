@@ -6,8 +6,8 @@
 use super::{Check, LintContext, ModelCheck, Rule, Server};
 use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::{BROKERS, data_loss_severity};
-use crate::cluster::model::{Model, Road};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, say};
+use crate::cluster::model::{Model, ModelSource};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 use crate::values::{Mode, PersistenceType};
 
 pub(crate) const CODE: Code = Code { number: 601, name: "storage-ephemeral" };
@@ -24,12 +24,12 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let Some(store) = brokers.store.as_ref().ok().filter(|store| ***store == PersistenceType::EmptyDir) else {
             continue;
         };
-        let (is_raft, has_controllers) = (brokers.is_in(Mode::Dledger), brokers.is_in(Mode::Controller));
+        let (is_raft, has_controllers) = (brokers.has_mode(Mode::Dledger), brokers.has_mode(Mode::Controller));
         let lost = if is_raft { "messages and Raft votes are lost" } else { "its messages are lost" };
-        let lost = Sentence::from(lost);
-        let message = model.road.sentence(
-            say!("an emptyDir is deleted with its Pod: {}", lost),
-            say!("the store is deleted with its Pod: {}", lost),
+        let lost = Message::from(lost);
+        let message = model.road.select_message(
+            msg!("an emptyDir is deleted with its Pod: {}", lost),
+            msg!("the store is deleted with its Pod: {}", lost),
         );
         let note = if is_raft {
             "a member that forgets its vote can vote twice in one term, and a drained node takes its messages away"
@@ -39,11 +39,11 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             "a drained node, and every new version of the Pod, takes the messages away"
         };
         if let Some((volume, directory)) = &brokers.misplaced {
-            let help = say!("mount `{}` at `{}`: there the broker writes", volume.value, directory);
+            let help = msg!("mount `{}` at `{}`: there the broker writes", volume.value, directory);
             let has_root = brokers.config.iter().flatten().any(|entry| entry.key.value == "storePathRootDir");
             let is_old = has_root && brokers.version.as_ref().is_ok_and(|version| !version.keeps_messages_below_root());
             let help = if is_old {
-                say!("{}; before 4.9.4, `storePathRootDir` does not move messages, but `storePathCommitLog` does", help)
+                msg!("{}; before 4.9.4, `storePathRootDir` does not move messages, but `storePathCommitLog` does", help)
             } else {
                 help
             };
@@ -54,7 +54,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             store
             .finding(data_loss_severity(model), CODE, message)
             .note(note)
-            .help(model.road.sentence(
+            .help(model.road.select_message(
                 "set `broker.persistence.type` to `claim` or `local`; for a cluster that may lose messages, set `acceptKnownDataLoss: true`",
                 if store.field == "spec.storageMode" {
                     "set `storageMode: StorageClass`, with the claim under `volumeClaimTemplates`"
@@ -65,7 +65,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         );
     }
     // In values, one field sets the store of both brokers and controllers, so it is already reported.
-    if model.road == Road::Manifests {
+    if model.road == ModelSource::Manifests {
         check_controllers(model, diagnostics);
     }
 }
@@ -88,13 +88,13 @@ fn check_scripted_store_path(context: &LintContext<'_>, server: &Server<'_>) -> 
     let is_scripted = matches!(server.settings.completeness, Completeness::Scripted(Some(_)))
         && context.inventory.store_of(server.part).is_err();
     let is_moved = server.scripts.mention(&["storePath", "user.home", "su ", "gosu", "ln -s"]);
-    let is_known = |key| server.settings.lacks(key) || server.settings.says(key).is_some();
+    let is_known = |key| server.settings.lacks(key) || server.settings.value(key).is_some();
     if !is_scripted || is_moved {
         return None;
     }
-    let (mount, directory) = context.inventory.misplaced(server.part)?;
-    let message = say!("the store is deleted with its Pod: {}", say!("its messages are lost"));
-    let help = say!("mount `{}` at `{}`: there the broker writes", mount.volume, directory);
+    let (mount, directory) = context.inventory.misplaced_volume(server.part)?;
+    let message = msg!("the store is deleted with its Pod: {}", msg!("its messages are lost"));
+    let help = msg!("mount `{}` at `{}`: there the broker writes", mount.volume, directory);
     (is_known("storePathRootDir") && is_known("storePathCommitLog"))
         .then(|| Diagnostic::error(CODE, message).at(mount.location).help(help))
 }

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::volume::{Volume, VolumeSource};
-use crate::analysis::discovery::{DISKS, Image};
+use crate::analysis::discovery::{BLOCK_PROVISIONERS, Image};
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, Sentence, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Message, Severity, msg};
 use crate::k8s::documents::{Identity, Object};
 use crate::k8s::view::Container;
 use crate::yaml::{FieldPath, Node};
@@ -48,7 +48,7 @@ fn check_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 
 fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let users = [server.container_spec.security_context("runAsUser"), server.pod.security_context("runAsUser")];
-    let user = users.into_iter().flatten().find_map(Node::as_word);
+    let user = users.into_iter().flatten().find_map(Node::scalar_to_string);
     let user = user.map_or(Some(3000), |user| user.parse::<u32>().ok()).filter(|user| *user != 0)?;
     if !server.image().is_some_and(Image::is_official) {
         return None;
@@ -60,10 +60,10 @@ fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server
         return None;
     }
     let cause = storage.cause(server, volume)?;
-    let help: Sentence = if cause == Cause::HostPath {
-        say!("add an init container that runs `chown {} DIRECTORY` as root", user)
+    let help: Message = if cause == Cause::HostPath {
+        msg!("add an init container that runs `chown {} DIRECTORY` as root", user)
     } else {
-        if server.pod.security_context("fsGroup").and_then(Node::as_word).is_some() {
+        if server.pod.security_context("fsGroup").and_then(Node::scalar_to_string).is_some() {
             return None;
         }
         "set `securityContext: {fsGroup: 3000}` for the Pod".into()
@@ -72,15 +72,15 @@ fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server
     let is_certain =
         !server.has_init_containers() && (cause == Cause::HostPath || (cause == Cause::DiskClass && is_template));
     let (severity, message) = if is_certain {
-        (Severity::Error, say!("the {} exits at startup: its volume belongs to root", server.role.word()))
+        (Severity::Error, msg!("the {} exits at startup: its volume belongs to root", server.role.as_str()))
     } else {
         // `rmq` omits `fsGroup` only where the platform assigns it, and a ready Pod has written to its volume.
-        let ready = server.object.get("status").and_then(|status| status.get("readyReplicas")?.as_word());
+        let ready = server.object.get("status").and_then(|status| status.get("readyReplicas")?.scalar_to_string());
         if server.is_rendered() || ready.is_some_and(|count| count != "0") {
             return None;
         }
         let message =
-            say!("the {} exits at startup if this volume belongs to root, as new cloud disks do", server.role.word());
+            msg!("the {} exits at startup if this volume belongs to root, as new cloud disks do", server.role.as_str());
         (Severity::Warning, message)
     };
     Some(Diagnostic::new(severity, CODE, message).at(volume.location).help(help))
@@ -97,7 +97,7 @@ impl<'a> Storage<'a> {
         } else if identity.is_kind("storage.k8s.io", "StorageClass") {
             let is_disk = context.inventory.disks.contains(&identity.name);
             let path = FieldPath::from(["metadata", "annotations", "storageclass.kubernetes.io/is-default-class"]);
-            if node.at(&path).and_then(Node::as_word).is_some_and(|flag| flag == "true") {
+            if node.at(&path).and_then(Node::scalar_to_string).is_some_and(|flag| flag == "true") {
                 self.classes.insert(String::new(), is_disk);
             }
             self.classes.insert(identity.name, is_disk);
@@ -132,7 +132,8 @@ impl<'a> Storage<'a> {
         if is_shared || spec.get("volumeName").or(spec.get("selector")).is_some() || declared == Some(false) {
             return None;
         }
-        let suggests_disk = |class: &str| class == "default" || DISKS.iter().any(|keyword| class.contains(keyword));
+        let suggests_disk =
+            |class: &str| class == "default" || BLOCK_PROVISIONERS.iter().any(|keyword| class.contains(keyword));
         class.is_none_or(suggests_disk).then_some(Cause::LikelyDisk)
     }
 }

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::{Check, LintContext, Rule, Server, Suppression, broker_in_deployment};
-use crate::analysis::discovery::volume::{Mount, POD, Volume, VolumeSource};
+use crate::analysis::discovery::volume::{Mount, POD_NAME_PLACEHOLDER, Volume, VolumeSource};
 use crate::analysis::lint::shared::BROKERS;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::view::WorkloadKind;
 
 pub(crate) const CODE: Code = Code { number: 605, name: "store-shared" };
@@ -24,12 +24,12 @@ fn check_workload_pods(context: &LintContext<'_>, server: &Server<'_>) -> Option
     let is_host_path = matches!(volume.source, VolumeSource::HostPath(_));
     let is_shared = server.is_kind(WorkloadKind::Deployment)
         || (workload.is_stateful() && !is_host_path && server.settings.is_complete());
-    if !is_shared || (is_host_path && workload.keeps_apart(workload)) {
+    if !is_shared || (is_host_path && workload.has_anti_affinity(workload)) {
         return None;
     }
     let (message, location) = match workload.replicas.as_ref().filter(|count| count.value > 1) {
         Some(count) => (
-            say!(
+            msg!(
                 "{} brokers write into one store: all but the first end, or they spoil each other's messages",
                 count.value
             ),
@@ -59,10 +59,10 @@ fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnost
             (VolumeSource::HostPath(path), Some(node)) => format!("{node} {path}"),
             _ => continue,
         };
-        let root = server.settings.says("storePathRootDir").and_then(|root| root.strip_prefix(&mount.path));
+        let root = server.settings.value("storePathRootDir").and_then(|root| root.strip_prefix(&mount.path));
         let store = format!("{volume_key} {:?} {}", mount.sub_path, root.unwrap_or_default().trim_matches('/'));
         if let Some(first) = owners.insert(store, &server.workload.identity) {
-            let message = say!("this broker ends with `Lock failed`: that of {} writes into the same store", first);
+            let message = msg!("this broker ends with `Lock failed`: that of {} writes into the same store", first);
             let help = "give each broker a volume of its own, or its own `subPath`";
             findings.push(Diagnostic::error(CODE, message).at(volume.location).help(help));
         }
@@ -73,9 +73,10 @@ fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnost
 fn shared_store<'a>(context: &'a LintContext<'_>, server: &Server<'a>) -> Option<(&'a Volume, &'a Mount)> {
     let volume = context.inventory.store_of(server.part).ok()?.1?;
     let mut mounts = server.container.mounts.iter().filter(|mount| mount.volume == volume.name);
-    let is_per_pod =
-        mounts.clone().any(|mount| mount.sub_path.as_ref().is_some_and(|sub_path| sub_path.contains([POD, '$'])));
-    let is_shared = volume.source.lasts() && volume.source != VolumeSource::Claim(None) && !is_per_pod;
+    let is_per_pod = mounts
+        .clone()
+        .any(|mount| mount.sub_path.as_ref().is_some_and(|sub_path| sub_path.contains([POD_NAME_PLACEHOLDER, '$'])));
+    let is_shared = volume.source.is_persistent() && volume.source != VolumeSource::Claim(None) && !is_per_pod;
     let mount = mounts.clone().find(|mount| !mount.path.contains("log")).or_else(|| mounts.next())?;
     // A script can give each Pod its own directory.
     (is_shared && !server.scripts.mention(&["storePath", "user.home"])).then_some((volume, mount))

@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 
 use super::{Check, LintContext, ModelCheck, Rule};
 use crate::analysis::lint::shared::memory::format_size;
-use crate::cluster::model::{Model, Road};
+use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{ConfigEntry, Fact, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::values::PersistenceType;
 
 pub(crate) const CODE: Code = Code { number: 604, name: "store-too-small" };
@@ -39,21 +39,21 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the finding for a PVC that is too small for the commit log files of this config.
-fn check_size(road: Road, size: &Fact<u64>, config: &[ConfigEntry]) -> Option<Diagnostic> {
+fn check_size(road: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> Option<Diagnostic> {
     let minimum = file_size(config).saturating_mul(MIN_FILES);
     if **size >= minimum {
         return None;
     }
     let (formatted, minimum) = (format_size(**size), format_size(minimum.max(1 << 20)));
     Some(
-        size.warning(CODE, say!("a broker fills a volume of {} and then takes no more messages", formatted))
-            .note(say!(
+        size.warning(CODE, msg!("a broker fills a volume of {} and then takes no more messages", formatted))
+            .note(msg!(
                 "RocketMQ never deletes its current commit log file, which grows to {}, so a full volume stays full",
                 format_size(file_size(config))
             ))
-            .help(road.sentence(
-                say!("set `broker.persistence.size: {}` or more", minimum),
-                say!("ask for {} or more; enlarge claims that exist first", minimum),
+            .help(road.select_message(
+                msg!("set `broker.persistence.size: {}` or more", minimum),
+                msg!("ask for {} or more; enlarge claims that exist first", minimum),
             )),
     )
 }
@@ -80,6 +80,6 @@ fn check_operator_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnosti
         let volumes = context.object(&workload.place)?.get("spec")?.items("volumes");
         let mut names = volumes.iter().filter_map(|volume| volume.get("configMap")?.get("name")?.as_str());
         let file = names.find_map(|name| files.get(&(&workload.identity.namespace, name)))?;
-        check_size(Road::Manifests, workload.volumes.first()?.claim_size.as_ref()?, &file.entries)
+        check_size(ModelSource::Manifests, workload.volumes.first()?.claim_size.as_ref()?, &file.entries)
     }));
 }

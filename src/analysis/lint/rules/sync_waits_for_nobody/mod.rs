@@ -37,7 +37,7 @@ const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
 fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let (config, configs) = (&server.settings, namespace_configs(context, server, "SYNC_MASTER")?);
     let has_slave = configs.iter().any(|file| {
-        file.says("brokerName") == config.says("brokerName") && (is_slave(file) || file.number("brokerId") > Some(0))
+        file.value("brokerName") == config.value("brokerName") && (is_slave(file) || file.number("brokerId") > Some(0))
     });
     // If the input has no name servers, it is partial, so the slaves may be in another file too.
     if has_slave || context.in_namespace(server.namespace(), Role::NameServer).is_empty() {
@@ -61,7 +61,7 @@ fn check_controller_acknowledgement(_: &LintContext<'_>, server: &Server<'_>) ->
     if file.is_on("enableDLegerCommitLog") {
         return None;
     }
-    let mode = file.switch("enableControllerMode")?;
+    let mode = file.enabled_entry("enableControllerMode")?;
     let is_default =
         |key, default| file.value_or(key, default).is_some_and(|value| value.eq_ignore_ascii_case(default));
     let message = "a failover loses acknowledged messages: they count as stored when only the master has them";

@@ -1,9 +1,9 @@
 //! A termination grace period that is too short for a broker to close its store.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::discovery::hook;
+use crate::analysis::discovery::pre_stop_command;
 use crate::analysis::lint::shared::BROKERS;
-use crate::diagnostic::{Code, Diagnostic, say};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::yaml::Value;
 
 pub(crate) const CODE: Code = Code { number: 328, name: "time-to-stop" };
@@ -19,20 +19,20 @@ fn check_grace_period(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
         Some(Value::Int(seconds)) => *seconds,
         _ => DEFAULT_GRACE_SECONDS,
     };
-    let sleep = hook(&server.container_spec).find_map(|text| {
+    let sleep = pre_stop_command(&server.container_spec).find_map(|text| {
         let (_, rest) = text.rsplit_once("sleep ")?;
         rest.split(|ch: char| !ch.is_ascii_digit()).next()?.parse::<i64>().ok()
     });
     let message = match sleep {
         Some(sleep) if sleep >= grace_period => {
-            say!(
+            msg!(
                 "the broker is killed before its `preStop` hook is over: that sleeps for {} s, and the Pod has {} s",
                 sleep,
                 grace_period
             )
         }
         _ if grace_period < DEFAULT_GRACE_SECONDS => {
-            say!("the broker is killed while it closes its store: {} s are too few", grace_period)
+            msg!("the broker is killed while it closes its store: {} s are too few", grace_period)
         }
         _ => return None,
     };
@@ -41,6 +41,6 @@ fn check_grace_period(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     Some(
         Diagnostic::warning(CODE, message)
             .at(location)
-            .help(say!("set `terminationGracePeriodSeconds: {}`", recommended)),
+            .help(msg!("set `terminationGracePeriodSeconds: {}`", recommended)),
     )
 }

@@ -7,7 +7,7 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 607, name: "timer-message-loss" };
 
@@ -27,7 +27,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         return;
     }
     let message =
-        say!("brokers on RocketMQ {} discard timer messages that become due while the disk stalls", **version);
+        msg!("brokers on RocketMQ {} discard timer messages that become due while the disk stalls", **version);
     diagnostics.push(
         version
             .warning(CODE, message)

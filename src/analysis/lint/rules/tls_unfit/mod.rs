@@ -7,7 +7,7 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::rocketmq::Version;
 use crate::values::Mode;
 
@@ -26,7 +26,7 @@ const MIN_VERSION: Version = Version::new(5, 4, 0);
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(tls) = &cluster.tls else { return };
     let finding = if cluster.version.value < MIN_VERSION {
-        tls.error(CODE, say!("`tls` needs RocketMQ {} or later, and this is {}", MIN_VERSION, *cluster.version)).note(
+        tls.error(CODE, msg!("`tls` needs RocketMQ {} or later, and this is {}", MIN_VERSION, *cluster.version)).note(
             "older proxies never reload a renewed certificate, so clients refuse them once the old one has expired",
         )
     } else if *cluster.mode == Mode::Dledger {

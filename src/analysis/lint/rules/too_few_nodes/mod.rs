@@ -6,7 +6,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::{Advertised, Cluster};
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::values::{AntiAffinity, PersistenceType};
 
 pub(crate) const CODE: Code = Code { number: 310, name: "too-few-nodes" };
@@ -33,10 +33,10 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         Some((reason, location)) => diagnostics.push(
             cluster
                 .nodes
-                .error(CODE, say!("expected {} nodes, one for each {}, found {}", replicas, subject, nodes))
+                .error(CODE, msg!("expected {} nodes, one for each {}, found {}", replicas, subject, nodes))
                 .at(cluster.nodes.location.or(location))
                 .note(reason)
-                .help(say!("list {} entries with name and address under `nodes`", replicas)),
+                .help(msg!("list {} entries with name and address under `nodes`", replicas)),
         ),
         None if nodes > 0 && *cluster.brokers.anti_affinity == AntiAffinity::Required => {
             report_pending_pods(cluster, nodes, diagnostics);
@@ -48,7 +48,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 /// Returns why each replica needs an entry in `nodes`, and the location of the value that causes it.
 fn pinning_reason(cluster: &Cluster) -> Option<(&'static str, Option<Location>)> {
     let (external, persistence) = (&cluster.external, &cluster.brokers.persistence);
-    let is_exposed_on_nodes = external.exposure.leads_to_nodes();
+    let is_exposed_on_nodes = external.exposure.uses_node_addresses();
     let reason = match (persistence.r#type, *external.advertise) {
         (PersistenceType::Local, _) => {
             return Some(("a local volume lies on the node of its member", persistence.location));
@@ -78,7 +78,7 @@ fn report_pending_pods(cluster: &Cluster, nodes: usize, diagnostics: &mut Diagno
             .nodes
             .warning(
                 CODE,
-                say!("expected {} nodes, found {}: {} cannot start", *cluster.brokers.replicas, nodes, names),
+                msg!("expected {} nodes, found {}: {} cannot start", *cluster.brokers.replicas, nodes, names),
             )
             .note("no two members of a group share a node, so those Pods stay Pending")
             .help("add nodes, lower `broker.replicas`, or set `broker.antiAffinity: preferred`"),

@@ -9,9 +9,9 @@ use super::{Check, LintContext, ModelCheck, Rule, Settings, broker_value_type};
 use crate::analysis::lint::shared::config_keys::{
     ignored_severity, intended_key, is_same_key, key_prefix, newest_key, redacted_key,
 };
-use crate::cluster::model::{Model, Road};
+use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{ConfigEntry, KnownKeys, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity, msg};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, Absence, ConfigFile, Table, rename};
 
@@ -44,15 +44,15 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
         let (Ok(keys), Ok(version), Ok(config)) = (&brokers.keys, &brokers.version, &brokers.config) else { continue };
         // `rmq` writes derived keys itself, with the names that the version expects.
-        let is_derived = |key: &str| model.road == Road::Values && crate::values::is_derived_key(key);
+        let is_derived = |key: &str| model.road == ModelSource::Values && crate::values::is_derived_key(key);
         // 5.3.2 reads this key, but is checked against the key list of 5.3.0.
         let is_newer = |key: &str| key == "timerEnableRetryUntilSuccess" && version.can_retry_timer_messages();
         let is_known = |key: &str| is_derived(key) || is_newer(key) || keys.table.broker_key(key).is_some();
         let is_unknown = |entry: &&ConfigEntry| !is_known(&entry.key);
         for entry in config.iter().filter(is_unknown).take(MAX_FINDINGS) {
             diagnostics.push(match model.road {
-                Road::Values => values_finding(*keys, **version, entry),
-                Road::Manifests => manifests_finding(*keys, **version, entry, config),
+                ModelSource::Values => values_finding(*keys, **version, entry),
+                ModelSource::Manifests => manifests_finding(*keys, **version, entry, config),
             });
         }
     }
@@ -60,11 +60,11 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 fn finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
     let (key, table) = (redacted_key(&entry.key, &entry.value), keys.table.version());
-    let message = say!("`{}` is no broker key of RocketMQ {}", key, table);
+    let message = msg!("`{}` is no broker key of RocketMQ {}", key, table);
     if keys.exact {
         return entry.key.finding(severity, CODE, message);
     }
-    entry.key.warning(CODE, message).note(say!("no key list for {}; checked against {}", version, table))
+    entry.key.warning(CODE, message).note(msg!("no key list for {}; checked against {}", version, table))
 }
 
 fn values_finding(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
@@ -72,9 +72,9 @@ fn values_finding(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Dia
         .note("RocketMQ ignores keys that it does not know, without a word in its log");
     finding.help(match (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key)) {
         (Some(absence), None) => {
-            say!("`{}` {}: take it out, or change `version`", entry.key.value, describe_absence(absence))
+            msg!("`{}` {}: take it out, or change `version`", entry.key.value, describe_absence(absence))
         }
-        (_, Some(name)) => Sentence::suggestion(name),
+        (_, Some(name)) => Message::suggestion(name),
         (None, None) => "take it out; a key of a custom image goes into `broker.configUnchecked`".into(),
     })
 }
@@ -83,8 +83,8 @@ fn manifests_finding(keys: KnownKeys, version: Version, entry: &ConfigEntry, con
     let (absence, intended) = (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key));
     let severity = ignored_severity(ConfigFile::Broker, intended.or(Some(&entry.key)), entry, config);
     finding(severity, keys, version, entry).help(match (absence, intended) {
-        (_, Some(name)) => Sentence::suggestion(name),
-        (Some(Absence::Until(first)), None) => say!("remove the key, or upgrade to RocketMQ {} or later", first),
+        (_, Some(name)) => Message::suggestion(name),
+        (Some(Absence::Until(first)), None) => msg!("remove the key, or upgrade to RocketMQ {} or later", first),
         (_, None) => "remove the key".into(),
     })
 }
@@ -107,10 +107,10 @@ fn must_not_be_renamed(key: &str) -> bool {
 }
 
 /// Returns why a version does not read a key, as a clause without its subject.
-pub(crate) fn describe_absence(absence: Absence) -> Sentence {
+pub(crate) fn describe_absence(absence: Absence) -> Message {
     match absence {
-        Absence::Until(version) => say!("exists from {} on", version),
-        Absence::Since(version) => say!("is gone since {}", version),
+        Absence::Until(version) => msg!("exists from {} on", version),
+        Absence::Since(version) => msg!("is gone since {}", version),
     }
 }
 
@@ -161,9 +161,9 @@ fn check_mapped_spelling(version: Option<Version>, entry: &ConfigEntry) -> Optio
     let message = match version {
         Some(version) if version < MAPPED_RENAMED_IN && is_old => return None,
         Some(version) if version < MAPPED_RENAMED_IN => {
-            say!("`{}` is ignored: it was added in RocketMQ {}", key, MAPPED_RENAMED_IN)
+            msg!("`{}` is ignored: it was added in RocketMQ {}", key, MAPPED_RENAMED_IN)
         }
-        _ => say!("`{}` is ignored: it was removed in RocketMQ {}", key, MAPPED_RENAMED_IN),
+        _ => msg!("`{}` is ignored: it was removed in RocketMQ {}", key, MAPPED_RENAMED_IN),
     };
     Some(entry.key.warning(CODE, message).help(REMOVE_HELP))
 }
@@ -183,14 +183,14 @@ fn check_renamed(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic>
     let (key, rename) = (entry.key.as_str(), keys::rename(settings.file_kind(), &entry.key)?);
     let (message, name) = match settings.version.is_none_or(|version| version >= rename.since) {
         true if key == rename.old => {
-            (say!("`{}` is ignored: RocketMQ {} renamed it to `{}`", key, rename.since, rename.new), rename.new)
+            (msg!("`{}` is ignored: RocketMQ {} renamed it to `{}`", key, rename.since, rename.new), rename.new)
         }
         false if key == rename.new => {
-            (say!("`{}` is ignored: before RocketMQ {} its name is `{}`", key, rename.since, rename.old), rename.old)
+            (msg!("`{}` is ignored: before RocketMQ {} its name is `{}`", key, rename.since, rename.old), rename.old)
         }
         _ => return None,
     };
-    let help = if settings.get(name).is_some() { REMOVE_HELP.into() } else { say!("write `{}`", name) };
+    let help = if settings.get(name).is_some() { REMOVE_HELP.into() } else { msg!("write `{}`", name) };
     Some(entry.key.warning(CODE, message).help(help))
 }
 
@@ -211,13 +211,13 @@ fn check_other_version(settings: &Settings, entry: &ConfigEntry) -> Option<Diagn
         // A key can be older than the first table that has it.
         Absence::Until(first) if first.major == version.major && table.version() != version => return None,
         Absence::Until(first) => (
-            say!("`{}` is ignored: it was added in RocketMQ {}", key, first),
-            say!("remove the key, or upgrade to RocketMQ {} or later", first),
+            msg!("`{}` is ignored: it was added in RocketMQ {}", key, first),
+            msg!("remove the key, or upgrade to RocketMQ {} or later", first),
         ),
         Absence::Since(last) => {
             let acl = "use ACL 2.0: set `authenticationEnabled`, `authorizationEnabled` and their providers";
             let help = if key == "enableACL" && settings.is_on(key) { acl } else { REMOVE_HELP };
-            (say!("`{}` is ignored: it was removed in RocketMQ {}", key, last), help.into())
+            (msg!("`{}` is ignored: it was removed in RocketMQ {}", key, last), help.into())
         }
     };
     Some(entry.key.warning(CODE, message).help(help))
@@ -225,8 +225,8 @@ fn check_other_version(settings: &Settings, entry: &ConfigEntry) -> Option<Diagn
 
 fn wrong_case_finding(settings: &Settings, entry: &ConfigEntry, name: &str) -> Diagnostic {
     let severity = ignored_severity(settings.file_kind(), Some(name), entry, settings);
-    let message = say!("`{}` is ignored: keys are case-sensitive", entry.key.value);
-    entry.key.finding(severity, CODE, message).help(say!("write `{}`", name))
+    let message = msg!("`{}` is ignored: keys are case-sensitive", entry.key.value);
+    entry.key.finding(severity, CODE, message).help(msg!("write `{}`", name))
 }
 
 /// Reports a key that no version reads from this file.
@@ -240,15 +240,15 @@ fn unknown_key_finding(settings: &Settings, entry: &ConfigEntry) -> Diagnostic {
         // Name servers and controllers often get a copy of the broker's config file.
         let is_copy = *other == ConfigFile::Broker && matches!(settings.role, Role::NameServer | Role::Controller);
         let severity = ignored_severity(*other, (!is_copy).then_some(key), entry, settings);
-        let message = say!("`{}` is ignored here: only the {} reads it", key, Sentence::from(*server_name));
+        let message = msg!("`{}` is ignored here: only the {} reads it", key, Message::from(*server_name));
         return entry.key.finding(severity, CODE, message).help("move it to the config file of that server");
     }
     let redacted = redacted_key(key, &entry.value);
     let message = if key_prefix(key) == key {
-        say!("`{}` is ignored: RocketMQ 4.9 and later have no such key", redacted)
+        msg!("`{}` is ignored: RocketMQ 4.9 and later have no such key", redacted)
     } else {
-        say!("`{}` is ignored: it contains a character that no key has", redacted)
+        msg!("`{}` is ignored: it contains a character that no key has", redacted)
     };
     let finding = entry.key.finding(ignored_severity(file, intended, entry, settings), CODE, message);
-    finding.help(intended.map_or_else(|| REMOVE_HELP.into(), Sentence::suggestion))
+    finding.help(intended.map_or_else(|| REMOVE_HELP.into(), Message::suggestion))
 }

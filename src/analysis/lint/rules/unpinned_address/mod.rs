@@ -25,7 +25,8 @@ const MESSAGE: &str = "brokers can move to other nodes, and clients are still se
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
-    let at_nodes = cluster.external.exposure.leads_to_nodes() && *cluster.external.advertise != Advertised::Service;
+    let at_nodes =
+        cluster.external.exposure.uses_node_addresses() && *cluster.external.advertise != Advertised::Service;
     if at_nodes && !pinned && *cluster.external.exposure == Exposure::HostNetwork {
         diagnostics.push(
             cluster

@@ -7,7 +7,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::ConfigEntry;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, Gap, Sentence, Severity};
+use crate::diagnostic::{Code, Diagnostics, Message, MessageArg, Severity};
 use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 406, name: "unproven-broker-key" };
@@ -82,11 +82,11 @@ fn is_on(value: &str) -> bool {
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let replicated =
-        model.brokers.iter().filter(|brokers| brokers.is_in(Mode::Controller) || brokers.is_in(Mode::Replicated));
+        model.brokers.iter().filter(|brokers| brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Replicated));
     for entry in replicated.filter_map(|brokers| brokers.config.as_ref().ok()).flatten() {
         let Some(risk) = find_risk(entry) else { continue };
-        let args = [risk.key, entry.value.as_str()].map(|text| Gap::Text(text.to_owned()));
-        let message = Sentence::new(risk.message, args.into());
+        let args = [risk.key, entry.value.as_str()].map(|text| MessageArg::Text(text.to_owned()));
+        let message = Message::new(risk.message, args.into());
         let finding = entry.key.finding(risk.severity, CODE, message).note(risk.note);
         diagnostics.push(finding.help("take it out, or try a change of master with it first"));
     }

@@ -8,9 +8,9 @@
 
 use super::{ModelCheck, Rule};
 use crate::analysis::lint::shared::data_loss_severity;
-use crate::cluster::model::{Brokers, Model, Road};
+use crate::cluster::model::{Brokers, Model, ModelSource};
 use crate::cluster::{Advertised, Fact};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::rocketmq::Version;
 use crate::values::Mode;
 
@@ -35,13 +35,13 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// In controller mode, old versions limit a replica's address to 50 bytes. The DNS name of a Pod is always longer.
 fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
     let advertises_dns_name = brokers.advertised.as_ref().is_ok_and(|advertised| **advertised == Advertised::Service);
-    let applies = mode == Mode::Controller && model.road == Road::Values && advertises_dns_name;
-    (applies && version.is_v5() && !version.copies_under_long_names()).then(|| {
+    let applies = mode == Mode::Controller && model.road == ModelSource::Values && advertises_dns_name;
+    (applies && version.is_v5() && !version.replicates_with_long_addresses()).then(|| {
         version
             .finding(
                 data_loss_severity(model),
                 CODE,
-                say!("replicas of RocketMQ {} never copy a message here", **version),
+                msg!("replicas of RocketMQ {} never copy a message here", **version),
             )
             .note("before 5.1.1 they must tell the master their address in 50 bytes, and the name of a Pod is longer")
             .help("set `version: 5.5.0`")
@@ -49,13 +49,13 @@ fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &
 }
 
 fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
-    let (is_values, number) = (model.road == Road::Values, version.value);
-    let subject = if is_values { format!("`mode: {}`", mode.word()) } else { "a group with copies".to_owned() };
+    let (is_values, number) = (model.road == ModelSource::Values, version.value);
+    let subject = if is_values { format!("`mode: {}`", mode.as_str()) } else { "a group with copies".to_owned() };
     if !number.is_v5() {
         // Third-party manifests may use the master-slave replication of 4.9, which is valid.
         return is_values.then(|| {
             version
-                .error(CODE, say!("{} needs RocketMQ 5, and this is {}", subject, number))
+                .error(CODE, msg!("{} needs RocketMQ 5, and this is {}", subject, number))
                 .note("in 4.9 it is `mode: dledger` that elects another leader")
                 .help("set `mode: dledger`, or `version: 5.5.0` for a new cluster")
         });
@@ -63,17 +63,17 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
     if mode == Mode::Controller && !number.starts_under_controllers() {
         return Some(
             version
-                .error(CODE, say!("brokers of RocketMQ {} do not start under controllers", number))
+                .error(CODE, msg!("brokers of RocketMQ {} do not start under controllers", number))
                 .note("they end with a NullPointerException (apache/rocketmq issue 6926)")
-                .help(model.road.sentence("set `version: 5.5.0`", "take RocketMQ 5.5.0 or later")),
+                .help(model.road.select_message("set `version: 5.5.0`", "take RocketMQ 5.5.0 or later")),
         );
     }
     if number.replicas_lose_topics() {
         return Some(
             version
-                .finding(data_loss_severity(model), CODE, say!("{} loses topics on RocketMQ {}", subject, number))
+                .finding(data_loss_severity(model), CODE, msg!("{} loses topics on RocketMQ {}", subject, number))
                 .note("replicas of 5.3.2 to 5.4.0 delete all topics and consumer groups each time they copy them, and one that becomes master just then has none")
-                .help(model.road.sentence(
+                .help(model.road.select_message(
                     "set `version: 5.5.0`; for a cluster that may lose topics, set `acceptKnownDataLoss: true`",
                     "take RocketMQ 5.5.0 or later",
                 )),
@@ -82,7 +82,7 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
     // Manifests get no such warning: their cluster may run well on a version that we have not tested.
     (is_values && number < Version::new(5, 5, 0)).then(|| {
         version
-            .warning(CODE, say!("{} was never tried on RocketMQ {}", subject, number))
+            .warning(CODE, msg!("{} was never tried on RocketMQ {}", subject, number))
             .note("from 5.5.0 on, masters were killed under load and nothing that was acknowledged was lost")
             .help("set `version: 5.5.0`")
     })

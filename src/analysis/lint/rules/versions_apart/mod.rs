@@ -3,7 +3,7 @@
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::Program;
 use crate::cluster::Role;
-use crate::diagnostic::{Code, Diagnostic, Severity, say};
+use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 
 pub(crate) const CODE: Code = Code { number: 332, name: "versions-apart" };
 
@@ -19,10 +19,10 @@ fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<
     let has_proxy = server.role == Role::Proxy || server.program().is_some_and(Program::is_broker_with_proxy);
     let (severity, message) = match server.role {
         Role::Proxy | Role::Broker if !version.is_v5() && image.is_official() && has_proxy => {
-            (Severity::Error, say!("the container ends at once: RocketMQ {} has no proxy", version))
+            (Severity::Error, msg!("the container ends at once: RocketMQ {} has no proxy", version))
         }
         Role::Controller if !version.is_v5() && image.is_official() => {
-            (Severity::Error, say!("the container ends at once: RocketMQ {} has no controller", version))
+            (Severity::Error, msg!("the container ends at once: RocketMQ {} has no controller", version))
         }
         Role::Proxy if version.is_v5() && broker_version(false).is_some() => (
             Severity::Error,
@@ -30,11 +30,11 @@ fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<
         ),
         Role::Console if version.major < 2 && image.name.contains("dashboard") && broker_version(true).is_some() => (
             Severity::Warning,
-            say!("dashboard {} knows no brokers of RocketMQ 5: some of its pages stay empty", version),
+            msg!("dashboard {} knows no brokers of RocketMQ 5: some of its pages stay empty", version),
         ),
         Role::NameServer if image.is_official() => (
             Severity::Warning,
-            say!(
+            msg!(
                 "name servers of RocketMQ {} and brokers of {} were never made for each other",
                 version,
                 broker_version(!version.is_v5())?

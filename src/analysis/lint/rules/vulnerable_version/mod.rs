@@ -7,9 +7,9 @@
 use super::{Check, LintContext, ModelCheck, Rule, Server};
 use crate::analysis::discovery::{Program, Workload};
 use crate::analysis::lint::shared::SERVERS;
-use crate::cluster::model::{Model, Road};
+use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{Fact, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::rocketmq::Version;
 use crate::yaml::Node;
 
@@ -24,7 +24,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// The model has only the version of the brokers. In values, that is also the version of the name servers.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let role = if model.road == Road::Values { Role::NameServer } else { Role::Broker };
+    let role = if model.road == ModelSource::Values { Role::NameServer } else { Role::Broker };
     let versions = model.brokers.iter().filter_map(|brokers| brokers.version.as_ref().ok());
     diagnostics.extend(versions.filter_map(|version| check_version(role, version)).collect());
 }
@@ -42,8 +42,8 @@ fn check_version(role: Role, version: &Fact<Version>) -> Option<Diagnostic> {
         Role::Broker | Role::Controller if **version < first_fix => "CVE-2023-33246",
         _ => return None,
     };
-    let message = say!("any client that reaches RocketMQ {} can run commands in its Pod ({})", **version, advisories);
-    let help = say!("upgrade to RocketMQ {} or later; until then, allow only trusted clients to connect", second_fix);
+    let message = msg!("any client that reaches RocketMQ {} can run commands in its Pod ({})", **version, advisories);
+    let help = msg!("upgrade to RocketMQ {} or later; until then, allow only trusted clients to connect", second_fix);
     Some(version.warning(CODE, message).help(help))
 }
 

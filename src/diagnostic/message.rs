@@ -8,39 +8,39 @@ use std::ops::Deref;
 
 use serde::{Serialize, Serializer};
 
-use crate::diagnostic::redact::{Text, hide, hide_in_quotes};
+use crate::diagnostic::redact::{TextKind, hide, hide_in_quotes};
 
 /// A formatted English message that keeps its template and arguments, so that it can be translated later.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Sentence {
+pub struct Message {
     english: Box<str>,
     /// `None` if the message was created from plain text.
     template: Option<&'static str>,
-    args: Box<[Gap]>,
+    args: Box<[MessageArg]>,
 }
 
 /// The argument for one placeholder of a message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Gap {
+pub enum MessageArg {
     /// A name, a number or user input.
     Text(String),
     /// A nested message.
-    Sentence(Sentence),
+    Sentence(Message),
 }
 
-/// The template of [`Sentence::suggestion`]. It identifies a suggestion, whatever its wording.
+/// The template of [`Message::suggestion`]. It identifies a suggestion, whatever its wording.
 const SUGGESTION: &str = "did you mean `{}`?";
 
-impl Sentence {
+impl Message {
     /// Formats a template with its arguments. Secrets between backticks are masked.
-    pub fn new(template: &'static str, arguments: Vec<Gap>) -> Self {
+    pub fn new(template: &'static str, arguments: Vec<MessageArg>) -> Self {
         let mut pieces = template.split("{}");
         let mut english = pieces.next().unwrap_or_default().to_owned();
         let mut masked_args = Vec::with_capacity(arguments.len());
         for (piece, argument) in pieces.zip(arguments) {
             let is_quoted = english.matches('`').count() % 2 == 1;
             let argument = match argument {
-                Gap::Text(text) if is_quoted => Gap::Text(hide(&text, Text::Value)),
+                MessageArg::Text(text) if is_quoted => MessageArg::Text(hide(&text, TextKind::Value)),
                 argument => argument,
             };
             english += argument.english();
@@ -58,7 +58,7 @@ impl Sentence {
 
     /// Returns the "did you mean" message for a misspelt name.
     pub(crate) fn suggestion(name: &str) -> Self {
-        Self::new(SUGGESTION, vec![Gap::Text(name.to_owned())])
+        Self::new(SUGGESTION, vec![MessageArg::Text(name.to_owned())])
     }
 
     pub(crate) fn is_suggestion(&self) -> bool {
@@ -76,12 +76,12 @@ impl Sentence {
     }
 
     /// Returns the arguments, in the order of the placeholders.
-    pub fn gaps(&self) -> &[Gap] {
+    pub fn args(&self) -> &[MessageArg] {
         &self.args
     }
 }
 
-impl Gap {
+impl MessageArg {
     fn english(&self) -> &str {
         match self {
             Self::Text(text) => text,
@@ -90,7 +90,7 @@ impl Gap {
     }
 }
 
-impl Deref for Sentence {
+impl Deref for Message {
     type Target = str;
 
     fn deref(&self) -> &str {
@@ -98,32 +98,32 @@ impl Deref for Sentence {
     }
 }
 
-impl AsRef<str> for Sentence {
+impl AsRef<str> for Message {
     fn as_ref(&self) -> &str {
         self
     }
 }
 
 /// Keeps comparisons with string literals compiling for the public fields that the first release typed as `String`.
-impl PartialEq<&str> for Sentence {
+impl PartialEq<&str> for Message {
     fn eq(&self, other: &&str) -> bool {
         self.as_str() == *other
     }
 }
 
-impl fmt::Display for Sentence {
+impl fmt::Display for Message {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&self.english)
     }
 }
 
-impl Serialize for Sentence {
+impl Serialize for Message {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(self)
     }
 }
 
-impl From<String> for Sentence {
+impl From<String> for Message {
     fn from(text: String) -> Self {
         Self { english: hide_in_quotes(&text).into(), template: None, args: Box::default() }
     }
@@ -132,7 +132,7 @@ impl From<String> for Sentence {
 /// Implements `From` for string types. The resulting message has no arguments.
 macro_rules! impl_from_text {
     ($($text:ty),+) => {$(
-        impl From<$text> for Sentence {
+        impl From<$text> for Message {
             fn from(text: $text) -> Self {
                 String::from(text).into()
             }
@@ -142,13 +142,13 @@ macro_rules! impl_from_text {
 
 impl_from_text!(&str, &String, Cow<'_, str>, Box<str>, char);
 
-impl From<Sentence> for String {
-    fn from(sentence: Sentence) -> Self {
+impl From<Message> for String {
+    fn from(sentence: Message) -> Self {
         sentence.english.into()
     }
 }
 
-impl From<&Self> for Sentence {
+impl From<&Self> for Message {
     fn from(sentence: &Self) -> Self {
         sentence.clone()
     }
@@ -156,46 +156,46 @@ impl From<&Self> for Sentence {
 
 /// Wraps a macro argument. Method resolution then prefers the impl for nested messages to the one for `Display`.
 #[doc(hidden)]
-pub struct Put<T>(pub T);
+pub struct ArgWrapper<T>(pub T);
 
 #[doc(hidden)]
-pub trait PutSentence {
-    fn gap(&self) -> Gap;
+pub trait MessageToArg {
+    fn gap(&self) -> MessageArg;
 }
 
 #[doc(hidden)]
-pub trait PutText {
-    fn gap(&self) -> Gap;
+pub trait DisplayToArg {
+    fn gap(&self) -> MessageArg;
 }
 
-impl PutSentence for Put<&Sentence> {
-    fn gap(&self) -> Gap {
-        Gap::Sentence(self.0.clone())
+impl MessageToArg for ArgWrapper<&Message> {
+    fn gap(&self) -> MessageArg {
+        MessageArg::Sentence(self.0.clone())
     }
 }
 
-impl PutSentence for Put<&&Sentence> {
-    fn gap(&self) -> Gap {
-        Gap::Sentence((*self.0).clone())
+impl MessageToArg for ArgWrapper<&&Message> {
+    fn gap(&self) -> MessageArg {
+        MessageArg::Sentence((*self.0).clone())
     }
 }
 
-impl<T: fmt::Display> PutText for &Put<&T> {
-    fn gap(&self) -> Gap {
-        Gap::Text(self.0.to_string())
+impl<T: fmt::Display> DisplayToArg for &ArgWrapper<&T> {
+    fn gap(&self) -> MessageArg {
+        MessageArg::Text(self.0.to_string())
     }
 }
 
 /// Creates a message from a template and its arguments.
 ///
 /// The template needs an entry in the catalogue in src/i18n/chinese; tests/chinese.rs lists the missing ones.
-macro_rules! say {
+macro_rules! msg {
     ($template:literal $(, $arg:expr)* $(,)?) => {
-        $crate::diagnostic::Sentence::new($template, vec![$({
+        $crate::diagnostic::Message::new($template, vec![$({
             #[allow(unused_imports, reason = "each argument uses only one of the two traits")]
-            use $crate::diagnostic::sentence::{PutSentence as _, PutText as _};
-            (&$crate::diagnostic::sentence::Put(&$arg)).gap()
+            use $crate::diagnostic::message::{MessageToArg as _, DisplayToArg as _};
+            (&$crate::diagnostic::message::ArgWrapper(&$arg)).gap()
         }),*])
     };
 }
-pub(crate) use say;
+pub(crate) use msg;
