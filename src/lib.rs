@@ -1,43 +1,81 @@
-//! RocketMQ on Kubernetes: values in, production-grade manifests out.
-//!
-//! **Invariant:** the library reads no file, no clock, no randomness, no environment and no network: text in, text and
-//! diagnostics out. The same input gives the same bytes from every build of it. Only [`cli`] and `sys`, which the
-//! programs are made of, touch the machine.
+//! Renders and checks the Kubernetes manifests of a RocketMQ cluster.
 //!
 //! ```
-//! use rmq::cluster::RequestedRelease;
 //! use rmq::output::{concise, manifest};
-//! use rmq::{diagnostic::source::Sources, pipeline, values::Input};
+//! use rmq::{Input, RequestedRelease, Sources, pipeline};
 //!
 //! let mut sources = Sources::new();
 //! let values = Input::File(sources.add("values.yaml", "mode: controller\n"));
-//! let done = pipeline::render(&sources, &[values], &RequestedRelease::default(), &[]);
-//! eprint!("{}", concise::lines(&sources, &done.diagnostics));
-//! if let Some(manifests) = done.value {
+//! let report = pipeline::render(&sources, &[values], &RequestedRelease::default(), &[]);
+//! eprint!("{}", concise::lines(&sources, &report.diagnostics));
+//! if let Some(manifests) = report.value {
 //!     print!("{}", manifest::yaml(&manifests.objects));
 //! }
 //! ```
+//!
+//! | module | contents |
+//! |---|---|
+//! | [`pipeline`] | the entry points, each with an example |
+//! | [`diagnostic`] | errors and warnings, with their codes and source locations |
+//! | [`output`] | formats results and diagnostics as text, YAML or JSON |
+//!
+//! The types in their signatures are re-exported here. The other modules are hidden because they serve rmq's own front
+//! ends; `docs/ARCHITECTURE.md` describes them. Every released item keeps compiling at its released path.
+//!
+//! **Invariant:** the library uses no files, clock, randomness, environment or network, so every build gives the same
+//! bytes for the same input. Only the `cli` and `sys` modules do I/O.
 
-pub mod analysis;
-#[cfg(feature = "cli")]
-pub mod cli;
-pub mod clients;
-pub mod cluster;
-#[cfg(not(test))]
-mod compat;
 pub mod diagnostic;
-pub mod i18n;
-pub mod k8s;
-mod macros;
 pub mod output;
 pub mod pipeline;
+
+#[doc(hidden)]
+pub mod analysis;
+#[cfg(feature = "cli")]
+#[doc(hidden)]
+pub mod cli;
+#[doc(hidden)]
+pub mod clients;
+#[doc(hidden)]
+pub mod cluster;
+#[doc(hidden)]
+pub mod i18n;
+#[doc(hidden)]
+pub mod k8s;
+#[doc(hidden)]
 pub mod post_render;
+#[doc(hidden)]
 pub mod render;
+#[doc(hidden)]
 pub mod rocketmq;
 #[doc(hidden)]
 pub mod sys;
+#[doc(hidden)]
 pub mod values;
+#[doc(hidden)]
 pub mod yaml;
+
+#[cfg(not(test))]
+mod compat;
+mod macros;
+
+#[doc(inline)]
+pub use {
+    analysis::plan::{Assessment as PlanAssessment, ChangeNote, Effect, Plan},
+    analysis::survival::{Assessment as SurvivalAssessment, Failure, Outcome},
+    clients::addresses::{Address, addresses},
+    clients::connectivity::{Answer, Connectivity},
+    clients::coredns::{Strategy, merge::MergeAction},
+    cluster::reach::{Access, Position, Reach, Verdict},
+    cluster::{Cluster, RequestedRelease},
+    i18n::Language,
+    post_render::Config as PostRenderConfig,
+    render::Rendered,
+    values::Input,
+};
+
+pub use diagnostic::source::{SourceId, Sources};
+pub use diagnostic::{Diagnostic, Diagnostics, Report};
 
 #[cfg(not(test))]
 #[doc(hidden)]

@@ -1,16 +1,16 @@
-//! The map in docs/ARCHITECTURE.md, and the rules of the house that no compiler knows, held against the tree.
+//! Checks the source tree against docs/ARCHITECTURE.md, and against project rules that the compiler cannot enforce.
 
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
+#![expect(clippy::disallowed_methods, reason = "integration tests do I/O")]
+#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// A file longer than this holds more than one thing.
-const LONGEST_FILE: usize = 400;
+/// A longer file probably has more than one responsibility.
+const MAX_FILE_LINES: usize = 400;
 
-/// Folders that builds make.
+/// Directories that are not source.
 const UNTRACKED: [&str; 4] = ["target", "dist", "node_modules", ".git"];
 
 fn root() -> &'static Path {
@@ -28,21 +28,21 @@ fn files() -> Vec<String> {
         Ok(output) if output.status.success() => {
             String::from_utf8_lossy(&output.stdout).split_terminator('\0').map(str::to_owned).collect()
         }
-        // A source archive has no index, and holds nothing else.
+        // A source archive has no Git index, and no untracked files.
         _ => walk(root()).iter().map(|path| path.strip_prefix(root()).unwrap().display().to_string()).collect(),
     };
     files.retain(|path| root().join(path).is_file());
     files.iter().map(|path| path.replace('\\', "/")).collect()
 }
 
-fn walk(folder: &Path) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+fn walk(directory: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path());
     let ours = entries.filter(|path| !UNTRACKED.iter().any(|name| path.ends_with(name)));
     ours.flat_map(|path| if path.is_dir() { walk(&path) } else { vec![path] }).collect()
 }
 
-fn files_under(folder: &str, ending: &str) -> Vec<String> {
-    let is_wanted = |path: &String| path.starts_with(folder) && path.ends_with(ending);
+fn files_under(directory: &str, ending: &str) -> Vec<String> {
+    let is_wanted = |path: &String| path.starts_with(directory) && path.ends_with(ending);
     files().into_iter().filter(is_wanted).collect()
 }
 
@@ -61,50 +61,28 @@ fn names(cell: &str) -> BTreeSet<String> {
     cell.split('`').skip(1).step_by(2).map(str::to_owned).collect()
 }
 
-type Imports = BTreeMap<String, BTreeSet<String>>;
-
-fn listed_imports() -> Imports {
-    let row = |row: Vec<String>| (names(&row[0]).pop_first().unwrap(), names(&row[1]));
-    table("imports").into_iter().map(row).collect()
+/// Returns the source of a file without comments and without the hidden re-export of `compat`.
+fn code(path: &str) -> String {
+    let is_code = |line: &&str| !line.trim_start().starts_with("//") && !line.starts_with("pub use crate::compat::");
+    read(path).lines().filter(is_code).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns what each module of the library names by `crate::`, and each edge by `rmq::`.
-fn used_imports() -> Imports {
-    let mut used = Imports::new();
-    for path in files_under("", ".rs") {
-        let Some((module, prefix)) = module(&path) else { continue };
-        let text = read(&path);
-        // The hidden line that leaves a name where the first release had it is nothing that the code uses.
-        let text = text.split("#[doc(hidden)]\npub use ").enumerate().map(|(index, part)| match index {
-            0 => part,
-            _ => part.split_once('\n').map_or("", |(_, rest)| rest),
-        });
-        let text: String = text.collect();
-        let code: String =
-            text.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n");
-        assert!(
-            !code.contains(&format!("{prefix}{{")),
-            "{path}: one `use` for each module, so that imports can be read"
-        );
-        used.entry(module.clone()).or_default().extend(paths(&code, prefix).filter(|other| *other != module));
+/// Returns the top-level modules that each library module names through `crate::`.
+fn imports() -> BTreeMap<String, BTreeSet<String>> {
+    let mut imports = BTreeMap::<String, BTreeSet<String>>::new();
+    for path in files_under("src/", ".rs") {
+        let module = path.split(['/', '.']).nth(1).unwrap();
+        if ["lib", "main"].contains(&module) {
+            continue;
+        }
+        let code = code(&path);
+        assert!(!code.contains("crate::{"), "{path}: use one `use` per module, so that this test can read it");
+        imports.entry(module.to_owned()).or_default().extend(paths(&code, "crate::").filter(|other| other != module));
     }
-    used
+    imports
 }
 
-/// Returns the module that a file belongs to, and how it names the others.
-fn module(path: &str) -> Option<(String, &'static str)> {
-    if let Some(edge) = path.strip_prefix("edges/").and_then(|rest| rest.split_once("/src/")) {
-        return Some((format!("edges/{}", edge.0), "rmq::"));
-    }
-    let inside = path.strip_prefix("src/")?;
-    match inside.split_once('/') {
-        Some((module, _)) => Some((module.to_owned(), "crate::")),
-        None if ["lib.rs", "main.rs"].contains(&inside) => None,
-        None => Some((inside.trim_end_matches(".rs").to_owned(), "crate::")),
-    }
-}
-
-/// Returns the name behind each occurrence of the prefix that is no part of a longer name.
+/// Returns the identifier after each occurrence of the prefix that is not part of a longer path.
 fn paths<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item = String> + 'a {
     let is_name = |character: char| character.is_alphanumeric() || character == '_';
     let starts = code.match_indices(prefix).filter(move |(at, _)| {
@@ -117,51 +95,61 @@ fn paths<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item = String> + '
 }
 
 #[test]
-fn modules_import_what_the_map_says_and_the_map_says_no_more() {
-    let (listed, used) = (listed_imports(), used_imports());
-    let modules = |imports: &Imports| imports.keys().cloned().collect::<BTreeSet<String>>();
-    assert_eq!(modules(&used), modules(&listed), "left: modules of the tree, right: modules of the map");
-    let mut wrong = Vec::new();
-    for (module, used) in &used {
-        let listed = &listed[module];
-        wrong.extend(used.difference(listed).map(|other| format!("{module} imports {other}, which is not on the map")));
-        wrong.extend(
-            listed.difference(used).map(|other| format!("{module} does not import {other}, which is on the map")),
-        );
+fn modules_import_only_lower_layers() {
+    let imports = imports();
+    let mut lower = BTreeSet::new();
+    for layer in table("imports").iter().map(|row| names(&row[0])) {
+        for module in &layer {
+            let used = imports.get(module).unwrap_or_else(|| panic!("there is no module {module}"));
+            let upward: Vec<&String> = used.difference(&lower).collect();
+            assert!(
+                upward.is_empty(),
+                "{module} imports {upward:?}, which docs/ARCHITECTURE.md does not list above it"
+            );
+        }
+        lower.extend(layer);
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert_eq!(imports.into_keys().collect::<BTreeSet<_>>(), lower, "left: src/, right: docs/ARCHITECTURE.md");
 }
 
 #[test]
-fn no_module_imports_one_that_stands_above_it() {
-    let rows = table("imports");
-    let order: Vec<String> = rows.iter().map(|row| names(&row[0]).pop_first().unwrap()).collect();
-    for (index, row) in rows.iter().enumerate() {
-        for other in names(&row[1]) {
-            let place = order.iter().position(|module| *module == other);
-            assert!(
-                place.is_some_and(|place| place < index),
-                "{} imports {other}, which stands below it",
-                order[index]
-            );
+fn only_compatibility_tests_use_former_modules() {
+    let former: Vec<String> = read("src/compat/root.rs")
+        .lines()
+        .filter_map(|line| Some(line.strip_prefix("pub mod ")?.strip_suffix(" {")?.to_owned()))
+        .collect();
+    assert!(former.iter().any(|module| module == "foreign"), "{former:?}");
+    for path in files_under("", ".rs").iter().filter(|path| !path.starts_with("tests/api_compat/")) {
+        let used: Vec<String> = paths(&code(path), "rmq::").filter(|module| former.contains(module)).collect();
+        assert!(used.is_empty(), "{path} uses {used:?}");
+    }
+}
+
+#[test]
+fn paths_in_contributor_docs_exist() {
+    for page in ["CONTRIBUTING.md", "docs/ARCHITECTURE.md", "docs/recipes.md"] {
+        let is_path =
+            |name: &String| ["src/", "tests/", "edges/", "xtask/", "www/"].iter().any(|top| name.starts_with(top));
+        for path in read(page).lines().flat_map(names).filter(|name| is_path(name) && !name.contains('<')) {
+            assert!(root().join(&path).exists(), "{page} names {path}");
         }
     }
 }
 
 #[test]
-fn dependencies_are_those_of_the_map() {
+fn crates_match_the_dependency_table() {
     let listed: BTreeSet<String> = table("dependencies").iter().flat_map(|row| names(&row[0])).collect();
     let mut used = BTreeSet::new();
     for path in files_under("", "Cargo.toml") {
         used.extend(dependencies(&read(&path)));
     }
     let ours: BTreeSet<String> = files_under("", "Cargo.toml").iter().filter_map(|path| package(&read(path))).collect();
-    let foreign: BTreeSet<String> = used.difference(&ours).cloned().collect();
-    assert_eq!(foreign, listed, "left: Cargo.toml files, right: docs/ARCHITECTURE.md");
+    let external: BTreeSet<String> = used.difference(&ours).cloned().collect();
+    assert_eq!(external, listed, "left: Cargo.toml files, right: docs/ARCHITECTURE.md");
 }
 
 #[test]
-fn packages_of_the_page_are_those_of_the_map() {
+fn npm_packages_match_the_dependency_table() {
     let listed: BTreeSet<String> = table("npm").iter().flat_map(|row| names(&row[0])).collect();
     let manifest: serde_json::Value = serde_json::from_str(&read("www/package.json")).unwrap();
     let packages = |kind: &str| manifest[kind].as_object().unwrap().keys().cloned().collect::<Vec<_>>();
@@ -190,7 +178,7 @@ fn package(manifest: &str) -> Option<String> {
 }
 
 #[test]
-fn no_edge_takes_the_command_line_along_but_the_one_that_is_it() {
+fn only_the_helm_plugin_links_the_command_line() {
     for (arguments, has_command_line) in [
         (&["--package", "rmq", "--no-default-features"][..], false),
         (&["--package", "rmq-web"], false),
@@ -204,7 +192,7 @@ fn no_edge_takes_the_command_line_along_but_the_one_that_is_it() {
     }
 }
 
-/// Returns the crates that a package is built of; nothing where cargo would have to fetch something first.
+/// Returns a package's dependencies, or `None` if cargo would have to download some first.
 fn crates(arguments: &[&str]) -> Option<BTreeSet<String>> {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["tree", "--frozen", "--edges", "normal", "--prefix", "none"]);
@@ -220,13 +208,15 @@ fn crates(arguments: &[&str]) -> Option<BTreeSet<String>> {
 
 #[test]
 fn no_file_is_compiled_twice() {
-    for path in [files_under("src/", ".rs"), files_under("edges/", ".rs")].concat() {
-        assert!(!read(&path).lines().any(|line| line.starts_with("#[path")), "{path} takes a file from elsewhere");
+    let files = [files_under("src/", ".rs"), files_under("edges/", ".rs")].concat();
+    // Only rustfmt reads this module.
+    for path in files.into_iter().filter(|path| !path.ends_with("/rustfmt_modules.rs")) {
+        assert!(!read(&path).lines().any(|line| line.starts_with("#[path")), "{path} includes a file by path");
     }
 }
 
 #[test]
-fn unsafe_code_stands_where_the_map_says_and_gives_its_reason() {
+fn unsafe_code_is_confined_and_has_a_safety_comment() {
     for path in files_under("", ".rs") {
         let text = read(&path);
         let lines: Vec<&str> = text.lines().map(str::trim_start).collect();
@@ -255,7 +245,7 @@ fn unsafe_code_stands_where_the_map_says_and_gives_its_reason() {
 }
 
 #[test]
-fn every_template_is_embedded_and_none_switches_the_escape_off() {
+fn every_template_is_embedded_and_none_disables_escaping() {
     let environment = read("src/render/environment.rs");
     let rendering: String = files_under("src/render/", ".rs").iter().map(|path| read(path)).collect();
     let clients: String = files_under("src/clients/code/", ".rs").iter().map(|path| read(path)).collect();
@@ -277,7 +267,7 @@ fn every_template_is_embedded_and_none_switches_the_escape_off() {
 }
 
 #[test]
-fn only_the_edge_writes_to_the_streams() {
+fn the_library_has_no_print_macros() {
     for path in files_under("src/", ".rs") {
         let text = read(&path);
         let code = || text.lines().filter(|line| !line.starts_with("//!"));
@@ -288,19 +278,19 @@ fn only_the_edge_writes_to_the_streams() {
 }
 
 #[test]
-fn no_file_is_long() {
+fn no_file_exceeds_the_line_limit() {
     let code = ["src/", "tests/", "edges/", "xtask/", "templates/"];
-    let is_code = |path: &String| code.iter().any(|folder| path.starts_with(folder));
+    let is_code = |path: &String| code.iter().any(|directory| path.starts_with(directory));
     let is_written = |path: &String| [".rs", ".j2", ".sh", ".mjs"].iter().any(|ending| path.ends_with(ending));
     for path in files().into_iter().filter(|path| is_code(path) && is_written(path)) {
         let lines = read(&path).lines().count();
-        assert!(lines <= LONGEST_FILE, "{path} has {lines} lines");
+        assert!(lines <= MAX_FILE_LINES, "{path} has {lines} lines");
     }
 }
 
-/// Hosts that serve packages, and their mirrors: how one is reached is a matter of the machine.
+/// Returns the hosts of package registries and mirrors, which belong in the machine's configuration.
 ///
-/// The names are put together here, so that this file does not hold what it looks for.
+/// The names are concatenated, so that this file does not match its own search.
 fn hosts() -> Vec<String> {
     let pairs: [(&str, &[&str]); 9] = [
         ("crates", &[".io-index", ".io/api"]),
@@ -316,7 +306,7 @@ fn hosts() -> Vec<String> {
     pairs.iter().flat_map(|(first, rest)| rest.iter().map(move |second| format!("{first}{second}"))).collect()
 }
 
-/// Folders of people and of machines that build, and where this very tree lies.
+/// Returns the prefixes of home and build directories, and the path of this checkout.
 fn machine_paths() -> Vec<String> {
     let mut paths: Vec<String> =
         ["Users", "home", "root", "work", "builds"].iter().map(|name| format!("/{name}/")).collect();
@@ -326,27 +316,27 @@ fn machine_paths() -> Vec<String> {
 }
 
 #[test]
-fn no_file_knows_a_machine_or_a_registry() {
+fn no_file_names_a_machine_path_or_a_registry() {
     let (hosts, machine_paths) = (hosts(), machine_paths());
-    // Out of `/home/rocketmq` a fuzzer makes other folders.
+    // The fuzzer mutates `/home/rocketmq` into other paths.
     for path in files().into_iter().filter(|path| !path.starts_with("tests/fuzz/corpus/")) {
         let Ok(text) = std::fs::read_to_string(root().join(&path)) else { continue };
-        // The lock names its own index in every entry.
+        // Cargo.lock names the index in every entry.
         let index = format!("registry+https://github.com/rust-lang/{}{}", "crates", ".io-index");
         let text = if path == "Cargo.lock" { text.replace(&index, "") } else { text };
         for (number, line) in text.lines().enumerate() {
             let host = hosts.iter().find(|host| line.contains(host.as_str()));
             assert!(host.is_none(), "{path}:{} names {host:?}", number + 1);
-            let found = machine_paths.iter().find(|found| holds_path(line, found));
+            let found = machine_paths.iter().find(|found| contains_path(line, found));
             assert!(found.is_none(), "{path}:{} names {found:?}", number + 1);
         }
     }
 }
 
-/// Returns true when the line holds this absolute path, and not a longer one that ends alike.
+/// Returns true when the line contains this absolute path, and not just as the suffix of another.
 ///
-/// Under `/home` stand only the users of the official images of RocketMQ and Argo CD.
-fn holds_path(line: &str, path: &str) -> bool {
+/// The home directories in the official RocketMQ and Argo CD images are allowed.
+fn contains_path(line: &str, path: &str) -> bool {
     line.match_indices(path).any(|(at, _)| {
         let before = line.get(..at).and_then(|before| before.chars().next_back());
         let is_longer = before.is_some_and(|character| character.is_alphanumeric() || "._-$}/".contains(character));

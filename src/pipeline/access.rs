@@ -23,6 +23,17 @@ use crate::yaml::Node;
 ///
 /// # Diagnostics
 /// Those of [`connectivity`].
+///
+/// # Examples
+/// ```
+/// use rmq::{Input, RequestedRelease, Sources, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let values = [Input::File(sources.add("values.yaml", "mode: controller"))];
+/// let release = RequestedRelease::default();
+/// let access = pipeline::access(&sources, &values, &release).value.unwrap();
+/// assert!(rmq::output::addresses::csv(&rmq::addresses(&access)).contains("9876"));
+/// ```
 pub fn access(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Access> {
     connectivity(sources, inputs, release).map(|connectivity| connectivity.access)
 }
@@ -32,6 +43,17 @@ pub fn access(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -
 /// # Diagnostics
 /// For values, those of [`super::cluster_without_notes`], and those of patches as warnings. For manifests, the lint findings about
 /// addresses, and RMQ063 for each broker whose addresses are unknown.
+///
+/// # Examples
+/// ```
+/// use rmq::{Input, Position, RequestedRelease, Sources, Verdict, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let values = [Input::File(sources.add("values.yaml", "mode: controller"))];
+/// let release = RequestedRelease::default();
+/// let connectivity = pipeline::connectivity(&sources, &values, &release).value.unwrap();
+/// assert_eq!(connectivity.answer(Position::Outside).reach.verdict, Verdict::Fails);
+/// ```
 pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Connectivity> {
     let for_values = |values: &[Input]| {
         super::cluster_without_notes(sources, values, release).and_then(|cluster| from_values(&cluster))

@@ -9,6 +9,7 @@ use crate::yaml::{Node, Value};
 
 /// Adds a note with the source template to each finding.
 /// If `templates` has that file, the note also names the values used.
+#[doc(hidden)]
 pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &[SourceId]) -> Diagnostics {
     let origins = origins(sources, findings);
     let note = |location: Location| {

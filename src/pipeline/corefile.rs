@@ -20,7 +20,20 @@ pub struct MergedCorefile {
 /// Returns the commented Corefile lines that resolve the names of a cluster. `strategy` defaults to that of the values.
 ///
 /// # Diagnostics
-/// Those of [`coredns::snippet_with_comments`] and [`check_names::with_node_local`].
+/// Those of [`coredns::snippet_with_comments`] and [`remarks::with_node_local`].
+///
+/// # Examples
+/// ```
+/// use rmq::{Input, Language, RequestedRelease, Sources, Strategy, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
+/// let text = format!("{nodes}\nexternal: {{type: nodePort, advertise: name}}");
+/// let values = [Input::File(sources.add("values.yaml", text))];
+/// let access = pipeline::access(&sources, &values, &RequestedRelease::default()).value.unwrap();
+/// let snippet = pipeline::coredns(&access, Some(Strategy::Hosts), 53, Language::English).value.unwrap();
+/// assert!(snippet.contains("10.0.0.1"));
+/// ```
 pub fn coredns(cluster: &Access, strategy: Option<Strategy>, port: u16, language: Language) -> Report<String> {
     let strategy = strategy.unwrap_or_else(|| Strategy::configured_or_default(cluster));
     Report::from(coredns::snippet_with_comments(cluster, strategy, port, language))
@@ -34,6 +47,20 @@ pub fn coredns(cluster: &Access, strategy: Option<Strategy>, port: u16, language
 ///
 /// # Diagnostics
 /// Those of [`merge::merge`]; RMQ032 for manifests without a Corefile.
+///
+/// # Examples
+/// ```
+/// use rmq::{Input, RequestedRelease, Sources, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
+/// let text = format!("{nodes}\nexternal: {{type: nodePort, advertise: name}}");
+/// let values = [Input::File(sources.add("values.yaml", text))];
+/// let access = pipeline::access(&sources, &values, &RequestedRelease::default()).value.unwrap();
+/// let corefile = sources.add("Corefile", ".:53 {\n    forward . /etc/resolv.conf\n}\n");
+/// let merged = pipeline::merge_corefile(&access, &sources, corefile, None, None).value.unwrap();
+/// assert!(merged.text.contains("rocketmq-broker-0") && merged.text.contains("forward . /etc/resolv.conf"));
+/// ```
 pub fn merge_corefile(
     cluster: &Access,
     sources: &Sources,

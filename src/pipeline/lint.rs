@@ -48,6 +48,16 @@ pub struct LintReport {
 ///
 /// Those of [`lint::check_model`] for manifests, and `INVALID_YAML`. For values, those of [`render()`](super::render()),
 /// and those of the rendered manifests as warnings.
+///
+/// # Examples
+/// ```
+/// use rmq::{Sources, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let file = sources.add("broker.conf", "brokerName=a\nbrokerIp1=10.0.0.1\n");
+/// let report = pipeline::lint(&sources, &[file]);
+/// assert!(report.findings.iter().any(|finding| finding.code.name == "unknown-broker-key"));
+/// ```
 pub fn lint(sources: &Sources, files: &[SourceId]) -> LintReport {
     lint_loaded(sources, &mut load(sources, files))
 }

@@ -78,6 +78,17 @@ pub struct ImageUse {
 ///
 /// # Diagnostics
 /// Those of [`values::load`], [`cluster::resolve`] and [`check_cluster`]; RMQ020 when `only` selects nothing.
+///
+/// # Examples
+/// ```
+/// use rmq::{Input, RequestedRelease, Sources, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let values = [Input::File(sources.add("values.yaml", "mode: controller"))];
+/// let release = RequestedRelease::default();
+/// let manifests = pipeline::render(&sources, &values, &release, &["namesrv".to_owned()]).value.unwrap();
+/// assert!(rmq::output::manifest::yaml(&manifests.objects).contains("name: rocketmq-namesrv"));
+/// ```
 pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, only: &[String]) -> Report<Manifests> {
     cluster(sources, inputs, release).and_then(|cluster| {
         render_selected(&cluster, only).map(|objects| Manifests { objects, cluster: Box::new(cluster) })
@@ -88,6 +99,18 @@ pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, o
 ///
 /// # Diagnostics
 /// Those of applying the patches, which can add images.
+///
+/// # Examples
+/// ```
+/// use rmq::{Input, RequestedRelease, Sources, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let values = [Input::File(sources.add("values.yaml", "image: {registry: registry.example}"))];
+/// let release = RequestedRelease::default();
+/// let cluster = pipeline::cluster(&sources, &values, &release).value.unwrap();
+/// let images = pipeline::images(&cluster).value.unwrap();
+/// assert!(images[0].reference.starts_with("registry.example/"));
+/// ```
 pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
     let patched = match cluster.patches.as_slice() {
         [] => Report::ok(Vec::new()),
@@ -100,6 +123,17 @@ pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
 ///
 /// # Diagnostics
 /// Those of [`values::load`], [`cluster::resolve`] and [`check_cluster`].
+///
+/// # Examples
+/// ```
+/// use rmq::{Input, RequestedRelease, Sources, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let values = [Input::File(sources.add("values.yaml", "broker: {groups: 2}"))];
+/// let release = RequestedRelease::default();
+/// let cluster = pipeline::cluster(&sources, &values, &release).value.unwrap();
+/// assert_eq!(cluster.groups.len(), 2);
+/// ```
 pub fn cluster(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
     let resolved = values::load(sources, inputs).and_then(|loaded| cluster::resolve(&loaded, release));
     let mut checked = resolved.and_then(|cluster| {
@@ -115,6 +149,7 @@ pub fn cluster(sources: &Sources, inputs: &[Input], release: &RequestedRelease) 
 ///
 /// # Diagnostics
 /// The warnings and errors of [`cluster()`].
+#[doc(hidden)]
 pub fn cluster_without_notes(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
     let mut report = cluster(sources, inputs, release);
     report.diagnostics.retain(|diagnostic| diagnostic.severity > Severity::Info);

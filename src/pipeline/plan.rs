@@ -14,6 +14,7 @@ use crate::yaml::{FieldPath, Node};
 ///
 /// # Diagnostics
 /// Those of [`super::render()`] for values; RMQ064 if the inputs describe different clusters.
+#[doc(hidden)]
 pub fn plan(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Plan> {
     assess(sources, old, new, release).map(|assessment| assessment.plan)
 }
@@ -22,6 +23,17 @@ pub fn plan(sources: &Sources, old: &Input, new: &Input, release: &RequestedRele
 ///
 /// # Diagnostics
 /// Those of [`plan()`].
+///
+/// # Examples
+/// ```
+/// use rmq::{Input, RequestedRelease, Sources, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let old = Input::File(sources.add("old.yaml", "mode: controller"));
+/// let new = Input::File(sources.add("new.yaml", "broker: {config: {fileReservedTime: 96}}"));
+/// let assessment = pipeline::assess(&sources, &old, &new, &RequestedRelease::default()).value.unwrap();
+/// assert!(assessment.restarts.iter().any(|workload| workload.contains("rocketmq-broker")));
+/// ```
 pub fn assess(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Assessment> {
     compare(sources, old, new, release).into()
 }

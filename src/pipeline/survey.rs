@@ -13,6 +13,7 @@ use crate::k8s::documents::{self, Document, Object};
 
 /// An overview of the cluster in manifests.
 #[derive(Clone, Debug)]
+#[doc(hidden)]
 pub struct Survey {
     /// The components of the cluster.
     pub model: Model,
@@ -26,6 +27,7 @@ pub struct Survey {
 ///
 /// # Diagnostics
 /// `NOT_THERE` if the manifests contain no RocketMQ component.
+#[doc(hidden)]
 pub fn survey(sources: &Sources, files: &[SourceId]) -> Report<Survey> {
     let mut loaded = load(sources, files);
     let findings = lint_loaded(sources, &mut loaded).findings;

@@ -13,6 +13,7 @@ use crate::values::Input;
 ///
 /// # Diagnostics
 /// Those of [`assessments`].
+#[doc(hidden)]
 pub fn survival(
     sources: &Sources,
     inputs: &[Input],
@@ -27,6 +28,18 @@ pub fn survival(
 ///
 /// # Diagnostics
 /// Those of [`setup`]; RMQ062 for an unknown node or Pod; RMQ063 if the manifests do not determine the outcome.
+///
+/// # Examples
+/// ```
+/// use rmq::{Failure, Input, Language, RequestedRelease, Sources, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let values = [Input::File(sources.add("values.yaml", "mode: controller"))];
+/// let release = RequestedRelease::default();
+/// let assessments = pipeline::assessments(&sources, &values, &release, &[Failure::OneNode]).value.unwrap();
+/// let report = rmq::output::survival::report(&[(&Failure::OneNode, &assessments[0])], Language::English);
+/// assert!(report.contains("no acknowledged message is lost"));
+/// ```
 pub fn assessments(
     sources: &Sources,
     inputs: &[Input],
@@ -41,6 +54,7 @@ pub fn assessments(
 ///
 /// # Diagnostics
 /// Those of [`super::cluster_without_notes`] and of patches for values; `INVALID_YAML` for manifests.
+#[doc(hidden)]
 pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Setup> {
     worst_setup(sources, inputs, release, Some(&Failure::OneNode))
 }

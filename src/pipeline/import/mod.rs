@@ -52,6 +52,17 @@ pub struct Imported {
 ///
 /// RMQ001 and RMQ008 for files that cannot be read, RMQ016 if `release` cannot start the name of a Secret, and RMQ045
 /// for every entry that is not imported exactly.
+///
+/// # Examples
+/// ```
+/// use rmq::{Sources, pipeline};
+///
+/// let mut sources = Sources::new();
+/// let topics = r#"{"topicConfigTable": {"orders": {"topicName": "orders", "readQueueNums": 8, "writeQueueNums": 8}}}"#;
+/// let file = sources.add("topics.json", topics);
+/// let imported = pipeline::import::import(&sources, &[file], "rocketmq").value.unwrap();
+/// assert!(imported.values.contains("name: orders"));
+/// ```
 pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Imported> {
     let (mut importer, mut warnings, mut diagnostics) = (Importer::default(), Warnings::default(), Diagnostics::new());
     for file in files {

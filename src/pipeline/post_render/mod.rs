@@ -30,6 +30,7 @@ use crate::values::Input;
 /// # Diagnostics
 ///
 /// `EMPTY_STREAM` unless it is allowed.
+#[doc(hidden)]
 pub fn try_pass_through(stream: &[u8], config: &Config) -> Option<Report<PostRendered>> {
     let text = documents::searchable(stream);
     if !config.allow_empty && documents::is_without_objects(&text) {
@@ -54,6 +55,17 @@ pub fn try_pass_through(stream: &[u8], config: &Config) -> Option<Report<PostRen
 /// - `CONTRADICTION` if two clusters use the same object name or node port.
 /// - `WRONG_KIND` for an unknown kind in the API group of `rmq`.
 /// - `NOT_READ_BACK` for a change that cannot be written.
+///
+/// # Examples
+/// ```
+/// use rmq::{PostRenderConfig, RequestedRelease, Sources, pipeline};
+///
+/// let stream = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq}\nspec: {}\n";
+/// let mut sources = Sources::new();
+/// let file = sources.add("manifests.yaml", stream);
+/// let report = pipeline::post_render(&sources, file, &PostRenderConfig::default(), &RequestedRelease::default());
+/// assert!(report.value.unwrap().texts(stream).collect::<String>().contains("name: mq-broker"));
+/// ```
 pub fn post_render(
     sources: &Sources,
     stream: SourceId,
@@ -86,6 +98,7 @@ fn no_object_error(source: SourceId, text: &str) -> Diagnostic {
 /// # Diagnostics
 ///
 /// Those of [`post_render`], and warnings about unrelated documents that cannot be parsed.
+#[doc(hidden)]
 pub fn post_render_in_full(
     sources: &Sources,
     stream: SourceId,
@@ -110,6 +123,7 @@ fn run(
 }
 
 /// Returns the documents that can contain a `RocketMQCluster` as inputs, so that diagnostics can mask their secrets.
+#[doc(hidden)]
 pub fn cluster_documents(sources: &Sources, stream: SourceId) -> Vec<Input> {
     let text = sources.text(stream);
     if let Some(list) = documents::resource_list(stream, text) {

@@ -25,6 +25,7 @@ use crate::yaml::{self, Entry, FieldPath, Mapping, Node, Value};
 ///
 /// Those of [`config::load`]; `CONTRADICTION` when both are given and differ; `WRONG_KIND` for a `functionConfig` that
 /// is not for `rmq`.
+#[doc(hidden)]
 pub fn post_render_config(sources: &Sources, stream: SourceId, file: Option<SourceId>) -> Report<Config> {
     let mut diagnostics = Diagnostics::new();
     let from_file = file.map(|file| (file, config::load(sources, file).take(&mut diagnostics)));
