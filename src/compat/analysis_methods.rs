@@ -50,7 +50,7 @@ impl DiscoveredComponent {
 #[doc(hidden)]
 impl Finder {
     pub fn look(&mut self, number: usize, document: &Document<'_>, node: &Node) {
-        self.add_document(number, document, node)
+        self.add_document(number, document, node);
     }
 }
 
@@ -186,7 +186,7 @@ impl SkippedFile {
 }
 
 #[doc(hidden)]
-impl<'a> Side<'a> {
+impl Side<'_> {
     pub fn meets(&self, other: &Self) -> bool {
         self.shares_workload_with(other)
     }

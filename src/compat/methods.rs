@@ -256,7 +256,7 @@ impl Diagram {
 #[doc(hidden)]
 impl Steps {
     pub fn leave(&mut self, why: impl Into<Message>) {
-        self.skip(why)
+        self.skip(why);
     }
 }
 
