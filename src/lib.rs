@@ -29,30 +29,31 @@ pub mod diagnostic;
 pub mod output;
 pub mod pipeline;
 
-#[doc(hidden)]
+// Linters skip hidden modules, so these are visible to clippy and to the link check of `cargo xtask prove doc`.
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod analysis;
 #[cfg(feature = "cli")]
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod cli;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod clients;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod cluster;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod i18n;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod k8s;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod post_render;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod render;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod rocketmq;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod sys;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod values;
-#[doc(hidden)]
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod yaml;
 
 #[cfg(not(test))]

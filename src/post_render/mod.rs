@@ -136,7 +136,7 @@ pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>
             (pass.run)(context, object, steps);
             if pass.extent.is_hardening() {
                 steps.restart_if(|| context.is_watched(object));
-                steps.skip_if_restart_is_unsafe(object.node, || context.restart_risk(object));
+                steps.skip_risky_restart(object.node, || context.restart_risk(object));
                 strategy::protect_store(context, object, steps);
             }
         });

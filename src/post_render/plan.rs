@@ -131,7 +131,7 @@ impl Steps {
     /// Drops all changes if one restarts Pods and `risk` returns a reason against that.
     ///
     /// The changes without a restart are dropped too, because they may depend on the others.
-    pub(super) fn skip_if_restart_is_unsafe(&mut self, object: &Node, risk: impl FnOnce() -> Option<Message>) {
+    pub(super) fn skip_risky_restart(&mut self, object: &Node, risk: impl FnOnce() -> Option<Message>) {
         if !self.restarts(object) {
             return;
         }

@@ -69,7 +69,7 @@ pub(super) fn protect_store(context: &Context<'_>, object: &Object<'_>, steps: &
         FirstStep::Start => {
             stop_first(steps, "the new Pod needs the store of the old one, and could wait for it for ever");
         }
-        FirstStep::ExplicitStart => steps.skip_if_restart_is_unsafe(object.node, || {
+        FirstStep::ExplicitStart => steps.skip_risky_restart(object.node, || {
             Some(
                 "its strategy starts the new Pod before it stops the old one, and both need one store; set \
                  spec.strategy.type to Recreate"

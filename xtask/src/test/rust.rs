@@ -22,7 +22,9 @@ pub fn clippy() -> Result<()> {
 /// Checks that the Rust documentation builds without broken links.
 pub fn doc() -> Result<()> {
     let mut command = cargo();
-    process::run(command.args(["doc", "--workspace", "--no-deps"]).env("RUSTDOCFLAGS", "-D warnings"))
+    process::run(
+        command.args(["doc", "--workspace", "--no-deps"]).env("RUSTDOCFLAGS", "-D warnings --cfg internal_docs"),
+    )
 }
 
 /// Runs the tests of `rmq` itself.
