@@ -17,7 +17,7 @@ struct Row {
     brokers: &'static [(&'static str, &'static str, i64)],
     /// Whether each broker has its own NodePort Service.
     node_ports: bool,
-    /// Pod and node port of the name servers that have one.
+    /// Pod and node port of each name server that has a node port.
     name_servers: &'static [(&'static str, i64)],
     /// The `hostAliases` (node address, advertised name) of the broker Pods.
     host_aliases: &'static [(&'static str, &'static str)],

@@ -26,7 +26,7 @@ fn pages_in(dir: &str) -> Vec<PathBuf> {
     pages
 }
 
-/// Returns each page that exists in both languages.
+/// Returns the English and the Chinese path of each translated page.
 fn pairs() -> Vec<(PathBuf, PathBuf)> {
     let readme = (root().join("README.md"), root().join("README.zh-CN.md"));
     let zh = root().join("docs/zh");
@@ -74,13 +74,13 @@ fn parse(text: &str) -> Page {
     page
 }
 
-/// Strips comments, which are translated.
+/// Strips the comments from a code block, because they differ between the English and the Chinese page.
 fn without_comments(block: &(String, Vec<String>)) -> (String, Vec<String>) {
     let code = |line: &String| line.split_once('#').map_or(line.as_str(), |(code, _)| code).trim_end().to_owned();
     (block.0.clone(), block.1.iter().map(code).collect())
 }
 
-/// Strips the message text from the output on rule pages. It is translated; locations and codes are not.
+/// Strips the message text from a block of lint output, because it is translated. Keeps the locations and codes.
 fn without_messages(block: &(String, Vec<String>)) -> (String, Vec<String>) {
     let start = |line: &String| line.split("] ").next().unwrap_or_default().to_owned();
     (block.0.clone(), block.1.iter().map(start).collect())
@@ -330,7 +330,7 @@ fn the_documents_of_the_post_render_page_work() {
     assert!(stdout.contains("managed-by: Helm\n") && stdout.contains("name: mq-broker-g1\n"), "{stdout}");
 }
 
-/// Runs the program in a new directory with one file, and returns its output. It must not warn.
+/// Runs `rmq` in a directory with one input file, and returns stdout. Panics if `rmq` fails or prints a warning.
 fn output_with_file(name: &str, text: &str, args: &[&str]) -> String {
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("docs-{name}"));
     std::fs::create_dir_all(&dir).unwrap();

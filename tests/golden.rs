@@ -71,7 +71,7 @@ fn examples_match_the_golden_files() {
         let typed = ApplyCommands::piped("rmq render …");
         let next_steps = example.manifests.next_steps(&typed, Language::English);
         let mut outputs = vec![("yaml", example.stream()), ("next-steps.txt", next_steps)];
-        // Most examples have the smoke test of `minimal`.
+        // Most examples render the same smoke test as `minimal`, so they need no golden file for it.
         if example.name == minimal.name || example.smoke_test() != minimal.smoke_test() {
             outputs.push(("smoke-test.yaml", example.smoke_test()));
         }
@@ -93,7 +93,7 @@ fn examples_match_the_golden_files() {
     assert!(stale.is_empty(), "files that no example needs: {stale:?}");
 }
 
-/// Returns the first line that differs.
+/// Describes the first line in which `text` differs from the golden file.
 fn difference(path: &Path, text: &str) -> String {
     let golden = std::fs::read_to_string(path).unwrap_or_default();
     let lines = golden.lines().map(Some).chain(std::iter::repeat(None));

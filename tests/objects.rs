@@ -111,7 +111,7 @@ fn config_lines_from_a_secret_follow_those_from_the_config_map() {
     });
     std::fs::write(dir.join("etc/rocketmq/mq-broker-0.conf"), "listenPort=10911\nauditUser=a\n").unwrap();
     std::fs::write(dir.join("secrets/broker.conf"), "auditPassword=$HOME \\ x").unwrap();
-    // A restarted container finds the files of the first run.
+    // Run the script twice: a restarted container finds the files that its first run wrote.
     for _ in 0..2 {
         let run = Command::new("bash").args(["-c", &script]).env("POD_NAME", "mq-broker-0").output().unwrap();
         assert!(run.status.success(), "{run:?}");

@@ -123,7 +123,7 @@ fn a_limit_replaces_the_default_request_of_a_tool() {
     }
 }
 
-/// A Job's template is immutable, so an existing cluster accepts other requests only under another name.
+/// A Job's Pod template is immutable, so a change of its resource requests must also change the Job's name.
 #[test]
 fn a_job_with_other_requests_has_another_name() {
     let names = |more: &str| {

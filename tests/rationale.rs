@@ -1,4 +1,4 @@
-//! Every rationale refers to a field or line that exists in the rendered manifests.
+//! Every rationale (the explanation of why `rmq` renders a setting) refers to a field or line that is rendered.
 
 #![allow(clippy::disallowed_methods, reason = "tests do I/O")]
 #![allow(clippy::unwrap_used, clippy::string_slice, reason = "tests fail by panicking")]

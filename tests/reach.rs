@@ -28,7 +28,7 @@ fn reach(values: &str, position: Position) -> Reach {
     pipeline::access(&sources, &[Input::File(source)], &release).value.unwrap().reach(position)
 }
 
-/// Returns the name of broker 1, its target and its resolver, or `None` if the client needs no name.
+/// Returns the DNS name of broker 1, what it resolves to, and the resolver. `None` if the client needs no name.
 fn broker_name(reach: &Reach) -> Option<(&str, &str, Resolver)> {
     let name = reach.names.iter().find(|name| name.name.starts_with("rocketmq-broker-1"))?;
     Some((&name.name, &name.leads_to, name.by))

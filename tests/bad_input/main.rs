@@ -85,7 +85,7 @@ fn many_keys() -> String {
     format!("broker:\n  configUnchecked:\n{}", keys.concat())
 }
 
-/// Bytes of a linear congruential generator: no UTF-8, and the same in every run.
+/// Returns pseudo-random bytes that are invalid UTF-8. A fixed seed makes them the same in every run.
 fn random_bytes() -> Vec<u8> {
     let mut state = 42_u32;
     let next = |_| {

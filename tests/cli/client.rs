@@ -57,7 +57,7 @@ fn each_client_location_gets_its_name_server_addresses() {
     assert!(without_topics.contains("updateTopic -c DefaultCluster -t my-topic"), "{without_topics}");
 }
 
-/// So compiling a program for one client location covers all locations.
+/// The generated code is the same for all client locations, so compiling it for one location covers the others.
 #[test]
 fn client_locations_differ_only_in_comments_and_addresses() {
     for (language, file) in [

@@ -33,7 +33,7 @@ fn custom_command(distribution: &str, args: &[&str]) -> Invocation {
     rmq([&base, args].concat())
 }
 
-/// Returns stdout, preceded by the comment lines on stderr. JSON has no comments, so those are printed to stderr.
+/// Returns the comment lines of stderr, followed by stdout. For JSON output, `rmq` prints its comments to stderr.
 fn output_with_comments(output: &CommandOutput) -> String {
     assert_eq!(output.code, 0, "{}", output.stderr);
     let comments = output.stderr.lines().filter(|line| line.starts_with('#')).flat_map(|line| [line, "\n"]);

@@ -1,4 +1,4 @@
-//! Names and addresses from the input stay text in every output format.
+//! Names and addresses from the input cannot inject lines, control sequences or commands into any output format.
 
 use support::TempDir;
 
@@ -6,7 +6,7 @@ use crate::rmq;
 
 const HEALTHY: &str = include_str!("../data/lint/healthy-outside.yaml");
 
-/// As the content of a double-quoted YAML scalar.
+/// A name with terminal, CI, shell and Markdown injections, escaped for use in a double-quoted YAML scalar.
 const HOSTILE: &str = r"x\e[31m\n::error::INJECTED $(touch a) <b> [c](d) @e {} \u202e";
 
 const COMMANDS: &[&[&str]] = &[
@@ -24,7 +24,7 @@ const COMMANDS: &[&[&str]] = &[
     &["plan", "old", "new", "-o", "markdown"],
 ];
 
-/// Returns the manifests with hostile text in one kind of name each.
+/// Returns variants of the healthy manifests. Each has injected text in a different name or address.
 fn hostile_manifests() -> Vec<String> {
     let quoted = |name: &str| HEALTHY.replace(&format!("{{name: {name},"), &format!("{{name: \"{HOSTILE}\","));
     let all = vec![

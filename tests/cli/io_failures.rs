@@ -23,7 +23,7 @@ fn files(dir: &TempDir, subdir: &str) -> Files {
     dir.list(subdir).into_iter().map(|name| (name.clone(), dir.read(&format!("{subdir}/{name}")))).collect()
 }
 
-/// Runs both commands, each into its own directory, and returns the files of each.
+/// Runs `rmq render` for two namespaces, each into its own directory, and returns the files of each directory.
 fn render_both(dir: &TempDir, more: &[&str]) -> (Files, Files) {
     let [first, second] = [(FIRST, "one"), (SECOND, "other")].map(|(call, name)| {
         rmq([&call[..], &[name], more].concat()).current_dir(dir.path()).run().success();
@@ -117,7 +117,7 @@ fn a_pipe_or_symlink_at_an_output_path_is_rejected_and_never_opened() {
             stderr.contains("StatefulSet-rocketmq-broker.yaml` is already there") && stderr.contains(reason),
             "{stderr}"
         );
-        // A cluster with another name writes into the same directory, which scans it for stale manifests.
+        // Rendering another cluster into this directory scans it for stale manifests, and must not open the file.
         rmq(["render", "b", "--output-dir", "out"]).current_dir(dir.path()).run().success();
         fs::remove_file(&occupied).unwrap();
     }

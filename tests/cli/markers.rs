@@ -1,4 +1,4 @@
-//! A marker password in every kind of free text must not appear in any report, whatever the layout of the file.
+//! Passwords in free-text fields must not appear in any report. Each test password starts with the marker `MARK`.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -19,7 +19,7 @@ patches:
   merge: {data: {login: MARKdata}}
 "#;
 
-/// `--show-values` prints these, because it masks settings only by their names.
+/// Broker settings that `--show-values` prints unmasked, because their names do not look like secrets.
 const SETTINGS: &str = "  configUnchecked: {myLogin: MARKunchecked}
   annotations: {a: MARKannotation}
   jvm: {options: [-Dlogin=MARKoption]}
@@ -37,7 +37,8 @@ fn layouts(text: &str) -> [String; 4] {
     [text.to_owned(), serde_yaml::to_string(&list).unwrap(), list.to_string(), format!("{list:#}")]
 }
 
-/// Runs a command on the files `old` and `new`, which differ in every marker, and returns its output.
+/// Runs a command, asserts that it prints no `MARK` password, and returns its output. The command can read the files
+/// `old` and `new`, which differ in every password.
 fn run_without_leak(old: &str, args: &[&str]) -> String {
     let dir = TempDir::new()
         .with_file("old", old)

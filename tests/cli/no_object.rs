@@ -12,7 +12,7 @@ fn an_error_message_in_place_of_manifests_is_quoted() {
         ("Error: no matches for kind \"Pod\" in version \"v2\"\n", "no matches for kind"),
         ("bash: helm: command not found\n", "1 | bash: helm: command not found\n"),
         ("{\"error\": \"not found\"}", "1 | {\"error\": \"not found\"}\n"),
-        // Other text is not quoted, because it may be a secret.
+        // Input that is not an error message is not quoted, because it may be a secret.
         ("broker: {groups: 2}\npatches:\n- target:\n    kind: Pod\n", "--> <stdin>:1:1\n = note"),
         ("m4rk3r-s3cr3t", "--> <stdin>:1:1\n = note"),
         ("\n- a\n- b\n", "--> <stdin>:2:1\n = note"),

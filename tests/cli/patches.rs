@@ -1,4 +1,4 @@
-//! `patches:` of the values, through the command line.
+//! Tests the `patches:` field of the values through the CLI.
 
 use support::{CommandOutput, TempDir};
 

@@ -107,7 +107,7 @@ spec:
         volumeMounts: [{name: conf, mountPath: /conf}]
 "#;
 
-/// Documents that are each invalid in a different way.
+/// YAML documents that contain the secret. Each is invalid in a different way.
 const BROKEN: &[&str] = &[
     "---\nkind: Secret\ndata: {a: m4rk3rS3cr3t\n",
     "---\nkind: Secret\nstringData:\n  rocketmq: m4rk3rS3cr3t: m4rk3rS3cr3t\n",

@@ -1,4 +1,4 @@
-//! `kubectl get all -A` can hold several clusters. The servers of one must not count for another.
+//! Input with several RocketMQ clusters, as from `kubectl get all -A`. Each cluster must be analyzed separately.
 
 use crate::rmq;
 use crate::survives::report;

@@ -25,7 +25,7 @@ fn a_warning_is_printed_once_for_both_verdicts() {
     assert_eq!(output.stderr.matches("warning[RMQ307]").count(), 1, "{}", output.stderr);
 }
 
-/// Returns the exit code and the text for values or manifests.
+/// Runs `rmq survives` on values or manifests, and returns the exit code and stdout.
 pub(crate) fn report(input: &str, without: &str) -> (i32, String) {
     let without = if without.is_empty() { vec![] } else { vec!["--without", without] };
     let output = rmq(["survives", "-q", "-f", "-"].into_iter().chain(without)).stdin(input).run();

@@ -5,7 +5,7 @@ use crate::survives::{RESUME, STOP, report};
 
 const MINIMAL: &str = include_str!("../data/golden/minimal.yaml");
 
-/// A Pod whose owner is `Kind/name`.
+/// Returns a Pod as a YAML list item. `owner` has the form `Kind/name`.
 fn pod(name: &str, owner: &str, node: &str, ready: &str) -> String {
     let (kind, owner) = owner.split_once('/').unwrap();
     format!(
@@ -18,7 +18,7 @@ fn pod(name: &str, owner: &str, node: &str, ready: &str) -> String {
     )
 }
 
-/// The Pods of the three StatefulSets, each on the node that its letter names; a capital letter means not ready.
+/// Returns the Pods of the three StatefulSets. Each letter is one Pod: `a` runs on `node-a`, and `A` is also not ready.
 fn pods([name_servers, controllers, brokers]: [&str; 3]) -> String {
     let mut items = String::new();
     for (component, nodes) in [("namesrv", name_servers), ("controller", controllers), ("broker", brokers)] {
@@ -82,7 +82,7 @@ fn the_status_of_a_stateful_set_counts_without_its_pods() {
     }
     assert_report(&live("{observedGeneration: 1, replicas: 3}"), "rocketmq-namesrv-0", 1, &["0 of 3 brokers"]);
     assert_report(&live("{replicas: 3, readyReplicas: 3}"), "", 0, &[RESUME]);
-    // `kubectl create --dry-run` writes this.
+    // `kubectl create --dry-run` writes a status with zero replicas, which does not mean that Pods are down.
     assert_report(&live("{replicas: 0, availableReplicas: 0}"), "", 0, &[RESUME]);
     let missing = with_items(&live("{replicas: 2, readyReplicas: 2}"), &[pods(["abc", "abc", "ab"])]);
     assert_report(&missing, "", 1, &["counted as down: rocketmq-broker-2."]);

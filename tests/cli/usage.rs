@@ -75,7 +75,7 @@ fn help_goes_to_stdout_and_ends_with_examples() {
     assert!(rmq([""; 0]).run().failure().contains("Usage: rmq"));
 }
 
-/// Descriptions follow the style of clap's own: `Print help`.
+/// Flag descriptions follow the style of clap's built-in flags, such as `Print help` for `--help`.
 #[test]
 fn every_flag_has_a_description_that_does_not_repeat_its_name() {
     for command in ["render", "init", "images", "completion", "version"] {

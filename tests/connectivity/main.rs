@@ -1,4 +1,4 @@
-//! Whether clients can connect: verdicts for manifests, and the same answers for values and their manifests.
+//! Tests the analysis of whether clients can connect, on manifests and on the values that render them.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
 #![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
@@ -47,7 +47,7 @@ fn summary(connectivity: &Connectivity) -> String {
     [Position::SameNamespace, Position::OtherNamespace, Position::Outside].map(verdict).join(" ")
 }
 
-/// Replaces the first occurrence of each text, which must exist.
+/// Replaces the first occurrence of each `old` text with its `new` text. Panics if an `old` text is missing.
 fn edited(text: &str, edits: &[(&str, &str)]) -> String {
     edits.iter().fold(text.to_owned(), |text, (old, new)| {
         assert!(text.contains(old), "{old}");

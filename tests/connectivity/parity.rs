@@ -1,7 +1,7 @@
-//! Property: values and the manifests rendered from them get the same answers, patches included.
+//! Property: the connectivity analysis gives the same result for values and for their manifests, patches included.
 //!
-//! Manifests do not contain every address of a node or load balancer. Any address matches their placeholders.
-//! The node port of a name server works on every node, so any node matches too.
+//! Manifests omit some node and load balancer addresses. The result then has a placeholder, which matches any address.
+//! A name server's node port works on every node, so the address of any node matches for it.
 
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
@@ -110,13 +110,14 @@ fn patch(text: &str) -> String {
     format!("patches: [{{target: {text}}}]")
 }
 
-/// Manifests without a broker Pod do not show how brokers would be exposed. Both sides then report that no client
-/// can connect, but only values can still give a program, with a warning.
+/// Returns whether the cluster has a broker Pod. Manifests without brokers do not show how brokers would be exposed, so
+/// a client program can then be generated only from the values.
 fn has_brokers(connectivity: &Connectivity) -> bool {
     connectivity.access.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker)
 }
 
-/// Returns everything that must agree, line by line. Reasons may differ: for values they name fields of the values.
+/// Returns the results that must be equal for values and manifests, one per line. Explanations are omitted, because
+/// for values they name fields of the values.
 fn answers(connectivity: &Connectivity) -> Vec<String> {
     let access = &connectivity.access;
     let mut lines = vec![summary(connectivity)];
@@ -140,7 +141,7 @@ fn answers(connectivity: &Connectivity) -> Vec<String> {
     lines
 }
 
-/// Checks the property; returns false if the values do not render.
+/// Asserts that values and their manifests get the same connectivity result. Returns false if the values do not render.
 fn check(values: &str) -> bool {
     let Some(manifests) = render(values) else { return false };
     let (declared, discovered) = (connectivity(values), connectivity(&manifests));
@@ -161,7 +162,7 @@ fn check(values: &str) -> bool {
         assert!(expected == actual || has_same_port, "{values}\nvalues:    {expected}\nmanifests: {actual}");
     }
     assert_eq!(expected.len(), actual.len(), "{values}");
-    // A program for a blocked route still has the addresses that the answers leave out.
+    // Client programs contain external addresses even for a blocked route, so compare programs only if those match.
     let external = |side: &Connectivity| -> Vec<String> {
         let endpoints = addresses(&side.access).into_iter().filter(|address| address.component != "console");
         endpoints.filter_map(|address| Some(address.node?.address)).collect()

@@ -1,4 +1,4 @@
-//! Client programs for manifests: what they keep, and which assumptions get a warning.
+//! Client programs generated from manifests use the cluster's ACL and TLS settings, and warn about each assumption.
 
 use rmq::clients::{code, hosts};
 use rmq::cluster::reach::Position;
@@ -7,7 +7,7 @@ use rmq::diagnostic::{Diagnostic, code as codes};
 use crate::parity::{example, render};
 use crate::{CLUSTER, connectivity, edited};
 
-/// Returns the Java program for the same namespace, and its warnings.
+/// Returns the generated Java client for a Pod in the cluster's namespace, and the generator's warnings.
 fn java(text: &str) -> (String, Vec<String>) {
     let report = code::program(&connectivity(text), code::language("java").unwrap(), Position::SameNamespace);
     let warnings = report.diagnostics.iter().map(|warning| warning.message.clone()).collect();

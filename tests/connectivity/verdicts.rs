@@ -1,4 +1,5 @@
-//! Verdicts for manifests, each as `SAME-NAMESPACE OTHER-NAMESPACE OUTSIDE`.
+//! Whether clients can connect, given manifests. Each expected result has three words: for clients in the same
+//! namespace, in other namespaces, and outside Kubernetes.
 
 use rmq::cluster::reach::Position;
 use rmq::i18n::Language;
@@ -10,7 +11,7 @@ fn policy(name: &str, spec: &str) -> String {
     format!("---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {{name: {name}}}\nspec: {spec}\n")
 }
 
-/// The cluster with node ports for the name server and for both brokers.
+/// Returns the test manifests with node ports for the name server and for both brokers.
 fn exposed() -> String {
     let service = |ordinal: u16| {
         let port = 30911 + 10 * ordinal;

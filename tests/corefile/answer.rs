@@ -16,7 +16,7 @@ pub(crate) fn answer(text: &str) -> Value {
     }
 }
 
-/// Returns whether both parsers agree. If CoreDNS' result depends on files, rmq must find an `import` or an error.
+/// Returns whether rmq's and CoreDNS' parsers agree. If CoreDNS imports files, rmq must find an `import` or fail.
 pub(crate) fn is_same(text: &str, ours: &Value, theirs: &Value) -> bool {
     if theirs.as_str() == Some(UNSEEN) {
         return Corefile::parse(text).map_or(true, |corefile| !corefile.imports.is_empty());

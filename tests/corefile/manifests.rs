@@ -1,4 +1,4 @@
-//! A Corefile in the manifests that kubectl prints.
+//! Finding and replacing the Corefile inside a ConfigMap, as kubectl prints it.
 
 use rmq::clients::coredns::merge::{self, CorefileInput};
 use rmq::diagnostic::Diagnostics;

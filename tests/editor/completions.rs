@@ -87,7 +87,7 @@ fn existing_and_unsupported_keys_are_not_offered() {
         !offered("broker:\n  replicas: 3\n  ▮\n  groups: 1\n").iter().any(|key| key == "replicas" || key == "groups")
     );
     assert!(!offered("broker:\n  config:\n    ▮").contains(&"brokerIP1".to_owned()), "a derived key");
-    // 4.9.7 does not know it, 5.1.4 does.
+    // RocketMQ 5.1.4 has this config key, and 4.9.7 does not.
     let key = || vec!["enableSingleTopicRegister".to_owned()];
     let config = "broker:\n  config:\n    enableSingleTopicRe▮";
     assert_eq!(offered(&format!("version: 4.9.7\n{config}")), Vec::<String>::new());

@@ -49,7 +49,7 @@ fn every_prefix_of_every_example_gives_valid_ranges() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 300, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// A value set by the form is read back, comments are kept, and at most one existing line changes.
+    /// A value set through `editor::edit` is read back, comments are kept, and at most one existing line changes.
     #[test]
     fn an_edit_reads_back_and_touches_no_other_line(
         example in 0..7_usize,
@@ -58,7 +58,7 @@ proptest! {
     ) {
         let text = &examples()[example];
         let Ok(edits) = editor::edit(text, &path(at), Some(Node::generated(input.as_str()))) else {
-            // An edit may fail only for an item of a missing list, and these paths have none.
+            // An edit may fail only for an item of a missing list, which no generated path refers to.
             prop_assert!(false, "{at} of {text}");
             return Ok(());
         };

@@ -79,7 +79,7 @@ fn only_real_system_topics_are_skipped() {
     for (rows, expected, warning) in [
         ([&four[..], &similar].concat(), "DefaultHeartBeatSyncerTopic2 pay_REPLY_TOPIC", ""),
         ([&four[..], &five, &pay, &similar[1..]].concat(), "pay pay_REPLY_TOPIC", "imported: `pay` (perm: 7)"),
-        // In RocketMQ 4, either topic could be the one of the broker.
+        // In a RocketMQ 4 export, either `b-a` or `pay` could be the system topic named after the broker.
         ([&four[..], &pay].concat(), "b-a pay", "`b-a` (perm: 7), `pay` (perm: 7)"),
     ] {
         let (values, warnings) = importer.import(&[&table(&rows)]);

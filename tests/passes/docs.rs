@@ -16,13 +16,13 @@ fn blocks<'a>(text: &'a str, fence: &str) -> Vec<&'a str> {
     text.split(fence).skip(1).map(|part| part.split("```").next().unwrap()).collect()
 }
 
-/// Returns the last stream that a text shows. A block that begins with `---` continues the one before it.
+/// Returns the last YAML example in a Markdown text. A code block that begins with `---` continues the previous block.
 fn last_stream(text: &str) -> String {
     let next = |stream: String, block: &str| if block.starts_with("---") { stream + block } else { block.to_owned() };
     blocks(text, "```yaml\n").into_iter().fold(String::new(), next)
 }
 
-/// Returns the lines of a stream, and those of a diff that have this sign, sorted.
+/// Returns the lines of `stream` plus the lines of `diff` that start with `sign` (`+` or `-`), sorted.
 fn lines_with<'a>(stream: &'a str, diff: &'a str, sign: char) -> Vec<&'a str> {
     let mut lines: Vec<&str> = stream.lines().chain(diff.lines().filter_map(|line| line.strip_prefix(sign))).collect();
     lines.sort_unstable();

@@ -1,4 +1,4 @@
-//! Runs passes on a stream through the library API, as the front ends do.
+//! Runs `post-render` passes on a YAML stream through the same library API as the CLI.
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
@@ -44,7 +44,7 @@ pub(crate) fn run(stream: &str, config: &Config) -> Output {
     let report = report::text_in(&sources, &result, Translator { text, sentence });
     let Report { value: Some(result), .. } = result else { panic!("{report}") };
     let text: String = result.texts(stream).collect();
-    // The expansion of a cluster is not among the edits.
+    // `edits` omits the objects generated from a `RocketMQCluster`, so compare only if none was expanded.
     if result.expanded.is_empty() {
         assert_eq!(edit::apply(stream, &result.edits), text, "the edits must produce the output");
     }

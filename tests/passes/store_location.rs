@@ -1,4 +1,5 @@
-//! Hardening restarts a broker only if its store is known to be on a volume. An unused config file is no evidence.
+//! Hardening restarts a broker only if its store is known to be on a volume. A store path in a config file counts only
+//! if the broker reads that file.
 
 use crate::run::harden;
 
@@ -93,7 +94,7 @@ fn a_broker_that_reads_the_mounted_config_is_hardened() {
 #[test]
 fn a_file_in_binary_data_is_read() {
     let plain = stream(OFFICIAL, "[sh, mqbroker, -c, /config/broker.conf]", "");
-    // The same three lines, after a comment in GBK.
+    // The same broker.conf in base64, preceded by a GBK-encoded comment.
     let binary = "binaryData:\n  broker.conf: IyC08w0KYnJva2VyQ2x1c3Rlck5hbWU9Yw0KYnJva2VyTmFtZT1hDQpzdG9yZVBhdGhSb290RGlyPS9kYXRhDQo=\n---\n";
     let (_, rest) = plain.split_once("---\n").unwrap();
     let output =

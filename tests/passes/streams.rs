@@ -13,7 +13,7 @@ fn streams_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/streams")
 }
 
-/// Returns the streams by name.
+/// Returns the name and the text of each input file in `tests/data/streams`.
 fn streams() -> Vec<(String, String)> {
     let mut paths: Vec<PathBuf> =
         std::fs::read_dir(streams_dir()).unwrap().map(|entry| entry.unwrap().path()).collect();

@@ -1,4 +1,4 @@
-//! Plans from the scripts of released versions to the agent, and from one build of the agent to the next.
+//! `rmq plan` for upgrades from the shell scripts of older releases to the Java agent, and between agent builds.
 
 use rmq::analysis::plan::{Assessment, Severity};
 

@@ -1,4 +1,4 @@
-//! Live objects on the old side. The scenario `planned` does the same with a real API server.
+//! `rmq plan` with live objects as the old state. The e2e tests also cover this with a real API server.
 
 use rmq::analysis::plan::Severity;
 

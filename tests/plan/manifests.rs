@@ -4,13 +4,13 @@ use rmq::analysis::plan::{Assessment, Severity};
 
 use crate::{assess, edited, text, worst};
 
-/// A hand-written broker.
+/// Hand-written manifests of one broker.
 const BY_HAND: &str = include_str!("../data/plan/by-hand.yaml");
 
 /// Name servers, and a master with a slave, as a third-party chart renders them.
 const CHART: &str = include_str!("../data/plan/chart.yaml");
 
-/// Returns the result of these replacements; the checksum makes the Pod restart.
+/// Assesses the change that these text replacements make. Also changes the config checksum, so that the Pod restarts.
 fn after(before: &str, edits: &[(&str, &str)]) -> Assessment {
     assess(before, &edited(&before.replace("checksum: one", "checksum: two"), edits))
 }
@@ -66,7 +66,7 @@ fn passwords_in_third_party_manifests_are_not_printed() {
 
 type Case = (&'static [(&'static str, &'static str)], Option<Severity>, bool, &'static str);
 
-/// Checks the worst severity, whether every change is assessed, and a part of the first line.
+/// Assesses each case, and checks the worst severity, whether every change is assessed, and the plan's first line.
 fn check(before: &str, cases: &[Case]) {
     let mut failures = Vec::new();
     for (edits, severity, is_assessed, expected) in cases {

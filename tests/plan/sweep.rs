@@ -50,7 +50,7 @@ fn compare(old: &str, mutants: impl Iterator<Item = (String, String)>) -> Vec<St
     mutants.filter_map(line).collect()
 }
 
-/// Runs the cases on all cores.
+/// Calls `run` on chunks of the cases in parallel, and returns its lines. Panics if `plan` did not notice a mutation.
 fn collect_verdicts<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sync) -> BTreeSet<String> {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let lines: BTreeSet<String> = std::thread::scope(|scope| {
@@ -66,7 +66,7 @@ fn collect_verdicts<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sy
     lines
 }
 
-/// Expands the first `{a,b}` of a path, and then the others.
+/// Expands every `{a,b}` in a field path, and replaces the placeholders `[]` and `N` with index 0.
 fn expand(path: &str) -> Vec<String> {
     let Some((before, (choices, after))) =
         path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
@@ -76,7 +76,7 @@ fn expand(path: &str) -> Vec<String> {
     choices.split(',').flat_map(|choice| expand(&format!("{before}{choice}{after}"))).collect()
 }
 
-/// tests/rules/flips.txt has another value for every field, and tests/rules/flips.rs keeps it complete.
+/// tests/rules/flips.txt lists a changed value for every field. tests/rules/flips.rs keeps that list complete.
 #[test]
 fn every_field_of_the_values_gets_a_verdict() {
     let table = read("tests/rules/flips.txt");

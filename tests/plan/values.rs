@@ -1,4 +1,4 @@
-//! Changes of values: the cases of changes.txt.
+//! `rmq plan` on changes of values, including the cases in `tests/data/plan/changes.txt`.
 
 use std::fmt::Write as _;
 
@@ -56,7 +56,7 @@ fn ordinary_changes_are_assessed() {
     for (base, change) in bases.iter().flat_map(|base| changes.map(|change| (base, change))) {
         let result =
             assess(base, &crate::try_render(base, Some(change)).unwrap_or_else(|| panic!("{base} with {change}")));
-        // Only a restart without a failover stops sending.
+        // A rolling restart stops producers in modes without failover. Any other serious effect is a false alarm.
         let is_alarm = result.plan.effects.iter().any(|effect| {
             let is_rollout =
                 effect.objects.iter().all(|object| result.restarts.contains(object)) && !effect.changes.is_empty();

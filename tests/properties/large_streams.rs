@@ -2,7 +2,7 @@
 
 use crate::{FAST, FULL, harden, images, run};
 
-/// Returns streams without an image, by name.
+/// Returns large YAML streams that contain no container image, each with a name for failure messages.
 fn streams() -> Vec<(&'static str, String)> {
     let map = |name: usize, value: &str| {
         format!("---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a{name}\ndata:\n  a: {value}\n")

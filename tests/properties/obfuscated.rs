@@ -1,4 +1,5 @@
-//! RocketMQ components that a substring search misses. The fast path must still detect that it has to parse them.
+//! Manifests that spell RocketMQ commands so that a substring search misses them. `post-render` skips parsing unrelated
+//! documents (its fast path), but must still parse these.
 
 use crate::{FAST, FULL, harden, run};
 

@@ -1,4 +1,5 @@
-//! The fixtures in the directory of each model rule: `bad*.yaml` violate it, and `good.yaml` violates no rule.
+//! Tests each rule in `MODEL_RULES` on the values files in its directory: `bad*.yaml` violate the rule, and `good.yaml`
+//! violates no rule.
 //!
 //! A comment with only codes lists the expected findings of its line: `replicas: 2  # RMQ401`. Findings without a
 //! location are listed in the first line: `# RMQ401 without a place`.

@@ -1,4 +1,4 @@
-//! Every accepted key has an effect: each leaf of the field table is changed once, in values where it applies.
+//! Every field of the values has an effect: the test changes each leaf field once, in values where the field applies.
 //!
 //! A row of `flips.txt` is `PATH BASE VALUE`. The base is a file in `bases` or `examples`, and the value is JSON. In a
 //! path, `{a,b}` expands to several rows, `[]` is the first item, and `N` is group 0. `refused` before the value marks
@@ -55,8 +55,8 @@ fn a_value_without_effect_is_reported() {
     assert!(silent.is_empty(), "{silent:#?}");
 }
 
-/// Changes that need no warning: an unused opt-in, a disabled component that is absent anyway, or a value that the base
-/// already has.
+/// Fields whose change may have no effect without a warning: an unused opt-in, disabling a component that is absent
+/// anyway, or a value that the base values already have.
 const MAY_BE_SILENT: &[&str] = &[
     "acceptKnownDataLoss in",
     "acl.enabled in",
@@ -70,7 +70,7 @@ const MAY_BE_SILENT: &[&str] = &[
     "tls.enabled in",
 ];
 
-/// Returns each accepted change as the text of its base and a `--set-json` expression.
+/// Returns each valid change in `flips.txt` as the text of its base values and a `--set-json` expression.
 pub(crate) fn mutations() -> Vec<(String, String)> {
     rows()
         .iter()
@@ -105,7 +105,7 @@ fn labels_and_annotations_reach_every_object_of_a_component() {
     }
 }
 
-/// Returns why the change in a row is rejected or has no effect.
+/// Returns a failure message if the change in a row of `flips.txt` is rejected or has no effect.
 fn failure(path: &str, row: &Row) -> Option<String> {
     let base = base(row.base);
     let set = expression(path, row);

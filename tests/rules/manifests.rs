@@ -1,4 +1,4 @@
-//! A model rule that reports some values also reports the manifests rendered from them, at the corresponding line.
+//! If a lint rule reports a values file, it also reports the manifests rendered from that file, at the matching line.
 //!
 //! The golden file is `tests/data/findings/manifests.findings`. `RMQ_BLESS=1` updates it.
 
@@ -18,7 +18,7 @@ use crate::fixtures::directory;
 
 const FINDINGS: &str = "tests/data/findings/manifests.findings";
 
-/// The fixtures whose problem is not reported for their manifests, each with the reason.
+/// The `bad*.yaml` fixtures whose problem `lint` does not report in the rendered manifests, each with the reason.
 const UNDETECTED: [(&str, &str); 10] = [
     ("heap-above-limit/bad-topics-job.yaml", "lint checks the containers of servers, not Jobs"),
     ("advertise-mismatch/bad-load-balancer.yaml", "such names may lead to load balancers that others have made"),

@@ -4,7 +4,7 @@ use support::chinese::assert_translated;
 
 use crate::call::render;
 
-/// Returns the severity of RMQ023, and whether there is a result.
+/// Renders values, and returns the severity of RMQ023 (object too large) and whether manifests were rendered.
 fn outcome(values: &str, only: &[&str]) -> (Option<&'static str>, bool) {
     let outcome = render("values.yaml", values, None, only);
     let finding = outcome.diagnostics.iter().find(|finding| finding.code.number == 23);

@@ -7,8 +7,8 @@ use rmq::yaml::{self, Duplicates, Node};
 
 use crate::call::{read, render};
 
-/// Returns the names that a rendered Pod and its first container use, each as an item of the matching list in the
-/// values.
+/// Returns a values list and an item for it (such as an `extraEnv` entry) for each name that the rendered Pod or its
+/// first container already uses.
 fn items(pod: &Node) -> Vec<(&'static str, String)> {
     let container = &pod.get("containers").unwrap().as_sequence().unwrap()[0];
     let texts = |node: &Node, list: &str, key: &str| -> Vec<String> {
@@ -26,7 +26,7 @@ fn items(pod: &Node) -> Vec<(&'static str, String)> {
     let mounts = texts(container, "volumeMounts", "mountPath").into_iter().filter(|path| !path.contains("/rocketmq-"));
     let mount = |path| format!("{{\"name\": \"tmp\", \"mountPath\": \"{path}\"}}");
     items.extend(mounts.map(|path| ("extraVolumeMounts", mount(path))));
-    // The agent's names yield to the user's: see `tests/agent.rs`.
+    // The agent's volume and heap variable are not reserved: the user may reuse their names. See `tests/agent.rs`.
     items.retain(|(_, item)| !item.contains("rmq-agent") && !item.contains("RMQ_AGENT_HEAP"));
     items
 }

@@ -15,7 +15,7 @@ use rmq::yaml::write;
 use crate::call::{read, render, values_files};
 use crate::flips::mutations;
 
-/// Values that change how a cluster fails, or that only rules about manifests examine.
+/// Values that change a cluster's fault tolerance, or that trigger lint rules which check only manifests.
 const CASES: &[&str] = &[
     "broker: {config: {transientStorePoolEnable: true}}",
     "{version: 5.3.3, mode: standalone, broker: {config: {aclEnable: true}}}",
@@ -47,7 +47,7 @@ const PATCHES: &[(&str, &str)] = &[
     ("namesrv", "{replicas: 3}"),
 ];
 
-/// Returns valid values with their manifests, including every `step`th mutation.
+/// Returns pairs of valid values and their manifests, including every `step`th change in `flips.txt`.
 fn inputs(step: usize) -> Vec<(String, String)> {
     let example = |name: &str| read(&format!("examples/{name}"));
     let mut all: Vec<String> = values_files("examples", "").iter().map(|name| example(name)).collect();
@@ -85,7 +85,7 @@ fn lint(text: &str) -> BTreeSet<(u16, Severity)> {
     findings.iter().map(|finding| (finding.code.number, finding.severity)).collect()
 }
 
-/// Returns true for a finding that manifests lack the information for.
+/// Returns whether a lint code may be reported only for values, because manifests lack the necessary information.
 fn needs_values(code: u16) -> bool {
     let is_model_rule = |rule: &&ModelRule| rule.code.number == code && matches!(rule.rule, ModelCheck::Model(_));
     // RMQ402 needs the address of each broker, RMQ405 also warns of untested versions, RMQ501 and RMQ502 need
@@ -146,7 +146,7 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     differences
 }
 
-/// Checks every 11th mutation. With `RMQ_ALL_CASES` set it checks all of them, which takes minutes.
+/// Checks every 11th change in `flips.txt`. With `RMQ_ALL_CASES` set it checks all of them, which takes minutes.
 #[test]
 fn values_and_their_manifests_get_the_same_answer() {
     let step = if std::env::var_os("RMQ_ALL_CASES").is_some() { 1 } else { 11 };

@@ -48,7 +48,7 @@ fn is_idempotent(change: &Change) -> bool {
 
 #[test]
 fn most_objects_of_the_reading_cases_accept_an_annotation() {
-    // The other half of the cases are lists or invalid.
+    // About half of the cases in reading.txt are lists or invalid YAML, and cannot be annotated.
     assert!(annotated().len() > 100, "{}", annotated().len());
 }
 

@@ -18,7 +18,7 @@ fn file(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/yaml").join(name)
 }
 
-/// Returns the reading cases.
+/// Returns the parser test cases in `reading.txt`.
 fn cases() -> &'static [Case] {
     static CASES: LazyLock<Vec<Case>> = LazyLock::new(|| casebook::read(&file("reading.txt")).unwrap());
     &CASES

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use casebook::Case;
 use support::yaml_oracle::{Deviation, ParseResult, difference};
 
-/// The cases whose results may differ, and why.
+/// The cases for which rmq's parser may differ from Kubernetes' parser, each with the reason.
 const DEVIATIONS: &[(&str, Deviation, &str)] = &[
     ("block-zero-indent", Deviation::Strict, "guard: a document that is one block scalar is not an object"),
     ("bom-later-line", Deviation::Strict, "guard G1"),

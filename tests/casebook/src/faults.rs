@@ -51,9 +51,9 @@ fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
     Ok(Fault { base: base.to_owned(), about: about.to_owned(), text, wanted })
 }
 
-/// Replaces the only occurrence of `old`, or with `OLD | ANCHOR` the last one before the anchor.
+/// Replaces the only occurrence of `old`. If `old` is `OLD | ANCHOR`, replaces the last `OLD` before `ANCHOR`.
 ///
-/// Removes the line if nothing is left of it.
+/// Removes the line if the replacement leaves it blank.
 fn replace_once(text: &mut String, old: &str, new: &str) -> Option<()> {
     let (old, start) = match old.split_once(" | ") {
         Some((old, anchor)) => (old, text.get(..text.rfind(anchor)?)?.rfind(old)?),

@@ -11,7 +11,6 @@
 //!
 //! Invisible characters are escaped as in Rust: `\u{9}` is a tab, `\u{d}` a carriage return, `\u{20}` a trailing
 //! space. `\u{61*900}` is `a` repeated 900 times. Any other `\` is literal.
-//! which the line ends. `\u{61*900}` is 900 times `a`. Every other `\` is a `\`.
 
 #![expect(clippy::disallowed_methods, reason = "tests read their cases from files")]
 
@@ -21,7 +20,7 @@ use std::fmt::Write as _;
 use std::io;
 use std::path::Path;
 
-/// Follows a text without a final newline, as in a git diff.
+/// The marker written after a text that has no final newline, as in a git diff.
 const NO_FINAL_NEWLINE: &str = "\n\\ No newline at end of file";
 /// The shortest run of one character that is written with a repeat count.
 const MIN_RUN_LENGTH: usize = 100;

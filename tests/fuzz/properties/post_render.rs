@@ -7,7 +7,8 @@ use rmq::yaml::{self, edit};
 use support::post_render::{FAST, FULL, harden, images, output_text, report, run};
 use support::yaml_oracle::ParseResult;
 
-/// Checks the properties on a stream. The low bits of the first character select the passes: 1 images, 2 hardening.
+/// Checks the `post-render` properties on a YAML stream. The first character of `input` is a bit mask that selects the
+/// passes: 1 rewrites images, 2 hardens.
 pub fn check(input: &str) {
     let Some(first) = input.chars().next() else { return };
     let stream = input.get(first.len_utf8()..).unwrap_or_default();

@@ -8,19 +8,19 @@ use support::yaml_oracle::{Deviation, ParseResult, difference};
 
 /// The errors with which rmq may reject ordinary YAML that Kubernetes accepts.
 const ALLOWED_ERRORS: &[&str] = &[
-    // `|#`
+    // A comment directly after a block scalar indicator, as in `|#`.
     "comments must be separated from other tokens by whitespace",
-    // A `|` or `>` in the column of its key.
+    // A block scalar indicator (`|` or `>`) on its own line, at the indentation of its key.
     "this line is no `key: value` pair",
-    // The key appears again later, and Kubernetes uses only the last value.
+    // `.inf` or `.nan` under a duplicated key: Kubernetes accepts it, because it uses only the last value.
     "Kubernetes has no value for infinity or `.nan`",
     // A line indented less than all before it: Kubernetes stops there and silently drops the rest.
     "text follows the closing quote",
 ];
 
-/// Checks that rmq never parses a stream to other values than `go-oracle` did.
+/// Checks that rmq parses a stream to the same values as Kubernetes' parser, whose result is `oracle_output`.
 ///
-/// rmq must also accept objects in ordinary YAML. tests/yaml/reading.rs lists the other cases where it is stricter.
+/// rmq must also accept objects in simple YAML. tests/yaml/reading.rs lists the inputs that only Kubernetes accepts.
 pub fn check(text: &str, oracle_output: &str) {
     let (ours, theirs) = (ParseResult::from_rmq(text), ParseResult::from_oracle(oracle_output));
     let are_objects = theirs.documents.iter().all(|document| document.starts_with('{'));

@@ -9,7 +9,7 @@ use rmq::render::Rendered;
 use rmq::values::Input;
 use rmq::yaml::{self, Duplicates, Entry, Mapping, Node, Value, write};
 
-/// Checks the properties on a values file.
+/// Checks that a values file renders or gets errors with locations, and that its strings inject no YAML structure.
 pub fn check(text: &str) {
     let Some(manifests) = render(text) else { return };
     let node = document(text);

@@ -3,10 +3,10 @@
 /// The text before each hash that depends on the agent, and the length of the hash.
 const HASHES: [(&str, usize); 2] = [("-agent-", 10), ("-topics-", 6)];
 
-/// Whether the value of this annotation is quoted depends on its first character.
+/// The annotation with the agent's hash. Its whole line is replaced, because the quoting depends on the hash.
 const CHECKSUM: &str = "    rmq.dev/agent-sha256: ";
 
-/// Returns the text with zeros for those hashes and with empty files in the agent's ConfigMap. Manifests stay valid.
+/// Zeroes the hashes that depend on the agent, and empties the files in the agent's ConfigMap. Manifests stay valid.
 pub fn normalize_agent(text: &str) -> String {
     let (mut out, mut is_in_file) = (String::new(), false);
     for line in text.split_inclusive('\n') {

@@ -1,4 +1,4 @@
-//! Runs `post-render` on a stream, through its fast path or its full path.
+//! Runs `post-render` on a YAML stream, parsing either only the relevant documents (fast path) or all (full path).
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
@@ -31,7 +31,7 @@ pub fn run(post_render: PostRenderFn, stream: &str, config: &Config) -> Option<S
     report(post_render, stream, config).value.map(|result| output_text(stream, &result))
 }
 
-/// Returns the result with its diagnostics.
+/// Runs `post-render` on a stream, and returns the result with its diagnostics.
 pub fn report(post_render: PostRenderFn, stream: &str, config: &Config) -> Report<PostRendered> {
     let mut sources = Sources::new();
     let source = sources.add("in.yaml", stream);
@@ -41,7 +41,7 @@ pub fn report(post_render: PostRenderFn, stream: &str, config: &Config) -> Repor
 /// Returns the output stream, and checks that applying the reported edits to the input gives the same text.
 pub fn output_text(stream: &str, result: &PostRendered) -> String {
     let text: String = result.texts(stream).collect();
-    // The expansion of a cluster is not among the edits.
+    // `edits` omits the objects generated from a `RocketMQCluster`, so compare only if none was expanded.
     if result.expanded.is_empty() {
         assert_eq!(edit::apply(stream, &result.edits), text, "the edits must produce the output: {stream:?}");
     }

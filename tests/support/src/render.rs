@@ -1,4 +1,4 @@
-//! Renders values through the library API, as the front ends do.
+//! Renders values through the same library API as the CLI.
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::{Sources, Span};

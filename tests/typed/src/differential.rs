@@ -63,7 +63,7 @@ fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
         assert!(check_schema(&object).is_empty() && validate(object.clone()).is_ok(), "{object}");
         let name = format!("{} {}", object["kind"], object["metadata"]["name"]);
         for_each_mutation(&object, "", &mut |pointer, changed| {
-            // Without these two fields an object has no type. Kubernetes does not compare them in a PVC template.
+            // `apiVersion` and `kind` select the schema, so skip them. Kubernetes ignores them in a PVC template.
             if pointer.is_empty() || pointer.ends_with("/apiVersion") || pointer.ends_with("/kind") {
                 return;
             }

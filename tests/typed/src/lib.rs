@@ -78,7 +78,7 @@ const KINDS: &[SupportedKind] = &[
     kind::<storage::StorageClass>(),
 ];
 
-/// Returns the table: the kinds, then the types with their fields.
+/// Returns the content of `src/k8s/schema/types.txt`: the supported kinds, then the types with their fields.
 fn table() -> String {
     let types = RefCell::default();
     let mut text = "# Types of Kubernetes 1.37, as k8s-openapi reads them.\n\

@@ -11,7 +11,7 @@ use std::fmt;
 use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, IntoDeserializer, MapAccess, SeqAccess, Visitor};
 use serde::forward_to_deserialize_any;
 
-/// The only field without which a visitor fails.
+/// The only field that k8s-openapi requires: deserialization fails if it is missing.
 const REQUIRED: &str = "lastTransitionTime";
 
 /// The fields of each recorded type, by type name. A type that is still being recorded has an incomplete list.
@@ -215,7 +215,7 @@ impl<'de> MapAccess<'de> for Fields<'_> {
         while let Some(field) = self.rest.next() {
             self.current = field;
             match field {
-                // An object's visitor rejects other values than its own for these two. Kubernetes' Go decoder does not.
+                // k8s-openapi rejects a dummy `apiVersion` or `kind`, so record them as strings, as Kubernetes does.
                 "apiVersion" | "kind" if self.is_object => self.record_field("string"),
                 // Controllers write the status, and newer ones may add fields that these types lack.
                 "status" if self.is_object => self.record_field("any"),
