@@ -16,11 +16,11 @@ use crate::yaml::{Entry, Mapping, Node, mapping};
 /// Parsed input files, and the RocketMQ components in them.
 #[derive(Default)]
 pub(crate) struct Loaded<'a> {
-    /// What the input consists of, in input order.
+    /// The classified documents and files, in input order.
     pub(crate) items: Vec<Item>,
-    /// The valid documents of all manifest files, indexed by `Place::document`.
+    /// The valid documents of all manifest files, indexed by `ObjectPath::document`.
     pub(crate) documents: Vec<Document<'a>>,
-    /// The tree of each document. One more can follow: the ConfigMap that was generated from `config_files`.
+    /// The parsed YAML of each document, optionally followed by a ConfigMap generated from `config_files`.
     pub(crate) trees: Vec<Node>,
     /// Standalone config files such as `broker.conf`, each with the role that reads it.
     pub(crate) config_files: Vec<(Role, ConfigText)>,
@@ -69,7 +69,7 @@ pub(crate) fn discover(sources: &Sources, files: &[SourceId]) -> (Inventory, Vec
 }
 
 impl<'a> Loaded<'a> {
-    /// Returns what [`discover`] returns for the same files, or `None` if [`load`] read some of them differently.
+    /// Returns the result that [`discover`] gives for the same files, or `None` if [`load`] classified any differently.
     pub(crate) fn into_discovered(self) -> Option<(Inventory, Vec<Node>)> {
         let is_same = self.items.iter().all(|item| matches!(item, Item::Manifest(_) | Item::Invalid(_)));
         is_same.then_some((self.inventory, self.trees))
@@ -160,7 +160,7 @@ impl<'a> Loaded<'a> {
                 finder.add_document(index, document, tree);
             }
         }
-        // If exactly one mounted ConfigMap is missing, assume that a `configMapGenerator` builds it from the files.
+        // If exactly one mounted ConfigMap is missing, assume that kustomize generates it from the config files.
         if !self.config_files.is_empty()
             && let [missing] = finder.missing_maps().as_slice()
         {

@@ -1,8 +1,8 @@
-//! Recognizes the agent of `rmq` in manifests.
+//! Recognizes `rmq`'s agent in manifests: the JAR and scripts that `rmq` mounts into RocketMQ Pods.
 
 use crate::cluster::naming::{AGENT_DIR, AGENT_JAR};
 
-/// Returns the file name of a path in the agent's mount. The directory has a numeric suffix if the default is in use.
+/// Returns the file name of a path in the agent's directory, which gets a numeric suffix if its default path is taken.
 pub(crate) fn file(path: &str) -> Option<&str> {
     let (number, name) = path.strip_prefix(AGENT_DIR)?.split_once('/')?;
     number.chars().all(|ch| ch == '-' || ch.is_ascii_digit()).then_some(name)

@@ -12,11 +12,11 @@ use crate::yaml::{FieldPath, Node, Value};
 #[derive(Debug)]
 pub(super) struct Autoscaler {
     identity: Identity,
-    /// Kind and name of the workload.
+    /// The kind and name of the workload that is scaled.
     target: (String, String),
-    /// Its `minReplicas`, if specified.
+    /// The autoscaler's `minReplicas`, if specified.
     min_replicas: Option<Fact<u32>>,
-    /// The location of its name.
+    /// The location of the autoscaler's `metadata.name`.
     location: Option<Location>,
 }
 

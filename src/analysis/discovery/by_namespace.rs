@@ -16,7 +16,7 @@ struct Indexes {
 
 #[derive(Clone, Debug)]
 enum Namespaces {
-    /// All indexes have this namespace, or none has a namespace.
+    /// All indexes under the key have the same namespace, or none of them has a namespace.
     Same(Option<Box<str>>),
     Mixed(Box<Mixed>),
 }
@@ -37,7 +37,7 @@ impl Mixed {
     }
 }
 
-/// A list that is never empty.
+/// A non-empty list of indexes, which stores a single index without allocating.
 #[derive(Clone, Debug)]
 enum List {
     One(usize),

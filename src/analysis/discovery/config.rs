@@ -14,11 +14,11 @@ use crate::yaml::{Mapping, Node, from_base64};
 /// A `ConfigMap` that a RocketMQ component uses.
 #[derive(Clone, Debug)]
 pub struct ConfigMap {
-    /// Its position in the input.
+    /// The `ConfigMap`'s position in the input.
     pub place: ObjectPath,
-    /// Its namespace and name.
+    /// The `ConfigMap`'s namespace and name.
     pub identity: Identity,
-    /// The entries of `data`, then those of `binaryData` that decode to text.
+    /// The entries of `data`, followed by the entries of `binaryData` that decode to text.
     pub entries: Vec<ConfigText>,
     /// The entries of `binaryData`, still in base64.
     pub binary: Vec<(String, String)>,
@@ -27,9 +27,9 @@ pub struct ConfigMap {
 /// One text entry of a `ConfigMap`, or a standalone config file.
 #[derive(Clone, Debug)]
 pub struct ConfigText {
-    /// Its key: the name of the file.
+    /// The `ConfigMap` key, or the name of the standalone file.
     pub key: String,
-    /// The text.
+    /// The content of the file.
     pub text: Fact<String>,
     /// The parsed text, cached because many rules read it.
     content: OnceLock<Content>,
@@ -47,7 +47,7 @@ enum Content {
 /// Why a config file is not valid JSON.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct JsonError {
-    /// Counted from 1.
+    /// The line of the syntax error, counted from 1.
     pub(crate) line: usize,
     pub(crate) is_truncated: bool,
 }
@@ -82,7 +82,7 @@ pub enum Config {
     None,
     /// One file for all Pods, or one file for each Pod ordinal.
     Files(Vec<FileId>),
-    /// A file that the manifests do not determine, with the reason as a clause.
+    /// The manifests do not determine the file. Holds the reason, worded to fit into a longer message.
     Unknown(Message),
 }
 
@@ -176,8 +176,8 @@ impl ConfigMap {
             ConfigText::new(&entry.key, Fact { value, field, location, section: None })
         };
         let from_data = |entry: &crate::yaml::Entry| Some(text("data", entry, entry.value.as_str()?.to_owned()));
-        // `kubectl create configmap --from-file` uses `binaryData` for a file that is not UTF-8, even if only a comment
-        // is not.
+        // `kubectl create configmap --from-file` uses `binaryData` for a file that is not valid UTF-8, even if the
+        // invalid bytes are only in a comment.
         let decoded = |entry: &crate::yaml::Entry| {
             let bytes = from_base64(entry.value.as_str()?).filter(|bytes| !bytes.contains(&0))?;
             Some(text(BINARY, entry, String::from_utf8_lossy(&bytes).into_owned()))
@@ -227,7 +227,7 @@ impl ConfigText {
         if let Content::Json(Err(error)) = self.content() { Some(*error) } else { None }
     }
 
-    /// Returns true for JSON under the name that RocketMQ gives the config file of a proxy.
+    /// Returns true for a JSON file named `rmq-proxy.json`, RocketMQ's default name for the proxy config.
     pub(crate) fn has_proxy_name(&self) -> bool {
         let is_template = self.json_error().is_some() && self.text.contains("{{");
         self.key.ends_with("rmq-proxy.json") && matches!(self.content(), Content::Json(_)) && !is_template
@@ -322,7 +322,7 @@ impl Inventory {
         self.file(id)?.get(key)
     }
 
-    /// Returns the value of a key if all Pods of a component have the same; `None` if they differ or it is unknown.
+    /// Returns the value of a config key that all Pods of a component share; `None` if it differs or is unknown.
     pub fn common_setting(&self, component: &DiscoveredComponent, key: &str) -> Option<String> {
         let Config::Files(files) = &component.config else { return None };
         let mut values = files.iter().map(|file| self.setting(*file, key));

@@ -64,7 +64,7 @@ pub(crate) const ELECTION_KEYS: [&str; 2] = ["enableControllerMode", "enableDLeg
 ///
 /// # Errors
 ///
-/// Why the file is unknown, as a clause.
+/// Returns the reason why the config file is unknown, worded to fit into a longer message.
 pub(crate) fn entries(inventory: &Inventory, sources: &Sources, component: &DiscoveredComponent) -> Known<Entries> {
     let (files, is_template) = (component.likely_files(), matches!(component.config, Config::Unknown(_)));
     if let (Config::Unknown(why), []) = (&component.config, files) {
@@ -93,7 +93,7 @@ pub(crate) fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntr
 /// Translates offsets in the text of a config file to locations in the input that holds the file.
 pub(crate) struct Locator {
     text_location: Option<Location>,
-    /// Each line without its indentation: its offset in the text, and its location. Empty for a quoted scalar.
+    /// The offset in the text and the input location of each line, after its indentation. Empty for a quoted scalar.
     lines: Vec<(usize, Location)>,
 }
 

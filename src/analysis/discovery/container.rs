@@ -18,39 +18,39 @@ use crate::yaml::{FieldPath, Node, Value};
 /// A container, as its manifest describes it.
 #[derive(Clone, Debug)]
 pub struct Container {
-    /// Its name in the Pod.
+    /// The name of the container.
     pub name: String,
-    /// Its path in the object.
+    /// The field path of the container in its workload manifest.
     pub path: FieldPath,
-    /// Its image.
+    /// The container's image.
     pub image: Option<Fact<Image>>,
-    /// Its parsed command.
+    /// The container's parsed command.
     pub start: StartCommand,
-    /// Its arguments and environment variables.
+    /// The container's arguments and environment variables.
     pub environment: Environment,
-    /// The ports that it declares, with their names.
+    /// The container ports, each with its name.
     pub ports: Vec<(Option<String>, Fact<u16>)>,
-    /// Its host ports, as pairs of `containerPort` and `hostPort`.
+    /// The container's host ports, as pairs of `containerPort` and `hostPort`.
     pub(crate) host_ports: Vec<(u16, u16)>,
-    /// Its volume mounts.
+    /// The container's volume mounts.
     pub mounts: Vec<Mount>,
-    /// The mounts of the Pod's init containers, if one of those may have generated its config file.
+    /// The mounts of the Pod's init containers, if an init container may have generated this container's config file.
     pub(super) init_mounts: Vec<Mount>,
-    /// The home directory of its user, if known.
+    /// The home directory of the container's user, if known.
     pub home: Option<String>,
     /// True if RocketMQ appears to be installed in the same directory as in the official images.
     pub has_usual_layout: bool,
-    /// Its working directory, if the manifest or the image determines it.
+    /// The container's working directory, if the manifest or the image determines it.
     pub starts_in: Option<String>,
-    /// True if the manifest shows that a RocketMQ Dashboard in it requires a login.
+    /// True if the container runs RocketMQ Dashboard and the manifest shows that a login is required.
     pub asks_for_login: bool,
-    /// Its resource requests and limits, and its JVM heap.
+    /// The container's resource requests and limits, and its JVM heap.
     pub memory: Memory,
     /// The `brokerName` from an environment variable, for images that generate their own config file.
     pub broker_name: Option<String>,
-    /// The `brokerId` and `brokerRole` from environment variables, for such images and for startup scripts.
+    /// The `brokerId` and `brokerRole` from environment variables, for images and scripts that generate the config.
     pub told: Vec<(&'static str, String)>,
-    /// The evidence that it belongs to RocketMQ.
+    /// The evidence that the container belongs to RocketMQ.
     pub(super) evidence: Vec<Evidence>,
     /// The config file argument of each program, in order. A container without a known program has one entry.
     pub(super) targets: Vec<ConfigArg>,
@@ -65,9 +65,9 @@ pub(super) enum ConfigArg {
     Keys(Vec<(String, String)>),
     /// The default `broker.conf` in the official image.
     Shipped,
-    /// An unknown file that may be generated from a mounted one, with the reason as a clause.
+    /// An unknown file that may be generated from a mounted file. Holds the reason why it is unknown.
     Unknown(&'static str),
-    /// An unknown file that is not generated from a mounted one.
+    /// An unknown file that is not generated from a mounted file. Holds the reason why it is unknown.
     Elsewhere(&'static str),
     /// A path that does not exist in the official image.
     Missing(&'static str),
@@ -160,7 +160,7 @@ impl Container {
         self.asks_for_login |= role == Role::Console && asks_for_login(environment);
     }
 
-    /// Returns its port of this name.
+    /// Returns the number of the container port with this name.
     pub(crate) fn named_port(&self, name: &str) -> Option<u16> {
         self.ports.iter().find(|(port_name, _)| port_name.as_deref() == Some(name)).map(|(_, number)| number.value)
     }
@@ -205,7 +205,7 @@ impl Container {
         self.image.as_ref().is_some_and(|image| image.is_official()) && !layout::is_installed(path)
     }
 
-    /// Without a known program, the image decides which file is read.
+    /// Returns the config argument of a container that starts no known program: the file is unknown.
     fn default_target(&self) -> ConfigArg {
         ConfigArg::Unknown(if self.start.has_command {
             "its command starts no program of RocketMQ that `rmq` knows"
@@ -283,8 +283,8 @@ fn host_port(port: &Node) -> Option<(u16, u16)> {
     number("containerPort").zip(number("hostPort"))
 }
 
-/// The Dashboard reads its settings from environment variables, JVM options or a mounted file.
-/// This checks the first two.
+/// Returns true if environment variables or JVM options enable the login of RocketMQ Dashboard.
+/// The Dashboard can also read that setting from a mounted file, which is not checked here.
 fn asks_for_login(environment: &Environment) -> bool {
     // A value that comes from a Secret is unlikely to be `false`.
     let is_on =

@@ -11,11 +11,11 @@ use crate::yaml::{FieldPath, Node};
 /// The `command`, `args` and environment variables of a container, each with its location.
 #[derive(Clone, Debug, Default)]
 pub struct Environment {
-    /// Its `command`, then its `args`.
+    /// The items of the container's `command`, followed by the items of its `args`.
     pub words: Vec<Fact<String>>,
-    /// Its environment variables. Of two with the same name, the later one wins.
+    /// The container's environment variables. If a name is duplicated, the later definition wins.
     pub variables: Vec<Variable>,
-    /// True if it may have more variables: from a Secret, or from a `ConfigMap` that is not in the input.
+    /// True if the container may have more variables: from a Secret, or from a `ConfigMap` that is not in the input.
     pub has_more: bool,
     /// The `ConfigMaps` in `envFrom`.
     maps: Vec<String>,
@@ -24,13 +24,13 @@ pub struct Environment {
 /// An environment variable of a container.
 #[derive(Clone, Debug)]
 pub struct Variable {
-    /// Its name.
+    /// The variable's name.
     pub name: String,
-    /// Its value; `None` if the manifests do not determine it.
+    /// The variable's value; `None` if the manifests do not determine it.
     pub value: Option<Fact<String>>,
-    /// The location of its definition.
+    /// The location of the variable's definition.
     pub location: Option<Location>,
-    /// The `ConfigMap` and the key that hold its value.
+    /// The `ConfigMap` name and key in the variable's `configMapKeyRef`.
     reference: Option<(String, String)>,
 }
 
@@ -71,7 +71,7 @@ impl Environment {
         }
     }
 
-    /// Returns the `ConfigMaps` that hold its variables.
+    /// Returns the names of the `ConfigMaps` that the container reads environment variables from.
     pub(super) fn config_maps(&self) -> impl Iterator<Item = &String> {
         self.maps.iter().chain(self.variables.iter().filter_map(|variable| Some(&variable.reference.as_ref()?.0)))
     }
@@ -99,7 +99,7 @@ impl Environment {
         self.variables.iter().rfind(|variable| variable.name == name)
     }
 
-    /// Returns its arguments, then the values of its variables.
+    /// Returns the container's command and arguments, followed by the values of its environment variables.
     pub fn texts(&self) -> impl Iterator<Item = &Fact<String>> {
         self.words.iter().chain(self.variables.iter().filter_map(|variable| variable.value.as_ref()))
     }
@@ -120,8 +120,8 @@ impl Environment {
         self.options(move |name| is_any || JVM_OPTION_VARIABLES.contains(&name))
     }
 
-    /// Returns the strings whose heap options take effect.
-    /// Not `JAVA_OPT`: the start scripts append their own heap to it.
+    /// Returns the arguments and variable values whose JVM heap options take effect.
+    /// `JAVA_OPT` is excluded, because RocketMQ's start scripts append their own heap options to it.
     pub(super) fn heap_options(&self, role: Role, image: Option<&Image>) -> impl Iterator<Item = &Fact<String>> {
         let is_operator_image = image.is_some_and(|image| image.reference.contains("operator"));
         let reads_heap_opts =
@@ -134,7 +134,7 @@ impl Environment {
         })
     }
 
-    /// Returns the values of the selected variables and of those that the command refers to, then the arguments.
+    /// Returns the values of the variables that `is_read` selects or the command refers to, followed by the arguments.
     ///
     /// Later strings override earlier ones.
     fn options(&self, is_read: impl Fn(&str) -> bool) -> impl Iterator<Item = &Fact<String>> {
@@ -148,7 +148,7 @@ impl Environment {
 }
 
 impl Variable {
-    /// Returns its value, or an empty string if the value is unknown.
+    /// Returns the variable's value, or an empty string if the value is unknown.
     pub fn text(&self) -> &str {
         self.value.as_ref().map_or("", |value| value)
     }

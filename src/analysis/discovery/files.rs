@@ -17,10 +17,10 @@ pub(super) type CandidateFile = (Role, FileId, Vec<String>);
 pub(super) struct Files<'a> {
     pub(super) maps: &'a [ConfigMap],
     pub(super) names: ByNamespace,
-    /// The entry indexes, keyed by `MAP INDEX/KEY`.
+    /// The index of each `ConfigMap` entry, keyed by `<ConfigMap index>/<entry key>`.
     keys: ByNamespace,
     candidates: Vec<Vec<CandidateFile>>,
-    /// The result for the previous container. Many workloads can mount the same large `ConfigMap`.
+    /// The config files found for the previous container, cached because workloads often share a large `ConfigMap`.
     cache: RefCell<CachedMounts>,
 }
 
@@ -90,7 +90,7 @@ impl<'a> Files<'a> {
         files.into_iter().collect()
     }
 
-    /// Returns the `ConfigMap` of this name that Pods of the workload get.
+    /// Returns the `ConfigMap` with this name in the workload's namespace. If it is duplicated, the last one wins.
     pub(super) fn map(&self, workload: &Workload, name: &str) -> Option<&'a ConfigMap> {
         self.maps.get(self.names.get(workload.identity.namespace.as_deref(), [name.to_owned()]).greatest()?)
     }

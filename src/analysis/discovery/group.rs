@@ -17,7 +17,7 @@ const SAME_IDENTITY: &str = "its Pods read one file with one `brokerId`, so that
 pub struct SplitGroup<'a> {
     /// The workloads, in input order.
     pub workloads: Vec<&'a Workload>,
-    /// False if their `brokerName` is unknown, so that they only may be one group.
+    /// False if the workloads' `brokerName` is unknown, so they may or may not form one group.
     pub is_sure: bool,
 }
 
@@ -28,7 +28,7 @@ pub enum Membership {
     Together(String),
     /// Each Pod has its own group name. `None` means that the name defaults to the Pod name.
     Each(Vec<Option<String>>),
-    /// Unknown, with the reason as a clause.
+    /// The groups are unknown. Holds the reason, worded to fit into a longer message.
     Unknown(Message),
 }
 
@@ -82,17 +82,17 @@ impl Inventory {
         setting("brokerRole").map_or_else(has_id, |role| role.trim() == "SLAVE")
     }
 
-    /// Returns the workloads whose Pods are replicas of this one's, including itself: a broker group, or a set of name
-    /// servers or controllers.
+    /// Returns the workloads whose Pods are replicas of the Pods of `workload`, including `workload` itself: a broker
+    /// group, or a set of name servers or controllers.
     ///
     /// # Errors
     ///
-    /// Why the manifests do not determine the group, as a clause.
+    /// Returns the reason why the manifests do not determine the group.
     pub fn group<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, String> {
         self.group_of(workload).map_err(String::from)
     }
 
-    /// As [`Self::group`], with a translatable error.
+    /// Returns the same workloads as [`Self::group`], but with a translatable error message.
     pub(crate) fn group_of<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, Message> {
         if self.components_of(workload).any(|component| matches!(component.role, Role::NameServer | Role::Controller)) {
             return Ok(vec![workload]);
@@ -135,7 +135,7 @@ impl Inventory {
         let line = start.line.as_ref().map_or("", |line| &line.text);
         let is_same_start =
             start.programs.len() == 1 && !["brokerId", "brokerName"].iter().any(|key| line.contains(key));
-        // A broker in the same Pod as a name server may register with only that one.
+        // A broker that shares a Pod with a name server may register only with that name server.
         let has_own_name_server = self.components_of(workload).any(|component| component.role == Role::NameServer);
         let has_name = self.common_setting(broker, "brokerName").is_some_and(|name| !name.trim().is_empty());
         self.shares_one_identity(broker, files) && has_name && is_same_start && !has_own_name_server

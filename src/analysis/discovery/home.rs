@@ -32,7 +32,7 @@ pub(super) fn directory(
     let home = match user {
         Some(0) => ROOT_HOME,
         None | Some(IMAGE_USER) if is_official => IMAGE_HOME,
-        // The JVM sets `user.home` to `?` for a UID that is not in `/etc/passwd`. No volume is mounted there.
+        // The JVM sets `user.home` to `?` for a UID that is not in `/etc/passwd`. That path matches no volume mount.
         Some(_) if is_official => "?",
         // The default user of another image is inferred from the mounts, or from the layout of an official image.
         None if mounts.iter().any(|mount| Path::new(&mount.path).starts_with(ROOT_HOME)) => ROOT_HOME,

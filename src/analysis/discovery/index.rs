@@ -15,13 +15,13 @@ use crate::k8s::documents::Identity;
 pub(super) struct Index {
     /// Workloads by their [`lookup_keys`].
     workloads: ByNamespace,
-    /// Workloads by their broker group. Of a duplicated workload, only the first is listed.
+    /// Workloads by their broker group. If a workload is defined twice, only the first definition is listed.
     groups: ByNamespace,
     /// The broker groups with many workloads.
     large_groups: LargeGroups,
     /// Services by the rarest label in their selector.
     services: ByNamespace,
-    /// The NodePort and `LoadBalancer` Services, with the same keys.
+    /// The NodePort and `LoadBalancer` Services, by the rarest label in their selector.
     external: ByNamespace,
     service_names: ByNamespace,
     /// Ingresses by their backend Services.
@@ -36,7 +36,7 @@ pub(super) struct Index {
     readers: ByNamespace,
     /// Components by the config files that they mount.
     mounted_by: ByNamespace,
-    /// What the selector of each workload matches.
+    /// For each workload, the workloads and Pods that its `spec.selector` matches.
     counted: Vec<Selection>,
 }
 
@@ -52,13 +52,13 @@ struct Selection {
 pub struct SelectedPods<'a> {
     /// The first matching workload.
     pub first: Option<&'a Workload>,
-    /// The first matching workload that has a different selector of its own.
+    /// The first matching workload whose own `spec.selector` differs from this selector.
     pub other: Option<&'a Workload>,
     /// The number of matching Pods.
     pub pods: u32,
 }
 
-/// The key for selectors without labels. Every workload has it.
+/// The index key for selectors without labels. Every workload is indexed under it, as such selectors can match any.
 const ANY: &str = "";
 
 fn label_key(key: &str, value: &str) -> String {
@@ -149,7 +149,7 @@ impl Index {
         for file in component.files() {
             self.readers.add(None, &file_key(*file), position);
         }
-        // Many components can mount the same files, and only the first is ever looked up.
+        // Many components can mount the same files. Queries need only the first such component.
         let before = position.checked_sub(1).and_then(|before| inventory.parts.get(before));
         let is_same_as_previous = before.is_some_and(|before| before.mounted == component.mounted);
         if !is_same_as_previous {
@@ -178,7 +178,7 @@ impl Index {
         selection
     }
 
-    /// Returns the key for the workloads that a Service may select.
+    /// Returns the index key under which to look up the workloads that a Service may select.
     fn service_key(&self, service: &Service) -> String {
         // The StatefulSet controller adds the Pod name label, so no Pod template has it.
         match service.selector.get(POD_NAME).and_then(|pod| pod.rsplit_once('-')) {
@@ -212,7 +212,7 @@ fn namespace_of(identity: &Identity) -> Option<&str> {
     identity.namespace.as_deref()
 }
 
-/// Finds the item at a position by binary search. The items are in input order.
+/// Finds the item for an object path by binary search. `all` must be in input order.
 fn find_at<'a, T>(all: &'a [T], place: &ObjectPath, place_of: impl Fn(&T) -> &ObjectPath) -> Option<(usize, &'a T)> {
     let position = all.partition_point(|item| place_of(item) < place);
     all.get(position).filter(|item| place_of(item) == place).map(|item| (position, item))
@@ -223,8 +223,8 @@ impl Inventory {
         self.index.get_or_init(|| Index::new(self))
     }
 
-    /// Returns true if a document has a RocketMQ workload, a `ConfigMap` that one uses, or a Service that may select
-    /// one.
+    /// Returns true if a document has a RocketMQ workload, a `ConfigMap` that such a workload uses, or a Service that
+    /// may select such a workload.
     pub fn has_document(&self, document: usize) -> bool {
         fn has<T>(all: &[T], document: usize, place_of: impl Fn(&T) -> &ObjectPath) -> bool {
             let position = all.partition_point(|item| place_of(item).document < document);
@@ -235,7 +235,7 @@ impl Inventory {
             || !self.workloads.is_empty() && has(&self.services, document, |service| &service.place)
     }
 
-    /// Returns the components of the workload at this position.
+    /// Returns the components of the workload at this position in the input.
     pub fn components_at<'a>(&'a self, place: &ObjectPath) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
         let position = find_at(&self.workloads, place, |workload| &workload.place).map(|(position, _)| position);
         let start = self.parts.partition_point(|component| Some(component.workload) < position);
@@ -249,7 +249,7 @@ impl Inventory {
     }
 
     /// Returns the workloads in the namespace of `workload` that a selector matches.
-    /// Of duplicates, the first is returned.
+    /// If a workload is defined twice, only the first definition is returned.
     pub fn workloads_of<'a>(
         &'a self,
         workload: &Workload,
@@ -258,7 +258,7 @@ impl Inventory {
         self.index().selected(self, workload, selector).map(|(_, workload)| workload)
     }
 
-    /// Returns what the `spec.selector` of a workload matches.
+    /// Returns the workloads and Pods that the `spec.selector` of a workload matches.
     pub fn selected_pods(&self, workload: &Workload) -> SelectedPods<'_> {
         let entry = find_at(&self.workloads, &workload.place, |workload| &workload.place);
         let selection = entry.and_then(|(position, _)| self.index().counted.get(position));
@@ -267,7 +267,7 @@ impl Inventory {
         SelectedPods { first: get(first), other: get(other), pods }
     }
 
-    /// Returns the workloads of a broker group in the namespace of `workload`. Of duplicates, the first is returned.
+    /// Returns the distinct workloads of a broker group in the namespace of `workload`.
     pub(super) fn members(&self, workload: &Workload, group: String) -> Vec<&Workload> {
         let members = self.index().groups.get(namespace_of(&workload.identity), [group]);
         members.filter_map(|position| self.workloads.get(position)).collect()
@@ -278,13 +278,13 @@ impl Inventory {
     }
 
     /// Returns the `ConfigMap` of this name in the workload's namespace.
-    /// Of duplicates the last wins, as in the API server.
+    /// If the `ConfigMap` is defined twice, the last definition wins, as in the API server.
     pub fn config_map(&self, workload: &Workload, name: &str) -> Option<&ConfigMap> {
         let maps = self.index().config_maps.get(namespace_of(&workload.identity), [name.to_owned()]);
         self.config_maps.get(maps.greatest()?)
     }
 
-    /// Returns the `ConfigMap` at this position, with its index.
+    /// Returns the `ConfigMap` at this position in the input, with its index in `config_maps`.
     pub fn config_map_at(&self, place: &ObjectPath) -> Option<(usize, &ConfigMap)> {
         find_at(&self.config_maps, place, |map| &map.place)
     }
@@ -302,12 +302,12 @@ impl Inventory {
         self.index().readers.get(None, [file_key(id)]).filter_map(|position| self.parts.get(position))
     }
 
-    /// Returns the first component that mounts a config file for its own role.
+    /// Returns the first component that mounts this config file and has the role that the file is for.
     pub fn first_mounting_component(&self, id: FileId) -> Option<&DiscoveredComponent> {
         self.parts.get(self.index().mounted_by.get(None, [file_key(id)]).next()?)
     }
 
-    /// Returns the Service at this position.
+    /// Returns the Service at this position in the input.
     pub fn service_at(&self, place: &ObjectPath) -> Option<&Service> {
         find_at(&self.services, place, |service| &service.place).map(|(_, service)| service)
     }

@@ -22,11 +22,11 @@ pub struct Selector {
 /// One entry of `matchExpressions`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Expression {
-    /// The label.
+    /// The label key that the expression tests.
     pub key: String,
     /// `In`, `NotIn`, `Exists` or `DoesNotExist`.
     pub operator: String,
-    /// The values.
+    /// The label values for `In` and `NotIn`.
     pub values: Vec<String>,
 }
 
@@ -39,12 +39,12 @@ impl Selector {
         Some(Self { labels: labels(node.get("matchLabels")), expressions })
     }
 
-    /// Returns true if it matches these labels. An empty selector matches everything.
+    /// Returns true if the selector matches these labels. An empty selector matches everything.
     pub fn matches(&self, labels: &Labels) -> bool {
         includes(labels, &self.labels) && self.expressions.iter().all(|expression| expression.matches(labels))
     }
 
-    /// Returns true if it matches everything that the `matchLabels` of `other` match.
+    /// Returns true if this selector matches everything that the `matchLabels` of `other` match.
     pub fn covers(&self, other: &Self) -> bool {
         self.expressions.is_empty() && includes(&other.labels, &self.labels)
     }
@@ -80,7 +80,7 @@ pub(super) fn labels(node: Option<&Node>) -> Labels {
     labels
 }
 
-/// Returns true for an object that `rmq` rendered. It follows its values, even where that looks like a mistake.
+/// Returns true for an object that `rmq` rendered. Its settings come from the user's values, so they are deliberate.
 pub(crate) fn is_rendered(object: &Node) -> bool {
     let labels = object.get("metadata").and_then(|metadata| metadata.get("labels"));
     labels.and_then(|labels| labels.get("app.kubernetes.io/managed-by")?.as_str()) == Some("rmq")

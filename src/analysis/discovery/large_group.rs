@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::labels::{Labels, Selector};
 use super::{Inventory, Workload};
 
-/// Up to this many workloads in a group are compared individually.
+/// The most workloads in a broker group that are compared individually. Larger groups are summarized.
 const MAX_SMALL_GROUP: usize = 20;
 
 /// A summary of a broker group that spans many workloads.
@@ -15,7 +15,7 @@ pub struct LargeGroup {
     pub workloads: usize,
     /// The total number of Pods.
     pub pods: u32,
-    /// A selector that matches exactly these Pods, if there is one.
+    /// A selector that matches exactly the Pods of the group, if there is one.
     pub selector: Option<Selector>,
 }
 
@@ -34,7 +34,7 @@ impl LargeGroups {
         common.retain(|name, value| workload.labels.get(name) == Some(value));
     }
 
-    /// Drops the small groups and finds a selector for each other one.
+    /// Drops the small broker groups, and finds a selector for each remaining group.
     /// `count` counts the workloads that a selector matches.
     pub(super) fn finish(&mut self, count: impl Fn(&Option<String>, &Selector) -> usize) {
         self.0.retain(|_, (large_group, _)| large_group.workloads > MAX_SMALL_GROUP);

@@ -44,7 +44,7 @@ impl Inventory {
 }
 
 impl DiscoveredComponent {
-    /// Returns why [`Inventory::listen_ports`] has no answer for this broker, as a clause.
+    /// Returns the reason why [`Inventory::listen_ports`] returns `None` for this broker.
     pub(crate) fn why_ports_are_unknown(&self) -> Message {
         match &self.config {
             Config::Unknown(why) => msg!("the config file of the broker is not known: {}", why),

@@ -16,7 +16,7 @@ pub(super) struct Live {
 pub(super) struct LivePod {
     pub(super) namespace: Option<String>,
     pub(super) name: String,
-    /// The kind and the name of its controller.
+    /// The kind and name of the Pod's controlling owner.
     pub(super) owner: Option<(String, String)>,
     pub(super) node: Option<String>,
     /// `None` if the Pod has no status.

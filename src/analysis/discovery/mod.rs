@@ -6,8 +6,8 @@
 //! A test checks for every example that discovery recovers the groups, replicas, listeners and addresses of a
 //! `Cluster` from its rendered manifests.
 //!
-//! A [`Finder`] receives documents one at a time and keeps facts, not trees. [`evidence`] defines when a container
-//! counts as a RocketMQ component.
+//! A [`Finder`] receives documents one at a time and keeps the extracted facts, not the parsed YAML. [`evidence`]
+//! defines when a container counts as a RocketMQ component.
 
 pub(crate) mod agent;
 mod autoscaler;
@@ -81,9 +81,9 @@ use crate::yaml::FieldPath;
 /// The position of an object in the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ObjectPath {
-    /// The index of its document, as passed to [`Finder::look`].
+    /// The index of the object's document, as passed to [`Finder::add_document`].
     pub document: usize,
-    /// Its path in the document: the root, or an item of a `List`.
+    /// The object's path in the document: the root, or an item of a `List`.
     pub path: FieldPath,
 }
 
@@ -100,7 +100,7 @@ pub struct Inventory {
     pub services: Vec<Service>,
     /// All Ingresses and similar routes in the input.
     pub ingresses: Vec<Ingress>,
-    /// The objects with a beta `apiVersion`, each with that field.
+    /// The objects with a beta `apiVersion`, as pairs of the `apiVersion` value and the object's identity.
     pub betas: Vec<(Fact<String>, Identity)>,
     /// The names of the storage classes that provision block volumes. A new block volume is owned by root.
     pub disks: BTreeSet<String>,
@@ -113,7 +113,7 @@ pub struct Inventory {
     /// The node ports in the input, each with the first Service that uses it.
     pub node_ports: BTreeMap<u16, Identity>,
     node_volumes: pinned::NodeVolumes,
-    /// Keyed by the position of each workload.
+    /// Scheduling constraints and live status of each workload, keyed by its position in the input.
     workload_facts: BTreeMap<ObjectPath, workload_facts::WorkloadFacts>,
     live: live::Live,
     index: OnceCell<index::Index>,
@@ -122,34 +122,34 @@ pub struct Inventory {
 /// A RocketMQ component: one program in one container.
 #[derive(Clone, Debug)]
 pub struct DiscoveredComponent {
-    /// Its role, such as broker or name server.
+    /// The component's role, such as broker or name server.
     pub role: Role,
-    /// The index of its workload in [`Inventory::workloads`].
+    /// The index of the component's workload in [`Inventory::workloads`].
     pub workload: usize,
     /// The container; `None` for a custom resource of the RocketMQ operator, which generates the Pods.
     pub container: Option<Container>,
-    /// The evidence for its role.
+    /// The evidence for the component's role.
     pub evidence: Vec<Evidence>,
-    /// The config file that it reads.
+    /// The config file that the component reads.
     pub config: Config,
-    /// The mounted files whose keys mark them as config files for this role, whether or not it reads them.
+    /// The mounted files whose keys mark them as config files for this role, whether or not the component reads them.
     pub mounted: Vec<FileId>,
-    /// True if the file that it reads is unknown, but may be generated from one of `mounted`.
+    /// True if the component's config file is unknown, but may be generated from a file in `mounted`.
     pub can_read_mounted: bool,
-    /// The index of its program in [`StartCommand::programs`], if the command names the program.
+    /// The index of the component's program in [`StartCommand::programs`], if the command names the program.
     pub program: Option<usize>,
 }
 
 /// A RocketMQ container whose role could not be determined.
 #[derive(Clone, Debug)]
 pub struct Unclassified {
-    /// Its workload.
+    /// The kind, namespace and name of the container's workload.
     pub identity: Identity,
     /// The Helm template that the workload came from, if known.
     pub template: Option<String>,
     /// The name of the container.
     pub container: String,
-    /// The evidence that it belongs to RocketMQ.
+    /// The evidence that the container belongs to RocketMQ.
     pub evidence: Vec<Evidence>,
 }
 
@@ -206,12 +206,12 @@ impl Inventory {
 }
 
 impl DiscoveredComponent {
-    /// Returns the program that its command starts.
+    /// Returns the RocketMQ program that the component's command starts.
     pub fn program(&self) -> Option<&Program> {
         self.container.as_ref()?.start.programs.get(self.program?)
     }
 
-    /// Returns the config files that it is known to read: one for all Pods, or one for each Pod.
+    /// Returns the config files that the component is known to read: one for all Pods, or one for each Pod.
     pub fn files(&self) -> &[FileId] {
         if let Config::Files(files) = &self.config { files } else { &[] }
     }
@@ -231,12 +231,12 @@ impl DiscoveredComponent {
         if is_unknown && self.can_read_mounted { &self.mounted } else { &[] }
     }
 
-    /// Returns the config files that it reads, or else its [`templates`](Self::templates).
+    /// Returns the config files that the component reads or, if they are unknown, its [`templates`](Self::templates).
     pub(crate) fn likely_files(&self) -> &[FileId] {
         if let Config::Files(files) = &self.config { files } else { self.templates() }
     }
 
-    /// Returns the image.
+    /// Returns the component's container image.
     pub fn image(&self) -> Option<&Image> {
         self.container.as_ref()?.image.as_deref()
     }

@@ -11,11 +11,11 @@ use crate::yaml::{FieldPath, Mapping, Node, Value};
 /// A Service.
 #[derive(Clone, Debug)]
 pub struct Service {
-    /// Its position in the input.
+    /// The Service's position in the input.
     pub place: ObjectPath,
-    /// Its namespace and name.
+    /// The Service's namespace and name.
     pub identity: Identity,
-    /// Its `spec.selector`. If empty, the Service selects no Pods.
+    /// The Service's `spec.selector`. If empty, the Service selects no Pods.
     pub selector: Labels,
     /// The location of the selector.
     pub selector_at: Option<Location>,
@@ -23,26 +23,26 @@ pub struct Service {
     pub kind: Fact<String>,
     /// The first of its `externalIPs`.
     pub external: Option<Fact<String>>,
-    /// True if `clusterIP` is `None`, so that its name resolves to Pod IPs.
+    /// True if `clusterIP` is `None`, so the Service name resolves to Pod IPs.
     pub is_headless: bool,
     /// True if `publishNotReadyAddresses` is set.
     pub publishes_unready: bool,
-    /// Its ports.
+    /// The Service's ports.
     pub ports: Vec<ServicePort>,
 }
 
 /// A port of a Service.
 #[derive(Clone, Debug)]
 pub struct ServicePort {
-    /// Its index in `spec.ports`.
+    /// The index of the port in `spec.ports`.
     pub index: usize,
-    /// Its name.
+    /// The port's name.
     pub name: Option<String>,
-    /// Its number inside the Kubernetes cluster.
+    /// The port number that the Service exposes inside the Kubernetes cluster.
     pub port: u16,
-    /// Its `targetPort`.
+    /// The port's `targetPort`.
     pub target: TargetPort,
-    /// Its `nodePort`, if specified.
+    /// The port's `nodePort`, if specified.
     pub node_port: Option<Fact<u16>>,
 }
 
@@ -58,20 +58,20 @@ pub enum TargetPort {
 /// An Ingress, or a similar resource that routes external traffic to Services.
 #[derive(Clone, Debug)]
 pub struct Ingress {
-    /// Its position in the input.
+    /// The route's position in the input.
     pub place: ObjectPath,
-    /// Its kind, namespace and name.
+    /// The route's kind, namespace and name.
     pub identity: Identity,
-    /// The names of its backend Services. Empty if it requires authentication.
+    /// The names of the backend Services. Empty if the route requires authentication.
     pub services: Vec<Fact<String>>,
 }
 
 /// A PodDisruptionBudget.
 #[derive(Clone, Debug)]
 pub struct DisruptionBudget {
-    /// Its namespace and name.
+    /// The PodDisruptionBudget's namespace and name.
     pub identity: Identity,
-    /// Its selector. Without one it selects no Pods.
+    /// The `spec.selector`. A PodDisruptionBudget without a selector selects no Pods.
     pub selector: Option<Selector>,
 }
 
@@ -105,12 +105,12 @@ impl Service {
         matches!(self.kind.as_str(), "NodePort" | "LoadBalancer")
     }
 
-    /// Returns the field that exposes it to external clients: its type, or an external IP.
+    /// Returns the field that exposes the Service to external clients: its type, or an external IP.
     pub fn external_exposure(&self) -> Option<&Fact<String>> {
         if self.is_external() { Some(&self.kind) } else { self.external.as_ref() }
     }
 
-    /// Returns true if it selects Pods of the workload.
+    /// Returns true if the Service selects Pods of the workload.
     pub fn selects(&self, workload: &Workload) -> bool {
         let has = |(key, value): (&String, &String)| match key.as_str() {
             POD_NAME => workload.ordinal(value).is_some(),
@@ -120,7 +120,7 @@ impl Service {
         is_same_namespace && !self.selector.is_empty() && self.selector.iter().all(has)
     }
 
-    /// Returns the Pod ordinal, if it selects a single Pod by name.
+    /// Returns the Pod ordinal, if the Service selects a single Pod by name.
     pub fn ordinal(&self, workload: &Workload) -> Option<u32> {
         workload.ordinal(self.selector.get(POD_NAME)?)
     }
@@ -132,8 +132,8 @@ impl Ingress {
     pub(super) const KINDS: [&str; 7] =
         ["Ingress", "HTTPRoute", "GRPCRoute", "IngressRoute", "Route", "HTTPProxy", "VirtualService"];
 
-    /// A route that requires authentication does not count as exposing its Services. Each kind configures that in other
-    /// fields, so it is detected by keywords such as `auth`.
+    /// Reads a route. A route that requires authentication does not count as exposing its Services. Each kind of route
+    /// configures authentication in different fields, so keywords such as `auth` are used to detect it.
     pub(super) fn new(place: ObjectPath, identity: Identity, node: &Node) -> Self {
         let annotations = FieldPath::from(["metadata", "annotations"]);
         let entries = node.at(&annotations).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
@@ -157,7 +157,7 @@ fn mentions_auth(text: &str) -> bool {
         && !text.contains("auth-tls-verify-client off")
 }
 
-/// Collects the backend Services below a node. Each kind uses different field names for them.
+/// Collects the backend Services below a YAML node of a route. Each kind of route names these fields differently.
 fn collect_backends(node: &Node, path: &FieldPath, services: &mut Vec<Fact<String>>, has_auth: &mut bool) {
     const BACKENDS: [&str; 8] =
         ["service", "services", "backendRefs", "to", "alternateBackends", "destination", "backend", "defaultBackend"];
@@ -213,7 +213,7 @@ impl DisruptionBudget {
         }
     }
 
-    /// Returns true if it selects Pods of the workload.
+    /// Returns true if the PodDisruptionBudget selects Pods of the workload.
     pub fn selects(&self, workload: &Workload) -> bool {
         let is_same_namespace = super::is_same_namespace(&self.identity, &workload.identity);
         is_same_namespace && self.selector.as_ref().is_some_and(|selector| selector.matches(&workload.labels))

@@ -21,10 +21,10 @@ const KINDS: [(&str, Role, &str); 4] = [
     ("Console", Role::Console, ""),
 ];
 
-/// The Pods of a resource of the operator.
+/// The Pods that the RocketMQ operator generates from one custom resource.
 #[derive(Clone, Debug)]
 pub struct OperatorManaged {
-    /// Their role.
+    /// The Pods' role.
     pub role: Role,
     /// The number of broker groups.
     pub groups: u32,
@@ -32,13 +32,13 @@ pub struct OperatorManaged {
     pub replicas: u32,
     /// True for synchronous replication.
     pub is_synchronous: bool,
-    /// Their storage type.
+    /// The Pods' storage type.
     pub store: Fact<PersistenceType>,
-    /// Their image.
+    /// The Pods' image.
     pub image: Option<Fact<Image>>,
-    /// Their environment variables.
+    /// The Pods' environment variables.
     pub environment: Environment,
-    /// Their resource requests and limits, and their JVM heap.
+    /// The Pods' resource requests and limits, and their JVM heap.
     pub memory: Memory,
 }
 
@@ -75,7 +75,7 @@ impl OperatorManaged {
     }
 }
 
-/// Parses a replica count. The API server rejects a quoted number, but its meaning is clear.
+/// Parses a replica count. A quoted number is accepted too, although the API server rejects it.
 pub(super) fn count(node: &Node) -> Option<u32> {
     match &node.value {
         Value::Int(number) => u32::try_from(*number).ok(),

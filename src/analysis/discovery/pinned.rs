@@ -15,7 +15,7 @@ pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
 pub(super) struct NodeVolumes(BTreeMap<String, String>);
 
 impl NodeVolumes {
-    /// Adds a `PersistentVolume`; `None` if it is not reserved, or not on one node.
+    /// Records the node of a `PersistentVolume`. Returns `None` if it has no `claimRef` or is not tied to one node.
     pub(super) fn add(&mut self, object: &Node) -> Option<()> {
         let spec = object.get("spec")?;
         let claim = |field| spec.get("claimRef")?.get(field)?.as_str();
@@ -69,7 +69,7 @@ fn listed_nodes(selector: &Node) -> Option<Vec<String>> {
 }
 
 impl Inventory {
-    /// Returns the node on which a Pod of a workload runs, where there is only one for it.
+    /// Returns the node that a Pod is pinned to, by its spec or by a local `PersistentVolume`.
     pub fn node_of<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a str> {
         if workload.node.is_some() {
             return workload.node.as_deref();

@@ -10,10 +10,10 @@ use crate::yaml::Node;
 /// The shell code in the Pod of a component that is visible in the manifests.
 #[derive(Clone, Debug, Default)]
 pub struct Scripts {
-    /// The arguments of its init containers, `postStart` hooks and own container, and the scripts in the Pod's
-    /// `ConfigMaps`.
+    /// The arguments of init containers, `postStart` hooks and the component's container, and the scripts in the
+    /// Pod's `ConfigMaps`.
     texts: Vec<Fact<String>>,
-    /// The script from a `ConfigMap` that its command runs.
+    /// The script from a `ConfigMap` that the container's command runs.
     pub started: Option<Fact<String>>,
 }
 

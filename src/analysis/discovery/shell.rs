@@ -5,22 +5,22 @@ use std::ops::Range;
 /// A parsed shell script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script {
-    /// Its commands, in order.
+    /// The script's commands, in order.
     pub commands: Vec<Command>,
-    /// False if it has more than simple commands: a condition, a loop, a function, a subshell or a here-document.
+    /// False if the script has a condition, a loop, a function, a subshell or a here-document.
     pub is_plain: bool,
 }
 
 /// One simple command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Command {
-    /// Its words, without quotes.
+    /// The command's words, without quotes.
     pub words: Vec<String>,
     /// The byte range of each word in the script.
     pub places: Vec<Range<usize>>,
-    /// Its byte range in the script.
+    /// The command's byte range in the script.
     pub range: Range<usize>,
-    /// The operator that ends it.
+    /// The shell operator that ends the command.
     pub end: Terminator,
 }
 
@@ -208,7 +208,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Inside double quotes, a backslash escapes only these characters.
+    /// Returns true if the current backslash is an escape. Inside double quotes, it escapes only a few characters.
     fn is_escape(&self) -> bool {
         self.rest().chars().nth(1).is_some_and(|next| matches!(next, '"' | '\\' | '$' | '`' | '\n'))
     }

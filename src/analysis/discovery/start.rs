@@ -18,45 +18,45 @@ pub struct StartCommand {
     pub has_command: bool,
     /// The `args` of a container without a `command`, which are passed to the image's entrypoint.
     pub entrypoint_words: Vec<String>,
-    /// True if it only runs `sleep` or `tail`, as a Pod for `kubectl exec` does.
+    /// True if the container only runs `sleep` or `tail`, like a Pod that exists for `kubectl exec`.
     pub is_idle: bool,
 }
 
 /// The script argument of `sh -c`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ShellLine {
-    /// Its path in the container, such as `command[2]`.
+    /// The field path of the script in the container, such as `command[2]`.
     pub field: FieldPath,
-    /// The text.
+    /// The text of the script.
     pub text: String,
-    /// True if it consists of simple commands only. See [`shell::Script::is_plain`].
+    /// True if the script consists of simple commands only. See [`shell::Script::is_plain`].
     pub is_plain: bool,
-    /// True if it runs a command in the background.
+    /// True if the script runs a command in the background.
     pub has_background: bool,
 }
 
-/// A RocketMQ program that is started.
+/// A RocketMQ program that a container's command starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Program {
-    /// Its role.
+    /// The program's role.
     pub role: Role,
-    /// The argument that identifies it: a script such as `mqbroker`, a main class or a jar.
+    /// The argument that identifies the program: a script such as `mqbroker`, a main class or a jar.
     pub word: String,
     /// The arguments before `word`: `java` and its options. Empty for a script such as `mqbroker`.
     pub before: Vec<String>,
     /// The arguments after `word`.
     pub arguments: Vec<String>,
-    /// How it is started.
+    /// How the program is launched.
     pub call: LaunchMethod,
-    /// True if it replaces its shell with `exec`.
+    /// True if the program replaces its shell with `exec`.
     pub is_exec: bool,
-    /// True if it is the last command and runs in the foreground.
+    /// True if the program is the last command and runs in the foreground.
     pub is_last: bool,
-    /// The byte range of its command in the shell script.
+    /// The byte range of the program's command in the shell script.
     pub range: Range<usize>,
-    /// The byte offset in the shell script at which its arguments begin.
+    /// The byte offset in the shell script at which the program's arguments begin.
     pub behind: usize,
-    /// True if variable assignments precede it.
+    /// True if variable assignments precede the program in its command.
     pub has_assignments: bool,
 }
 
@@ -115,7 +115,7 @@ impl StartCommand {
         let program = |(index, command): (usize, &Command)| {
             let program = parse_program(&command.words)?;
             let is_last = index == last && command.end == Terminator::Line;
-            // The last words are the arguments.
+            // The arguments are the last words of the command, so the word before them names the program.
             let word = command.words.len().checked_sub(program.arguments.len() + 1)?;
             let behind = command.places.get(word)?.end;
             Some(Program { is_last, range: command.range.clone(), behind, ..program.split_arguments() })
@@ -154,7 +154,7 @@ impl StartCommand {
 }
 
 impl Program {
-    /// Splits its arguments at whitespace, as RocketMQ's start scripts do.
+    /// Splits the program's arguments at whitespace, as RocketMQ's start scripts do.
     fn split_arguments(self) -> Self {
         if self.call != LaunchMethod::Script {
             return self;
@@ -177,7 +177,7 @@ impl Program {
         None
     }
 
-    /// Returns the config file path from its arguments.
+    /// Returns the config file path from the program's arguments.
     pub fn config_path(&self) -> Option<&str> {
         match self.role {
             Role::Proxy => self.option(&["-pc", "--proxyConfigPath"]),
@@ -185,7 +185,7 @@ impl Program {
         }
     }
 
-    /// Returns true when a broker and a proxy share its process.
+    /// Returns true if the program runs a broker and a proxy in one process.
     pub fn is_broker_with_proxy(&self) -> bool {
         let mode = self.option(&["-pm", "--proxyMode"]);
         let is_local = mode.is_some_and(|mode| mode.eq_ignore_ascii_case("local"));

@@ -33,12 +33,12 @@ struct Store<'a> {
     container: &'a Container,
     workload: &'a Workload,
     is_controller: bool,
-    /// The home directory of its user, if known.
+    /// The home directory of the container's user, if known.
     home: Option<&'a str>,
 }
 
 impl Inventory {
-    /// Returns why a restart loses a broker's messages or a controller's metadata, as a clause that includes the fix.
+    /// Returns a message that says why a restart loses a broker's messages or a controller's metadata, and the fix.
     ///
     /// Returns `None` if the store is persistent, and for other roles.
     pub(super) fn loss(&self, component: &DiscoveredComponent, workload: &Workload) -> Option<Message> {
@@ -71,12 +71,12 @@ impl Inventory {
     ///
     /// # Errors
     ///
-    /// Why the manifests do not determine it, as a clause.
+    /// Returns the reason why the manifests do not determine the storage type.
     pub fn store(&self, component: &DiscoveredComponent) -> Result<(PersistenceType, Option<&Volume>), String> {
         self.store_of(component).map_err(String::from)
     }
 
-    /// As [`Self::store`], with a translatable error.
+    /// Returns the same storage as [`Self::store`], but with a translatable error message.
     pub(crate) fn store_of(
         &self,
         component: &DiscoveredComponent,
@@ -102,7 +102,7 @@ impl Inventory {
             |storage: &Result<(PersistenceType, _), _>| storage.as_ref().is_ok_and(|(kind, _)| !is_ephemeral(*kind));
         match (storage, unknown) {
             (Some(storage), _) if has_config || is_persistent(&storage) => storage,
-            // Without a config file the store is in the home directory. Neither possible home has a volume.
+            // With no config file the store is under `/home/rocketmq` or `/root`, and no volume is mounted at it.
             (None, None) if directory.is_some() || container.has_standard_home() => {
                 Ok((PersistenceType::EmptyDir, None))
             }
@@ -116,7 +116,7 @@ impl Inventory {
 
     /// Returns the persistent directories with a Pod's messages and consumer offsets.
     ///
-    /// Each is identified by its backing storage and its path there, regardless of volume name and mount path.
+    /// Each directory is identified by its backing storage and its path there, not by volume name or mount path.
     pub(crate) fn persistent_directories(&self, component: &DiscoveredComponent, ordinal: u32) -> Vec<String> {
         let (Some(container), Some(workload)) = (&component.container, self.workload(component)) else {
             return Vec::new();
@@ -142,7 +142,7 @@ impl Inventory {
         let is_known = !matches!(component.config, Config::Unknown(_)) && container.has_standard_home();
         let directory = directory.or_else(|| store.default_directories().into_iter().next().filter(|_| is_known))?;
         let root = directory.rsplit_once('/').map_or(directory.as_str(), |(root, _)| root).to_owned();
-        // A volume there would hide the RocketMQ installation.
+        // A volume mounted at `root` would hide the RocketMQ installation, so it cannot be suggested.
         if root.contains('$') || "/home/rocketmq/rocketmq".starts_with(&format!("{root}/")) {
             return None;
         }
@@ -209,8 +209,8 @@ impl<'a> Store<'a> {
         Self { container, workload, is_controller, home: container.home.as_deref() }
     }
 
-    /// Translates a container directory to its backing storage and the path there; `None` if it is deleted with the
-    /// Pod.
+    /// Translates a container directory to its backing storage and the path in that storage. Returns `None` if the
+    /// directory is deleted with the Pod.
     fn backing_path(&self, directory: &str, ordinal: u32) -> Option<String> {
         let mount = volume::mount_of(&self.container.mounts, directory)?;
         let volume = self.workload.volume(mount)?;
@@ -225,7 +225,7 @@ impl<'a> Store<'a> {
         volume::absolute(&format!("/{disk}/{sub_path}/{rest}"), None)
     }
 
-    /// Returns the default store directories, under the home of the official image's user and under that of root.
+    /// Returns the default store directories under `/home/rocketmq` and under `/root`.
     fn default_directories(&self) -> Vec<String> {
         let names: &[&str] = if self.is_controller { &CONTROLLER_STORES } else { &["store"] };
         let below = |home| names.iter().map(move |name| format!("{home}/{name}"));
@@ -306,7 +306,7 @@ impl<'a> Store<'a> {
         (is_ephemeral(first.0) && kinds.all(|(kind, _)| kind == first.0)).then_some(first)
     }
 
-    /// Returns why the files of a mount do not survive a restart. `directory` is the store directory to name.
+    /// Returns why the files of a mount do not survive a restart. The message names `directory` as the store directory.
     fn mount_loss_reason(&self, mount: &Mount, directory: &str) -> Option<Message> {
         let name = &mount.volume;
         let changes_with_pod = mount.sub_path.as_ref().is_some_and(|path| path.contains(POD_NAME_PLACEHOLDER))

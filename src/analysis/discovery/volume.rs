@@ -12,26 +12,26 @@ pub const POD_NAME_PLACEHOLDER: char = '\u{e000}';
 /// A volume of a Pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Volume {
-    /// Its name in the Pod.
+    /// The name of the volume in the Pod spec.
     pub name: String,
-    /// Where its files come from.
+    /// Where the volume's files come from.
     pub source: VolumeSource,
     /// The limit of an `emptyDir`, in bytes.
     pub size_limit: Option<Fact<u64>>,
-    /// The storage request of its PVC, in bytes.
+    /// The storage request of the volume's PVC, in bytes.
     pub claim_size: Option<Fact<u64>>,
     /// The identity of external storage: its server and path, or its volume ID.
     pub address: String,
-    /// The location of its definition.
+    /// The location of the volume's definition.
     pub location: Option<Location>,
 }
 
 /// Where the files of a volume come from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VolumeSource {
-    /// `ConfigMaps`: several in a projected volume.
+    /// One `ConfigMap`, or several in a projected volume.
     ConfigMaps(Vec<ConfigMapSource>),
-    /// A PVC, by name; `None` for a `volumeClaimTemplates` entry, which gives each Pod its own.
+    /// A PVC, by name; `None` for a `volumeClaimTemplates` entry, which gives each Pod its own PVC.
     Claim(Option<String>),
     /// Storage that is deleted with the Pod: an `emptyDir`, a generic ephemeral volume or an inline CSI volume.
     EmptyDir,
@@ -46,7 +46,7 @@ pub enum VolumeSource {
 /// A volume's reference to a `ConfigMap`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConfigMapSource {
-    /// Its name.
+    /// The name of the `ConfigMap`.
     pub name: String,
     /// Pairs of key and file path. If empty, every key becomes a file of the same name.
     pub items: Vec<(String, String)>,
@@ -63,7 +63,7 @@ pub struct Mount {
     pub sub_path: Option<String>,
     /// True for a `readOnly` mount.
     pub is_read_only: bool,
-    /// The location of its definition.
+    /// The location of the `volumeMounts` entry.
     pub location: Option<Location>,
 }
 
@@ -72,7 +72,7 @@ pub struct Mount {
 pub enum FileSource<'a> {
     /// A file of one of these `ConfigMaps`, by its path in the volume.
     ConfigMaps(&'a [ConfigMapSource], String),
-    /// A file of a volume with other contents.
+    /// A file in a volume that is not backed by `ConfigMaps`.
     Volume(&'a Volume),
     /// A file of the image.
     Image,
@@ -86,7 +86,7 @@ impl VolumeSource {
 }
 
 impl Volume {
-    /// Returns the `ConfigMaps` that it holds.
+    /// Returns the `ConfigMaps` that the volume holds.
     pub fn config_maps(&self) -> &[ConfigMapSource] {
         match &self.source {
             VolumeSource::ConfigMaps(sources) => sources,
@@ -243,7 +243,7 @@ pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> FileS
     }
 }
 
-/// Returns a normalized absolute path. A relative path is resolved against `directory`, and needs it.
+/// Returns a normalized absolute path. A relative path is resolved against `directory`; without one, returns `None`.
 pub fn absolute(path: &str, directory: Option<&str>) -> Option<String> {
     let joined = if path.starts_with('/') { path.to_owned() } else { format!("{}/{path}", directory?) };
     let mut segments: Vec<&str> = Vec::new();

@@ -15,49 +15,49 @@ use crate::yaml::{FieldPath, Mapping, Node, Value};
 /// A workload or a bare Pod, as its manifest describes it.
 #[derive(Clone, Debug)]
 pub struct Workload {
-    /// Its position in the input.
+    /// The workload's position in the input.
     pub place: ObjectPath,
-    /// Its kind, namespace and name.
+    /// The workload's kind, namespace and name.
     pub identity: Identity,
-    /// The location of its name.
+    /// The location of the workload's `metadata.name`.
     pub location: Option<Location>,
-    /// The kind and name of its controlling owner, for a live object.
+    /// The kind and name of the workload's controlling owner, for a live object.
     pub owner: Option<(String, String)>,
-    /// The Helm template that it came from, if known.
+    /// The Helm template that rendered the workload, if known.
     pub template: Option<String>,
     /// The number of Pods; `None` if the manifest does not specify it.
     pub replicas: Option<Fact<u32>>,
-    /// The labels of its Pods.
+    /// The labels of the workload's Pods.
     pub labels: Labels,
-    /// Its `spec.selector`.
+    /// The workload's `spec.selector`.
     pub selector: Option<Selector>,
     /// The `serviceName` of a StatefulSet, which gives its Pods their DNS names.
     pub service_name: Option<Fact<String>>,
-    /// True if its Pods use the host network.
+    /// True if the workload's Pods use the host network.
     pub is_on_host_network: bool,
-    /// True if its Pods use the cluster DNS with the default `dnsPolicy` and no `dnsConfig`.
+    /// True if the workload's Pods use the cluster DNS with the default `dnsPolicy` and no `dnsConfig`.
     pub has_cluster_dns: bool,
-    /// The volumes of its Pods.
+    /// The volumes of the workload's Pods.
     pub volumes: Vec<Volume>,
-    /// The `ConfigMaps` that its containers read environment variables from.
+    /// The `ConfigMaps` that the workload's containers read environment variables from.
     pub variables: Vec<String>,
-    /// Whether its Pods are restricted to certain nodes.
+    /// Whether the workload's Pods are restricted to certain nodes.
     pub nodes: NodeConstraint,
-    /// The node that all its Pods are pinned to, if any.
+    /// The node that all Pods of the workload are pinned to, if any.
     pub node: Option<String>,
-    /// The selectors of its required Pod anti-affinity.
+    /// The selectors of the required Pod anti-affinity terms.
     pub apart: Vec<Selector>,
-    /// The selectors of its preferred Pod anti-affinity.
+    /// The selectors of the preferred Pod anti-affinity terms.
     pub avoided: Vec<Selector>,
-    /// The location of its `affinity`, if it has one.
+    /// The location of the Pod spec's `affinity`, if it has one.
     pub affinity: Option<Location>,
-    /// True if Stakater Reloader restarts its Pods when a `ConfigMap` changes.
+    /// True if Stakater Reloader restarts the workload's Pods when a `ConfigMap` changes.
     pub is_reloaded: bool,
-    /// The location of the `HorizontalPodAutoscaler` that targets it, if any.
+    /// The location of the `HorizontalPodAutoscaler` that targets the workload, if any.
     pub scaler: Option<Location>,
-    /// Set if it is a custom resource of the RocketMQ operator.
+    /// Set if the workload is a custom resource of the RocketMQ operator.
     pub operated: Option<OperatorManaged>,
-    /// Why a restart can lose its stored data, as a clause that includes the fix; `None` if a restart is safe.
+    /// A message that says why a restart can lose stored data, and the fix; `None` if a restart is safe.
     pub loss: Option<Message>,
 }
 
@@ -120,7 +120,7 @@ impl Workload {
     ) -> Self {
         let (kind, spec) = (WorkloadKind::from_name(&object.identity.kind), object.node.get("spec"));
         let field = |key: &str| spec.and_then(|spec| spec.get(key));
-        // The `size` of a `Broker` counts groups.
+        // The operator's `Broker` resource uses `size` for the number of broker groups, not of Pods.
         let has_size = operated.as_ref().is_some_and(|operated| operated.role != Role::Broker);
         let count = if has_size { "size" } else { "replicas" };
         let replicas =
@@ -162,7 +162,7 @@ impl Workload {
         }
     }
 
-    /// Returns its kind; `None` for a kind that is not built in.
+    /// Returns the workload's kind; `None` for a kind that is not built into Kubernetes.
     pub(crate) fn kind(&self) -> Option<WorkloadKind> {
         WorkloadKind::from_name(&self.identity.kind)
     }
@@ -173,7 +173,7 @@ impl Workload {
         namespace.as_ref().map_or_else(|| name.clone(), |namespace| format!("{namespace}/{name}"))
     }
 
-    /// Returns the volume that a container of its Pods mounts.
+    /// Returns the volume that a volume mount refers to.
     pub(crate) fn volume(&self, mount: &Mount) -> Option<&Volume> {
         self.volumes.iter().find(|volume| volume.name == mount.volume)
     }
@@ -183,14 +183,14 @@ impl Workload {
         self.kind() == Some(WorkloadKind::StatefulSet)
     }
 
-    /// Returns true if its Pods never share a node with those of `other`: by required anti-affinity, or as a
-    /// `DaemonSet`.
+    /// Returns true if this workload's Pods never share a node with the Pods of `other`, because of required
+    /// anti-affinity or because this workload is a `DaemonSet`.
     pub fn has_anti_affinity(&self, other: &Self) -> bool {
         self.kind() == Some(WorkloadKind::DaemonSet)
             || self.apart.iter().any(|selector| selector.matches(&other.labels))
     }
 
-    /// As [`Self::has_anti_affinity`], but preferred anti-affinity counts too.
+    /// Like [`Self::has_anti_affinity`], but also returns true for preferred anti-affinity.
     pub fn has_any_anti_affinity(&self, other: &Self) -> bool {
         self.has_anti_affinity(other) || self.avoided.iter().any(|selector| selector.matches(&other.labels))
     }

@@ -8,14 +8,14 @@ use crate::yaml::{FieldPath, Node};
 
 #[derive(Clone, Debug)]
 pub(super) struct WorkloadFacts {
-    /// The nodes to which node affinity restricts its Pods by name.
+    /// The nodes to which node affinity restricts the workload's Pods by name.
     allowed_nodes: Option<Vec<String>>,
-    /// The selectors of its required Pod affinity by hostname.
+    /// The selectors of the required Pod affinity terms whose topology key is the hostname.
     neighbours: Vec<Selector>,
     has_coordinator: bool,
-    /// The RocketMQ version of the values from which `rmq` rendered it.
+    /// The RocketMQ version in the workload's version label, if `rmq` rendered the workload.
     rendered_version: Option<Version>,
-    /// The number of ready Pods, if it has a live status.
+    /// The number of ready Pods, if the workload has a live status.
     ready: Option<u32>,
 }
 
@@ -35,17 +35,18 @@ impl WorkloadFacts {
     }
 }
 
-/// The second argument of the coordinator lists the features that are switched off.
+/// Returns true for `rmq`'s coordinator sidecar with all features on. Its second argument lists the disabled features.
 fn is_coordinator(container: Container<'_>) -> bool {
     let words = container.command_line().filter_map(Node::as_str);
     match agent::arguments(words.clone()) {
         Some(arguments) => arguments.take(2).eq(["watch", ""]),
-        // The form of earlier releases.
+        // Earlier `rmq` releases ran the coordinator from this script.
         None => words.eq(["bash", "/etc/rocketmq/coordinator.sh", "watch", ""]),
     }
 }
 
-/// The API server omits `readyReplicas` when it is 0. Generators write a `status` too, but no `observedGeneration`.
+/// Returns the ready Pod count of a live workload. The API server omits `readyReplicas` when it is 0. Manifest
+/// generators write a `status` too, but without `observedGeneration`.
 fn ready_replicas(status: &Node) -> Option<u32> {
     let number = |field| status.get(field)?.scalar_to_string()?.parse::<u32>().ok();
     let is_observed = number("observedGeneration").is_some_and(|generation| generation > 0);
@@ -55,7 +56,7 @@ fn ready_replicas(status: &Node) -> Option<u32> {
 }
 
 impl Inventory {
-    /// Returns the nodes to which node affinity restricts the Pods by name; none if it does not.
+    /// Returns the nodes to which node affinity restricts the Pods by name; empty if there is no such restriction.
     pub(crate) fn allowed_nodes(&self, workload: &Workload) -> &[String] {
         self.workload_facts
             .get(&workload.place)
@@ -70,7 +71,7 @@ impl Inventory {
         neighbours.any(|selector| selector.matches(&workload.labels))
     }
 
-    /// Returns true when its Pods run the coordinator of `rmq` with all its features.
+    /// Returns true if the workload's Pods run `rmq`'s coordinator sidecar with all features enabled.
     pub(crate) fn has_coordinator(&self, workload: &Workload) -> bool {
         self.workload_facts.get(&workload.place).is_some_and(|workload_facts| workload_facts.has_coordinator)
     }

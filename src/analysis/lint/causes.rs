@@ -33,7 +33,7 @@ pub(crate) fn is_about_address(finding: &Diagnostic) -> bool {
         || (finding.code == config_line::CODE && subject(finding) == Some("brokerIP1"))
 }
 
-/// Returns a filter like that of [`root_causes`], with one finding for each code and location. Call it for each, in order.
+/// Returns a filter like [`root_causes`] that keeps one finding per code and location. Pass it the findings in order.
 pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl FnMut(Code, Option<Location>) -> bool + use<I> {

@@ -12,7 +12,7 @@ use crate::k8s::documents::{Identity, Object, is_unrelated, may_contain_config_f
 use crate::rocketmq::Version;
 use crate::yaml::{Mapping, Node};
 
-/// Checks compare the servers of one role in a namespace pairwise, up to this many. More are not a single cluster.
+/// The most servers of one role in a namespace that checks compare pairwise. More are assumed to be several clusters.
 const MAX_PEERS: usize = 64;
 
 /// A map key that is qualified by an optional namespace.
@@ -32,7 +32,7 @@ pub(super) struct LintContext<'a> {
     by_service: BTreeMap<&'a ObjectPath, (&'a Service, Vec<usize>)>,
     by_role: BTreeMap<Role, Vec<usize>>,
     by_namespace: BTreeMap<Namespaced<'a, Role>, Vec<usize>>,
-    /// Each object has two keys: with its namespace, and with `None`.
+    /// Each Service and StatefulSet is indexed twice: under its namespace, and under `None`.
     services: BTreeMap<Namespaced<'a, &'a str>, &'a Service>,
     stateful_sets: BTreeMap<Namespaced<'a, &'a str>, &'a Workload>,
 }
@@ -167,7 +167,7 @@ impl<'a> LintContext<'a> {
         find_by_name(&self.services, namespace, name, |service| &service.identity)
     }
 
-    /// Like [`Self::service`], for a StatefulSet.
+    /// Finds a StatefulSet by namespace and name, with the same rules as [`Self::service`].
     pub(super) fn stateful_set(&self, namespace: Option<&str>, name: &str) -> Option<&'a Workload> {
         find_by_name(&self.stateful_sets, namespace, name, |workload| &workload.identity)
     }

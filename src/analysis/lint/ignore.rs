@@ -68,7 +68,7 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<Ignore<'_>> {
         return all;
     }
     let documents: Vec<Span> = documents::split(file, text).iter().flatten().map(Document::span).collect();
-    // Backwards, so that a comment knows the next line that is not a comment.
+    // Iterate backwards, so that the next non-comment line is known when an ignore comment is reached.
     let (mut start, mut next) = (text.len(), None);
     for line in text.split_inclusive('\n').rev() {
         start -= line.len();
@@ -87,7 +87,7 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<Ignore<'_>> {
     all
 }
 
-/// Reads the codes and the reason. After the first word, a bare number belongs to the reason.
+/// Parses the codes and the reason of an ignore directive. After the first word, a bare number starts the reason.
 fn parse(text: &str, span: Span, location: Location) -> Ignore<'_> {
     let mut ignore = Ignore { codes: Vec::new(), unknown: Vec::new(), has_reason: false, span, location };
     let tokens = text.split([' ', '\t', ',', '，', ':', '：', '"', '\'', '\n', '\r']).filter(|token| !token.is_empty());

@@ -107,8 +107,8 @@ pub fn is_patch(node: &Node) -> bool {
         && !pod.is_some_and(|pod| pod.containers().any(has_command))
 }
 
-/// Returns true if at least half of the top-level keys are unknown to `rmq`, and none of those is a typo of a known
-/// key.
+/// Returns true for values of another chart: at least half of the top-level keys are unknown to `rmq`, and no unknown
+/// key is a typo of a known key.
 pub(super) fn is_third_party_values(fields: &Mapping) -> bool {
     let is_known = |name: &str| is_values_key(name) || matches!(name, "apiVersion" | "kind" | "metadata" | "spec");
     let is_typo = |name: &str| crate::diagnostic::nearest(name, values_keys()).is_some();
@@ -144,8 +144,8 @@ pub(super) fn is_config(name: &str, text: &str) -> bool {
     standalone_config_role(&ConfigText::new(name, content)).is_some()
 }
 
-/// Returns the role that a standalone config file configures. Without distinctive keys, most of its keys must belong to
-/// that role.
+/// Returns the server role that a standalone config file is for. If no key is specific to one role, most keys in the
+/// file must be valid for the returned role.
 pub fn standalone_config_role(text: &ConfigText) -> Option<Role> {
     config_role(text).or_else(|| {
         let content = text.text.value.trim_start();
@@ -171,10 +171,10 @@ pub fn standalone_config_role(text: &ConfigText) -> Option<Role> {
 /// Returns the role that a config file configures, from its distinctive keys.
 pub(super) fn config_role(text: &ConfigText) -> Option<Role> {
     let content = &text.text.value;
-    // Manifests can contain config lines too, indented.
+    // A manifest can contain indented config lines, but is not a config file.
     let lines = || content.split(['\n', '\r']);
     let is_object = lines().any(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"));
-    // Chart values use similar keys, but nest them.
+    // Helm chart values use keys similar to RocketMQ's, but in nested mappings.
     let is_nested = lines().any(|line| line.trim_end().ends_with(':') && !line.trim_start().starts_with('#'));
     if is_object || is_nested || content.contains("\"apiVersion\"") {
         None

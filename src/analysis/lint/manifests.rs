@@ -15,27 +15,27 @@ use crate::yaml::Node;
 /// A check of manifests or config files. The variant selects the items for which it is called.
 #[derive(Clone, Copy)]
 pub(super) enum Check {
-    /// Each server with one of these roles.
+    /// Runs on each server that has one of the listed roles.
     Server(&'static [Role], for<'a> fn(&LintContext<'a>, &Server<'a>) -> Option<Diagnostic>),
-    /// Each environment variable of the servers with these roles.
+    /// Runs on each environment variable of the servers with the listed roles.
     Variable(&'static [Role], fn(&Server<'_>, &Variable) -> Option<Diagnostic>),
-    /// Each volume mount of the servers with these roles.
+    /// Runs on each volume mount of the servers with the listed roles.
     Mount(&'static [Role], for<'a> fn(&LintContext<'a>, &Server<'a>, &Mount) -> Option<Diagnostic>),
-    /// Each probe of each server, with its field name.
+    /// Runs on each probe of each server, and receives the probe's field name.
     Probe(for<'a> fn(&LintContext<'a>, &Server<'a>, &str, &Node) -> Option<Diagnostic>),
-    /// Each config file, whether or not a server reads it.
+    /// Runs on each config file, whether or not a server reads it.
     File(fn(&Settings) -> Option<Diagnostic>),
-    /// Each line of each config file. A line that several per-Pod files share is checked once.
+    /// Runs on each line of each config file. A line that several per-Pod files share is checked once.
     Line(fn(&Settings, &ConfigEntry) -> Option<Diagnostic>),
-    /// Like `Line`, but declared as data.
+    /// Runs on each config line like `Line`, but is declared as data instead of a function.
     Setting(&'static HarmfulSetting),
-    /// Each workload, with its manifest.
+    /// Runs on each workload, and receives the workload's manifest.
     Workload(for<'a> fn(&LintContext<'a>, &'a Workload, &Node) -> Option<Diagnostic>),
-    /// Each Service that selects a server.
+    /// Runs on each Service that selects a RocketMQ server.
     Service(for<'a> fn(&LintContext<'a>, &'a Service) -> Option<Diagnostic>),
-    /// Each port of those Services.
+    /// Runs on each port of each Service that selects a RocketMQ server.
     Port(for<'a> fn(&LintContext<'a>, &'a Service, &ServicePort) -> Option<Diagnostic>),
-    /// The whole input, once.
+    /// Runs once on the whole input.
     Global(fn(&LintContext<'_>, &mut Vec<Diagnostic>)),
 }
 
@@ -47,7 +47,7 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
     let servers = |roles: &'static [Role]| context.servers.iter().filter(|server| roles.contains(&server.role));
     let settings = || servers(SERVERS).map(|server| &server.settings).chain(context.unattached_files());
     let per_pod: Vec<Settings> = servers(SERVERS).flat_map(|server| per_pod_configs(context, server)).collect();
-    // Adjacent settings share one pass over the lines. Every other batch is a single check.
+    // Adjacent `Check::Setting` entries share one pass over the config lines. Any other batch is a single check.
     for batch in MANIFEST_CHECKS.chunk_by(|left, right| matches!((left, right), (Check::Setting(_), Check::Setting(_))))
     {
         match batch[0] {

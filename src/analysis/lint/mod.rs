@@ -72,7 +72,7 @@ pub struct LintResult {
 /// Runs the manifest checks on the discovered objects and on the standalone config files in `files`.
 ///
 /// # Diagnostics
-/// Those of [`CODES`], and of the [`MODEL_RULES`] that also have a manifest check.
+/// Reports the codes in [`CODES`], and the codes of the [`MODEL_RULES`] that also have a manifest check.
 pub fn check_manifests(
     inventory: &Inventory,
     sources: &Sources,

@@ -5,12 +5,12 @@ use crate::cluster::Cluster;
 use crate::cluster::model::Model;
 use crate::diagnostic::{Code, Diagnostics};
 
-/// A rule that has a model check.
+/// A lint rule that checks the cluster model rather than raw manifests.
 #[derive(Clone, Copy, Debug)]
 pub struct ModelRule {
-    /// The permanent number and name.
+    /// The rule's stable number and name.
     pub code: Code,
-    /// The check.
+    /// The function that checks the cluster.
     pub rule: ModelCheck,
 }
 
@@ -19,7 +19,7 @@ pub struct ModelRule {
 pub enum ModelCheck {
     /// Checks the model, so it applies to both values and manifests.
     Model(fn(&Model, &mut Diagnostics)),
-    /// Applies only to values. The text explains why it cannot apply to manifests.
+    /// Applies only to `rmq` values. The string explains why the check cannot apply to manifests.
     Values(fn(&Cluster, &mut Diagnostics), &'static str),
     /// Checks the model, and has a second function that applies only to values.
     Both(fn(&Model, &mut Diagnostics), fn(&Cluster, &mut Diagnostics)),
@@ -28,7 +28,7 @@ pub enum ModelCheck {
 /// Runs every model check on a cluster that was resolved from values.
 ///
 /// # Diagnostics
-/// The codes of [`MODEL_RULES`].
+/// Reports the codes of [`MODEL_RULES`].
 pub fn check_cluster(cluster: &Cluster) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     let model = Model::from(cluster);
@@ -48,7 +48,7 @@ pub fn check_cluster(cluster: &Cluster) -> Diagnostics {
 /// Runs the model checks that do not need values.
 ///
 /// # Diagnostics
-/// The codes of those [`MODEL_RULES`].
+/// Reports the codes of the [`MODEL_RULES`] whose check does not need values.
 pub fn check_model(model: &Model) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for rule in MODEL_RULES {

@@ -11,20 +11,20 @@ use crate::yaml::{Mapping, Node, Value};
 /// How a file relates to RocketMQ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Relevance {
-    /// It mentions RocketMQ, or looks like values of `rmq`.
+    /// The file mentions RocketMQ, or looks like `rmq` values.
     RocketMq,
-    /// Manifests or templates that do not mention RocketMQ, but can belong to it, such as a Service.
+    /// Manifests or templates that do not mention RocketMQ but may be part of its deployment, such as a Service.
     Context,
     /// Manifests that do not mention RocketMQ and are not valid YAML.
     Invalid,
-    /// Nothing but comments.
+    /// The file is empty or contains only comments.
     Empty,
-    /// Anything else.
+    /// Any other file.
     Unrelated,
 }
 
-/// Returns true for a file in a directory that is worth checking: one that mentions RocketMQ, values of `rmq`, or
-/// manifests that can belong to either.
+/// Returns true if a file found in a directory should be linted: it mentions RocketMQ, holds `rmq` values, or holds
+/// manifests that may be part of a RocketMQ deployment.
 pub fn is_relevant(text: &str) -> bool {
     matches!(relevance("", text), Relevance::RocketMq | Relevance::Context)
 }
@@ -65,7 +65,7 @@ fn has_config_map_without_kind(text: &str) -> bool {
     documents.iter().any(|document| document.read().is_ok_and(|node| is_config_map_without_kind(&node)))
 }
 
-/// Returns true if most top-level keys of invalid YAML or JSON are fields of the values.
+/// Returns true if most top-level keys in text that failed to parse as YAML or JSON are fields of `rmq` values.
 fn has_values_keys(text: &str) -> bool {
     let indent = |line: &str| line.len() - line.trim_start().len();
     let lines = text.lines().filter(|line| !line.trim_start().starts_with('#') && line.contains([':', '：']));
@@ -92,7 +92,7 @@ fn has_only_values_keys(fields: &Mapping) -> bool {
     fields.iter().all(|entry| is_values_key(&entry.key))
 }
 
-/// Returns true for values that may be either those of `rmq` with mistakes or those of another RocketMQ chart.
+/// Returns true if the text could be either `rmq` values with mistakes or the values of another RocketMQ chart.
 #[cfg(feature = "cli")]
 pub(crate) fn is_ambiguous(text: &str) -> bool {
     let documents = documents::split(Sources::new().add("", ""), text).unwrap_or_default();

@@ -8,7 +8,7 @@ macro_rules! numbers {
     ($($name:ident)+) => { &[$(rules::$name::CODE.number),+] };
 }
 
-/// Each entry runs the next check of that rule. All remaining checks run afterwards, in the order of their codes.
+/// Each mention of a rule schedules that rule's next check. Unlisted checks run afterwards, ordered by code.
 pub(super) const RUN_ORDER: &[u16] = numbers! {
     acl_file_unreadable config_not_read acl_without_effect password_in_config
     loopback_address broker_address broker_address broker_address inside_address inside_address proxy_address

@@ -12,7 +12,7 @@ use crate::diagnostic::source::{Location, Sources};
 use crate::rocketmq::keys::{self, ConfigFile};
 use crate::rocketmq::{Image, Version};
 
-/// Later lines are not checked. RocketMQ has fewer keys than this.
+/// The most config entries that are checked per file. RocketMQ has fewer keys than this.
 const MAX_LINES: usize = 2000;
 
 pub(super) struct Settings {
@@ -20,9 +20,9 @@ pub(super) struct Settings {
     pub(super) version: Option<Version>,
     pub(super) entries: Entries,
     pub(super) completeness: Completeness,
-    /// True if the model checks cover its keys, so that manifest checks must not report them again.
+    /// True if the checks of the cluster model cover these config keys, so manifest checks must not report them again.
     pub(super) is_checked_by_model: bool,
-    /// Where a file that should be JSON is invalid, and whether that is because it is truncated.
+    /// The location of a JSON syntax error in the file, and whether truncation caused the error.
     pub(super) json_error: Option<(Option<Location>, bool)>,
 }
 
@@ -33,7 +33,7 @@ pub(super) enum Completeness {
     Complete,
     /// Each Pod has its own file, and the entries are the union of those files.
     PerPod,
-    /// A script modifies the config at startup. If all sources of its keys are known, this is their normalized text.
+    /// A script modifies the config at startup. Holds the normalized text that keys can come from, if fully known.
     Scripted(Option<String>),
     /// The config is unknown.
     Unknown,
@@ -100,7 +100,7 @@ impl Settings {
         }
     }
 
-    /// Returns the value of `key`, or `default` if it is certainly unset. Returns `None` if that is unknown.
+    /// Returns the value of `key`, `default` if the key is certainly unset, or `None` if the value is unknown.
     pub(super) fn value_or<'s>(&'s self, key: &str, default: &'s str) -> Option<&'s str> {
         if self.lacks(key) { Some(default) } else { self.value(key) }
     }
@@ -141,7 +141,7 @@ pub(super) fn is_unexpanded(text: &str) -> bool {
     text.contains(['$', '{', '<', '%', '@', '`'])
 }
 
-/// Returns the lines that no script modifies, and those that the scripts write exactly once with a literal value.
+/// Returns the config entries that no script modifies, plus the entries that scripts write once with a literal value.
 fn apply_scripts(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts: &Scripts) -> Vec<ConfigEntry> {
     let edits: Vec<&str> = scripts.lines().filter(|line| line.contains("sed ")).collect();
     let is_edited = |entry: &ConfigEntry| {
@@ -169,8 +169,8 @@ fn role_from_variables(part: &DiscoveredComponent, scripts: &Scripts) -> Vec<Con
     values.map(|value| ConfigEntry { key: value.with("brokerRole".to_owned()), value }).collect()
 }
 
-/// Returns the normalized text of everything that a script can take keys from, or `None` if some of it is not in the
-/// input.
+/// Returns the normalized text from which a startup script can take config keys: mounted files, scripts and variable
+/// names. Returns `None` if some of that text is not in the input.
 fn key_sources(inventory: &Inventory, part: &DiscoveredComponent, scripts: &Scripts) -> Option<String> {
     const IMAGE_CONFIG_KEYS: &str = "brokerClusterName brokerName brokerId brokerRole";
     let (container, workload) = (part.container.as_ref()?, inventory.workload(part)?);

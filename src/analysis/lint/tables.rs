@@ -18,13 +18,13 @@ pub const CODES: &[Code] = &manifest_only_codes();
 /// Every manifest check, in the order in which they run.
 pub(super) const MANIFEST_CHECKS: &[Check] = &manifest_checks();
 
-/// Every suppression, with the number of the rule that causes it.
+/// Each case in which one rule's finding hides another's, with the number of the rule that reports the cause.
 pub(super) const SUPPRESSIONS: &[(u16, Suppression)] = &suppressions();
 
 const MODEL_RULE_VALUES: [ModelRule; LENGTHS.model_rules] = model_rules();
 const LENGTHS: Lengths = lengths();
 
-/// Initializes the arrays below, before each element is overwritten.
+/// A placeholder that initializes the rule tables. Every element is overwritten afterwards.
 const NO_CODE: Code = Code { number: 0, name: "" };
 
 struct Lengths {
@@ -33,7 +33,7 @@ struct Lengths {
     suppressions: usize,
 }
 
-/// A `for` loop over a slice, which a `const fn` cannot contain.
+/// Emulates a `for` loop over a slice, because a `const fn` cannot contain `for`.
 macro_rules! const_for {
     ($item:ident in $slice:expr => $body:block) => {
         let mut rest = $slice;

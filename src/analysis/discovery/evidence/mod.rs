@@ -18,21 +18,21 @@ use crate::macros::string_enum;
 string_enum! {
     /// The kind of a piece of evidence.
     EvidenceKind {
-        /// The kind of a resource of the RocketMQ operator.
+        /// The object is a custom resource of the RocketMQ operator.
         Resource = "resource",
-        /// A command that starts a program.
+        /// The command starts a RocketMQ program.
         Command = "command",
-        /// The image.
+        /// The image has a RocketMQ name.
         Image = "image",
         /// A mounted config file.
         Config = "config",
         /// An argument or a variable for the entrypoint of the image.
         Entrypoint = "entrypoint",
-        /// A port.
+        /// A container port that RocketMQ uses by default.
         Port = "port",
-        /// An environment variable.
+        /// An environment variable that RocketMQ reads.
         Variable = "variable",
-        /// A name.
+        /// A container or workload name that suggests a role.
         Name = "name",
     }
 }
@@ -40,38 +40,38 @@ string_enum! {
 /// The strength of a piece of evidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
-    /// Never enough without stronger evidence.
+    /// Never identifies a component without stronger evidence.
     Weak = 1,
-    /// Enough with a second piece of evidence.
+    /// Identifies a component together with a second piece of evidence.
     Middling = 2,
-    /// Enough alone.
+    /// Identifies a component without further evidence.
     Strong = 3,
 }
 
 /// One piece of evidence, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evidence {
-    /// Its kind.
+    /// The kind of evidence, such as a command or an image.
     pub sign: EvidenceKind,
-    /// Its strength.
+    /// The strength of the evidence.
     pub weight: Weight,
-    /// The role that it suggests; `None` if it suggests only RocketMQ in general.
+    /// The role that the evidence suggests; `None` if it suggests only RocketMQ in general.
     pub role: Option<Role>,
-    /// A description, as a clause: ``its command runs `mqbroker` ``.
+    /// A description for use in a longer message, such as ``its command runs `mqbroker` ``.
     pub text: Message,
-    /// The location of the field that it comes from.
+    /// The location of the manifest field that provides the evidence.
     pub location: Option<Location>,
 }
 
 /// The classification of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It runs these roles. There are several only if its command starts several, or if it has the ports of both a name
-    /// server and a broker.
+    /// The container runs these roles. There are several only if its command starts several programs, or if it has the
+    /// ports of both a name server and a broker.
     Roles(Vec<Role>),
-    /// It belongs to RocketMQ, but its role is unknown.
+    /// The container belongs to RocketMQ, but its role is unknown.
     Unsure,
-    /// It is not known to belong to RocketMQ.
+    /// The container is not known to belong to RocketMQ.
     Stranger,
 }
 
@@ -98,7 +98,7 @@ pub fn weigh(evidence: &[Evidence]) -> Verdict {
     }
 }
 
-/// Returns true if only ports suggest a role, and they include those of a name server and of a broker.
+/// Returns true if ports are the only evidence for a role, and there are both name server and broker ports.
 fn is_all_in_one(evidence: &[Evidence]) -> bool {
     let mut relevant = evidence.iter().filter(|item| item.role.is_some());
     let has = |role| evidence.iter().any(|item| item.role == Some(role));
@@ -107,7 +107,7 @@ fn is_all_in_one(evidence: &[Evidence]) -> bool {
 
 /// Returns the role with the most evidence; `None` on a tie.
 fn best_supported_role(evidence: &[Evidence]) -> Option<Role> {
-    // Several roles often mount one ConfigMap with all their files, which then identifies none of them.
+    // Several roles often mount one ConfigMap that holds all their config files. Such files identify no role.
     let is_shared = evidence.iter().filter(|item| item.sign == EvidenceKind::Config).count() > 1;
     let relevant = || evidence.iter().filter(|item| !is_shared || item.sign != EvidenceKind::Config);
     let sum = |role| relevant().filter(|item| item.role == Some(role)).map(|item| item.weight as u32).sum::<u32>();

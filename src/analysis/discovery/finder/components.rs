@@ -110,7 +110,7 @@ fn config_evidence(mounted: &[&CandidateFile], maps: &[ConfigMap]) -> Vec<Eviden
         .collect()
 }
 
-/// Formats the first two keys, and the number of the others.
+/// Formats the first two config keys, followed by the count of the remaining keys.
 fn format_keys(keys: &[String]) -> Message {
     match keys {
         [first, second, rest @ ..] if !rest.is_empty() => msg!("`{}`, `{}` and {} more", first, second, rest.len()),

@@ -1,5 +1,5 @@
 //! How much of a workload a [`Finder`](super::Finder) keeps.
-//! `plan` holds two large inputs at once, so it asks for less.
+//! `plan` holds two large inputs in memory at once, so it keeps less detail.
 
 use crate::analysis::discovery::{Container, Workload};
 use crate::diagnostic::Message;
@@ -9,19 +9,19 @@ use crate::yaml::FieldPath;
 pub(crate) enum Detail {
     #[default]
     Full,
-    /// Enough for lint: no evidence, and no spare capacity.
+    /// Keeps what lint needs. Drops the evidence for each role, and shrinks allocations.
     Analysis,
-    /// Enough for comparing objects: also no field paths for diagnostics, and no workload selectors.
+    /// Keeps what object comparison needs. Like `Analysis`, but also drops field paths and workload selectors.
     Comparison,
 }
 
 impl Detail {
-    /// Replaces a value with its clone, which has no spare capacity.
+    /// Saves memory by replacing a value with its clone, which has no spare capacity. `Full` skips this.
     pub(super) fn trim<T: Clone>(self, value: T) -> T {
         if self == Self::Full { value } else { value.clone() }
     }
 
-    /// Removes what this level does not keep.
+    /// Clears the workload and container fields that this level of detail does not keep.
     pub(super) fn reduce(self, workload: &mut Workload, containers: &mut [Container]) {
         if self == Self::Full {
             return;

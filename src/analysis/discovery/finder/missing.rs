@@ -23,7 +23,7 @@ impl Finder {
         missing
     }
 
-    /// Adds a `ConfigMap` that is in no document. [`Finder::finish`] requests its tree as the document `number`.
+    /// Adds a `ConfigMap` that no input document defines. [`Finder::finish`] requests its content as document `number`.
     pub fn add_map(&mut self, number: usize, map: Identity) {
         self.maps.push((ObjectPath { document: number, path: FieldPath::root() }, map));
     }

@@ -195,7 +195,7 @@ impl Finder {
         let files = Files::new(&config_maps);
         inventory.parts.reserve_exact(self.candidates.len());
         let mut count = 0;
-        // Collecting reuses the allocation of the candidates.
+        // `collect` reuses the allocation of `self.candidates` for the workloads.
         let workloads = self.candidates.into_iter().filter_map(|candidate| {
             let (workload, mut parts) = components::recognise(candidate, count, &files, &mut inventory.unsure);
             if parts.is_empty() {

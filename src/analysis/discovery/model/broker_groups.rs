@@ -7,7 +7,7 @@ use crate::analysis::discovery::{DiscoveredComponent, Inventory, Membership, Sel
 use crate::cluster::Role;
 use crate::cluster::model::{Known, PodGroup};
 
-/// The broker groups, each under the component that runs its master.
+/// The broker groups, indexed by the component that runs each group's master.
 pub(super) struct BrokerGroups {
     /// Keyed by the index of the component.
     groups: BTreeMap<usize, Known<Vec<Group>>>,
@@ -16,7 +16,7 @@ pub(super) struct BrokerGroups {
 /// A broker group.
 #[derive(Clone, Debug)]
 pub(super) struct Group {
-    /// Its Pods, the master first.
+    /// The Pods of the group, with the master first.
     pub(super) team: PodGroup,
     /// The number of Pods with a distinct `brokerId`.
     pub(super) members: u32,
@@ -35,7 +35,7 @@ struct BrokerPod<'a> {
     workload: &'a Workload,
     ordinal: u32,
     is_replica: bool,
-    /// False for a Pod with the same `brokerName` and `brokerId` as the previous one.
+    /// False if the Pod has the same `brokerName` and `brokerId` as the previous Pod of its workload.
     has_own_id: bool,
 }
 
@@ -51,7 +51,7 @@ impl BrokerGroups {
     pub(super) fn new(inventory: &Inventory) -> Self {
         let mut builder =
             GroupBuilder { inventory, groups: Vec::new(), positions: BTreeMap::new(), unnamed: BTreeMap::new() };
-        // The operator generates the Pods of its resources, so those are modelled separately.
+        // The RocketMQ operator generates the Pods of its custom resources, so its brokers are modelled separately.
         let is_broker =
             |component: &DiscoveredComponent| component.role == Role::Broker && component.container.is_some();
         let brokers = inventory.parts.iter().enumerate().filter(|(_, component)| is_broker(component));
@@ -88,7 +88,7 @@ struct GroupBuilder<'a> {
     inventory: &'a Inventory,
     groups: Vec<Vec<BrokerPod<'a>>>,
     positions: BTreeMap<String, usize>,
-    /// Keyed by Kubernetes namespace.
+    /// The brokers whose `brokerName` is unknown, keyed by Kubernetes namespace.
     unnamed: BTreeMap<Option<&'a str>, Vec<UnnamedBroker<'a>>>,
 }
 
@@ -127,7 +127,7 @@ impl<'a> GroupBuilder<'a> {
         }
     }
 
-    /// Groups the brokers whose names a script or the image generates. Returns the rest, each with the reason.
+    /// Groups the brokers whose names a script or the image generates. Returns the brokers left ungrouped, and why.
     ///
     /// A single Pod is a group. If each workload has one `brokerId` for all its Pods, those Pods must be in different
     /// groups, or they would be the same broker. So the Pods with the same ordinal form a group.
@@ -187,7 +187,7 @@ fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &NodeU
     Group { team, members: pods.iter().map(|pod| u32::from(pod.has_own_id)).sum() }
 }
 
-/// Determines which broker groups have their nodes to themselves.
+/// Counts the broker Pods pinned to each node, to find the broker groups that share no node with another broker.
 struct NodeUsage<'a> {
     /// The number of broker Pods that are pinned to each node.
     nodes: BTreeMap<&'a str, u32>,
@@ -205,13 +205,12 @@ impl<'a> NodeUsage<'a> {
         Self { nodes }
     }
 
-    /// Returns a key that is shared by all groups whose Pods are on distinct nodes.
+    /// Returns an anti-affinity key: the Pods of all broker groups with the same key run on distinct nodes.
     fn exclusion_key(&self, pods: &[BrokerPod<'_>], nodes: Option<&[String]>) -> Option<String> {
         if nodes.is_some_and(|nodes| nodes.iter().all(|node| self.nodes.get(node.as_str()) == Some(&1))) {
             return Some("node".to_owned());
         }
-        // A Pod that has required anti-affinity to a selector, and matches it too, shares its node with no other such
-        // Pod.
+        // Pods that both match a selector and have required anti-affinity to that selector never share a node.
         let workload = pods.first()?.workload;
         let is_shared = |selector: &&Selector| {
             let is_exclusive =

@@ -86,7 +86,7 @@ impl ModelBuilder<'_> {
         }
     }
 
-    /// The tag of a private image may have no version. If `rmq` rendered the workload, a label has it.
+    /// Returns the RocketMQ version from the image tag or, for a private image, from the version label that `rmq` sets.
     fn version(&self, workload: &Workload, image: Option<&Fact<Image>>) -> Known<Fact<Version>> {
         let image = image.ok_or("its container has no image")?;
         let version =
@@ -159,7 +159,7 @@ fn advertised(config: &Entries) -> Known<Fact<Advertised>> {
 
 /// Returns the config keys of a version. They are known only for official images.
 fn keys(image: Option<&Image>, version: Version) -> Known<KnownKeys> {
-    // A mirror in another registry keeps the name.
+    // A mirror of the official image in another registry keeps the name `rocketmq`.
     if !image.is_some_and(|image| image.is_official() || image.name == "rocketmq") {
         return Err("its image is no official one, so that it may read other keys".into());
     }

@@ -32,7 +32,7 @@ struct ModelBuilder<'a> {
     broker_groups: BrokerGroups,
 }
 
-/// Creates a fact about a workload. Without a location of its own, it points at the workload's name.
+/// Creates a located value for a workload field. Without `location`, diagnostics point at the workload's name.
 fn fact<T>(workload: &Workload, value: T, field: &str, location: Option<Location>) -> Fact<T> {
     Fact { value, field: field.to_owned(), location, section: workload.location }
 }
@@ -64,12 +64,12 @@ impl ModelBuilder<'_> {
         }
     }
 
-    /// Counts the name servers per namespace. Those in one namespace serve one cluster, even across several workloads.
+    /// Counts the name servers per namespace. All name servers in a namespace are assumed to serve one cluster.
     fn name_servers<'p>(&self, parts: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Fact<u32>> {
         let (mut counts, mut positions): (Vec<Fact<u32>>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
         for component in parts {
             let Some(workload) = self.inventory.workload(component) else { continue };
-            // Without `replicas`, an autoscaler or the number of nodes decides.
+            // Without `replicas`, an autoscaler or the number of nodes sets the Pod count, so treat it as unlimited.
             let count = workload.replicas.as_ref().map_or(u32::MAX, |replicas| replicas.value);
             let index = *positions.entry(format!("{:?}", workload.identity.namespace)).or_insert(counts.len());
             match counts.get_mut(index) {
@@ -80,7 +80,7 @@ impl ModelBuilder<'_> {
         counts
     }
 
-    /// Controllers have a workload of their own, or run inside the name servers.
+    /// Returns the RocketMQ controllers that a component runs, either standalone or embedded in name servers.
     fn controllers(&self, component: &DiscoveredComponent) -> Option<Controllers> {
         let is_embedded = || self.config(component).is_ok_and(|config| config.is_on("enableControllerInNamesrv"));
         let is_relevant = match component.role {
@@ -109,7 +109,7 @@ impl ModelBuilder<'_> {
     fn groups<'p>(&self, brokers: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Group> {
         let (mut groups, mut positions): (Vec<Group>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
         for component in brokers {
-            // Brokers that read the image's default file are left to the rule about that file.
+            // Skip brokers that read the image's default `broker.conf`: a separate lint rule reports them.
             let is_user_file = |files: &[FileId]| !files.contains(&FileId::SHIPPED);
             let workload = self
                 .inventory
@@ -178,7 +178,8 @@ fn mode(config: &Entries, count: u32) -> Mode {
     }
 }
 
-/// Returns the Pods of name servers or proxies. Preferred anti-affinity sets `is_apart`; only required sets `circle`.
+/// Returns the Pods of name servers or proxies. Any anti-affinity sets `is_apart`; only required anti-affinity sets the
+/// anti-affinity key, `circle`.
 fn spread_pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     let mut team = pod_group(inventory, workload);
     team.circle = team.is_apart.then(|| workload.identity.key());
@@ -230,7 +231,7 @@ fn group(workload: &Workload, config: &Entries) -> Option<Group> {
     })
 }
 
-/// Returns a key for the name servers that the brokers register with. Several clusters can share them.
+/// Returns a key that identifies the name servers that the brokers register with. Clusters can share name servers.
 fn name_server_key(workload: &Workload, config: &Entries) -> String {
     let value_of = |key: &'static str| config.all(key).next().map(|value| value.trim().to_owned());
     let namespace = &workload.identity.namespace;

@@ -65,15 +65,15 @@ fn cluster_models(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usiz
     clusters.iter().map(|cluster| builder.model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
 }
 
-/// Namespace, kind and name.
+/// The namespace, kind and name of a Pod or of its owner.
 type Key = (Option<String>, String, String);
 
 struct StatusReader<'a> {
     inventory: &'a Inventory,
-    /// Each Pod under its own name and under those of its owners.
+    /// The live Pods, each indexed under its own name and under the names of its owners.
     pods: BTreeMap<Key, Vec<&'a LivePod>>,
     unready_nodes: BTreeSet<&'a str>,
-    /// The real name of each Pod that the model only numbers, such as those of a Deployment.
+    /// Maps the model's `NAME-ORDINAL` Pod names to the live names where they differ, as for a Deployment.
     real_names: BTreeMap<String, String>,
     seen: BTreeSet<String>,
     status: Status,
@@ -110,7 +110,7 @@ impl<'a> StatusReader<'a> {
         if workload.is_stateful() {
             return ordinals.map(|ordinal| get("Pod", workload.pod_name(ordinal))?.last().copied()).collect();
         }
-        // A Deployment can have surplus Pods, from a rolling update or an eviction. The ready ones count first.
+        // A Deployment can have surplus Pods after a rolling update or an eviction. Ready Pods get ordinals first.
         let owned = get(&identity.kind, identity.name.clone()).into_iter().flatten().copied();
         let (down, up): (Vec<&LivePod>, Vec<&LivePod>) = owned.partition(|pod| self.is_down(pod));
         let mut owned = up.into_iter().chain(down);
