@@ -14,7 +14,7 @@ use crate::diagnostic::redact::{TextKind, hide, hide_in_quotes};
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
     english: Box<str>,
-    /// `None` if the message was created from plain text.
+    /// The English template with `{}` placeholders; `None` if the message was created from plain text.
     template: Option<&'static str>,
     args: Box<[MessageArg]>,
 }
@@ -28,7 +28,7 @@ pub enum MessageArg {
     Sentence(Message),
 }
 
-/// The template of [`Message::suggestion`]. It identifies a suggestion, whatever its wording.
+/// The template of [`Message::suggestion`]. `is_suggestion` compares against it, so the wording is free to change.
 const SUGGESTION: &str = "did you mean `{}`?";
 
 impl Message {

@@ -3,8 +3,8 @@
 //! There are two ways to make a text translatable:
 //!
 //! - Create the message with `msg!`, and add its template to the catalogue in `chinese`. This is the default.
-//! - Write a [`Localized`] pair. This is for text that must be available without the catalogue, which the web UI loads
-//!   late, and for short labels: as catalogue entries, they would also translate equal arguments of other messages.
+//! - Write a [`Localized`] pair. Use it for text that the web UI needs before it has loaded the catalogue. Also use it
+//!   for short labels: a catalogue entry for a label would translate every message argument with the same text.
 
 #[cfg(feature = "chinese")]
 pub mod chinese;

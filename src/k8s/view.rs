@@ -102,7 +102,7 @@ impl<'a> PodSpec<'a> {
         self.init_containers().chain(self.containers())
     }
 
-    /// Returns all containers, including ephemeral ones, each with its path. `path` is that of the Pod spec.
+    /// Returns all containers, including ephemeral ones, each with its field path. `path` is the path of the Pod spec.
     pub(crate) fn containers_with_paths(self, path: &FieldPath) -> Vec<(FieldPath, Container<'a>)> {
         let mut containers = Vec::new();
         for list in ["initContainers", "containers", "ephemeralContainers"] {

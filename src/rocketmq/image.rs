@@ -9,7 +9,7 @@ pub struct Image {
     pub reference: String,
     /// The last path component: `rocketmq` in `registry.example/apache/rocketmq:4.9.7`.
     pub name: String,
-    /// Its tag.
+    /// The image tag, if the reference has one.
     pub tag: Option<String>,
 }
 

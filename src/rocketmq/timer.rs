@@ -1,4 +1,4 @@
-//! How the timer of RocketMQ 5 keeps delayed messages within the retention.
+//! Checks that the timer store of RocketMQ 5 rewrites pending delayed messages before retention deletes them.
 //!
 //! A pending timer message is stored only in the commit log. `TimerMessageStore` appends it again ("rolls" it) once per
 //! roll window, and skips a message whose commit log file was deleted. The window must be shorter than the retention.
@@ -6,11 +6,11 @@
 /// The config keys that decide whether a timer message is rolled before it expires.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Timer {
-    /// `timerRollWindowSlot`.
+    /// `timerRollWindowSlot`: the number of slots after which a pending message is appended to the commit log again.
     slots: u32,
     /// `timerPrecisionMs`, the length of a slot.
     slot_ms: u32,
-    /// `fileReservedTime`.
+    /// `fileReservedTime`: how long commit log files are retained.
     retention_hours: u32,
 }
 
@@ -30,7 +30,7 @@ impl Timer {
         self.slots >= 2 && u64::from(self.slots) * u64::from(self.slot_ms) < self.retention_ms()
     }
 
-    /// Returns the number of slots in half of the retention. The other half is the margin for a broker that is down.
+    /// Returns a `timerRollWindowSlot` that spans half of the retention. The other half allows for broker downtime.
     pub(crate) fn safe_slots(self) -> Option<u64> {
         (self.retention_ms() / 2).checked_div(self.slot_ms.into()).filter(|slots| *slots >= 2)
     }

@@ -164,7 +164,7 @@ impl fmt::Display for Version {
 pub struct Dashboard {
     /// The Dashboard version, which is also its image tag.
     pub version: Version,
-    /// `server.port` in its application.yml.
+    /// The Dashboard's HTTP port: `server.port` in its application.yml.
     pub port: u16,
 }
 

@@ -1,6 +1,6 @@
 //! Atomic file replacement: output goes to a temporary file, which is then renamed over the target.
 //!
-//! The launcher's sandbox exposes only temporary files with these names to `rmq`.
+//! The launcher runs `rmq` in a sandbox, which recognizes temporary files by name: a leading dot and `.rmq-part`.
 
 use std::fs;
 use std::io;

@@ -34,7 +34,7 @@ string_enum! {
         Always = "Always",
         /// Only if the image is not on the node.
         IfNotPresent = "IfNotPresent",
-        /// Never.
+        /// The image is never pulled; it must already be on the node.
         Never = "Never",
     }
     /// The type of volume that holds a broker's message store.

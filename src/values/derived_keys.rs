@@ -22,7 +22,7 @@ pub(crate) const DERIVED_KEYS: &[(&str, &str)] = &[
     ("storePathRootDir", "set `broker.groupOverrides.INDEX.storePath`"),
 ];
 
-/// The keys that `rmq` sets only in some modes, as (key, modes, help). They do not apply to the other modes.
+/// The broker.conf keys that `rmq` sets only in some modes, as (key, modes, help). Other modes do not use the key.
 pub(crate) const MODE_SPECIFIC_KEYS: &[(&str, &[Mode], &str)] = &[
     ("allAckInSyncStateSet", &[Controller], "set `broker.acknowledge`"),
     ("controllerAddr", &[Controller], "set `controller.replicas`: every controller is listed"),

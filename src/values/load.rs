@@ -13,7 +13,7 @@ use crate::yaml::{FieldPath, Node};
 /// The maximum size of a values input, in bytes.
 pub(crate) const MAX_INPUT_BYTES: usize = 8 << 20;
 
-/// An input of values. Its text is registered in [`Sources`], so every value has a source location.
+/// A values file or a `--set` expression. Its text is registered in [`Sources`], so every value has a source location.
 #[derive(Clone, Debug)]
 pub enum Input {
     /// A values file or a `RocketMQCluster` document.
@@ -88,7 +88,7 @@ impl Input {
 /// Validated values, with their source locations and metadata.
 #[derive(Clone, Debug)]
 pub struct Loaded {
-    /// The values.
+    /// The typed values, with defaults applied.
     pub values: Values,
     /// The merged inputs, without defaults.
     pub tree: Node,

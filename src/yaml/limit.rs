@@ -7,7 +7,7 @@ use super::{Node, Value};
 
 const MAX_COPIED_BYTES: u64 = 64 << 20;
 
-/// The cost of copying a value once.
+/// The cost of copying a YAML value once for an alias: its number of values, its size and its depth.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Cost {
     /// The number of values decoded, including those repeated through aliases.
@@ -38,7 +38,7 @@ impl Cost {
     }
 }
 
-/// The accumulated cost of a document.
+/// Tracks how much of a document comes from alias expansion, to enforce the limits on it.
 #[derive(Debug, Default)]
 pub(super) struct AliasBudget {
     decoded: u64,

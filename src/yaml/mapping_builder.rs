@@ -16,11 +16,11 @@ const INVALID_MERGE: &str = "a merge key `<<` takes a mapping or a list of mappi
 pub(super) struct MappingBuilder {
     source: SourceId,
     duplicates: Duplicates,
-    /// False if the values are validated but not stored.
+    /// Whether entries are kept. If false, they are validated and then discarded.
     stores_values: bool,
     mapping: Mapping,
     key: Option<Key>,
-    /// The keys that came from a merge and have not been set explicitly since.
+    /// The keys that came from a merge key (`<<`) and have not been set explicitly since.
     merged: BTreeSet<String>,
 }
 

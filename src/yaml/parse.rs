@@ -21,7 +21,7 @@ const ALIAS_LIMIT_HELP: &str = "write the values out instead of using aliases";
 pub enum Duplicates {
     /// The last value wins, as in Kubernetes.
     LastWins,
-    /// Duplicate keys are errors. So are Unicode line breaks, which are never intended in a hand-written file.
+    /// Duplicate keys are errors. Unicode line breaks are errors too: they are never intended in a hand-written file.
     Refuse,
 }
 
@@ -37,7 +37,8 @@ pub enum Duplicates {
 pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -> Result<Node, Diagnostics> {
     read(Builder::new(source, duplicates), text, span).map_err(|error| {
         let diagnostic = error.diagnostic(source);
-        // `– name: a` with a typographic dash is a key, so the second such item is a duplicate. Name the dash instead.
+        // With a typographic dash, `– name: a` parses as a key, so a second such item is a duplicate key. Report the
+        // dash instead of the duplicate.
         let typo = if diagnostic.code == code::DUPLICATE_KEY {
             typo::as_lookalike_diagnostic(&diagnostic, text)
         } else {
@@ -90,16 +91,16 @@ struct CompletedNode {
     cost: Cost,
 }
 
-/// How much of a collection is stored.
+/// How much of a collection the parser keeps. `skim` discards most collections.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Retention {
-    /// The entire collection.
+    /// Keep the entire collection.
     All,
-    /// The fields that identify a Kubernetes object.
+    /// Keep the scalar fields, `metadata`, `spec` and `items` of a Kubernetes object.
     Object,
-    /// A list of objects.
+    /// Keep every item of a list, each reduced as for `Object`.
     Objects,
-    /// An empty collection of the same type.
+    /// Discard the contents, leaving an empty collection of the same type.
     Empty,
 }
 

@@ -155,7 +155,7 @@ fn decode_utf8_lossy(bytes: &[u8]) -> String {
 pub(super) fn is_merge(text: &str, is_plain: bool, tag: Option<&str>) -> bool {
     let is_implicit = match tag {
         None => is_plain,
-        // `! <<` is a merge too, quoted or not.
+        // With the non-specific tag `!`, `<<` is a merge key too, quoted or not.
         Some(tag) => tag == "!" || tag.strip_prefix(NAMESPACE) == Some("merge"),
     };
     text == "<<" && is_implicit

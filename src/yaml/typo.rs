@@ -1,6 +1,6 @@
 //! Detects typos in YAML: look-alike characters such as `：`, invisible characters, and missing spaces.
 //!
-//! YAML treats them as ordinary text, so parsing fails later or not at all. **Invariant:** a suspected typo only
+//! YAML treats such typos as ordinary text, so parsing fails later or not at all. **Invariant:** a suspected typo only
 //! explains another error and never causes one, because any of these characters is valid in a string.
 
 use super::error::{ParseError, character_at};
@@ -10,7 +10,7 @@ use crate::diagnostic::{Diagnostic, msg};
 const COLON_HELP: &str = "put a space behind the colon: `key: value`";
 const DASH_HELP: &str = "begin each item with `- `, a dash and a space";
 
-/// The replacement for a character that should be deleted.
+/// A sentinel that `ascii_equivalent` returns for a zero-width character, which should be deleted.
 const DELETE: char = '\0';
 
 /// Returns the ASCII character that a look-alike character resembles.
@@ -135,7 +135,7 @@ pub(super) fn find_near(text: &str, position: usize, is_key_error: bool) -> Opti
         is_end || (!has_key(line) && is_syntax(before, intended))
     };
     let missing_space = || is_key_error.then(|| missing_space_after_dash(line).or_else(|| malformed_key(line)))?;
-    // After a `//` comment at the top of JSON, the parser fails at the first key.
+    // If a JSON file starts with a `//` comment, the parser fails only at the first key, so check line 1 too.
     let top = || non_yaml_line(text.lines().next()?).filter(|_| line.trim() == "{");
     top().or_else(|| {
         Some(non_yaml_line(line).or_else(|| find_lookalike(line, is_wrong)).or_else(missing_space)?.offset_by(start))

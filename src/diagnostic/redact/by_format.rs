@@ -5,13 +5,13 @@ use std::ops::Range;
 /// The start of a PEM block, in plain text and in base64.
 const BEGIN: &str = "-----BEGIN";
 const ENCODED_BEGIN: &str = "LS0tLS1CRUdJTi";
-/// What follows `ENCODED_BEGIN` in a certificate and in a public key, which are not secret.
+/// The base64 text that follows the PEM `BEGIN` marker in a certificate and in a public key, which are not secret.
 const ENCODED_PUBLIC: [&str; 2] = ["BDRVJU", "BQVUJM"];
 
 /// The prefixes of well-known keys and tokens: AWS, Alibaba Cloud, GitHub, GitLab, Google, Slack, and any JWT.
 const KEY_PREFIXES: [&str; 10] =
     ["AKIA", "ASIA", "LTAI", "ghp_", "ghs_", "github_pat_", "glpat-", "AIza", "xox", "eyJ"];
-/// Shorter words are not treated as keys, even if they have a known prefix.
+/// Shorter words are not treated as access tokens, even if they have a known prefix.
 const MIN_KEY_LENGTH: usize = 16;
 /// Limits the search for the `@` after a user name, which would otherwise take quadratic time on hostile input.
 const MAX_PASSWORD_LENGTH: usize = 512;
@@ -78,7 +78,7 @@ fn password(rest: &str) -> Option<Range<usize>> {
         None => 1,
     };
     let password = user.get(start..)?;
-    // `registry:5000/image:tag@sha256:…` is an image reference.
+    // Ignore image references such as `registry:5000/image:tag@sha256:…`, which resemble `user:password@host`.
     let is_port = password.split_once('/').is_some_and(|(port, _)| port.bytes().all(|digit| digit.is_ascii_digit()));
     (!is_port && !host.starts_with("sha256:")).then_some(start..user.len())
 }

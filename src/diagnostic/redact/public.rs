@@ -1,6 +1,6 @@
-//! The Kubernetes fields whose values may be printed. Names cannot reveal every secret, so all other text is hidden.
+//! The Kubernetes fields whose values may be printed. Other text is masked: key names do not identify every secret.
 
-/// Fields that hold names, references, addresses, enumerations or quantities.
+/// Fields that are safe to print, because they hold names, references, addresses, enumerations or quantities.
 const FIELDS: &str = "\
     accessModes apiGroup apiVersion appProtocol cidr claimName clusterIP clusterIPs containerPort dnsPolicy effect except \
     externalIPs externalName externalTrafficPolicy fieldPath fsGroupChangePolicy host hostname hostnames image \
@@ -12,10 +12,10 @@ const FIELDS: &str = "\
     topologyKey type unhealthyPodEvictionPolicy volumeBindingMode volumeMode volumeName whenDeleted whenScaled \
     whenUnsatisfiable workingDir";
 
-/// Maps from a label or resource name to a value.
+/// Fields that are safe to print, because they map label keys or resource names to values.
 const MAPS: [&str; 8] = ["capacity", "hard", "labels", "limits", "matchLabels", "nodeSelector", "requests", "selector"];
 
-/// Fields that hold free text at any depth, even where a field below them has a public name.
+/// Fields whose entire content is free text that may hold a secret, even under a nested key that is otherwise safe.
 const FREE_TEXT: [&str; 15] = [
     "annotations",
     "args",

@@ -34,7 +34,7 @@ fn secret_names_are_recognised() {
 #[test]
 fn secrets_are_found_in_values() {
     for (text, want) in [
-        // Detected by key.
+        // Secrets that are detected by their key.
         ("-Da.password=X -Xss1m", "-Da.password=********"),
         ("--password X", "--password ********"),
         ("a=b\npassword = X\nc=d", "a=b\npassword = ********\nc=d"),
@@ -43,7 +43,7 @@ fn secrets_are_found_in_values() {
         ("--token='X' --user=y", "--token='********' --user=y"),
         ("password: 'X''X' # y", "password: '********' # y"),
         ("password=X`X", "password=********"),
-        // JSON: valid, embedded in a string, and invalid.
+        // Secrets in JSON: valid JSON, JSON embedded in a string, and invalid JSON.
         (r#"{"username":"u","password":"X"}"#, r#"{"username":"u","password":"********"}"#),
         (r#"{"password":"X\",X", "user": "u"}"#, r#"{"password":"********", "user": "u"}"#),
         ("{\n  \"password\" : \"X\",\n  \"a\": 1\n}", "{\n  \"password\" : \"********\",\n  \"a\": 1\n}"),
@@ -52,7 +52,7 @@ fn secrets_are_found_in_values() {
         (r#"{"user":"u","password":"X}"#, r#"{"user":"u","password":"********"#),
         ("{\"password\":\"X\nX", "{\"password\":\"********"),
         ("{'password':'X'}", "{'password':'********"),
-        // Detected by format.
+        // Secrets that are detected by their format.
         ("mysql://root:X@db:3306/a", "mysql://root:********@db:3306/a"),
         ("jdbc:mysql://root:X@X@db/a b@c", "jdbc:mysql://root:********@db/a b@c"),
         ("redis://:X/X@db", "redis://:********@db"),

@@ -1,6 +1,6 @@
 //! Masks free text word by word: scripts, arguments, variables and config files.
 //!
-//! Free text can contain passwords that no name reveals, so a word is shown only if it is known to be safe.
+//! Free text can contain passwords without a telltale key name, so a word is shown only if it is known to be safe.
 
 use std::ops::Range;
 
@@ -21,7 +21,7 @@ pub(crate) struct WordFilter<'a> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Context {
     Unknown,
-    /// The next word is the value of a public field or option.
+    /// The next word is the value of a field or option that is never secret.
     PublicValue,
     /// The words are the value of a known config key, up to the end of its line or command.
     Setting,
@@ -118,7 +118,7 @@ pub(crate) fn words(line: &str) -> Vec<Range<usize>> {
     ranges
 }
 
-/// Like [`words`], but returns the strings instead of their ranges.
+/// Splits a text at whitespace, quotes, brackets, commas and backslash escapes, and returns the words.
 pub(crate) fn word_texts(text: &str) -> impl Iterator<Item = &str> {
     words(text).into_iter().filter_map(|word| text.get(word))
 }

@@ -1,7 +1,7 @@
 //! Translates text that is already formatted, by matching it against the templates of the catalogue.
 //!
 //! The matcher has to guess where the arguments are. Use it only for text that this crate does not format: clap's
-//! output, and strings from library users. All other code passes a `Sentence`.
+//! output, and strings from library users. All other code passes a `Message`.
 
 use super::{TABLES, entries, substitute};
 

@@ -34,13 +34,15 @@ const TABLES: [&str; 6] = [
     include_str!("rules.txt"),
 ];
 
-/// Not in `TABLES`, because the matcher would match almost any text against these templates.
+/// Translations of templates that only join other messages. They are kept separate from the other translations,
+/// because almost any formatted text would match them.
 const JOINTS: &str = include_str!("joints.txt");
 
-/// Not in `TABLES`, so that the web UI, which never shows these descriptions, does not link them.
+/// Translations of the diagnostic code descriptions. They are kept separate from the other translations, so that the
+/// web UI, which never shows them, does not link them in.
 const CODES: &str = include_str!("codes.txt");
 
-/// The entries of `TABLES` and `JOINTS`, sorted by their English template.
+/// All message translations as (English template, Chinese), sorted by template for binary search.
 static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
     let mut catalogue: Vec<_> = TABLES.into_iter().chain([JOINTS]).flat_map(entries).collect();
     catalogue.sort_unstable();
@@ -56,7 +58,7 @@ fn translate_diagnostic(mut diagnostic: Diagnostic) -> Diagnostic {
     let messages = std::mem::take(&mut diagnostic.said);
     let texts = std::iter::once(&mut diagnostic.message).chain(&mut diagnostic.notes).chain(&mut diagnostic.help);
     for text in texts.chain(diagnostic.labels.iter_mut().map(|label| &mut label.text)) {
-        // The fields are public, so a text may have been set without a message.
+        // The fields of `Diagnostic` are public, so a text may have been assigned directly and have no template.
         let message = messages.iter().find(|message| message.as_str() == text.as_str());
         if let Some(chinese) = message.map_or_else(|| translate_formatted(text), translate_or_match) {
             *text = chinese;
@@ -65,9 +67,9 @@ fn translate_diagnostic(mut diagnostic: Diagnostic) -> Diagnostic {
     diagnostic
 }
 
-/// Translates a message of a diagnostic. Falls back to the matcher for a message that has lost its template.
+/// Translates a diagnostic's message. If it has lost its template, its text is matched against all templates.
 ///
-/// That happens if a library user builds it from a formatted string, or if a masked secret spans two arguments.
+/// A message loses its template if it is built from a formatted string, or if a masked secret spans two arguments.
 pub(crate) fn translate_or_match(message: &Message) -> Option<String> {
     translate(message).or_else(|| translate_formatted(message))
 }

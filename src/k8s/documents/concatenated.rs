@@ -5,7 +5,8 @@ use super::{Document, can_pass_through, split};
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 
-/// Returns a diagnostic for each document with several objects. It is only a warning if none relates to RocketMQ.
+/// Returns a diagnostic for each YAML document that holds several objects: an error if the document may relate to
+/// RocketMQ, otherwise a warning.
 pub(super) fn diagnostics(source: SourceId, text: &str) -> Diagnostics {
     split(source, text).unwrap_or_default().iter().filter_map(check_document).collect()
 }

@@ -38,7 +38,7 @@ impl Encoding {
     fn detect(bytes: &[u8]) -> Self {
         let (charset, has_bom) = match bytes {
             [0xef, 0xbb, 0xbf, ..] => (Charset::Utf8, true),
-            // The UTF-32 byte order mark is that of UTF-16 followed by two NULs.
+            // UTF-32LE, which is unsupported: its byte order mark is the UTF-16LE mark followed by two NULs.
             [0xff, 0xfe, 0, 0, ..] => (Charset::Utf8, false),
             [0xff, 0xfe, ..] => (Charset::Utf16Le, true),
             [0xfe, 0xff, ..] => (Charset::Utf16Be, true),
@@ -90,7 +90,7 @@ impl Encoding {
 ///
 /// # Diagnostics
 ///
-/// `NOT_UTF8` with the position.
+/// `NOT_UTF8`, with the line and column of the first invalid byte.
 pub fn decode(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), Diagnostics> {
     let encoding = Encoding::detect(&bytes);
     bytes.drain(..encoding.bom().len());
@@ -114,7 +114,7 @@ pub fn decode(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), Diag
 ///
 /// # Diagnostics
 ///
-/// `NOT_UTF8` with the position, for binary input.
+/// `NOT_UTF8` for binary input, with the line and column of the first invalid byte.
 pub fn decode_any(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), Diagnostics> {
     let encoding = Encoding::detect(&bytes);
     let is_text = |byte: &u8| *byte >= b' ' || byte.is_ascii_whitespace();
@@ -139,7 +139,7 @@ pub fn decode_any(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), 
 ///
 /// # Diagnostics
 ///
-/// The same as [`decode`].
+/// Reports the same diagnostics as [`decode`].
 pub fn utf8(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
     decode(name, bytes).map(|(text, _)| text)
 }

@@ -10,9 +10,9 @@ use crate::yaml::{FieldPath, Node};
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Identity {
-    /// Its `apiVersion`.
+    /// The object's `apiVersion`.
     pub api_version: String,
-    /// Its `kind`.
+    /// The object's `kind`.
     pub kind: String,
     /// The namespace, if the object specifies one.
     #[serde(skip_serializing_if = "Option::is_none")]

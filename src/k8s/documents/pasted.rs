@@ -19,7 +19,7 @@ pub fn add_pasted(sources: &mut Sources, name: impl Into<String>, text: String) 
     CleanedText::new(text).add(sources, name)
 }
 
-/// Returns the terminal output in a text as errors, for commands that return their input and so cannot clean it.
+/// Reports shell prompts and log lines in a source as errors, for commands that echo their input and cannot clean it.
 #[cfg(feature = "cli")]
 pub(crate) fn pasted_errors(sources: &Sources, source: SourceId) -> Diagnostics {
     let CleanedText { notices, .. } = CleanedText::new(sources.text(source).to_owned());
@@ -30,7 +30,7 @@ pub(crate) fn pasted_errors(sources: &Sources, source: SourceId) -> Diagnostics 
     notices.iter().map(error).collect()
 }
 
-/// A cleaned text, with the first line of each kind that was removed from it.
+/// An input with pasted terminal output blanked out, and the first occurrence of each kind of problem found in it.
 pub(crate) struct CleanedText {
     pub(crate) text: String,
     notices: Vec<(Range<usize>, Notice)>,
@@ -108,7 +108,8 @@ impl CleanedText {
             let starts_object =
                 || self.text.get(range.end..).is_some_and(|rest| rest.trim_start().starts_with("apiVersion:"));
             is_json = is_json.or(kept.trim_start().chars().next().map(|first| matches!(first, '{' | '[')));
-            // JSON has no comments. In YAML, a line of spaces could continue a block scalar.
+            // Blank the line with spaces in JSON, which has no comments. In YAML, make it a comment or a separator,
+            // because a line of spaces could continue a block scalar.
             let start = match is_json {
                 Some(false) if line == Line::Prompt && range.len() > 2 && starts_object() => "---",
                 Some(false) => "#",
@@ -158,7 +159,7 @@ impl Notice {
             Self::Line(Line::HelmSection) | Self::JsonArray => Severity::Info,
         };
         let (at, [message, help]) = (Location { source, span: Span::new(range.start, range.end) }, self.messages());
-        // A typed command can contain a password.
+        // Mark the diagnostic as secret, so the line is not printed: a pasted command can contain a password.
         Diagnostic::new(severity, code::PASTED_TEXT, message).at(at).help(help).secret()
     }
 

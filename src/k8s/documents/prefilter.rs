@@ -38,8 +38,8 @@ pub fn is_unrelated(stream: &[u8]) -> bool {
     })
 }
 
-/// A RocketMQ config file is recognized by two keys. In any such pair, one key contains one of these or of
-/// [`KEYWORDS`].
+/// Substrings of RocketMQ config keys. A config file is recognized by two known keys, and at least one key of any such
+/// pair contains one of these substrings or a RocketMQ keyword such as `namesrv`.
 const CONFIG_KEY_FRAGMENTS: [&str; 23] = [
     "brokerName",
     "brokerId",
@@ -155,7 +155,7 @@ fn prefix_matches<'a>(text: impl Iterator<Item = &'a u8>, keyword: impl Iterator
         .all(|(left, right)| left.eq_ignore_ascii_case(right))
 }
 
-/// Returns true if the text, ignoring quotes, ends in `m` or in a variable `$(NAME)`, whose value may end in `m`.
+/// Returns true if the text may end with the `m` of `mq`: ignoring quotes, it ends in `m` or in a variable `$(NAME)`.
 fn ends_with_m(text: &[u8]) -> bool {
     matches!(text.iter().rfind(|byte| !b"'\"\\".contains(byte)), Some(b'm' | b'M' | b')'))
 }

@@ -11,7 +11,7 @@ use crate::diagnostic::source::{SourceId, Sources};
 use crate::yaml::edit::Change;
 use crate::yaml::{FieldPath, Node, Value};
 
-/// The API group of the format.
+/// The API group of `ResourceList`.
 pub(super) const GROUP: &str = "config.kubernetes.io";
 pub(super) const KIND: &str = "ResourceList";
 /// The annotations that mark an object as local config, which is never applied. kustomize and kpt omit such an object

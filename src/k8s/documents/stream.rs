@@ -90,7 +90,7 @@ impl<'a> Document<'a> {
     ///
     /// # Diagnostics
     ///
-    /// The same as [`Document::read`].
+    /// Reports the same diagnostics as [`Document::read`].
     pub fn skim(&self) -> Result<Node, Diagnostics> {
         yaml::skim(self.source, self.stream, self.chunk.content)
     }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-/// The kind of terminal output that a line is.
+/// The kind of a line that was copied from a terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Line {
     /// A shell prompt, or the command typed at one.
@@ -104,7 +104,7 @@ fn classify(line: &str) -> Option<Line> {
         return None;
     }
     let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
-    // `error: true` and `level=INFO` are settings.
+    // A message has three or more words, a path or a digest. This excludes settings such as `error: true`.
     let is_sentence = || line.split(' ').nth(2).is_some() || line.contains(['/', '@']) || line.starts_with("Digest");
     if starts_with(&FAILURES) && is_sentence() {
         Some(Line::Failure)
@@ -126,7 +126,7 @@ fn is_go_log(line: &str) -> bool {
 }
 
 fn is_prompt(line: &str) -> bool {
-    // A virtual environment or Kubernetes context comes first: `(base) user@host:~$`.
+    // Skip a leading virtual environment or Kubernetes context, as in `(base) user@host:~$`.
     let line = line.strip_prefix('(').and_then(|rest| rest.split_once(") ")).map_or(line, |(_, rest)| rest);
     let tokens: Vec<&str> = line.split(' ').take(3).collect();
     let (first, second) = (tokens.first().copied().unwrap_or_default(), tokens.get(1).copied());

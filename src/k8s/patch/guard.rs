@@ -5,10 +5,10 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::view::POD_SPEC;
 use crate::yaml::{FieldPath, Node};
 
-/// The fields that identify an object. Other objects refer to it by them.
+/// The fields that identify an object. A patch must not change them, because other objects refer to their values.
 const IDENTITY: [&str; 4] = ["apiVersion", "kind", "metadata.name", "metadata.namespace"];
 
-/// The fields that other objects or the brokers depend on: the kinds that have the field, its path, and the help text.
+/// The fields that other objects or the brokers depend on, as (object kinds, field path, help). Patching one warns.
 const GUARDED: [(&[&str], &str, &str); 9] = [
     (
         &["StatefulSet", "Deployment", "Service", "PodDisruptionBudget"],
@@ -29,7 +29,7 @@ const GUARDED: [(&[&str], &str, &str); 9] = [
     (&["PersistentVolume"], "spec.claimRef", "leave it: the volume belongs to one Pod"),
 ];
 
-/// The guarded fields of the containers that `rmq` renders, each with the help text.
+/// The fields of `rmq`'s own containers that cause a warning when patched, as (field, help).
 const CONTAINER_FIELDS: &[(&str, &str)] = &[
     ("ports", "set the port of the component"),
     ("command", "leave it: java must be the first process"),

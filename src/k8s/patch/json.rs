@@ -16,7 +16,7 @@ enum Verb {
     Test,
 }
 
-/// One operation.
+/// One operation of a JSON patch.
 #[derive(Clone, Debug)]
 pub(super) struct Operation {
     verb: Verb,
@@ -26,7 +26,7 @@ pub(super) struct Operation {
     location: Option<Location>,
 }
 
-/// Reads an operation from the values.
+/// Parses one JSON patch operation. `path` is its position in the values, for diagnostics.
 pub(super) fn read(path: &str, node: &Node, diagnostics: &mut Diagnostics) -> Operation {
     let text = |name| node.get(name).and_then(Node::as_str).unwrap_or_default();
     let verb = match text("op") {

@@ -28,12 +28,12 @@ pub(super) fn merge(old: Option<&Node>, patch: &Node) -> Node {
     Node { value: mapping.into(), location: old.map_or(patch.location, |old| old.location) }
 }
 
-/// Returns a copy of a mapping, or an empty one for any other value, which the patch replaces.
+/// Returns a copy of `old` if it is a mapping. Otherwise returns an empty mapping, because the patch replaces `old`.
 pub(super) fn mapping(old: Option<&Node>) -> Mapping {
     old.and_then(Node::as_mapping).cloned().unwrap_or_default()
 }
 
-/// Sets a field. Its key gets the location in the patch.
+/// Sets the field that the patch entry `change` names. The key takes its source location from the patch.
 pub(super) fn set_field(mapping: &mut Mapping, change: &Entry, value: Node) {
     mapping.insert(Entry { key: change.key.clone(), key_location: change.key_location, value });
 }

@@ -15,14 +15,14 @@ use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::yaml::Node;
 
-/// One patch.
+/// One item of `patches` in the values: a target selector and the changes to apply.
 #[derive(Clone, Debug)]
 pub struct Patch {
-    /// Its path in the values, such as `patches[0]`.
+    /// The path of the patch in the values, such as `patches[0]`.
     pub path: String,
-    /// Its source location.
+    /// The source location of the patch.
     pub location: Option<Location>,
-    /// The objects that it applies to.
+    /// The selector for the objects to patch.
     pub target: Target,
     strategic: Option<Node>,
     merge: Option<Node>,
@@ -32,11 +32,11 @@ pub struct Patch {
 /// Selects the objects for a patch. An object must match every field that is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Target {
-    /// The kind.
+    /// The `kind` that an object must have.
     pub kind: Option<String>,
-    /// The name.
+    /// The `metadata.name` that an object must have.
     pub name: Option<String>,
-    /// The component, as in `--only`.
+    /// The component that an object must belong to, named as in `--only`.
     pub component: Option<String>,
 }
 

@@ -30,7 +30,7 @@ const MERGE_KEYS: &[(&str, &str, &str)] = &[
     ("spec", "volumes", "name"),
 ];
 
-/// The same for the lists in a container: list field and merge key.
+/// The lists in a container that merge by key, as (list field, merge key).
 const CONTAINER_MERGE_KEYS: &[(&str, &str)] =
     &[("env", "name"), ("ports", "containerPort"), ("volumeDevices", "devicePath"), ("volumeMounts", "mountPath")];
 
@@ -63,7 +63,7 @@ impl Merger<'_> {
     fn value(&self, old: Option<&Node>, patch: &Node, parent: &str, field: &str) -> Result<Option<Node>, PatchError> {
         match &patch.value {
             Value::Null => Ok(None),
-            // The one mapping that the Kubernetes API replaces as a whole.
+            // The selector of a PodDisruptionBudget is the only mapping that Kubernetes replaces instead of merging.
             Value::Mapping(_) if (self.kind, parent, field) == ("PodDisruptionBudget", "spec", "selector") => {
                 self.mapping(None, patch, field).map(Some)
             }

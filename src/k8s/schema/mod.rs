@@ -26,8 +26,8 @@ use crate::yaml::Node;
 ///
 /// # Diagnostics
 ///
-/// `unknown-field` and `wrong-field-type`, all of an object at once; `unchecked-object` for more than 10,000 list
-/// items.
+/// Reports every `unknown-field` and `wrong-field-type` in the object, and `unchecked-object` if it has more than
+/// 10,000 list items.
 pub fn check(object: &Node) -> Diagnostics {
     if identity(object) != Some(("v1", "List")) {
         return check_object(object, "");
@@ -43,7 +43,7 @@ pub fn check(object: &Node) -> Diagnostics {
 ///
 /// # Diagnostics
 ///
-/// The same as [`check`].
+/// Reports the same diagnostics as [`check`].
 pub fn check_fragment(node: &Node, fragment: Fragment, path: &str) -> Diagnostics {
     walk::check(node, fragment.as_str(), path, format!("`{path}`"))
 }

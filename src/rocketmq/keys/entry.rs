@@ -1,4 +1,4 @@
-//! Parses and looks up the lines of the key data files.
+//! Parses and searches `data/*.txt`, which list the config keys of each RocketMQ config class.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -14,30 +14,30 @@ pub enum ConfigClass {
     NamesrvStartup,
     /// The defaults that `ControllerStartup` overrides.
     ControllerStartup,
-    /// `common/.../BrokerConfig.java` with the `BrokerIdentity` that it inherits from.
+    /// The keys of `common/.../BrokerConfig.java`, including those inherited from `BrokerIdentity`.
     BrokerConfig,
-    /// `remoting/.../NettyServerConfig.java`.
+    /// The keys of `remoting/.../NettyServerConfig.java`.
     NettyServerConfig,
-    /// `remoting/.../NettyClientConfig.java`.
+    /// The keys of `remoting/.../NettyClientConfig.java`.
     NettyClientConfig,
-    /// `store/.../MessageStoreConfig.java`.
+    /// The keys of `store/.../MessageStoreConfig.java`.
     MessageStoreConfig,
-    /// `auth/.../AuthConfig.java`.
+    /// The keys of `auth/.../AuthConfig.java`.
     AuthConfig,
     /// The config class of module `tieredstore`; it is read only with `messageStorePlugIn`.
     TieredStoreConfig,
-    /// `common/.../NamesrvConfig.java`.
+    /// The keys of `common/.../NamesrvConfig.java`.
     NamesrvConfig,
-    /// `common/.../ControllerConfig.java`.
+    /// The keys of `common/.../ControllerConfig.java`.
     ControllerConfig,
-    /// `common/.../JraftConfig.java`.
+    /// The keys of `common/.../JraftConfig.java`.
     JraftConfig,
-    /// `proxy/.../ProxyConfig.java`.
+    /// The keys of `proxy/.../ProxyConfig.java`.
     ProxyConfig,
 }
 
 impl ConfigClass {
-    /// Returns the data lines of this class, sorted bytewise by key.
+    /// Returns the embedded list of this class's config keys, one per line, sorted bytewise by key.
     pub(super) fn text(self) -> &'static str {
         match self {
             Self::BrokerStartup => {
@@ -104,7 +104,7 @@ impl Choices {
 /// The default value of a config key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DefaultValue {
-    /// A constant.
+    /// A fixed default that does not depend on the host.
     Value(&'static str),
     /// Derived from the host: CPU count, home directory, addresses or environment.
     Computed,
@@ -117,11 +117,11 @@ pub enum DefaultValue {
 pub struct Key {
     /// The case-sensitive name.
     pub name: &'static str,
-    /// The type of its value.
+    /// The Java type of the key's value.
     pub kind: KeyType,
     /// The value when no file sets it.
     pub default: DefaultValue,
-    /// The class that reads it; the first one when several do.
+    /// The RocketMQ config class that reads the key; the first class if several do.
     pub class: ConfigClass,
 }
 
@@ -132,12 +132,12 @@ impl Key {
     }
 }
 
-/// An inclusive range of versions that have key tables.
+/// An inclusive range of the RocketMQ versions whose config keys are known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct VersionRange {
-    /// The first version, or `None` if the range includes the oldest table.
+    /// The first version, or `None` if the range starts at the oldest known version.
     pub first: Option<Version>,
-    /// The last version, or `None` if the range includes the newest table.
+    /// The last version, or `None` if the range extends to the newest known version.
     pub last: Option<Version>,
 }
 
@@ -164,7 +164,7 @@ impl fmt::Display for VersionRange {
     }
 }
 
-/// One line of a data file.
+/// One line of a `data/*.txt` file: a config key with its type and default in a range of versions.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Line {
     pub(super) name: &'static str,

@@ -5,7 +5,7 @@ use std::fmt;
 use super::super::Version;
 use super::entry::{ConfigClass, Key, Line, VersionRange};
 
-/// Returns the versions that have a table, oldest first.
+/// Returns the RocketMQ versions whose config keys are known, oldest first.
 fn versions() -> impl DoubleEndedIterator<Item = Version> {
     include_str!("data/releases.txt").lines().filter_map(|line| Version::parse(line.split(' ').next()?))
 }
@@ -26,7 +26,7 @@ pub enum ConfigFile {
 impl ConfigFile {
     /// Returns the classes that read this file. If several have the same key, the first one determines its default.
     ///
-    /// `BrokerStartup.java`, `NamesrvStartup.java`, `ControllerStartup.java` of 4.9.3, 5.0.0, 5.1.4, 5.3.3.
+    /// Source: `BrokerStartup.java`, `NamesrvStartup.java` and `ControllerStartup.java` of 4.9.3, 5.0.0, 5.1.4, 5.3.3.
     /// `AuthConfig` is filled from 5.3.0 on; a name server reads the controller's keys only when it embeds one.
     fn classes(self, version: Version) -> &'static [ConfigClass] {
         use ConfigClass as C;
@@ -58,19 +58,19 @@ impl ConfigFile {
     }
 }
 
-/// The keys of one version.
+/// The config keys that one RocketMQ version supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Table {
     version: Version,
 }
 
 impl Table {
-    /// Returns all tables, oldest first.
+    /// Returns the key table of every known RocketMQ version, oldest first.
     pub fn all() -> impl Iterator<Item = Self> {
         versions().map(|version| Self { version })
     }
 
-    /// Returns the version whose keys these are.
+    /// Returns the RocketMQ version that this table describes.
     pub fn version(self) -> Version {
         self.version
     }
@@ -135,16 +135,16 @@ impl fmt::Display for Absence {
 /// The key table that applies to a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TableMatch {
-    /// The table of exactly this version.
+    /// The requested version has its own key table.
     Exact(Table),
-    /// The nearest older table. A key that it lacks may have been added since.
+    /// The requested version lies between two tables, so the older one applies. It may lack keys added since.
     Older {
-        /// The table.
+        /// The key table of the nearest older version.
         table: Table,
-        /// The version of the next table.
+        /// The nearest newer version that has a key table.
         newer: Version,
     },
-    /// The newest table, which is older than the version but has the same major version.
+    /// The requested version is newer than every table, but shares its major version with the newest, which applies.
     Newest(Table),
     /// No table: the version is older than every table.
     TooOld {

@@ -16,13 +16,13 @@ use crate::values::schema::{Field, Kind, find, iter_fields, nested_fields_at};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Completion {
-    /// The key or the value.
+    /// The key or value that the completion menu shows.
     pub label: String,
     /// The text that replaces the word at the cursor.
     pub insert: String,
-    /// `key` or `value`.
+    /// Whether the item completes a `key` or a `value`.
     pub kind: &'static str,
-    /// The type, or the default.
+    /// The type of a key's value, followed by the default for a `broker.config` key. Empty for a value item.
     pub detail: String,
     /// The description, in English.
     pub doc: &'static str,
@@ -35,7 +35,7 @@ pub struct Completion {
 pub struct Completions {
     /// The byte range that an item replaces.
     pub range: Range<usize>,
-    /// The items in field table order, except that prefix matches come first.
+    /// The items in the order in which their fields are defined, except that prefix matches come first.
     pub items: Vec<Completion>,
 }
 

@@ -16,7 +16,7 @@ pub(super) struct Context {
     pub(super) word: Range<usize>,
     /// Whether a colon follows the word already.
     pub(super) has_colon: bool,
-    /// The column of the sibling keys.
+    /// The column at which the keys of the enclosing mapping start.
     pub(super) column: usize,
     /// The keys that the enclosing mapping already has.
     pub(super) siblings: Vec<String>,

@@ -11,7 +11,7 @@ pub(super) struct Document {
     pub(super) span: Span,
     /// The parsed document.
     pub(super) node: Node,
-    /// The path of the values: the root, or `spec`.
+    /// The path of the values in the document: `spec` in a `RocketMQCluster`, otherwise the root.
     pub(super) root: FieldPath,
 }
 

@@ -1,4 +1,4 @@
-//! Exports the field table as serializable data, from which the web UI builds its form.
+//! Exports the definitions of all values fields as serializable data, from which the web UI builds its form.
 
 use serde::Serialize;
 
@@ -10,9 +10,9 @@ use crate::yaml::Value;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FieldInfo {
-    /// The key.
+    /// The field's key in the values file.
     pub name: &'static str,
-    /// The kind of its value.
+    /// The name of the field's type, such as `number` or `section`.
     pub r#type: &'static str,
     /// The description, in English.
     pub doc: &'static str,
@@ -45,7 +45,7 @@ pub struct FieldInfo {
     pub fields: Vec<FieldInfo>,
 }
 
-/// Returns every field, in the order of the table.
+/// Returns the metadata of every values field, in definition order.
 pub fn fields() -> Vec<FieldInfo> {
     describe_fields(ROOT)
 }

@@ -20,13 +20,13 @@ pub struct Hover {
     pub range: Range<usize>,
     /// The path of the field.
     pub path: String,
-    /// The key.
+    /// The name of the key, shown as the heading of the tooltip.
     pub title: String,
     /// The description, in English.
     pub doc: String,
     /// The description, in Chinese.
     pub doc_zh: String,
-    /// The type of its value.
+    /// The type of the key's value, such as "a boolean".
     pub r#type: &'static str,
     /// The default, if the field has one.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -2,11 +2,11 @@
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Line<'a> {
-    /// The column of the last `-` before its key.
+    /// The column of the last list item marker (`-`) before the line's key or text.
     pub(super) dash: Option<usize>,
-    /// The column of its key or text.
+    /// The column at which the line's key or text starts.
     pub(super) column: usize,
-    /// The key, if it has one, without its quotes.
+    /// The line's key without quotes, if the line has a key.
     pub(super) key: Option<&'a str>,
     /// The length of the key in bytes, including any quotes.
     pub(super) width: usize,

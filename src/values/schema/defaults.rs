@@ -1,4 +1,4 @@
-//! Applies defaults to the merged tree, so that every field has a value, in field table order.
+//! Applies defaults to the merged user values, so that every field has a value, in definition order.
 //!
 //! A value without a source location is a default. `null` selects the default of a field, or of every field in a
 //! section. The exception is `limits: null`, which removes the default quantities as Helm users expect; a bare

@@ -1,4 +1,4 @@
-//! The types of the field table.
+//! The types that define the fields of the values. All definitions together (`values::ROOT`) are the field table.
 //!
 //! The table is the single source of truth for values. Validation, defaults, the JSON Schema, the reference pages,
 //! `rmq init` and secret masking all read it.
@@ -17,7 +17,7 @@ impl Language {
 /// The definition of one key of the values.
 #[derive(Debug)]
 pub struct Field {
-    /// The key.
+    /// The field's key in the values file.
     pub name: &'static str,
     /// The type, constraints and default of the value.
     pub kind: Kind,
@@ -41,7 +41,7 @@ pub enum Kind {
     Switch(bool),
     /// An integer in an inclusive range. Without a default, it may stay unset.
     Number {
-        /// The default.
+        /// The value to use if the field is unset.
         default: Option<i64>,
         /// The minimum.
         min: i64,
@@ -50,21 +50,21 @@ pub enum Kind {
     },
     /// A string. It is required if it has no default, and may be empty only if the default is empty.
     Text {
-        /// The default.
+        /// The value to use if the field is unset; `None` makes the field required.
         default: Option<&'static str>,
         /// The format of the string.
         format: &'static Format,
     },
     /// A Kubernetes quantity, such as `2Gi` or `500m`.
     Amount {
-        /// The default.
+        /// The quantity to use if the field is unset.
         default: &'static str,
         /// The format of the quantity.
         format: &'static Format,
     },
     /// One of a fixed set of strings.
     Choice {
-        /// The default.
+        /// The choice to use if the field is unset.
         default: &'static str,
         /// The allowed values.
         words: &'static [&'static str],
@@ -84,7 +84,7 @@ pub enum Kind {
         key: &'static Format,
         /// The format of the quantities.
         value: &'static Format,
-        /// The default.
+        /// The default entries, as (resource name, quantity).
         default: &'static [(&'static str, &'static str)],
     },
     /// A map of config values (strings, numbers or booleans), empty by default. The format applies to the keys.

@@ -1,4 +1,4 @@
-//! Generates a JSON Schema (draft 7) from the field table, for editors.
+//! Generates a JSON Schema (draft 7) from the field definitions, for editors.
 
 use super::field::{Field, Fields, Kind, iter_fields};
 use super::format::Format;

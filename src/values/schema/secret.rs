@@ -1,4 +1,4 @@
-//! Masks secrets in values. The field table marks some fields as secret; the rest are detected by key and content.
+//! Masks secrets in values. Some fields are defined as secret; other secrets are detected by key and content.
 
 use super::field::{Fields, Kind, find};
 use crate::diagnostic::redact::words::WordFilter;
@@ -26,7 +26,7 @@ pub(crate) fn mask(fields: Fields, node: &mut Node) -> Vec<Location> {
 #[derive(Default)]
 struct Masker {
     locations: Vec<Location>,
-    /// Whether to mask unrecognized tokens in commands, arguments and ConfigMap data.
+    /// Whether to also mask every word in `command`, `args` and ConfigMap `data` that is not known to be safe.
     masks_commands: bool,
 }
 
@@ -67,7 +67,7 @@ impl Masker {
             match entry.key.as_str() {
                 "name" => {}
                 "valueFrom" => self.mask_untyped(&mut entry.value),
-                // A misspelt `value` holds the same secret.
+                // Mask every other key too: a misspelt `value` key would still hold the secret.
                 _ => self.mask_all(&mut entry.value),
             }
         }
@@ -136,8 +136,8 @@ impl Masker {
     }
 }
 
-/// Masks unrecognized tokens in every string of a value. No location is recorded: source excerpts mask these
-/// themselves.
+/// Masks every word that is not known to be safe, in all strings of a value. No location is recorded, because the
+/// code that prints source excerpts masks such words itself.
 fn mask_tokens(node: &mut Node) {
     match &mut node.value {
         Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| mask_tokens(&mut entry.value)),

@@ -1,4 +1,4 @@
-//! Tests that the field table, the structs and the string formats are consistent.
+//! Tests that the field definitions, the structs and the string formats are consistent.
 
 mod defaults;
 mod schema;

@@ -18,7 +18,7 @@ fn input_from(text: &str) -> (Sources, [Input; 1]) {
     (sources, [input])
 }
 
-/// One line per finding: `CODE line:col message | help`.
+/// Loads `text` as values and returns one line per diagnostic: `CODE line:col message | help`.
 pub(super) fn findings(text: &str) -> Vec<String> {
     let (sources, inputs) = input_from(text);
     let report = load(&sources, &inputs);

@@ -54,7 +54,7 @@ fn flow_insertion(parent: &SyntaxNode, step: &Step, value: &Node, position: usiz
     }
 }
 
-/// Whether new items replace an existing list item or follow it.
+/// Whether new list items replace an existing item or are inserted after it.
 #[derive(Clone, Copy)]
 pub(super) enum SpliceMode {
     Replace,

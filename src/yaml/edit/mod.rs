@@ -102,7 +102,7 @@ pub fn apply_changes(text: &str, changes: &[Change]) -> Result<String, CannotEdi
         [change] => return Ok(apply(text, &plan(text, change)?)),
         changes => changes.split_at(changes.len() / 2),
     };
-    // Try a single batch first: few changes depend on earlier ones.
+    // First try to plan all changes against the original text: few changes depend on earlier ones.
     let before = parse_document(text)?;
     let mut planned = before.clone();
     changes.iter().try_for_each(|change| change.apply(&mut planned))?;
@@ -132,8 +132,8 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], planned: &Node) -
     Ok(vec![difference(text, &after)])
 }
 
-/// Prepares changes for a batch. Each `Set` is hoisted to the first missing step of its path, and those that then have
-/// the same path are merged.
+/// Rewrites changes so that all can be planned against the same text. Each `Set` is moved up to the first missing step
+/// of its path, and `Set` changes that then have the same path are merged.
 fn coalesce(before: &Node, changes: &[Change], planned: &Node) -> Vec<Change> {
     let hoist = |change: &Change| match change {
         Change::Set(path, value) => append_as_insert(before, path, value).unwrap_or_else(|| {

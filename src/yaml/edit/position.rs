@@ -19,7 +19,7 @@ pub(super) struct Slot {
 }
 
 impl SyntaxTree<'_> {
-    /// Returns the slot of a child of a block collection.
+    /// Returns the position of the key or `-` that introduces a child of a block collection.
     pub(super) fn slot(&self, parent: &SyntaxNode, position: usize) -> Result<Slot, CannotEdit> {
         match &parent.child(position)?.key {
             Some(key) => self.key_slot(&key.range),
@@ -27,7 +27,7 @@ impl SyntaxTree<'_> {
         }
     }
 
-    /// Returns the slot of a child of a block collection, and the end of its last line.
+    /// Returns the position of the key or `-` of a block collection's child, and the end of the child's last line.
     pub(super) fn slot_and_end(&self, parent: &SyntaxNode, position: usize) -> Result<(Slot, usize), CannotEdit> {
         let slot = self.slot(parent, position)?;
         Ok((slot, self.line_end_after_value(parent.child(position)?.range.end.max(slot.after))?))

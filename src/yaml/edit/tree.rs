@@ -23,7 +23,7 @@ pub(super) struct SyntaxNode {
 
 pub(super) struct Key {
     pub(super) range: Range<usize>,
-    /// `None` for an alias, and for a key with a tag or an anchor.
+    /// The text of the key; `None` for an alias, and for a key with a tag or an anchor.
     name: Option<String>,
     pub(super) is_merge: bool,
 }
@@ -105,7 +105,7 @@ impl SyntaxNode {
 
 struct Builder {
     root: SyntaxNode,
-    /// The stack of open collections, each with its pending key.
+    /// The stack of unfinished collections, each with the key whose value comes next.
     open: Vec<(SyntaxNode, Option<Key>)>,
 }
 

@@ -26,7 +26,7 @@ pub use timezone::TIMEZONE;
 /// The format of a string.
 #[derive(Debug)]
 pub struct Format {
-    /// What is expected, with an article.
+    /// A description of valid strings for error messages, with an article: "a DNS domain".
     pub expected: &'static str,
     /// How to write a valid value, as an imperative clause.
     pub help: &'static str,
@@ -39,9 +39,9 @@ pub struct Format {
 /// The error for a string that does not match a format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FormatError {
-    /// The format's general help applies.
+    /// The string is invalid, and the format's general `help` text explains the fix.
     Plain,
-    /// More specific help for this string.
+    /// The string is invalid, and this text replaces the format's general `help`.
     Because(&'static str),
 }
 

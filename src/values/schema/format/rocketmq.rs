@@ -107,7 +107,7 @@ pub const JVM_OPTION: Format = Format {
     check: check_jvm_option,
 };
 
-/// Rejects memory options, among others, because they would bypass the check against the container's memory limit.
+/// Validates one JVM option. Memory options are rejected: they would bypass the check against the memory limit.
 fn check_jvm_option(text: &str) -> Result<(), FormatError> {
     if ["-Xms", "-Xmx"].iter().any(|option| text.starts_with(option)) {
         return Err(FormatError::Because("set `heap` instead: it is checked against the memory limit"));

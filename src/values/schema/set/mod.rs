@@ -26,7 +26,7 @@ const MAX_DEPTH: usize = 30;
 
 /// One `path=value`.
 struct Assignment {
-    /// Never empty, and begins with a key.
+    /// The path before the `=`. It is never empty, and begins with a key.
     path: Vec<Segment>,
     value: Node,
 }

@@ -153,7 +153,7 @@ fn invalid_expressions_are_rejected() {
             (r#"{"a":1}"#, "a[0]=1", None),
             (r#"{"a":[1]}"#, "a.b=1", None),
             (r#"{"a":{"b":1}}"#, "a[0]=1", None),
-            // Helm silently drops these.
+            // Helm silently ignores the following expressions; `rmq` rejects them.
             ("{}", "=1", None),
             ("{}", ".a=1", None),
             ("{}", "[0]=1", None),

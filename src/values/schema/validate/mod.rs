@@ -1,4 +1,4 @@
-//! Validates the merged tree against the field table.
+//! Validates the merged user values against the field definitions.
 
 mod lookalike;
 
@@ -31,7 +31,7 @@ pub(crate) fn validate(root: Fields, tree: &Node, sources: &Sources) -> Diagnost
     validator.diagnostics
 }
 
-/// More diagnostics would not help the user, and a malicious file could cause millions.
+/// The limit on diagnostics per validation. More would not help the user, and a malicious file could cause millions.
 const MAX_DIAGNOSTICS: usize = 1000;
 
 struct Validator<'a> {

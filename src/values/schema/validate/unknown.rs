@@ -16,7 +16,8 @@ pub(super) fn diagnostic(root: Fields, fields: Fields, entry: &Entry, parent: &s
         .path(path)
 }
 
-/// Values are for another chart if at least this many top-level keys, and more than half, resemble none of ours.
+/// Values are taken to be for another Helm chart if at least this many top-level keys, and more than half of them,
+/// resemble no field of `rmq`.
 const MIN_UNRELATED_KEYS: usize = 3;
 
 /// Returns a single diagnostic, instead of one per key, if the values were written for another Helm chart.
