@@ -105,7 +105,7 @@ fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     let (outside, main) = (endpoint.outside.as_ref(), inside(main_traffic(endpoint), endpoint.port));
     let mut all = vec![match outside {
         Some(outside) => {
-            // Clients are configured with name server addresses, but brokers advertise their own host.
+            // Clients reach a name server by its address, but a broker by the host that the broker advertises.
             let host = if endpoint.role == Role::Broker { outside.host() } else { &outside.address };
             main.with_external(host, outside, outside.port)
         }

@@ -9,7 +9,7 @@ use crate::i18n::Localized;
 pub(crate) const POSITIONS: [Position; 4] =
     [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
 
-/// An answer names at most this many objects.
+/// The maximum number of Kubernetes objects that are listed as the cause of a blocked connection.
 const MAX_OBJECTS: usize = 5;
 
 /// The addresses of a cluster, checked against its Services and NetworkPolicies.
@@ -18,21 +18,21 @@ const MAX_OBJECTS: usize = 5;
 pub struct Connectivity {
     /// The addresses.
     pub access: Access,
-    /// The obstacles for each position, in the order of [`POSITIONS`].
+    /// What blocks or restricts connections from each client position, in the order of [`POSITIONS`].
     pub(crate) obstacles: [Obstacles; 4],
     pub(crate) assumptions: Assumptions,
 }
 
-/// Warnings about what a client program needs and the input does not show.
+/// Warnings about settings that a sample client needs, but that had to be assumed because the input omits them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Assumptions {
     /// The namespace and the cluster domain, which only clients in the Kubernetes cluster use.
     pub(crate) dns: Diagnostics,
-    /// ACL and TLS.
+    /// Warnings about assumed ACL and TLS settings.
     pub(crate) security: Diagnostics,
 }
 
-/// Whether a client at one position can connect, and what it needs.
+/// Whether a client at one network position, such as another namespace, can connect, and what it needs.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -43,13 +43,13 @@ pub struct Answer {
     /// The only clients that can connect; empty unless the input restricts them. The verdict is then unsure.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) only_from: Vec<AllowedSource>,
-    /// The objects that the reason refers to.
+    /// The Kubernetes objects, such as NetworkPolicies, that block or restrict the connection.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) objects: Vec<String>,
-    /// True if the reason applies to only some Pods.
+    /// True if only some of the server Pods are unreachable.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_partial: bool,
-    /// The reason or remedy that an obstacle has replaced, if clients still need to know it.
+    /// The original reason or remedy, if that of a blocking object replaced it but clients still need to know it.
     #[serde(skip)]
     pub(crate) context: Option<Localized>,
 }
@@ -72,14 +72,14 @@ pub(crate) enum AllowedSource {
     },
 }
 
-/// The worst obstacle on each route from one position.
+/// The most severe obstacle, such as a NetworkPolicy, on each route from one client position to the cluster.
 #[derive(Clone, Debug)]
 pub(crate) struct Obstacles {
-    /// To name servers and brokers.
+    /// The obstacle to direct connections to name servers and brokers.
     pub(crate) brokers: Option<Obstacle>,
-    /// Through the remoting port of proxies.
+    /// The obstacle to connections to the remoting port of proxies.
     pub(crate) remoting: Option<Obstacle>,
-    /// Through the gRPC port of proxies.
+    /// The obstacle to connections to the gRPC port of proxies.
     pub(crate) grpc: Option<Obstacle>,
 }
 
@@ -130,7 +130,7 @@ impl Obstacle {
 }
 
 impl Connectivity {
-    /// Returns the answer for a remoting client: it connects to brokers, or to proxies if that works better.
+    /// Returns whether a remoting client can connect: directly to brokers, or through proxies if that works better.
     pub fn answer(&self, position: Position) -> Answer {
         let grpc = self.by_grpc(position).reach.connections.pop();
         let brokers = self.by_brokers(position);
@@ -142,7 +142,7 @@ impl Connectivity {
         let is_better = |proxy: &Answer| match (brokers.reach.verdict, proxy.reach.verdict) {
             (_, Verdict::Fails) => false,
             (Verdict::Fails, _) => true,
-            // Without the addresses of brokers, only those of proxies can be given to external clients.
+            // If the brokers' external addresses are unknown, external clients can only be given the proxy addresses.
             _ if !position.is_in_cluster() && self.access.reach_brokers(position).is_unsure => true,
             _ => brokers.reach.is_unsure && !proxy.reach.is_unsure,
         };

@@ -81,8 +81,8 @@ pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics
 ///
 /// # Errors
 ///
-/// Those of [`lines`]; RMQ035 if an unmanaged line maps one of the names to another address; RMQ036 for an unmatched
-/// marker; RMQ007 if the input is not a hosts file.
+/// Returns the errors of [`lines`]; RMQ035 if a line outside the markers maps an advertised name to another address;
+/// RMQ036 for an unmatched marker; RMQ007 if the input is not a hosts file.
 pub fn upsert(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String, Diagnostics> {
     let records = records_with_addresses(cluster)?;
     let text = validated_text(sources, file)?;
@@ -135,8 +135,8 @@ fn entry((address, record): &(Ipv4Addr, Record)) -> String {
     format!("{address} {}", record.name)
 }
 
-/// Reports an unmanaged line that maps one of the names to another address. Resolvers use the first matching line, or
-/// all of them.
+/// Reports a user's hosts line that maps an advertised name to another address. Resolvers use the first matching line,
+/// or all matching lines.
 fn find_conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file: SourceId) -> Option<Diagnostic> {
     let mut fields = line.split('#').next().unwrap_or_default().split_ascii_whitespace();
     let address = fields.next()?.trim_start_matches('\u{feff}');

@@ -18,7 +18,7 @@ impl Cluster {
             Role::Broker => self.has_broker_agent() || is_joined,
             Role::Proxy => self.proxies.is_some(),
             Role::Topics => self.topics.is_some(),
-            // A single group cannot be made read-only: clients would have no other.
+            // The toolbox uses the agent to make a broker group read-only, which requires another group for clients.
             Role::Toolbox => self.toolbox.is_some() && (is_joined || self.groups.len() > 1),
             Role::NameServer | Role::Controller | Role::Console | Role::Exporter | Role::SmokeTest => false,
         }
@@ -29,7 +29,7 @@ impl Cluster {
         matches!(*self.mode, Mode::Controller | Mode::Replicated)
     }
 
-    /// Returns the name of the agent's volume in the Pods of a role. It avoids the user's volumes.
+    /// Returns the name of the Java agent's volume in the Pods of a role, chosen not to collide with user volumes.
     pub(crate) fn agent_volume(&self, role: Role) -> String {
         let volumes =
             self.processes().filter(|process| process.role == role).flat_map(|process| &process.workload.extra_volumes);
@@ -39,7 +39,7 @@ impl Cluster {
         )
     }
 
-    /// Returns the mount path of the agent in the Pods of a role. It avoids the user's mounts and the store.
+    /// Returns the Java agent's mount path in the Pods of a role, chosen not to collide with user mounts or the store.
     pub(crate) fn agent_dir(&self, role: Role) -> String {
         let mounts = self
             .processes()

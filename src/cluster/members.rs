@@ -64,7 +64,7 @@ pub struct Member {
     pub advertised: String,
     /// The main port. A `u32`, so that a check can report a number above 65535.
     pub port: u32,
-    /// The index of the broker's node in `Cluster::nodes`, if the list is long enough.
+    /// The index of the broker's node in `Cluster::nodes`; `None` if the values list too few nodes.
     pub node: Option<usize>,
     /// The address for external clients, if the values determine it.
     pub entrance: Option<ExternalAddress>,

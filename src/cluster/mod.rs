@@ -238,7 +238,7 @@ pub struct NameServers {
     pub replicas: Fact<u32>,
     /// The container port.
     pub port: Fact<u16>,
-    /// The node port of the first name server, if they have node ports. The others use consecutive ports.
+    /// The node port of the first name server, if exposed by node port. Further name servers use consecutive ports.
     pub first_node_port: Option<Fact<u16>>,
     /// The in-cluster addresses of all name servers, as `host:port;host:port`.
     pub address_list: Arc<str>,

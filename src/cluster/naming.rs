@@ -27,7 +27,7 @@ pub(crate) const AGENT_VOLUME: &str = "rmq-agent";
 /// The file name of the agent's jar.
 pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";
 
-/// The suffix of the ConfigMaps that held the probe scripts in earlier releases.
+/// The name suffix that distinguishes current ConfigMaps from those of earlier releases, which held probe scripts.
 ///
 /// Running Pods of those releases execute the scripts, so an upgrade must not change their ConfigMap in place.
 pub(crate) const SCRIPTLESS_SUFFIX: &str = "-v2";
@@ -86,10 +86,10 @@ pub fn headless(stateful_set: &str) -> String {
     format!("{stateful_set}-headless")
 }
 
-/// Returns the name of a StatefulSet's ConfigMap. `kind` is empty, or a mode that is immutable in the StatefulSet.
+/// Returns the name of a StatefulSet's ConfigMap. `kind` is empty, or a suffix that names the replication mode.
 ///
-/// The API server rejects a mode change in the StatefulSet, so that change must not overwrite the ConfigMap of the
-/// running Pods.
+/// The mode is immutable in the StatefulSet. When the API server rejects a mode change, the new ConfigMap must not have
+/// overwritten the ConfigMap of the running Pods.
 pub fn config(stateful_set: &str, kind: &str) -> String {
     let separator = if kind.is_empty() { "" } else { "-" };
     format!("{stateful_set}-config{separator}{kind}")

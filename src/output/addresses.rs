@@ -150,7 +150,7 @@ pub fn firewalld_in(addresses: &[Address], translator: Translator) -> String {
     nodes.iter().map(|(node, addresses)| node_commands(node, addresses, translator)).collect::<Vec<_>>().join("\n")
 }
 
-/// Skips load balancers, which do not run firewalld.
+/// Pairs an address with its node port. Returns `None` for load balancers, which do not run firewalld.
 fn at_node(address: &Address) -> Option<(&Address, &ExternalPort)> {
     address.node.as_ref().filter(|node| node.is_node).map(|node| (address, node))
 }

@@ -56,7 +56,7 @@ fn summary(assessment: &Assessment, language: Language) -> String {
         1 => Some(ONE_UNKNOWN.text(language).to_owned()),
         count => Some(MANY_UNKNOWN.format(language, &[&count.to_string()])),
     };
-    // An unknown effect can be worse than a restart, so it comes first.
+    // An unassessed change can be worse than a restart, so the summary mentions it before a restart.
     let is_severe = plan.effects.first().is_some_and(|effect| effect.severity > Severity::Restart);
     if let Some(unknown) = unknown {
         parts.insert(if is_severe { parts.len() } else { 0 }, unknown);

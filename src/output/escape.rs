@@ -2,7 +2,7 @@
 //!
 //! Shell arguments go through [`crate::render::shell_quote`], and JSON through `serde_json`.
 
-/// For terminals and shell comments: one line, with control and bidirectional characters replaced by U+FFFD.
+/// Escapes text for terminals and shell comments: one line, with control and bidirectional characters replaced.
 pub(crate) fn one_line(text: &str) -> String {
     text.chars()
         .map(|character| if matches!(character, '\n' | '\t') { ' ' } else { replace_control(character) })
@@ -18,14 +18,14 @@ pub(super) fn replace_control(character: char) -> char {
     }
 }
 
-/// For a CSV field (RFC 4180). A leading apostrophe keeps spreadsheets from evaluating the field as a formula.
+/// Escapes a CSV field (RFC 4180). A leading apostrophe keeps spreadsheets from evaluating the field as a formula.
 pub(super) fn csv(text: &str) -> String {
     let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
     let text = guard.to_owned() + &one_line(text);
     if text.contains([',', '"']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
 }
 
-/// For a line of GitHub or GitLab Markdown. Code spans in single backticks are kept.
+/// Escapes a line of GitHub or GitLab Markdown. Code spans in single backticks are kept.
 #[cfg(feature = "chinese")]
 pub(super) fn markdown(text: &str) -> String {
     let text = one_line(text);
@@ -58,19 +58,19 @@ fn prose(text: &str) -> String {
     escaped
 }
 
-/// For the message of a GitHub Actions workflow command.
+/// Escapes the message of a GitHub Actions workflow command.
 #[cfg(feature = "cli")]
 pub(super) fn github_message(lines: &[&str]) -> String {
     lines.iter().map(|line| one_line(line).replace('%', "%25")).collect::<Vec<_>>().join("%0A")
 }
 
-/// For a property of a GitHub Actions workflow command.
+/// Escapes a property of a GitHub Actions workflow command.
 #[cfg(feature = "cli")]
 pub(super) fn github_property(text: &str) -> String {
     github_message(&[text]).replace(':', "%3A").replace(',', "%2C")
 }
 
-/// For a SARIF message, in which `[text](target)` is a link (§3.11.6) and `{0}` a placeholder (§3.11.5).
+/// Escapes a SARIF message, in which `[text](target)` is a link (§3.11.6) and `{0}` a placeholder (§3.11.5).
 #[cfg(feature = "cli")]
 pub(super) fn sarif_message(lines: &[&str]) -> String {
     let mut text = lines.iter().map(|line| one_line(line)).collect::<Vec<_>>().join("\n");
@@ -83,7 +83,7 @@ pub(super) fn sarif_message(lines: &[&str]) -> String {
     text
 }
 
-/// For a file path as a URI reference (RFC 3986).
+/// Encodes a file path as a URI reference (RFC 3986).
 #[cfg(feature = "cli")]
 pub(super) fn uri(path: &str) -> String {
     let encode = |path: &str| -> String {

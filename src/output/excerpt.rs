@@ -7,7 +7,7 @@ use std::ops::Range;
 use crate::diagnostic::redact::MASK;
 use crate::diagnostic::source::{Source, Span};
 
-/// Spans that are more lines apart than this get separate excerpts.
+/// The maximum distance in lines between two spans that share an excerpt.
 const MAX_LINE_DISTANCE: usize = 30;
 /// Longer lines are not shown: they are machine-generated, and would fill the screen.
 const MAX_LINE_BYTES: usize = 8192;

@@ -1,4 +1,4 @@
-//! Finds the free text in a source excerpt: scripts, arguments, variables and config files.
+//! Finds free text in a source excerpt, which may contain secrets: scripts, arguments, variables and config files.
 //!
 //! The analysis is textual, because excerpts are also printed for invalid YAML.
 
@@ -12,20 +12,20 @@ use crate::rocketmq::keys::{ConfigFile, versions_with};
 /// Keys that hold free text in values or manifests, besides those of [`is_free_text`].
 const MORE_FREE_TEXT: [&str; 5] = ["config", "configUnchecked", "env", "extraEnv", "options"];
 
-/// The codes for Corefiles and hosts files. These files are not secret, and would be unreadable if masked.
+/// The diagnostic codes for Corefiles and hosts files. These files are not secret, and would be unreadable if masked.
 const DNS_CODES: std::ops::RangeInclusive<u16> = 29..=44;
 
-/// The codes whose location is always in a config file, whatever the line looks like.
+/// The diagnostic codes that always point into a RocketMQ config file, so the whole line is treated as free text.
 const CONFIG_CODES: [u16; 5] = [302, 303, 305, 325, 706];
 
-/// Masks the free text in the excerpts of one finding.
+/// Masks possible secrets in scripts, arguments and config files in the source excerpts of one finding.
 pub(super) struct FreeText<'a> {
     code: u16,
     words: WordFilter<'a>,
 }
 
 impl<'a> FreeText<'a> {
-    /// Words that the finding quotes are not masked.
+    /// Creates the masker for a finding. Words that the finding's message or notes quote are not masked.
     pub(super) fn new(finding: &'a Diagnostic) -> Self {
         let texts = std::iter::once(&finding.message).chain(&finding.notes);
         let quoted = texts.flat_map(|text| text.split('`').skip(1).step_by(2)).flat_map(word_texts);

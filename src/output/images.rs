@@ -65,7 +65,8 @@ fn copy_commands(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Op
     })
 }
 
-/// skopeo rejects a reference with both a tag and a digest. `--preserve-digests` fails instead of changing the image.
+/// Returns the `skopeo copy` command. skopeo rejects a reference with both a tag and a digest. `--preserve-digests`
+/// makes it fail instead of changing the image.
 fn skopeo(from: &str, to: &str) -> String {
     let source = shell_quote(&format!("docker://{from}"));
     let target = shell_quote(&format!("docker://{to}"));

@@ -37,7 +37,7 @@ pub struct Finding<'a> {
     /// The fix in `help`, in machine-readable form.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub edit: Option<Edit<'a>>,
-    /// The templates and arguments of the texts above, so that a front end can translate them. Omits plain texts.
+    /// The template and arguments of each message, note and help text that has arguments, for translation.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     sentences: Vec<MessageEntry<'a>>,
 }

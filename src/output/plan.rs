@@ -1,4 +1,4 @@
-//! Formats a bare [`Plan`]. [`super::assessment`] also prints the evidence for it.
+//! Formats a [`Plan`] alone. [`super::assessment`] also prints the changes that were harmless or not assessed.
 
 use super::assessment;
 use crate::analysis::plan::Plan;

@@ -59,7 +59,7 @@ struct Tags {
     name: &'static str,
 }
 
-/// Here and below, `nodes` holds the items of the list and its `functionConfig`.
+/// Converts a diagnostic to a `results` entry. `nodes` holds the items and the `functionConfig` of the `ResourceList`.
 fn diagnostic_entry(nodes: &[&Node], diagnostic: &Diagnostic) -> Entry {
     let more = diagnostic.notes.iter().chain(&diagnostic.help).map(|text| format!("; {}", one_line(text)));
     let message = [one_line(&diagnostic.message)].into_iter().chain(more).collect();

@@ -50,7 +50,7 @@ const NOT_MEASURED: Localized =
     Localized("The pause was not measured for this configuration.", "此配置下的中断时长未经测量。");
 const ASSUMPTIONS: Localized = Localized("\nAssumptions:\n", "\n假设：\n");
 
-/// Returns the outcome of each failure, followed by all assumptions. The first line is the first verdict.
+/// Returns the outcome of each simulated failure, followed by all assumptions. The first line is a verdict.
 pub fn report(answers: &[(&Failure, &Assessment)], language: Language) -> String {
     let texts: Vec<String> =
         answers.iter().map(|(loss, assessment)| assessment_text(loss, assessment, language)).collect();

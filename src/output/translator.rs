@@ -1,4 +1,4 @@
-//! Translates the text of reports and tables, without making them depend on the catalogue.
+//! Translates the text of reports and tables through function pointers, so they need not link the message catalogue.
 
 use super::one_line;
 use crate::diagnostic::Message;
@@ -13,7 +13,7 @@ pub type Translate = fn(&str) -> Option<String>;
 pub struct Translator {
     /// Translates a fixed text, or a template whose `{}` placeholders it must keep.
     ///
-    /// It also gets the English text of each message for which `sentence` returns `None`.
+    /// Also the fallback for a message that `sentence` cannot translate: it then receives the formatted English text.
     pub text: Translate,
     /// Translates a message by its template.
     pub sentence: fn(&Message) -> Option<String>,
@@ -59,10 +59,10 @@ impl Translator {
         text
     }
 
-    /// Formats the old or new value of a change. Only stand-ins such as "nothing" are translated, never user input.
+    /// Formats the old or new value of a change. Only placeholders such as "nothing" are translated, never user input.
     pub(super) fn value(self, value: Option<&str>) -> String {
         let Some(value) = value else { return self.fixed("nothing") };
-        // `PlannedChange` has this stand-in for a multi-line value as a plain string.
+        // `PlannedChange` summarizes a multi-line value as "a text of N lines", so match that string to translate it.
         match value.strip_prefix("a text of ").and_then(|rest| rest.strip_suffix(" lines")) {
             Some(count) => self.format("a text of {} lines", &[&one_line(count)]),
             None => one_line(value),

@@ -27,9 +27,9 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
         ("namesrvAddr", &name_servers),
     ];
     match &group.replication {
-        // A broker must be a slave until its first election ends. As a master, which is the default, it would accept
-        // messages that are then hidden by an older one not yet in the consume queue (4.9.7, after `kill -9` of a whole
-        // group). Any `brokerId` that is valid for a slave works.
+        // A broker must be a slave until its first election ends. As a master (the default), it would accept new
+        // messages, which an older message not yet in the consume queue would then hide from consumers (4.9.7, after
+        // `kill -9` of a whole group). Any `brokerId` that is valid for a slave works.
         Replication::Dledger(peers) => derived.extend([
             ("brokerId", "1"),
             ("brokerRole", "SLAVE"),
@@ -109,7 +109,7 @@ fn roll_window(cluster: &Cluster) -> Option<u64> {
 /// again.
 const TIMER_RETRY: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess", "true")];
 
-/// Settings with a harmful default, or that should be visible in every config.
+/// The broker.conf keys that every broker gets, because the default is harmful or the value should be visible.
 ///
 /// A typo must not create a topic. The default send queue timeout of 200 ms rejects sends at every stall. Retention is
 /// three days, and files are deleted at 04:00 in the configured time zone.
@@ -129,8 +129,8 @@ const FLUSH_SETTINGS: [(&str, &str); 1] = [("flushCommitLogLeastPages", "0")];
 
 /// Settings for `replicated` mode. Slaves serve reads, because there is no failover while the master is down.
 ///
-/// The master waits as long for a slave as for its disk. The default of 3 s equals the client timeout: some clients got
-/// an error, and others got a rarely checked status for a message that was not replicated.
+/// The master waits as long for a slave as for its disk. The default of 3 s equals the client timeout, so some clients
+/// got an error, and others only a send status that is rarely checked, for a message that was not replicated.
 const REPLICATED_SETTINGS: [(&str, &str); 2] = [("slaveReadEnable", "true"), ("slaveTimeout", "5000")];
 
 /// Fixed sizes for the thread pools that store messages, independent of the node's core count.

@@ -73,17 +73,17 @@ impl Component {
 /// One rendered Kubernetes object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rendered {
-    /// The file name of its template.
+    /// The file name of the object's template.
     pub template: &'static str,
-    /// The component that it belongs to.
+    /// The component that the object belongs to.
     pub component: Component,
-    /// Its `apiVersion`.
+    /// The object's `apiVersion`.
     pub api_version: &'static str,
-    /// Its `kind`.
+    /// The object's `kind`.
     pub kind: &'static str,
-    /// Its name.
+    /// The object's name.
     pub name: String,
-    /// Its namespace; `None` for cluster-scoped objects.
+    /// The object's namespace; `None` for cluster-scoped objects.
     pub namespace: Option<String>,
     /// One YAML document that ends with a line break, without separator.
     pub text: String,
@@ -104,7 +104,7 @@ impl Rendered {
         }
     }
 
-    /// Returns true for its name, and for the name that earlier releases gave it.
+    /// Returns true if `name` is the object's current name, or the name that earlier releases gave the object.
     pub(crate) fn is_named(&self, name: &str) -> bool {
         name == self.name || self.former_name() == Some(name)
     }
@@ -135,7 +135,7 @@ impl Rendered {
 
 /// Renders the objects of a cluster, in a fixed order.
 ///
-/// The smoke test is included only if one of `selectors` matches it. Selectors filter nothing else here.
+/// The smoke test Job is included only if one of `selectors` matches it. All other objects are always rendered.
 ///
 /// # Diagnostics
 /// RMQ090 if a template fails, which no input should be able to cause.

@@ -132,11 +132,11 @@ pub fn files(cluster: &Access, language: &Language, position: Position) -> Resul
     generate(cluster, language, &language.protocol.reach(cluster, position))
 }
 
-/// Returns the files of a program as [`files`] does, for the route that works best.
+/// Returns the files of a program as [`files`] does, but also checks Services and NetworkPolicies.
 ///
 /// # Diagnostics
 ///
-/// Those of [`files`]. RMQ063 as a warning for each assumption, and if the program may be unable to connect.
+/// Reports the codes of [`files`]. Warns with RMQ063 for each assumption, and if the program may be unable to connect.
 pub fn program(connectivity: &Connectivity, language: &Language, position: Position) -> Report<Vec<File>> {
     let Connectivity { access, assumptions, .. } = connectivity;
     let answer = language.protocol.answer(connectivity, position);
@@ -279,7 +279,7 @@ fn troubleshooting_hints(cluster: &Access, reach: &Reach) -> Vec<String> {
     lines
 }
 
-/// Returns the DNS names of the brokers. Those of the name servers are already in the program.
+/// Returns the DNS names of the brokers. Name server addresses are omitted: the program already contains them.
 fn broker_names(reach: &Reach) -> impl Iterator<Item = &Name> {
     let is_name_server = |name: &Name| {
         reach.name_servers.iter().any(|server| server.rsplit_once(':').is_some_and(|(host, _)| host == name.name))

@@ -19,9 +19,9 @@ pub struct Record {
     pub node: String,
     /// The port on the node.
     pub port: u32,
-    /// The FQDN of the in-cluster Service for the same server.
+    /// The FQDN of the in-cluster Service of this name server or broker.
     pub service: String,
-    /// The port of that Service.
+    /// The port of the in-cluster Service.
     pub service_port: u32,
 }
 

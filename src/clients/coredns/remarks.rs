@@ -35,7 +35,7 @@ Afterwards:
   Pods with hostNetwork: true ask CoreDNS only with dnsPolicy: ClusterFirstWithHostNet.
 ";
 
-/// Returns a reminder that `NodeLocal` `DNSCache` needs the names too; `command` is the one that adds them.
+/// Returns a reminder that `NodeLocal DNSCache` must also resolve the advertised names, using the subcommand `command`.
 pub fn node_local(cluster: &Access, command: &str) -> Diagnostic {
     let message = msg!(
         "NodeLocal DNSCache would not ask CoreDNS for these names, as they lie outside of `{}`",

@@ -60,7 +60,7 @@ pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippe
 ///
 /// # Errors
 ///
-/// Those of [`snippet`].
+/// Returns the errors of [`snippet`].
 pub fn snippet_with_comments(
     cluster: &Access,
     strategy: Strategy,
@@ -83,7 +83,7 @@ fn hosts_block(entries: &[String]) -> Vec<String> {
     block("hosts", entries.iter().cloned().chain([format!("ttl {TTL}"), "fallthrough".to_owned()]))
 }
 
-/// Returns the server block that makes `NodeLocal DNSCache` forward the names to CoreDNS at `servers`.
+/// Returns the server block that makes `NodeLocal DNSCache` forward the advertised names to CoreDNS at `servers`.
 pub(super) fn forwarding_block(
     cluster: &Access,
     port: u16,
@@ -96,7 +96,7 @@ pub(super) fn forwarding_block(
     server_block(cluster, port, before.into_iter().chain(bind).chain(after).collect())
 }
 
-/// Returns a server block for the domain of the names. Without a domain, each name is a zone, on a line of its own.
+/// Returns a server block for `external.domain`. Without a domain, each advertised name is a zone, one per line.
 fn server_block(cluster: &Access, port: u16, body: Vec<String>) -> Result<Vec<String>, Diagnostics> {
     let keys: Vec<String> = zones(cluster)?.iter().map(|zone| format!("{zone}:{port}")).collect();
     Ok(block(&keys.join(",\n"), body))

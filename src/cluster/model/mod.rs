@@ -16,7 +16,7 @@ use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType};
 #[doc(hidden)]
 pub use crate::compat::cluster_model::*;
 
-/// A value, or a clause that explains why it is unknown.
+/// A value, or a message that explains why the value is unknown.
 pub type Known<T> = Result<T, Message>;
 
 /// All RocketMQ components in one input.
@@ -97,8 +97,8 @@ pub struct PodGroup {
     pub pods: Vec<String>,
     /// The node of each Pod, if the Pods are pinned to nodes.
     pub nodes: Vec<String>,
-    /// True if the Pods run on distinct nodes. For name servers and proxies without a `circle`, the anti-affinity is
-    /// only preferred.
+    /// True if anti-affinity puts the Pods on distinct nodes. For name servers and proxies whose anti-affinity key
+    /// (`circle`) is `None`, the anti-affinity is only preferred.
     pub is_apart: bool,
     /// An anti-affinity key: the Pods of all groups with the same key run on distinct nodes. `None` if other groups may
     /// share a node with this one.
@@ -153,7 +153,7 @@ pub struct Brokers {
     pub exposure: Exposure,
     /// The Pods of each broker group. A group that spans several sets is listed in only one of them.
     pub teams: Vec<PodGroup>,
-    /// The reason why the groups are unknown. If set, `teams` is empty.
+    /// The reason why the broker groups are unknown. If set, the list of groups (`teams`) is empty.
     pub unknown_teams: Option<Message>,
     /// The replicas required to acknowledge a message.
     pub acknowledged: Known<WriteQuorum>,
@@ -185,7 +185,7 @@ impl Brokers {
 pub struct Group {
     /// The name of the group in diagnostics: its index, or the name of its workload.
     pub label: String,
-    /// Identifies the name servers that the group registers with. `brokerName` must be unique among their groups.
+    /// Identifies the name servers that the group registers with. Groups that share them need distinct broker names.
     pub registry: String,
     /// `brokerName`.
     pub name: Fact<String>,
@@ -220,9 +220,9 @@ pub struct Container {
 /// A RocketMQ Dashboard instance.
 #[derive(Clone, Debug)]
 pub struct Console {
-    /// True if it is exposed outside the Kubernetes cluster.
+    /// True if the dashboard is exposed outside the Kubernetes cluster.
     pub is_outside: Fact<bool>,
-    /// True if it requires a login, or if the user explicitly allows access without one.
+    /// True if the dashboard requires a login, or if the user explicitly allows access without one.
     pub is_guarded: bool,
 }
 

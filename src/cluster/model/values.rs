@@ -58,7 +58,7 @@ fn apply_node_selector(mut pod_group: PodGroup, process: &Process) -> PodGroup {
     pod_group
 }
 
-/// Name servers have preferred anti-affinity, or that of the brokers when they embed the controllers.
+/// Returns the name server Pods. Anti-affinity is preferred, or follows the brokers' if they embed the controllers.
 fn name_servers(cluster: &Cluster) -> PodGroup {
     let name = naming::name_servers(&cluster.release.name);
     let pods = pod_names(&name, *cluster.name_servers.replicas);
@@ -69,7 +69,8 @@ fn name_servers(cluster: &Cluster) -> PodGroup {
     apply_node_selector(pod_group, &cluster.name_servers.process)
 }
 
-/// Proxies depend on one node only if no other node has the same address: a shared address fails over.
+/// Models the proxies. They depend on one node only if their external address belongs to exactly one node: an address
+/// that several nodes share fails over.
 fn proxies(cluster: &Cluster, resolved: &crate::cluster::Proxies) -> Proxies {
     let address = resolved.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);
@@ -120,7 +121,7 @@ impl From<&Cluster> for WriteQuorum {
     }
 }
 
-/// A broker whose load balancer has no address yet advertises its in-cluster DNS name.
+/// Returns the kind of address that brokers advertise: the in-cluster DNS name while a load balancer has no address.
 fn advertised(cluster: &Cluster) -> Fact<Advertised> {
     let external = &cluster.external;
     let is_unknown = cluster.groups.iter().flat_map(|group| &group.members).any(|member| member.entrance.is_none());

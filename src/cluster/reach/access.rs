@@ -140,7 +140,7 @@ fn name_server(cluster: &Cluster, ordinal: u32) -> Endpoint {
     }
 }
 
-/// Every node serves a name server's node port, so name servers share nodes if there are too few.
+/// Returns a name server's node port endpoint. Every node serves the port, so nodes are reused if there are too few.
 fn name_server_at_node(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<ExternalEndpoint> {
     let node = usize::try_from(ordinal).ok().and_then(|ordinal| cluster.nodes.iter().cycle().nth(ordinal))?;
     let first = u32::from(**cluster.name_servers.first_node_port.as_ref()?);

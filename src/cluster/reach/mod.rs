@@ -29,7 +29,8 @@ pub struct Endpoint {
     pub fqdn: String,
     /// The port that the process listens on.
     pub port: u32,
-    /// The ports that only peers in the same group connect to. For a proxy with a non-default port, its protocol.
+    /// The ports that only peers in the same group connect to. For a proxy on a non-default port, the first entry
+    /// identifies the protocol.
     pub inner: Vec<(Listener, u32)>,
     /// The external address; `None` if the endpoint is not exposed.
     pub outside: Option<ExternalEndpoint>,

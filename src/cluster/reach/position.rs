@@ -156,7 +156,7 @@ impl Access {
         let (verdict, reason, remedy) = self.verdict(position);
         let reachable: &[Endpoint] = if verdict == Verdict::Fails { &[] } else { endpoints };
         let known = reachable.iter().filter(|endpoint| position.is_in_cluster() || endpoint.outside.is_some());
-        // Clients need only one name server, so those that are not exposed are omitted.
+        // Clients need only one name server, so unexposed name servers are omitted if any is exposed.
         let has_exposed = name_server_endpoints(reachable).any(|server| server.outside.is_some());
         let is_listed = |server: &&Endpoint| position.is_in_cluster() || !has_exposed || server.outside.is_some();
         Reach {
@@ -275,12 +275,13 @@ impl Access {
         }
     }
 
-    /// CoreDNS can rewrite advertised names to Services, but only Pods in this Kubernetes cluster query it.
+    /// Returns true if CoreDNS rewrites advertised names to Services for this client. Only in-cluster Pods query it.
     fn is_rewritten(&self, position: Position) -> bool {
         *self.dns_strategy == DnsStrategy::Rewrite && position.is_in_cluster()
     }
 
-    /// In-cluster clients use the internal names of name servers. For brokers, the advertised address decides.
+    /// Returns true if the client connects through a node or load balancer. In-cluster clients reach name servers
+    /// directly; for brokers, it depends on the advertised address.
     fn uses_external_address(&self, endpoint: &Endpoint, position: Position) -> bool {
         let is_service = position == Position::SameNamespace && self.external.domain.is_empty();
         let leads_to_service = is_service || self.is_rewritten(position);
@@ -313,7 +314,7 @@ fn name_server_endpoints(endpoints: &[Endpoint]) -> impl Iterator<Item = &Endpoi
     endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer)
 }
 
-/// Returns `host:port` of a name server. External clients get its address, which needs no DNS setup.
+/// Returns `host:port` of a name server. External clients get the node or load balancer address, not a Pod DNS name.
 fn name_server_address(server: &Endpoint, position: Position) -> String {
     match &server.outside {
         Some(ExternalEndpoint { address, port, .. }) if !position.is_in_cluster() => format!("{address}:{port}"),

@@ -89,8 +89,8 @@ pub(super) fn console(input: &Input<'_>, version: &Fact<Version>) -> Option<Cons
     })
 }
 
-/// Chooses how the console authenticates users. With ACL enabled, it must use the ACL users: it connects as the
-/// administrator, and would show all passwords to its own users.
+/// Chooses how RocketMQ Dashboard authenticates users. With ACL enabled, it must use the ACL users: it connects as the
+/// administrator, so a separately defined dashboard user could read all ACL passwords.
 fn login(values: &Values) -> Login {
     let auth = &values.console.auth;
     match auth.existing_secret.as_str() {

@@ -43,7 +43,7 @@ impl<'a> Input<'a> {
         Fact { value, field: field.to_owned(), location, section: self.section(field) }
     }
 
-    /// Returns a [`Fact`] for a multi-line value. Diagnostics point at its key.
+    /// Returns a [`Fact`] for a multi-line value. Diagnostics point at the YAML key instead of the whole value.
     fn block_fact<T>(&self, field: &str, value: T) -> Fact<T> {
         let section = self.section(field);
         Fact {
@@ -176,8 +176,8 @@ fn nodes(input: &Input<'_>) -> Fact<Vec<ClusterNode>> {
     input.block_fact("nodes", nodes.collect())
 }
 
-/// Reports nodes without an address when clients connect through nodes. Any node's address may be given to them, for a
-/// broker, a name server or the console.
+/// Reports nodes without an address when external clients connect through nodes. Clients may be given any node's
+/// address, for a broker, a name server or the console.
 fn check_node_addresses(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
     let nodes =
         cluster.nodes.iter().filter(|node| cluster.external.exposure.uses_node_addresses() && node.address.is_empty());
@@ -230,7 +230,7 @@ fn process(
 ) -> Process {
     let mut resources = resources(input, &format!("{}.resources", role.section()), &workload.resources);
     if matches!(role, Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics) {
-        // A limit replaces the default request, which could exceed it. Kubernetes then requests the limit.
+        // Drop the default request if the user sets a limit, which may be lower. Kubernetes then requests the limit.
         let Resources { requests, limits } = &mut resources;
         requests.retain(|name, request| input.loaded.is_set(&request.field) || !limits.contains_key(name));
     }

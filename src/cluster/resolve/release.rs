@@ -46,7 +46,7 @@ impl RequestedRelease {
 
     /// Returns the requested namespace. Helm strips `-n` from a plugin's arguments and always passes a namespace.
     ///
-    /// Helm passes `default` if the user specified none, so that value is ignored.
+    /// Helm passes `default` if the user specified no namespace, so `default` from Helm is ignored.
     fn namespace_request(&self) -> Option<Request<'_>> {
         let explicit = self.namespace.as_deref().map(|text| Request::on_command_line("namespace", text));
         explicit.or_else(|| self.explicit_helm_namespace().map(Request::from_helm))

@@ -108,7 +108,7 @@ const RESERVED: [ReservedNames; 9] = [
 /// The names of the volumes and the init container that ACL adds to a Pod.
 const ACL_NAMES: &[&str] = &["credentials", "secrets"];
 
-/// Returns the names that a Pod also uses with TLS, or with a UID that the platform assigns.
+/// Returns the extra variables, volumes and mount paths that `rmq` reserves with TLS or a platform-assigned UID.
 fn security_names(cluster: &Cluster, field: &'static str) -> ReservedNames {
     let has_tls = cluster.tls.is_some();
     let env: &[&str] = match field {

@@ -25,7 +25,7 @@ struct UnusedKeys<'a> {
 }
 
 impl UnusedKeys<'_> {
-    /// Reports each of `fields` that is set.
+    /// Reports each of `fields` that the user set as having no effect.
     fn report(&mut self, fields: &[&str], reason: &str) {
         let loaded = self.input.loaded;
         for field in fields.iter().filter(|field| loaded.is_set(field)) {
@@ -35,7 +35,7 @@ impl UnusedKeys<'_> {
         }
     }
 
-    /// Reports every key of a section, except `enabled` and the keys in `except`.
+    /// Reports every key that the user set in a section as having no effect, except `enabled` and those in `except`.
     fn report_section(&mut self, section: &str, except: &[&str], reason: &str) {
         let entries = self.input.node(section).and_then(|node| node.as_mapping());
         for key in entries.into_iter().flatten().map(|entry| entry.key.as_str()) {
@@ -141,7 +141,7 @@ impl UnusedKeys<'_> {
     fn check_metrics(&mut self) {
         let metrics = &self.values.metrics;
         if !metrics.enabled {
-            // These three have their own `enabled` key, and a check rejects them if metrics are disabled.
+            // The excepted sections have their own `enabled` key, which a lint check rejects if metrics are disabled.
             self.report_section("metrics", &["podMonitor", "alerts", "dashboard"], "`metrics.enabled` is false");
         } else if matches!(self.cluster.metrics, Metrics::Brokers(_)) {
             self.report(

@@ -185,7 +185,7 @@ fn named_nodes(groups: &[&PodGroup]) -> Vec<String> {
     nodes.into_iter().cloned().collect()
 }
 
-/// Returns true if no anti-affinity spreads the brokers across nodes. With a single broker, the name servers decide.
+/// Returns true if no anti-affinity spreads the brokers across nodes. With one broker, checks the name servers instead.
 fn may_share_node(brokers: &[&PodGroup], name_servers: &[PodGroup]) -> bool {
     let is_several = |group: &&&PodGroup| group.pods.len() > 1;
     if let Some(several) = brokers.iter().find(is_several) {

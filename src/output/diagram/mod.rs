@@ -41,7 +41,7 @@ pub struct SvgOptions {
     pub width: Width,
     /// The language of the labels.
     pub language: Language,
-    /// True to embed the styles. The web UI has them in its style sheet, and forbids inline styles.
+    /// True to embed the CSS in the SVG. The web UI forbids inline styles, and has the rules in its own style sheet.
     pub is_alone: bool,
 }
 

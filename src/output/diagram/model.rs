@@ -33,7 +33,7 @@ pub struct Diagram {
     pub(super) unpinned: Vec<Pod>,
     /// One entry per client position, in the order of [`POSITIONS`].
     pub(super) clients: Vec<Client>,
-    /// Warnings and errors that concern no single Pod. The field path of each selects its row.
+    /// Warnings and errors that concern no single Pod. A finding's field path selects the diagram row that shows it.
     pub(super) findings: Vec<Diagnostic>,
     /// The names of the nodes and Pods whose failure is simulated.
     pub(super) failed: Vec<String>,
@@ -151,11 +151,11 @@ pub(super) struct Client {
     pub(super) names: usize,
     /// The labels of the two hops: the route lookup, then the connection to a broker.
     pub(super) hops: [Localized; 2],
-    /// A condition that overrides the verdict.
+    /// An error or simulated failure that is shown instead of the connectivity verdict.
     pub(super) outage: Option<Outage>,
 }
 
-/// Up to this many standalone brokers are drawn in one row.
+/// The maximum number of standalone brokers that are drawn in one row.
 pub(super) const MAX_STANDALONE_IN_ROW: usize = 4;
 
 /// All client positions: the two that are drawn above the cluster, then the two below it.
@@ -184,7 +184,7 @@ impl Diagram {
         };
         let rows = [(Role::NameServer, name_servers), (Role::Controller, labels::CONTROLLERS)];
         let rows = rows.map(|(role, title)| Row { role, title, pods: pods(role) });
-        // Only the rendered manifests show how patches and source ranges affect clients: see `Self::checked`.
+        // Only the rendered manifests show how patches and source ranges affect clients: see `Self::with_connectivity`.
         let is_restricted = !cluster.patches.is_empty() || !cluster.external.load_balancer.source_ranges.is_empty();
         let unchecked = |position| {
             let reach = access.reach(position);
@@ -273,7 +273,7 @@ impl Diagram {
 }
 
 impl Replication {
-    /// Failover needs the brokers that must acknowledge a message (`min_acks`), and a quorum of the controllers.
+    /// Computes how many broker failures a group tolerates. Failover needs `min_acks` brokers and a controller quorum.
     pub(super) fn new(mode: Mode, count: u32, min_acks: u32, controllers: Option<u32>) -> Self {
         let has_failover = matches!(mode, Mode::Dledger | Mode::Controller);
         let brokers = if has_failover { count.saturating_sub(min_acks) } else { 0 };

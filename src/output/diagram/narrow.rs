@@ -143,7 +143,7 @@ fn draw_clients(
     }
 }
 
-/// Draws one connection for these clients, with the best of their verdicts.
+/// Draws one shared arrow from these clients to the cluster, styled for the client with the best connectivity.
 fn draw_connection(svg: &mut SvgWriter, clients: &[Client], from: Point, tip: i32) {
     let with_verdict = |verdict| clients.iter().find(|entry| entry.verdict == verdict);
     let best = with_verdict(Verdict::Works).or_else(|| with_verdict(Verdict::WorksWithNames));

@@ -9,14 +9,14 @@ use crate::cluster::reach::Verdict;
 use crate::diagnostic::{Code, Severity};
 use crate::i18n::Language;
 
-/// A condition that overrides the verdict of a client.
+/// An error or simulated failure that the diagram shows instead of a client's connectivity verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outage {
     /// Producers cannot send until the failed node or Pod recovers.
     Stops,
     /// This client may be disconnected, although others keep working.
     CutOff,
-    /// The nodes are examples. The client works once the user enters real nodes.
+    /// The node addresses in the values are placeholders. The client works once the user enters real nodes.
     ExampleNodes,
     /// The error with this code prevents all clients from connecting.
     Broken(Code),

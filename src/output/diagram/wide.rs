@@ -17,9 +17,9 @@ const TOP: i32 = 56;
 const CLIENTS_HEIGHT: i32 = 108;
 const RIGHT: i32 = LEFT + PANEL_WIDTH - 14;
 
-/// With more nodes than this, the last column represents all remaining nodes.
+/// The maximum number of node columns. With more nodes, the last column represents all remaining nodes.
 const MAX_COLUMNS: usize = 4;
-/// More broker groups than this are collapsed into one row, with a small square per group.
+/// The maximum number of broker group rows. More groups are collapsed into one row, with a small square per group.
 const MAX_GROUPS: usize = 3;
 
 pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {

@@ -33,7 +33,7 @@ pub(super) fn push(out: &mut ReportWriter, sources: &Sources, inventory: &Invent
     }
 }
 
-/// Returns the template for a role that has a Chinese name. Other roles are printed as they are.
+/// Returns the translatable report line for a role. `None` for roles whose name is printed untranslated.
 fn role_template(role: Role) -> Option<&'static str> {
     match role {
         Role::NameServer => Some("found name server: {}{}, because {}"),
@@ -48,7 +48,7 @@ pub(super) fn components(inventory: &Inventory) -> impl Iterator<Item = (&Discov
     inventory.parts.iter().filter_map(|component| Some((component, inventory.workload(component)?)))
 }
 
-/// The line index for the locations of evidence, which are all in the same source.
+/// Maps the evidence that identified each component to lines and columns. All evidence is in the same source.
 pub(super) struct EvidencePositions<'a>(Option<(SourceId, LineIndex<'a>)>);
 
 impl<'a> EvidencePositions<'a> {
@@ -100,7 +100,7 @@ struct EvidenceEntry<'a> {
     column: Option<usize>,
 }
 
-/// Returns the JSON entries of the discovered components, and those of the unclassified containers.
+/// Returns two lists of JSON entries: the discovered components, and the containers whose role is unknown.
 pub(super) fn entries<'a>(
     sources: &Sources,
     inventory: &'a Inventory,

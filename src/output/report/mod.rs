@@ -86,7 +86,7 @@ impl ReportWriter {
         self.text += &lines;
     }
 
-    /// Lists the workloads that were skipped because a restart would lose messages. That is urgent, so it comes first.
+    /// Lists the workloads that were skipped because a restart would lose messages. The report starts with this list.
     fn push_not_restarted(&mut self, output: &PostRendered) {
         for object in &output.objects {
             if let Some(skipped) = object.left.iter().find(|skipped| skipped.why.starts_with(DATA_LOSS_PREFIX)) {
@@ -136,7 +136,7 @@ impl ReportWriter {
     }
 }
 
-/// Returns each distinct reason for skipping an object, with the names of the passes that gave it.
+/// Returns each distinct reason for skipping an object, with the names of the post-render passes that skipped it.
 pub(super) fn skip_reasons(object: &ChangedObject) -> Vec<(&Message, String)> {
     let mut reasons: Vec<(&Message, String)> = Vec::new();
     for skipped in &object.left {

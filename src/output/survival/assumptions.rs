@@ -9,7 +9,7 @@ pub(super) fn sentence(assumption: &Assumption, language: Language) -> String {
     wording(assumption.premise).format(language, &[&join_names(&assumption.subjects, language)])
 }
 
-/// Returns the clause for the first line, if the input cannot confirm the assumption and the outcome depends on it.
+/// Returns an assumption as an "only if" clause of the verdict, if the outcome depends on it and it is unconfirmed.
 pub(super) fn condition(assumption: &Assumption, language: Language) -> Option<String> {
     let clause = match assumption.premise {
         Premise::UnknownName if assumption.subjects.len() > 1 => {

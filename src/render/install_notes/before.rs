@@ -38,7 +38,7 @@ fn node_port_range(cluster: &Cluster) -> Option<Step> {
     node_ports::needs_other_range(cluster).then(|| prerequisite(description, &[], flag))
 }
 
-/// The namespace must exist before the Secrets are created in it.
+/// Returns the step that creates the namespace, which must exist before the Secrets are created in it.
 fn namespace(cluster: &Cluster) -> Option<Step> {
     let namespace = &cluster.release.namespace;
     let description = Localized("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");
@@ -61,7 +61,7 @@ fn pull_secrets(cluster: &Cluster) -> Option<Step> {
     (!lines.is_empty()).then(|| prerequisite(description, &[], lines.join("\n")))
 }
 
-/// A PVC without a storage class needs a default class, and a new kubeadm cluster has none.
+/// Returns the step that checks for a default storage class, if the PVCs need one. A new kubeadm cluster has none.
 fn storage_class(cluster: &Cluster) -> Option<Step> {
     let description = Localized(
         "See that one storage class is marked (default); without it the brokers stay Pending",

@@ -26,7 +26,7 @@ impl ApplyCommands {
 /// Returns the numbered steps with their commands, and the addresses for clients.
 pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Language) -> String {
     let access = Access::from(cluster);
-    // Before 1.37, a rolling update stops a broker even if another one is already down.
+    // Before Kubernetes 1.37, a rolling update stops a broker even if another broker is already down.
     let apply = Localized(
         "Apply, and wait for the brokers. In a running cluster, wait for them first as well",
         "部署，并等待 Broker 就绪。更新运行中的集群时，部署之前也要先等它们就绪",

@@ -40,7 +40,7 @@ pub(in crate::render) fn all(cluster: &Cluster) -> Vec<Alert> {
     all
 }
 
-/// Fires when there are no series at all. The other alerts would then either all fire or all stay silent.
+/// Alerts when Prometheus has no series of the cluster. The other alerts would then either all fire or all stay silent.
 fn not_scraped(cluster: &Cluster, series: &Series) -> Alert {
     Alert {
         name: "RocketMQNotScraped",
@@ -100,8 +100,8 @@ fn replicas_missing(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> 
     }
 }
 
-/// Counts server-side responses other than `SEND_OK`. With `flush_…` and `slave_…`, the message is stored but not
-/// replicated or flushed as configured. Client errors (unknown topic, oversized message) have other codes.
+/// Alerts on the share of send responses with a server-side error. With `flush_…` and `slave_…`, the message is stored
+/// but not replicated or flushed as configured. Client errors (unknown topic, oversized message) have other codes.
 fn sends_rejected(cluster: &Cluster, series: &Series) -> Alert {
     let responses = "rocketmq_rpc_latency_milliseconds_count";
     let rejected = "request_code=~\"send_.*\", response_code=~\"system_error|system_busy|service_not_available|\
@@ -124,7 +124,7 @@ fn sends_rejected(cluster: &Cluster, series: &Series) -> Alert {
 /// (`store/.../DefaultMessageStore.java`).
 const DISK_FULL_RATIO: (u32, u32, u32) = (90, 35, 90);
 
-/// How many percentage points before that limit the alert fires.
+/// How many percentage points below the broker's disk usage limit the disk alert fires.
 const ALERT_MARGIN_PERCENT: u32 = 5;
 
 /// Returns the query for each broker's disk usage, computed as RocketMQ computes it.
@@ -182,8 +182,8 @@ fn consumer_lag(cluster: &Cluster, series: &Series) -> Option<Alert> {
     })
 }
 
-/// A group without consumers has no series, so no other alert would notice it. Consumers that were connected only for a
-/// moment, such as tests, do not fire it.
+/// Alerts when a consumer group loses all its consumers. Such a group has no series, so no other alert would notice.
+/// Consumers that were connected only for a moment, such as tests, do not trigger the alert.
 fn no_consumers(cluster: &Cluster, series: &Series) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
     let lag = series.select("rocketmq_consumer_lag_messages", "is_system=\"false\"");

@@ -50,7 +50,7 @@ impl Series {
         format!("rate({}[{}])", self.select(name, matchers), self.window)
     }
 
-    /// Returns a query with one series per broker that was master within the window, so a failed scrape drops none.
+    /// Returns a query with one series per broker that was master within the rate window. It tolerates a failed scrape.
     fn masters(&self, matchers: &str) -> String {
         format!("{} > 0", self.rate("rocketmq_pop_buffer_scan_time_consume_milliseconds_count", matchers))
     }

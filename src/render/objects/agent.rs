@@ -56,7 +56,7 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> yaml::Value {
     pod::read_only_mount(&cluster.agent_volume(role), &cluster.agent_dir(role))
 }
 
-/// Returns the mount for the main container, if that runs the agent. Some broker Pods run it only in an init container.
+/// Returns the agent's mount if the main container runs the agent. Some broker Pods run it only in an init container.
 pub(super) fn main_mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let is_needed = if role == Role::Broker { cluster.has_broker_agent() } else { cluster.mounts_agent(role) };
     is_needed.then(|| mount(cluster, role))

@@ -24,14 +24,14 @@ const TIMINGS: Timings = Timings {
     readiness: Timing { period: 10, timeout: 5, failures: 3 },
 };
 
-/// The probes with a coordinator sidecar. Liveness only reads the coordinator's result, so two failures are enough.
+/// The probe timings with a coordinator sidecar. Liveness only reads the sidecar's result, so two failures are enough.
 const COORDINATED_TIMINGS: Timings = Timings {
     startup: Timing { period: 2, timeout: 5, failures: 1800 },
     liveness: Timing { period: 5, timeout: 60, failures: 2 },
     readiness: Timing { period: 5, timeout: 5, failures: 3 },
 };
 
-/// A clean shutdown closes the store and all its files. Otherwise, the next start runs crash recovery for minutes.
+/// The seconds that a broker gets to close its store. After a SIGKILL, the next start runs crash recovery for minutes.
 const GRACE_PERIOD: u32 = 120;
 
 pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
@@ -68,7 +68,7 @@ fn render_group(cluster: &Cluster, group: &BrokerGroup, logback: &File, sink: &m
     sink.put(disruption_budget::build(cluster, component, name.clone()))
 }
 
-/// Each mode has its own ConfigMap, because a broker cannot change its mode.
+/// Returns the ConfigMap name. Each replication mode has its own ConfigMap, because a broker cannot change its mode.
 fn config_name(cluster: &Cluster, stateful_set: &str) -> String {
     let kind = if *cluster.mode == Mode::Dledger { "" } else { cluster.mode.as_str() };
     if cluster.has_broker_agent() {
@@ -89,8 +89,8 @@ fn exposed_ports(group: &BrokerGroup, member: &Member, kind: ServiceType) -> Vec
     [same("broker", member.port)].into_iter().chain(group.vip_port(member).map(|port| same("vip", port))).collect()
 }
 
-/// If each replica has its own main port, the Service lists none, even for a single replica: scaling up must not remove
-/// a port. A standalone broker never gets a second replica.
+/// Returns the ports of the headless Service. If each replica has its own main port, no main port is listed, even for a
+/// single replica: scaling up must not remove a port. A standalone broker never gets a second replica.
 fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
     let replication = replication_port(group);
     let has_shared_port = !cluster.external.exposure.has_port_per_replica() || replication.is_none();
@@ -160,7 +160,7 @@ fn with_rocksdb_directory(cluster: &Cluster, env: Env) -> Env {
     if cluster.version.has_rocksdb() { env.set_default("ROCKSDB_SHAREDLIB_DIR", "/tmp", extra) } else { env }
 }
 
-/// All Pods of a StatefulSet declare the same ports, so each declares the ports of all replicas.
+/// Returns the container ports of all replicas, because all Pods of a StatefulSet must declare the same ports.
 fn container_ports(group: &BrokerGroup) -> Vec<Port> {
     let replication = replication_port(group);
     match group.members.first() {
@@ -179,8 +179,8 @@ fn container_ports(group: &BrokerGroup) -> Vec<Port> {
 
 /// All Pods of a StatefulSet have the same probes. If their main ports differ, the probes use the Raft port instead.
 ///
-/// A broker opens that port just before its main port, after store recovery. The replication port is unsuitable:
-/// RocketMQ treats every connection to it as a slave, and logs an error if it sends no data.
+/// A broker opens the Raft port just before its main port, after store recovery. The replication port is unsuitable:
+/// RocketMQ treats every connection to it as a slave, and logs an error if the connection sends no data.
 fn probe_handlers(cluster: &Cluster, group: &BrokerGroup) -> ProbeHandlers {
     let port = if group.has_one_port() { group.members.first().map(|member| member.port) } else { None };
     if !cluster.has_broker_agent() {

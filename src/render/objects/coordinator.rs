@@ -20,7 +20,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     ];
     let disabled: Vec<&str> = tasks.iter().filter(|(is_enabled, _)| !is_enabled).map(|(_, name)| *name).collect();
 
-    // The config that the broker started with, as the agent in its JVM sees it.
+    // Mount the config that the broker started with, which is the file that the agent in the broker's JVM reads.
     let startup_config = mapping([
         ("name", "config".into()),
         ("mountPath", "/run/broker.conf".into()),
@@ -36,7 +36,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     let copy_offsets = cluster.version.replicas_miss_consumer_offsets().then(|| "--copy-offsets".to_owned());
     let env = Env::default().set("TZ", &cluster.timezone).field("POD_NAME", "metadata.name");
     let env = env.field("POD_NAMESPACE", "metadata.namespace").field("POD_IP", "status.podIP");
-    // Values of the first release may have a container of this name, and must still work.
+    // Values written for the first `rmq` release may already have a container named `coordinator`, and must still work.
     let workload = &cluster.brokers.process.workload;
     let mut names =
         workload.init_containers.iter().chain(&workload.sidecars).filter_map(|other| other.get("name")?.as_str());

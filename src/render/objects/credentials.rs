@@ -46,7 +46,7 @@ pub(super) fn config_dir(cluster: &Cluster, role: Role) -> &'static str {
     if merges_config(cluster, role) { DIR } else { CONFIG_DIR }
 }
 
-/// Returns the main container's mount for the merged files.
+/// Returns the main container's mount for the config and credential files that the init container writes.
 pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     if merges_config(cluster, role) {
         return Some(pod::read_only_mount(VOLUME, DIR));
@@ -84,7 +84,7 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
     }
 }
 
-/// Returns the Secret projections that a role needs. Only brokers need those of the users, because they create them.
+/// Returns the Secret projections that a role needs. Only brokers need the ACL users' Secrets, to create those users.
 fn account_secrets(acl: &Acl, role: Role) -> Vec<yaml::Value> {
     let users = if role == Role::Broker { acl.users.as_slice() } else { &[] };
     let admin = secret_projection(&acl.admin_secret, "admin/", &["username", "password"]);

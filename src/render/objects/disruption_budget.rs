@@ -9,8 +9,8 @@ use crate::render::Component;
 use crate::render::subtree::subtree;
 use crate::values::PersistenceType;
 
-/// Returns the PodDisruptionBudget of a component. Kubernetes' default policy is left out, so that no field changes for
-/// it.
+/// Returns the PodDisruptionBudget of a component. `unhealthyPodEvictionPolicy` is omitted if it is Kubernetes'
+/// default, so that existing objects do not change.
 pub(super) fn build(cluster: &Cluster, component: Component, name: String) -> Object {
     let policy = if can_always_evict_unready(cluster, component) { "AlwaysAllow" } else { "" };
     let extra = context! { selector => pairs(selector(cluster, component)), unhealthy_pods => subtree(policy) };

@@ -15,7 +15,7 @@ use crate::yaml;
 
 /// The name of the script, which is mounted next to `mqadmin`.
 const SCRIPT_NAME: &str = "broker-groups";
-/// An additional name for the script when another cluster is joined.
+/// A second name for the `broker-groups` script, which is mounted only when the cluster joins another cluster.
 const OLD_CLUSTER_ALIAS: &str = "old-cluster";
 const VOLUME: &str = "rmq-scripts";
 
@@ -41,13 +41,13 @@ fn is_joined(cluster: &Cluster) -> bool {
     !cluster.name_servers.joined.is_empty()
 }
 
-/// Sets `JOINED` to the name servers of the other cluster.
+/// Sets the variable `JOINED` to the name servers of the cluster that this one joins (`namesrv.join`), if any.
 pub(super) fn env(cluster: &Cluster, env: Env) -> Env {
     let joined: Vec<&str> = cluster.name_servers.joined.iter().map(|address| address.as_str()).collect();
     if joined.is_empty() { env } else { env.set("JOINED", &joined.join(" ")) }
 }
 
-/// Returns the ConfigMap with the script for the toolbox.
+/// Returns the ConfigMap with the toolbox's `broker-groups` script.
 pub(super) fn scripts(cluster: &Cluster, component: Component) -> Option<Result<Object, Diagnostics>> {
     let run = agent::command(cluster, Role::Toolbox).join(" ");
     // The command reads the metadata of all topics and consumer groups.

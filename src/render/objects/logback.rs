@@ -43,7 +43,7 @@ pub(super) fn file(cluster: &Cluster, role: Role, sink: &mut Sink) -> Result<Fil
     Ok(File { name: file_name(cluster, role), text })
 }
 
-/// Returns the mount that puts the file where 4.9 looks for it.
+/// Returns the mount that puts the Logback file where RocketMQ 4.9 looks for it. RocketMQ 5 needs no such mount.
 pub(super) fn mount(cluster: &Cluster, role: Role) -> Value {
     if cluster.version.is_v5() {
         return subtree(yaml::Value::Null);

@@ -50,7 +50,7 @@ impl Metadata {
         self
     }
 
-    /// Returns the metadata of a workload. Argo CD needs confirmation to prune that of a broker group.
+    /// Returns the metadata of a workload. Argo CD must ask for confirmation before it prunes a broker StatefulSet.
     pub(super) fn for_workload(cluster: &Cluster, component: Component, name: String) -> Self {
         let confirm =
             matches!(component, Component::Broker(_)).then(|| (CONFIRM_PRUNE.0.to_owned(), CONFIRM_PRUNE.1.to_owned()));
@@ -104,12 +104,12 @@ fn wave(cluster: &Cluster, component: Component) -> u32 {
     }
 }
 
-/// Argo CD does not wait for anything in the last wave, such as an Ingress that never gets an address.
+/// Returns the last Argo CD sync wave. No later wave waits for its objects, such as an Ingress without an address.
 fn last_wave(cluster: &Cluster) -> u32 {
     WAVE_BROKERS.saturating_add(*cluster.brokers.groups)
 }
 
-/// Without an annotation, an object is in wave 0.
+/// Returns the Argo CD sync wave annotation; `None` for wave 0, which is the default.
 fn wave_annotation(wave: u32) -> Option<(String, String)> {
     (wave > 0).then(|| ("argocd.argoproj.io/sync-wave".to_owned(), wave.to_string()))
 }

@@ -72,7 +72,8 @@ fn embedded_controllers(cluster: &Cluster) -> Option<&Controllers> {
     cluster.controllers.as_ref().filter(|controllers| controllers.process.is_none())
 }
 
-/// Returns the ConfigMap's suffix. A controller cannot be added to a running name server, which has no PVC.
+/// Returns the ConfigMap's name suffix. It differs with embedded controllers, which cannot be added to running name
+/// servers: those have no PVC.
 fn config_suffix(cluster: &Cluster) -> &'static str {
     if cluster.has_embedded_controllers() { Role::Controller.label() } else { "" }
 }

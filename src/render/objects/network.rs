@@ -57,8 +57,8 @@ pub(super) fn pod_service(
     service(cluster, "pod-service.yaml.j2", Metadata::new(cluster, component, pod.to_owned()), kind, extra)
 }
 
-/// The annotations from which ExternalDNS reads a load balancer's host name. From 0.22 it reads only the first; earlier
-/// versions read only the second.
+/// The annotations from which ExternalDNS reads a load balancer's host name. ExternalDNS 0.22 and later read only the
+/// first annotation; earlier versions read only the second.
 const HOSTNAME_ANNOTATIONS: [&str; 2] =
     ["external-dns.kubernetes.io/hostname", "external-dns.alpha.kubernetes.io/hostname"];
 

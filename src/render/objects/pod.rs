@@ -50,7 +50,7 @@ pub(super) fn pod(cluster: &Cluster, settings: PodSettings<'_>) -> Value {
     let init_containers = init_containers.chain(joined::init_container(cluster, settings.component));
     let volumes = credentials.volumes.into_iter().chain(tls::volume(cluster, settings.process.role));
     let volumes = volumes.chain(joined::volume(cluster, settings.process.role)).chain(values(&workload.extra_volumes));
-    // The agent comes last, here and among the mounts: JSON patches address the other items by index.
+    // The agent's volume and mount come last, because users' JSON patches address the other items by index.
     let volumes = volumes.chain(agent::volume(cluster, settings.process.role));
     let pull_secrets = cluster.image.pull_secrets.iter().map(|name| mapping([("name", name.as_str().into())]));
     let account = &workload.service_account;
@@ -92,8 +92,8 @@ fn security_ids(cluster: &Cluster, uid: i64) -> yaml::Value {
 /// Returns `hostAliases` for advertised names with a domain. They must resolve at JVM startup in every Pod that
 /// connects to brokers, even before DNS is set up.
 ///
-/// A broker connects only to its own group, and a name server to no broker unless it embeds a controller. So adding a
-/// group restarts neither. The API server requires each IP address to be unique.
+/// A broker connects only to its own group, and a name server to no broker unless it embeds a controller. Adding a
+/// group therefore restarts no other broker or plain name server. The API server requires unique IP addresses.
 fn host_aliases(cluster: &Cluster, component: Component) -> Value {
     if *cluster.external.advertise != Advertised::Name || cluster.external.domain.is_empty() {
         return subtree(sequence([]));

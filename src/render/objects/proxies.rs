@@ -29,7 +29,7 @@ const TIMINGS: Timings = Timings {
     readiness: Timing { period: 3, timeout: 5, failures: 3 },
 };
 
-/// Includes the preStop delay, during which nodes stop routing new connections to the proxy.
+/// The termination grace period in seconds. It includes the preStop delay, in which nodes stop routing to the proxy.
 const GRACE_PERIOD: u32 = 60;
 const PRE_STOP: [&str; 2] = ["sleep", "5"];
 

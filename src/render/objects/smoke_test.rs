@@ -9,7 +9,7 @@ use crate::cluster::{Cluster, naming};
 
 const SCRIPT: &str = include_str!("../../../templates/smoke-test.sh");
 
-/// The seconds that the script has to exit after its own timeout.
+/// The seconds between the smoke test script's own timeout and the Job's deadline, so that the script can exit first.
 const MARGIN: u32 = 60;
 
 /// Returns the Job's `activeDeadlineSeconds`.

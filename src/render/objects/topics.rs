@@ -28,7 +28,7 @@ fn permission(access: TopicAccess) -> &'static str {
     }
 }
 
-/// Sizes the heap to fit the memory limit, unless the user sets it.
+/// Sizes the Java agent's heap to fit the Job's memory limit, unless the user sets `RMQ_AGENT_HEAP`.
 fn with_heap(topics: &Topics, env: Env) -> Env {
     let process = &topics.process;
     let limit = process.memory.resources.limits.get("memory").map_or(u64::MAX, |limit| limit.units() >> 20);

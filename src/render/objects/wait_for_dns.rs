@@ -1,4 +1,4 @@
-//! Brokers that are advertised by a DNS name which resolves only once their load balancer exists.
+//! An init container that delays a broker until its advertised DNS name resolves, which requires its load balancer.
 
 use std::net::Ipv4Addr;
 

@@ -16,7 +16,7 @@ use crate::yaml::{self, Duplicates, FieldPath, Node, Step};
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Reason {
-    /// The field or line that it explains.
+    /// The manifest field or line that the text explains.
     pub at: Anchor,
     /// The English text.
     pub text: &'static str,

@@ -12,7 +12,7 @@ pub struct Import {
     pub pattern: String,
     /// The span of `import` and its argument.
     pub span: Span,
-    /// The level at which it appears.
+    /// The nesting level at which the `import` appears.
     pub place: ImportPlace,
 }
 
@@ -42,8 +42,8 @@ pub(super) fn check(pattern: &Token) -> Result<(), ParseError> {
     Ok(())
 }
 
-/// Returns true for an unclosed `[` or a trailing backslash. After a `*`, CoreDNS detects these only if there are files
-/// to match.
+/// Returns true if a glob pattern has an unclosed `[` or a trailing backslash before its first `*`. After a `*`,
+/// CoreDNS detects such errors only if there are files to match.
 fn is_malformed(pattern: &str) -> bool {
     let mut chars = pattern.trim_end_matches('/').chars();
     loop {

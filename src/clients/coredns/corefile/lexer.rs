@@ -43,8 +43,8 @@ struct Lexer<'a> {
 impl Lexer<'_> {
     /// Reads the next token.
     ///
-    /// A `#` starts a comment that runs to the end of the line. Directly after a token, it hides only the text up to
-    /// the next whitespace.
+    /// A `#` starts a comment that runs to the end of the line. If the `#` is attached to a token, the comment ends at
+    /// the next whitespace instead.
     fn token(&mut self) -> Option<Token> {
         let (mut word, mut start, mut line) = (String::new(), 0, self.line);
         let mut is_comment = false;

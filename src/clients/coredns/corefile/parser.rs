@@ -13,7 +13,7 @@ use crate::diagnostic::source::Span;
 
 /// CoreDNS stops after this many snippet imports, to break cycles.
 const MAX_IMPORTS: usize = 10_000;
-/// More tokens than any Corefile that fits into a ConfigMap has.
+/// Limits the tokens that imports may add. No Corefile that fits into a ConfigMap has this many tokens.
 const MAX_TOKENS: usize = 500_000;
 
 /// Parses the server blocks of a Corefile.
@@ -34,7 +34,7 @@ struct Parser {
     rest: Vec<Token>,
     /// The length of the text.
     end: usize,
-    /// The current token. At the end of the file, it remains the last one.
+    /// The current token. At the end of the file, this stays the file's last token.
     current: Option<Token>,
     previous: Option<Token>,
     snippets: BTreeMap<String, Vec<Token>>,

@@ -46,7 +46,7 @@ const PRIVATE_CLUSTER_NOTE: Localized = Localized(
     "私有集群已有 hosts 块，而 CoreDNS 只接受一个：此时请用 `--strategy zone`。",
 );
 
-/// Returns the ConfigMap. Server-side apply preserves keys that other managers own.
+/// Returns the ConfigMap `coredns-custom`. Server-side apply preserves keys that other field managers own.
 fn generate(context: &Context<'_>, notes: &[Localized]) -> Result<DnsConfig, Diagnostics> {
     let extension = match context.strategy {
         Strategy::Zone => "server",

@@ -32,7 +32,7 @@ pub struct Distribution {
     default_strategy: Strategy,
     /// The unsupported strategies, each with the reason.
     unsupported: &'static [(Strategy, &'static str)],
-    /// How its `NodeLocal DNSCache` resolves names outside the cluster domain.
+    /// How the distribution's `NodeLocal DNSCache` resolves names outside the cluster domain.
     node_local: NodeLocal,
     generate: fn(&Context<'_>) -> Result<DnsConfig, Diagnostics>,
 }
@@ -40,11 +40,11 @@ pub struct Distribution {
 /// How the `NodeLocal DNSCache` of a distribution resolves names outside the cluster domain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum NodeLocal {
-    /// Forwards them to the node's resolver, bypassing CoreDNS.
+    /// The cache forwards such queries to the node's resolver, bypassing CoreDNS.
     Bypasses,
-    /// Bypasses CoreDNS, but the distribution also gives it CoreDNS' hosts entries.
+    /// The cache bypasses CoreDNS, but the distribution gives the cache the same hosts entries as CoreDNS.
     ServesHosts,
-    /// Forwards them to CoreDNS. The text says where the distribution documents this.
+    /// The cache forwards such queries to CoreDNS. The text says where the distribution documents this.
     ForwardsToCoreDns(Localized),
 }
 
@@ -72,7 +72,7 @@ struct Context<'a> {
     language: Language,
 }
 
-/// The end of the heading for most distributions.
+/// The default end of the heading comment, which names the DNS server that the output configures.
 const CORE_DNS: Localized = Localized("the CoreDNS of {}", "{} 的 CoreDNS");
 const APPLY: &str = "kubectl apply --server-side --field-manager=rmq -f -";
 

@@ -40,7 +40,7 @@ impl Context<'_> {
     }
 }
 
-/// Returns the external zones setting that makes kubespray and `KubeKey` forward the names to `server`.
+/// Returns the external zones setting with which kubespray and `KubeKey` forward the advertised names to `server`.
 pub(super) fn external_zones(cluster: &Access, server: &str, port: &str) -> Result<Value, Diagnostics> {
     let zones = list(zones(cluster)?.into_iter().map(|zone| Value::from(zone + port)));
     let servers = list([Value::from(server)]);

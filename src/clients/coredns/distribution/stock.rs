@@ -121,7 +121,7 @@ const EKS_COREFILE: &str = "\
 /// The placeholder for the cluster domain in the Corefiles above.
 const DOMAIN_PLACEHOLDER: &str = "CLUSTER_DOMAIN";
 
-/// Returns a default Corefile with the names added, as `rmq coredns merge` would add them.
+/// Returns a default Corefile with the cluster's advertised DNS names added, as `rmq coredns merge` would add them.
 fn corefile(context: &Context<'_>, stock: &str) -> Result<String, Diagnostics> {
     let stock = stock.replace(DOMAIN_PLACEHOLDER, &context.cluster.cluster_domain);
     let source_map = SourceMap::from_plain_text(Sources::new().add(context.name, stock.as_str()));
@@ -141,7 +141,7 @@ const REPLACE_NOTE: Localized = Localized(
      kubectl apply --server-side --force-conflicts --field-manager=rmq -f -",
 );
 
-/// Returns the commands that edit the live Corefile, and the default Corefile with the names added.
+/// Returns the commands that edit the live Corefile, and the default Corefile with the advertised DNS names added.
 fn generate(context: &Context<'_>, stock: &str) -> Result<DnsConfig, Diagnostics> {
     let mut comments = vec![context.heading(CORE_DNS), context.comment(EDIT_NOTE, &[])];
     comments.extend(edit_commands(context, "coredns", ""));
@@ -174,7 +174,7 @@ const ADD_ON_NOTE: Localized = Localized(
      没有使用该插件，或要保留对 ConfigMap 的修改（--resolve-conflicts PRESERVE）时：",
 );
 
-/// Returns the configuration of the EKS add-on. JSON has no comments, so they are returned separately.
+/// Returns the JSON configuration of the EKS add-on. JSON has no comments, so the instructions are returned separately.
 fn generate_add_on(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let corefile = corefile(context, EKS_COREFILE)?;
     let target = Localized("the {} add-on coredns", "{} 插件（add-on）coredns");

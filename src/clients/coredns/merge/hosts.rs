@@ -10,7 +10,7 @@ use crate::diagnostic::source::Span;
 pub(super) struct Hosts<'a> {
     /// The hosts file to read in addition to the inline entries. Defaults to the Pod's /etc/hosts.
     pub(super) file: Option<&'a Token>,
-    /// The zones to serve. Defaults to those of the server block.
+    /// The zones to serve. Defaults to the zones of the server block.
     pub(super) zones: Vec<&'a Token>,
     /// The opening and closing braces.
     pub(super) braces: Option<(&'a Token, &'a Token)>,
@@ -18,7 +18,7 @@ pub(super) struct Hosts<'a> {
     pub(super) entries: Vec<Entry<'a>>,
 }
 
-/// A line inside the braces.
+/// One line inside the braces of a `hosts` directive: an address with host names, or an option.
 #[derive(Debug)]
 pub(super) struct Entry<'a> {
     pub(super) first: &'a Token,

@@ -6,7 +6,7 @@ use crate::clients::coredns::corefile::{Corefile, Directive, ImportPlace, Key, S
 use crate::clients::coredns::snippet::{forwarding_block, snippet};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
-/// Plans `rewrite` lines. They precede existing ones, because the first matching rule wins.
+/// Plans the insertion of `rewrite` rules. They go before existing rules, because the first matching rule wins.
 pub(super) fn rewrite<'a>(context: &MergeContext<'a>) -> Result<Insertion<'a>, Diagnostics> {
     if context.target.block.directives_of("kubernetes").next().is_none() {
         let message =
@@ -25,7 +25,7 @@ pub(super) fn rewrite<'a>(context: &MergeContext<'a>) -> Result<Insertion<'a>, D
     Ok(Insertion { lines: context.markers.around(&lines, &indent, context.line_end), at, expected })
 }
 
-/// Plans a server block that resolves the names.
+/// Plans the insertion of a server block that resolves the cluster's advertised DNS names.
 pub(super) fn zone<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
@@ -39,7 +39,7 @@ pub(super) fn zone<'a>(
     server_block(context, &lines, diagnostics)
 }
 
-/// Plans a server block that forwards the names to CoreDNS, like the block for the cluster domain.
+/// Plans the insertion of a server block that makes `NodeLocal DNSCache` forward the advertised names to CoreDNS.
 pub(super) fn forward<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
@@ -62,7 +62,7 @@ pub(super) fn forward<'a>(
     server_block(context, &lines, diagnostics)
 }
 
-/// Plans a server block at the end of the file.
+/// Plans the insertion of a server block at the end of the Corefile.
 fn server_block<'a>(
     context: &MergeContext<'a>,
     lines: &[String],

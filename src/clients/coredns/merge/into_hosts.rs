@@ -9,7 +9,7 @@ use crate::clients::coredns::snippet;
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
-/// The plugin's default file, which has only the names of the CoreDNS Pod.
+/// The file that the `hosts` plugin reads by default. It lists only the names of the CoreDNS Pod.
 const DEFAULT_FILE: &str = "/etc/hosts";
 const OTHER_STRATEGIES: &str = "use `--strategy zone` or `--strategy rewrite`";
 

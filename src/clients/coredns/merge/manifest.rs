@@ -140,7 +140,7 @@ impl CorefileInput<'_> {
     }
 }
 
-/// Returns the error for a failed in-place edit. Only the Corefile may change, so the document is never reserialized.
+/// Returns the error for a failed in-place edit. Reserializing the YAML is no fallback: only the Corefile may change.
 fn edit_error(document: &Document<'_>, reason: &dyn fmt::Display) -> Diagnostics {
     let message = msg!("the Corefile cannot be changed where it stands: {}", reason);
     let help = "give the Corefile alone: kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'";

@@ -1,4 +1,4 @@
-//! Adds, updates or removes a cluster's managed block in an existing Corefile.
+//! Adds, updates or removes a cluster's managed block (its lines between marker comments) in an existing Corefile.
 //!
 //! **Invariant:** no byte outside the managed block changes. Every merge result is parsed again, to verify that CoreDNS
 //! reads the new lines as intended and everything else as before.
@@ -30,18 +30,18 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics, Report, code, msg};
 use target::TargetBlock;
 use verify::Expected;
 
-/// The operation on a cluster's managed block.
+/// What to do with the lines that `rmq` manages for a cluster in a Corefile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MergeAction {
-    /// Adds or updates the block.
+    /// Adds or updates the cluster's lines, using this strategy.
     Put(Strategy),
-    /// Adds a block to the Corefile of `NodeLocal DNSCache` that forwards the names to CoreDNS.
+    /// Adds a server block to the Corefile of `NodeLocal DNSCache` that forwards the advertised names to CoreDNS.
     AskCoreDns,
-    /// Removes the block.
+    /// Removes the cluster's lines.
     Remove,
 }
 
-/// The codes that result from input that is not a Corefile at all.
+/// The diagnostic codes that result from input that is not a Corefile at all.
 const PARSE_ERROR_CODES: [Code; 2] = [code::COREFILE_SYNTAX, code::SERVER_BLOCK_UNCLEAR];
 
 /// The maximum number of unknown plugins and options to report.
@@ -54,8 +54,8 @@ const MAX_COREFILE_BYTES: usize = 1 << 20;
 ///
 /// # Diagnostics
 ///
-/// RMQ023 if it exceeds the size of a ConfigMap, RMQ029 if the cluster advertises no names, RMQ031 if CoreDNS cannot
-/// load the Corefile, RMQ032 if the text is not a Corefile, RMQ033 to RMQ038 if the merge would break something.
+/// RMQ023 if the Corefile exceeds the size of a ConfigMap, RMQ029 if the cluster advertises no names, RMQ031 if CoreDNS
+/// cannot load the Corefile, RMQ032 if the text is not a Corefile, RMQ033 to RMQ038 if the merge would break something.
 pub fn merge(
     cluster: &Access,
     text: &str,
@@ -74,7 +74,7 @@ pub fn merge(
     let merged = merged.map_err(|errors| {
         let is_parse_error = |error: &Diagnostic| PARSE_ERROR_CODES.contains(&error.code);
         let wrong_input = errors.iter().all(is_parse_error).then(|| not_found::text_error(text, source_map)).flatten();
-        // The misread block makes every other error misleading.
+        // A `{` without a preceding space opens no block and causes misleading errors, so report only that brace.
         wrong_input.map(Into::into).or_else(|| Some(syntax_error(source_map, brace?))).unwrap_or(errors)
     });
     Report::from(merged).prepend(diagnostics).fail_on_errors()
@@ -158,7 +158,7 @@ struct Insertion<'a> {
 }
 
 impl Insertion<'_> {
-    /// Inserts the lines at their previous offset if they are valid there, or else at the planned offset.
+    /// Inserts the lines where an earlier merge put them if they are still valid there, or else at the planned offset.
     fn apply(&self, context: &MergeContext<'_>, previous_offset: Option<usize>) -> Option<String> {
         let offsets =
             previous_offset.into_iter().chain([self.at]).filter(|at| splice::owner(context.text, *at).is_none());

@@ -1,4 +1,4 @@
-//! Diagnostics for input that contains no Corefile. They describe what it contains instead.
+//! Diagnostics for input that contains no Corefile. Each describes what the input contains instead.
 
 use super::source_map::SourceMap;
 use crate::clients::coredns::plugins;

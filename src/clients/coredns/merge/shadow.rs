@@ -9,7 +9,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 /// The query types that ask for an address.
 const ADDRESS_TYPES: [&str; 3] = ["ANY", "A", "AAAA"];
 
-/// Warns about directives that match one of the names before `hosts` sees the query.
+/// Warns about directives that match an advertised DNS name before the `hosts` plugin sees the query.
 pub(super) fn check(block: &ServerBlock, source_map: &SourceMap, records: &[Record]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for directive in &block.directives {

@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 
-/// Maps offsets in a Corefile to offsets in the text that it came in, such as a ConfigMap.
+/// Maps offsets in a Corefile to offsets in the input that contains it, such as a ConfigMap manifest.
 #[derive(Clone, Debug)]
 pub struct SourceMap {
     source: SourceId,
@@ -16,7 +16,7 @@ pub struct SourceMap {
 
 #[derive(Clone, Debug)]
 enum Layout {
-    /// The text is the Corefile.
+    /// The whole input is the Corefile.
     Plain,
     /// A YAML block scalar, with the start offset of each line in the Corefile and in the input.
     Lines(Vec<(usize, usize)>),
@@ -40,7 +40,7 @@ impl SourceMap {
         Self { source, layout, removed: 0..0 }
     }
 
-    /// Returns true when the Corefile is a quoted string, so that its lines are not lines of the text.
+    /// Returns true if the Corefile is a quoted YAML string, so that its lines do not correspond to lines of the input.
     pub(super) fn is_quoted(&self) -> bool {
         matches!(self.layout, Layout::Quoted(..))
     }

@@ -8,7 +8,7 @@ use crate::clients::coredns::corefile::{Corefile, Key, ServerBlock, Zone};
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 
-/// The server block that receives the queries, with its index and port.
+/// The server block that receives queries for the advertised DNS names, with its index and port.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TargetBlock<'a> {
     pub(super) index: usize,
@@ -27,7 +27,7 @@ impl TargetBlock<'_> {
 ///
 /// # Diagnostics
 ///
-/// RMQ033 if there is none or more than one; RMQ034 if it depends on an environment variable.
+/// RMQ033 if no server block or more than one matches; RMQ034 if a block's key contains an environment variable.
 pub(super) fn find<'a>(
     corefile: &'a Corefile,
     source_map: &SourceMap,
@@ -82,12 +82,12 @@ fn length(zone: &Zone) -> usize {
     }
 }
 
-/// Pods send their queries over plain DNS.
+/// Returns true if the key serves plain DNS, the only transport that Pods use for their queries.
 fn is_plain_dns(key: &Key) -> bool {
     key.transport == "dns"
 }
 
-/// Returns the port that Pods query: the only candidate, or else the only one with the `kubernetes` plugin.
+/// Returns the port that Pods query: the only port that serves `names`, or else the only one with `kubernetes`.
 fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -> Result<String, Diagnostics> {
     let serves_names = |key: &&Key| is_plain_dns(key) && names.iter().any(|name| key.zone.contains(name));
     let ports = |include: &dyn Fn(&ServerBlock) -> bool| {
