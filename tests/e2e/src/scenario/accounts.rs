@@ -224,7 +224,7 @@ fn check_empty_store(release: &Release, authority: &Authority) -> Result<()> {
     log_progress(&format!("the store of {} is empty", pod.name));
     pod.allow_restart();
     faults::await_healthy(release, GROUP, 3)?;
-    // Topics are synced separately from messages, every ten seconds. A broker that is elected earlier has none.
+    // Replicas sync topics every ten seconds, separately from messages. A broker elected before that has no topics.
     std::thread::sleep(Duration::from_secs(25));
     let mut others = Vec::new();
     while faults::leader(release, GROUP)?.1.name != pod.name {

@@ -45,7 +45,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Uncordons the nodes one by one, so that brokers are scheduled on nodes other than those they advertise.
+/// Installs a cluster and uncordons the nodes one by one, so that no broker runs on the node that it advertises.
 fn install_unpinned(harness: &Harness) -> Result<Release> {
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;

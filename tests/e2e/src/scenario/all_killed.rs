@@ -12,10 +12,11 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::measured::Measurements;
 
-/// Brokers persist consumer offsets every 5 s.
+/// The wait for a committed consumer offset to reach the disk. Brokers persist consumer offsets every 5 s.
 const OFFSET_FLUSH: Duration = Duration::from_secs(6);
 
-/// A partially written message must not block later ones. Not every kill interrupts a write, so the kill is repeated.
+/// How often all servers are killed. A partially written message must not block later messages, and not every kill
+/// interrupts a write.
 const ROUNDS: usize = 2;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -31,8 +32,8 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "controller mode on 5.5.0: kill -9 of all brokers, name servers and controllers at once",
 );
 
-/// Only a new cluster is in its first epoch, so no earlier epoch gives the master and its replicas a common truncation
-/// point.
+/// Kills all servers of a newly installed cluster. Such a cluster is in its first master epoch, so no earlier epoch
+/// gives the master and its replicas a common offset to which they can truncate their logs.
 pub const NEW: Scenario = Scenario {
     name: "new-killed",
     about: "controller mode on 5.5.0: kill -9 of all servers of a new cluster; the master returns and replication \

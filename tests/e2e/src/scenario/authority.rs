@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::process::{output, output_with_stdin};
 use crate::sandbox::Scratch;
 
-/// A CA, whose key and certificate are in this directory.
+/// A test certificate authority (CA). The path is the directory that holds its key and certificate.
 pub struct Authority(PathBuf);
 
 impl Authority {

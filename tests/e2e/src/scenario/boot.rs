@@ -1,4 +1,4 @@
-//! The cluster of the original chart starts, accepts 1,000 messages and delivers them.
+//! The cluster of examples/three-nodes.yaml starts, accepts 1,000 messages and delivers them.
 
 use std::time::Duration;
 
@@ -25,7 +25,7 @@ pub const SCENARIO: Scenario = Scenario {
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     placement::check_pinning(release)?;
-    // These brokers do not support topic types. The topics are replicated while the messages are sent.
+    // RocketMQ 4 brokers do not support topic types. The declared topics replicate while the messages are sent.
     let with_topics = release.upgrade(&["--set-json", r#"topics=[{"name":"orders"}],groups=[{"name":"workers"}]"#])?;
     let traffic = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;

@@ -55,7 +55,7 @@ const MODES: [(&str, usize); 3] = [("controller", 3), ("replicated", 3), ("stand
 const LANGUAGES: [&str; 3] = ["java", "spring", "go"];
 pub(super) const LOCATIONS: [Location; 2] = [Location::OtherNamespace, Location::Outside];
 pub(super) const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
-/// The time limit of a sample client in seconds. A client that is expected to fail gets less.
+/// The time limit of a sample client in seconds. A client that is expected to fail has a shorter limit.
 const TIME_LIMIT_SECONDS: u32 = 90;
 const FAILURE_LIMIT_SECONDS: u32 = 8;
 /// The number of attempts for a client that must succeed. On a busy machine, a first request can exceed the 3 s timeout
@@ -80,7 +80,7 @@ impl Location {
     }
 }
 
-/// One run of the sample clients for an example.
+/// The settings for one run of the sample programs that `rmq client` generates for an example values file.
 pub(super) struct SampleRun<'a> {
     pub(super) release: &'a Release,
     pub(super) example: &'a str,
@@ -174,11 +174,11 @@ fn tour(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Ok(())
 }
 
-/// Fails unless the diagram of `rmq addresses` gives this verdict for both client locations.
+/// Fails unless the SVG diagram of `rmq addresses` shows `verdict` for external clients and for other namespaces.
 fn check_diagram(release: &Release, verdict: &str) -> Result<()> {
     let map = run_rmq(release, "addresses", &["-o", "svg"], "")?;
     for location in ["Outside Kubernetes", "In other namespaces"] {
-        // The last verdict ends at `</desc>` instead of a semicolon.
+        // The SVG's description separates the verdicts with semicolons, but the last verdict ends at `</desc>`.
         let is_shown = map.replace("</desc>", ";").contains(&format!("{location}: {verdict}"));
         ensure!(is_shown, "the map does not say \"{location}: {verdict}\"");
     }
@@ -202,7 +202,7 @@ fn merge(release: &Release, corefile: &str, more: &[&str]) -> Result<String> {
     Ok(merged)
 }
 
-/// Runs every sample client in every location. Each must consume the messages that it produced.
+/// Runs every sample client, externally and in another namespace. Each client must consume the messages it produced.
 fn run_all_clients(samples: &SampleRun) -> Result<()> {
     let topic = create_topic(samples.release, GROUP, TOPIC_TIMEOUT)?;
     let runs = LOCATIONS.into_iter().flat_map(|location| LANGUAGES.map(|language| (language, location)));
@@ -234,7 +234,7 @@ fn wrong_port(samples: &SampleRun) -> Result<()> {
     Assertion::OutsideSends.attribute(failed)
 }
 
-/// Returns true for exit code 1, as opposed to a missing or killed program.
+/// Returns true if the client exited with code 1, as opposed to being missing or killed.
 fn is_client_error(error: &anyhow::Error) -> bool {
     format!("{error:#}").contains("exit status: 1\n")
 }

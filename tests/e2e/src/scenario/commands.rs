@@ -72,7 +72,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Ok(())
 }
 
-/// The test of one install method, with a shell whose directory holds the required files.
+/// The test of one install method, such as Helm. Its shell's working directory holds the files that the commands need.
 struct InstallTest<'a> {
     instructions: &'a Instructions,
     method: &'a InstallMethod,
@@ -127,12 +127,12 @@ impl<'a> InstallTest<'a> {
                 self.shell.run(step, 0)?;
             }
         }
-        // While a controller updates a status, `kubectl diff` compares versions from different times.
+        // Retry until the diff is empty: while a controller updates a status, `kubectl diff` shows false differences.
         let settled = wait_for("end of the changes, after all of it", SETTLE_TIMEOUT, || {
             let again = self.shell.output(diffs[0])?;
             Ok((again.status.success() && again.stdout.is_empty()).then_some(()))
         });
-        // Run it once more, so that the error shows the remaining diff.
+        // After a timeout, run `kubectl diff` once more, so that the error shows the remaining differences.
         settled.or_else(|_| self.shell.run(diffs[0], 0).map(drop))
     }
 
@@ -146,7 +146,8 @@ impl<'a> InstallTest<'a> {
         Ok(())
     }
 
-    /// Argo CD is not installed. The API server validates the `Application`, and `kubectl` applies the repository.
+    /// Tests the Argo CD steps without Argo CD: the API server validates the `Application`, and `kubectl` applies the
+    /// manifests in the Git repository.
     fn argo_cd(&self) -> Result<()> {
         let [repository, application] = self.method.steps.as_slice() else {
             bail!("{} steps", self.method.steps.len())
@@ -161,7 +162,7 @@ impl<'a> InstallTest<'a> {
         self.shell.run(&format!("kubectl apply --server-side -f {ARGO_CD}"), 0)?;
         self.shell.run("kubectl wait --for condition=established --timeout=60s crd/applications.argoproj.io", 0)?;
         self.shell.run("kubectl create namespace argocd", 0)?;
-        // Negative control: the API server must reject an unknown field, or it has validated nothing.
+        // Negative control: the API server must reject a misspelt field, which proves that it validates the resource.
         self.shell
             .run("sed 's/syncOptions/syncOption/' application.yaml | kubectl create --validate=strict -f -", 1)?;
         self.shell.run("kubectl create --validate=strict -f application.yaml", 0)?;

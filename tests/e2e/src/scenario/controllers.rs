@@ -41,7 +41,7 @@ pub const MISCOUNTED: Scenario = Scenario {
 const PORT: u16 = 9878;
 const CLUSTER: &str = "DefaultCluster";
 
-/// Controllers elect a leader within 10 s. A two-core machine gets more time.
+/// The time to wait for a leader controller. An election takes at most 10 s, but a two-core machine needs more.
 const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -58,7 +58,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let ready = wait_for("the emptied controller", ELECTION_TIMEOUT, || Ok(emptied.snapshot().is_ready.then_some(())));
     Assertion::Ready.attribute(ready)?;
     traffic.await_progress()?;
-    // The two remaining controllers form a quorum only with the one that was emptied.
+    // Kill the leader controller too, so that the controller with the emptied store is needed for the quorum.
     let (_, next) = leader_controller(release)?;
     let (leader, master) = faults::leader(release, GROUP)?;
     traffic.record_fault(&format!("kill -9 {} and {}", next.name, master.name))?;
@@ -74,8 +74,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.verify(measured)
 }
 
-/// How far the brokers' epoch is ahead of the controllers', and how long the controllers may take to catch up. Each
-/// broker restart increases the back-off.
+/// How far the test advances the brokers' master epoch beyond the controllers' epoch. The timeout below is long,
+/// because each broker restart increases the kubelet's back-off.
 const EPOCH_LEAD: u32 = 8;
 const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(6);
 
@@ -117,7 +117,7 @@ fn epoch_behind(harness: &mut Harness, measured: &mut Measurements) -> Result<()
     traffic.verify(measured)
 }
 
-/// Advances the last epoch in a checkpoint file.
+/// Increases the last master epoch in a broker's epoch checkpoint file.
 ///
 /// The file holds the entry count, a checksum (0 disables the check), and one `EPOCH-START_OFFSET` line per epoch.
 fn advance_epoch(file: &Path) -> Result<()> {
@@ -148,7 +148,7 @@ pub fn group_state(release: &Release, group: &str) -> Result<ReplicaState> {
     replica_state(leader_controller(release)?.0, group)
 }
 
-/// Fails if the master epoch has advanced beyond `epoch`; `when` completes the message.
+/// Fails if the master epoch differs from `epoch`, which means that an election was held. `when` ends the error text.
 pub fn ensure_no_election(release: &Release, epoch: u64, when: &str) -> Result<()> {
     let now = group_state(release, GROUP)?.master_epoch;
     Assertion::OneLeader.check(now == epoch, || format!("the master epoch went from {epoch} to {now} {when}"))
@@ -161,7 +161,7 @@ pub fn broker_ids(release: &Release) -> Result<BTreeMap<u64, String>> {
 
 /// Moves the master to the leader controller's node, which makes that node's failure the worst case.
 ///
-/// No producer may be running: the old master would acknowledge messages that the new one does not have.
+/// No producer may be running: the old master would acknowledge messages that the new master does not have.
 pub fn colocate_master(release: &Release) -> Result<()> {
     let (address, controller) = leader_controller(release)?;
     let (leader, master) = faults::leader(release, GROUP)?;

@@ -93,7 +93,7 @@ fn start_traffic(client: Traffic) -> Result<Traffic> {
     client.begin()
 }
 
-/// A user who follows the guide, with a directory of values and certificates.
+/// Performs the manual steps of the credential rotation guide, in a directory with values files and certificates.
 struct GuideUser<'a> {
     testbed: &'a Arc<Testbed>,
     guide: Guide<'a>,

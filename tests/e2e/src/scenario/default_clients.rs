@@ -1,4 +1,4 @@
-//! The faults of [`super::gaps`], as Java and Go producers with default settings see them.
+//! Measures how long Java and Go producers with default settings pause after each master failure of [`super::gaps`].
 
 use std::path::{Path, PathBuf};
 use std::slice;
@@ -38,8 +38,8 @@ const TOPICS: [&str; 4] = ["java-direct", "java-proxy", "go-direct", "go-proxy"]
 /// The pause between two sends, as in the Go producers.
 const PAUSE: Duration = Duration::from_millis(20);
 
-/// Clients refresh their routes every 30 s, so a gap depends on when the fault occurs. The rounds sample that period
-/// evenly.
+/// Clients refresh their routes every 30 s, so the pause in sending depends on when in that period a fault occurs.
+/// Each fault is therefore injected at three evenly spaced times of the period.
 const REFRESH_SECONDS: u64 = 30;
 const PHASES: [u64; 3] = [5, 15, 25];
 
@@ -84,7 +84,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Go's remoting library accepts no host names here.
+/// Returns the name servers as `IP:port`, because the Go remoting client does not accept host names for them.
 fn name_server_addresses(release: &Release) -> Vec<String> {
     let addresses = release.pods("namesrv").into_iter().filter_map(|pod| pod.snapshot().address);
     addresses.map(|address| format!("{address}:{NAME_SERVER_PORT}")).collect()
@@ -109,7 +109,7 @@ fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measure
     Ok(injected)
 }
 
-/// Waits until a producer has journaled about a hundred more messages.
+/// Waits until a producer has appended about a hundred more acknowledged messages to its journal file.
 fn sends(journal: &Path) -> Result<()> {
     let expected = journal.metadata()?.len() + 5000;
     let grown = wait_for("acknowledgements", UNTUNED_GAP, || Ok((journal.metadata()?.len() >= expected).then_some(())));

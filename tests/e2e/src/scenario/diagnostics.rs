@@ -9,7 +9,7 @@ use anyhow::Result;
 use crate::progress::log_progress;
 use crate::testbed::{NODES, SPARE, Testbed};
 
-/// A client whose log is older than this is not part of the failure.
+/// A client log that was last written longer ago than this is unrelated to the failure, and is not printed.
 const MAX_LOG_AGE: Duration = Duration::from_mins(1);
 
 /// The number of lines to print from a client's log.
@@ -51,7 +51,7 @@ fn last_warnings(log: &[u8]) -> Vec<String> {
     last
 }
 
-/// Copies the container logs, the client logs and the message journals to `target`.
+/// Copies the container logs, the client logs and the clients' lists of acknowledged messages to `target`.
 pub fn save_logs(testbed: &Testbed, target: &Path) {
     let containers = copy_files(&testbed.kubelet.logs(), target, "");
     let all = containers.and_then(|()| {

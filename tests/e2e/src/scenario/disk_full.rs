@@ -28,13 +28,13 @@ pub const SCENARIO: Scenario = Scenario {
 const VALUES: &str = "mode=standalone,broker.groups=1,namesrv.replicas=1,console.enabled=false,\
     broker.persistence.type=emptyDir,acceptKnownDataLoss=true";
 
-/// A broker rejects writes above 90 %.
+/// The disk usage to fill up to, in percent. A broker rejects writes above 90 %.
 const FULL_PERCENT: u64 = 93;
 
-/// A broker first checks its disk a minute after its start, and then every ten seconds.
+/// The time for a broker to notice its disk usage. It checks a minute after its start, and then every ten seconds.
 const DISK_CHECK: Duration = Duration::from_mins(2);
 
-/// Every pending timer message becomes due in this time.
+/// How long the disk stays full. Every pending timer message becomes due in this time.
 const OUTAGE: Duration = Duration::from_secs(10);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -65,7 +65,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 fn is_writable(clients: &Traffic) -> Result<bool> {
-    // Every broker has a topic with its own name.
+    // Send to the topic named after the broker group, which every broker creates automatically.
     let sent = clients.driver().send(GROUP, 1, Duration::ZERO, Duration::from_secs(30))?;
     Ok(sent.acknowledged > 0)
 }

@@ -15,7 +15,7 @@ use crate::report::measured::Measurements;
 use crate::testbed::Testbed;
 use crate::tools::Tool;
 
-/// Part of the default run, because users try the README first.
+/// Runs the README's commands. This scenario is in the default run, because users try the README first.
 pub const README: Scenario = Scenario {
     name: "readme",
     about: "real nodes: the commands of the README and the GitOps guide send a message on one node and start a cluster \
@@ -41,23 +41,23 @@ pub const SCENARIO: Scenario = Scenario {
     },
 };
 
-/// The guides in order. The guides in one inner list share a cluster.
+/// The guides to run, in order. The guides in one inner list share a cluster.
 const GUIDES: &[&[&str]] = &[
     &["docs/guides/bare-metal.md", "docs/guides/cannot-connect.md", "docs/guides/production.md"],
     &["docs/guides/air-gapped.md"],
 ];
 
-/// Marks a block of commands to run.
+/// The Markdown comment that precedes a code block whose commands are run.
 const RUN_MARKER: &str = "<!-- runs -->";
-/// Marks a block that another block repeats. It runs as a server-side dry run.
+/// The Markdown comment that precedes a code block that duplicates another. It runs as a server-side dry run.
 const DRY_RUN_MARKER: &str = "<!-- runs: dry -->";
-/// Marks the expected log of the smoke test.
+/// The Markdown comment that precedes the expected log of the smoke test.
 const LOG_MARKER: &str = "<!-- prints: smoke-test -->";
 /// The namespace of commands that specify none.
 const NAMESPACE: &str = "default";
 
-/// Creates the parts of Argo CD that the guide patches: its repo server, without Pods, with the volumes that plugins
-/// mount.
+/// A command that creates a stub of Argo CD for the GitOps guide to patch: the repo server Deployment, with no replicas
+/// and with the volumes that plugins mount.
 const ARGO_CD: &str = "kubectl create namespace argocd && kubectl -n argocd create -f - <<END
 apiVersion: apps/v1
 kind: Deployment
@@ -80,8 +80,8 @@ fn run_pages(harness: &mut Harness, measured: &mut Measurements, name: &str, pag
     for dir in ["charts", "examples", "packaging"] {
         link(&project.join(dir), &shell.dir.join(dir))?;
     }
-    // The step `install` tests the WebAssembly plugin at this path. Here, the plugin that calls the native `rmq`
-    // replaces it.
+    // The pages use the Helm 4 plugin at this path. Link the plugin variant that calls the native `rmq` binary: the
+    // `install` step of the CI suite tests the WebAssembly variant.
     let plugins = shell.dir.join(".local/share/rmq/helm4");
     std::fs::create_dir_all(&plugins)?;
     link(&project.join("packaging/helm-4"), &plugins.join("rmq-post-renderer"))?;
@@ -97,7 +97,7 @@ fn run_pages(harness: &mut Harness, measured: &mut Measurements, name: &str, pag
         }
         measured.notes.push(format!("{page}: {} commands", commands.len()));
     }
-    // The next list of pages expects an empty cluster.
+    // Delete the workloads and PVCs, because the next group of guides expects an empty cluster.
     shell.run("kubectl delete statefulsets,deployments,jobs,pvc --all", 0).map(drop)
 }
 
@@ -131,7 +131,7 @@ fn log_matches_readme(testbed: &Testbed, log: &str) -> Result<()> {
     Ok(())
 }
 
-/// Masks the names that RocketMQ and Kubernetes generate, which are longer than any word.
+/// Splits a log into words, and masks words over 20 bytes, which are names that RocketMQ or Kubernetes generated.
 fn without_names(log: &str) -> Vec<&str> {
     log.split_whitespace().map(|word| if word.len() > 20 { "…" } else { word }).collect()
 }

@@ -14,7 +14,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::{Measurements, Seconds, Stop};
 
-/// An election takes 6 to 10 s. A two-core machine gets more time.
+/// The time to wait for a master. An election takes 6 to 10 s, but a two-core machine needs more.
 const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The time for a restarted broker to register with every name server. A name server has a new address after a node
@@ -104,7 +104,7 @@ pub fn kill_and_await_restart(release: &Release, pod: &PodHandle) -> Result<()> 
     })
 }
 
-/// Like [`stop`], and then waits for the replacement Pod.
+/// Deletes a broker Pod, checks that the broker shuts down cleanly, and waits for the replacement Pod.
 pub fn stop_and_await_replacement(
     release: &Release,
     pod: &PodHandle,
@@ -139,7 +139,7 @@ pub fn await_rollout(release: &Release, component: &str) -> Result<()> {
     rollout(release, component, &["status", "--timeout=400s"])
 }
 
-/// Waits until all rollouts are complete, except for the dashboard and the exporter, which cannot run here.
+/// Waits until all rollouts are complete, except for RocketMQ Dashboard and the exporter, which the testbed cannot run.
 pub fn await_all_rollouts(release: &Release) -> Result<()> {
     let mut kubectl = release.testbed.kubectl();
     kubectl.args(["-n", &release.namespace, "rollout", "status", "--timeout=400s", "statefulset,deployment"]);

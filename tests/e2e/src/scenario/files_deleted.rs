@@ -39,7 +39,7 @@ const VALUES: [&str; 6] = [
     "broker.config.deleteWhen=00;01;02;03;04;05;06;07;08;09;10;11;12;13;14;15;16;17;18;19;20;21;22;23",
 ];
 
-/// At about 500 bytes each, these messages fill three files.
+/// The number of messages to send. At about 500 bytes each, they fill three commit log files.
 const MESSAGES: u32 = 7_000;
 
 const FILE_AGE: Duration = Duration::from_hours(5);
@@ -78,7 +78,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Backdates all but the last two commit log files, and waits until the broker has deleted the first.
+/// Backdates all but the last two commit log files, and waits until the broker has deleted the oldest file.
 fn expire_oldest_files(release: &Release, pod: &PodHandle) -> Result<()> {
     let ordinal = pod.name.rsplit('-').next().unwrap_or_default();
     let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;

@@ -1,4 +1,5 @@
-//! Measures the coordinator's resource use under a real kubelet, and checks that CPU starvation causes no election.
+//! Measures the CPU and memory use of the brokers' coordinator sidecar under a real kubelet, and checks that starving
+//! the sidecar of CPU causes no master election.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -40,7 +41,7 @@ const STARVED_MILLICORES: u32 = 1;
 
 /// The length of each phase: warm-up, measurement, full load and starvation.
 const PHASE: Duration = Duration::from_mins(1);
-/// A coordinator that gets its CPU back must not act on stale observations.
+/// How long to watch for an election after CPU throttling ends. The sidecar must not act on stale observations.
 const RECOVERY: Duration = Duration::from_secs(20);
 const SENDERS: usize = 8;
 
@@ -77,7 +78,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Returns the processes of one container, for each broker Pod.
+/// Returns, for each broker Pod, the process IDs of the container with this name.
 fn container_processes(release: &Release, name: &str) -> Result<Vec<Vec<Pid>>> {
     let found = release.pods("broker").into_iter().map(|pod| {
         let object = release.testbed.client().read(&pod.object())?;
@@ -91,7 +92,7 @@ fn container_processes(release: &Release, name: &str) -> Result<Vec<Vec<Pid>>> {
     found.collect()
 }
 
-/// Returns the fields of /proc/PID/stat from the third, the state, onwards.
+/// Returns the fields of /proc/PID/stat, starting at the third field (the process state).
 fn stat(process: Pid) -> Result<Vec<String>> {
     let text = fs::read_to_string(format!("/proc/{process}/stat")).with_context(|| format!("{process} has exited"))?;
     Ok(text.rsplit(')').next().unwrap_or_default().split_whitespace().map(str::to_owned).collect())

@@ -1,5 +1,5 @@
-//! With TLS, a frozen broker is restarted. The coordinator also ignores stale switchover requests and keeps
-//! `brokerPermission`.
+//! Checks, with TLS enabled, that a frozen broker is restarted. Also checks that the brokers' coordinator sidecar
+//! ignores stale switchover requests and preserves the configured `brokerPermission`.
 
 use std::thread::sleep;
 use std::time::{Duration, Instant, SystemTime};
@@ -29,10 +29,11 @@ pub const SCENARIO: Scenario = Scenario {
 
 const ARGUMENTS: [&str; 2] = ["--set", "tls.enabled=true,tls.issuer=company,broker.config.brokerPermission=4"];
 
-/// The coordinator waits 300 s. Then the liveness probe must fail twice, and the grace period must pass.
+/// The time until a frozen broker restarts. The coordinator sidecar waits 300 s, then the liveness probe must fail
+/// twice, and then the termination grace period must pass.
 const RESTART_TIMEOUT: Duration = Duration::from_mins(8);
 
-/// Several rounds of the coordinator.
+/// Long enough for several iterations of the coordinator sidecar's polling loop.
 const REACTION_TIME: Duration = Duration::from_secs(15);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -63,12 +64,13 @@ fn is_read_only(release: &Release) -> Result<()> {
     })
 }
 
-/// Stores old switchover requests of the former and the current master, with another value on each name server.
+/// Checks that hour-old switchover requests cause no election. The requests are written to the key-value store of each
+/// name server, with different timestamps, for the former and the current master.
 fn stale_request_is_ignored(release: &Release, former: &str) -> Result<()> {
     let epoch = group_state(release, GROUP)?.master_epoch;
     let (current, _) = faults::leader(release, GROUP)?;
     let written = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.saturating_sub(Duration::from_hours(1));
-    // The coordinator scripts of released versions use the namespace `unseen`.
+    // The coordinator scripts of earlier `rmq` releases store their requests in the key-value namespace `unseen`.
     for (namespace, master) in ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former), (name, &current)])
     {
         release.cluster(|cluster| {

@@ -41,10 +41,10 @@ pub const VERSUS_STOCK: Scenario = Scenario {
     run: compare_with_stock,
 };
 
-/// The gap limit for stock brokers and default clients, for which `rmq` promises nothing.
+/// The longest allowed pause in sending for untuned brokers and default clients, for which `rmq` promises no limit.
 pub(super) const UNTUNED_GAP: Duration = Duration::from_mins(5);
 
-/// The budget for throughput, as a share of the stock configuration's.
+/// The minimum throughput of a cluster from `rmq`, as a fraction of the throughput without `rmq`'s failover tuning.
 const MIN_THROUGHPUT: f64 = 0.95;
 
 /// The broker and controller config keys that `rmq` sets to shorten failover.
@@ -65,13 +65,13 @@ const TUNED_KEYS: [&str; 12] = [
 
 const ROUNDS: usize = 5;
 
-/// Longer than the controllers' timeout for an unresponsive master.
+/// How long the master stays disconnected: longer than the controllers' timeout for an unresponsive master.
 const PARTITION_TIME: Duration = Duration::from_secs(20);
 
 /// The TTL of Java's DNS cache. Within this time, clients connect to a restarted broker at its old address.
 pub(super) const DNS_CACHE_TTL: Duration = Duration::from_secs(30);
 
-/// Injects a master failure and then undoes it.
+/// A function that injects a master failure and then restores the master.
 pub(super) type MasterFault = fn(&Release, &mut Measurements) -> Result<()>;
 
 const STOPPED: (&str, MasterFault) = ("SIGTERM", stopped);
@@ -79,7 +79,7 @@ const CUT_OFF: (&str, MasterFault) = ("cut off", cut_off);
 const CUT_OFF_BOTH: (&str, MasterFault) = ("cut off with the leading controller", cut_off_both);
 const KILLED: (&str, MasterFault) = ("kill -9", killed);
 
-/// The kill comes last, because a Pod's earlier crash would be mistaken for an unclean stop.
+/// The master failures to measure. SIGKILL is last, or a later SIGTERM check would mistake it for an unclean shutdown.
 pub(super) const MASTER_FAULTS: [(&str, MasterFault); 4] = [STOPPED, CUT_OFF, CUT_OFF_BOTH, KILLED];
 
 fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -> Result<()> {
@@ -103,7 +103,8 @@ fn compare_with_stock(harness: &mut Harness, measured: &mut Measurements) -> Res
     })
 }
 
-/// Removes what `rmq` adds to a stock cluster: tuned keys, the coordinator, the agent, its probes and the switchover.
+/// Removes `rmq`'s failover tuning from the manifests: config keys, the coordinator sidecar, the Java agent, the custom
+/// probes and the preStop switchover.
 fn untune(objects: &mut [Value]) -> Result<()> {
     for (_, text) in objects.iter_mut().filter_map(|object| object.get_mut("data")?.as_object_mut()).flatten() {
         if let Some(old) = text.as_str() {

@@ -1,4 +1,4 @@
-//! The context of all scenarios: the testbed and the shared RocketMQ cluster.
+//! The state that all scenarios share: the test Kubernetes cluster (the testbed) and a reusable RocketMQ cluster.
 
 use std::path::PathBuf;
 use std::sync::Arc;

@@ -37,13 +37,14 @@ const VALUES: [&str; 8] = [
     "metrics.enabled=false",
 ];
 
-/// Longer than the interval at which a broker writes its checkpoint.
+/// The pause in sending before each kill: longer than the interval at which a broker writes its checkpoint.
 const IDLE_TIME: Duration = Duration::from_secs(75);
 
-/// 48 bytes per message must exceed what is written between the idle period and the kill: 500 messages of 500 bytes.
+/// Enough messages to trigger the bug. The truncation error of 48 bytes per message must exceed the data written
+/// between the idle period and the kill, which is 500 messages of 500 bytes.
 const MESSAGES: u32 = 8_000;
 
-/// In a group of three, some broker is master for the second time by the fourth failure.
+/// The maximum number of master kills. In a group of three, some broker is master for the second time by the fourth.
 const ROUNDS: usize = 4;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -68,8 +69,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     expect_loss(result)
 }
 
-/// Succeeds only if messages were lost. Otherwise the bug is fixed, and the rule that rejects this version can be
-/// removed.
+/// Succeeds only if messages were lost. Otherwise RocketMQ has fixed the bug, and `rmq` can stop rejecting DLedger on
+/// this version.
 fn expect_loss(result: Result<()>) -> Result<()> {
     let Err(error) = result else {
         return Assertion::KnownDefect.check(false, || {

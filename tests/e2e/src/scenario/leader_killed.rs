@@ -16,7 +16,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-/// Not in the default run, because `cargo xtask test` covers it.
+/// The same scenario in controller mode. It is not in the default run, because `cargo xtask test` covers it.
 pub const WITH_CONTROLLERS: Scenario = SCENARIO
     .with_controllers(
         "master-killed",

@@ -24,7 +24,7 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
          killed too",
 );
 
-/// In a group of three, some broker is master for the second time by the fourth failure.
+/// The maximum number of master failures. In a group of three, some broker is master for the second time by the fourth.
 const ROUNDS: usize = 4;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {

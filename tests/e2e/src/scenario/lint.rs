@@ -22,7 +22,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-/// The namespaces of the base manifests.
+/// The namespaces that the lint test manifests in tests/data/lint use.
 const NAMESPACES: [&str; 2] = ["shop", "mq"];
 
 /// API groups that this API server does not serve.
@@ -36,7 +36,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
     NAMESPACES.iter().try_for_each(|name| testbed.create_privileged_namespace(name))?;
-    // Skip the cases that `rmq` leaves to other tools.
+    // Skip the cases that need an unserved API group, and those that `rmq lint` leaves for other tools to report.
     let mut faults = faults::read(&testbed.tools.project.join("tests/data/lint"))?;
     faults.retain(|fault| {
         !UNSERVED_GROUPS.iter().any(|group| fault.text.contains(group)) && !fault.about.ends_with("for others")
@@ -57,7 +57,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     testbed.restore_nodes()
 }
 
-/// Creates the objects of a case. It is a dry run unless there are node ports, which only a real Service allocates.
+/// Creates the objects of a lint test case. Uses a dry run, except for node ports, which only a real Service allocates.
 fn apply(testbed: &Testbed, fault: &Fault) -> Result<Output> {
     let file = testbed.scratch.path("linted.yaml");
     std::fs::write(&file, &fault.text)?;

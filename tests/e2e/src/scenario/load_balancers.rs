@@ -49,11 +49,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Runs the next step that `rmq render` prints for load balancers, which writes their addresses to a file.
+/// Runs the follow-up command that `rmq render` suggests, which writes the load balancers' addresses to a values file.
 fn run_next_step(release: &Release, dir: &Path) -> Result<()> {
     let tools = &release.testbed.tools;
     let render = format!("{} render -n {} {}", tools.rmq.display(), release.namespace, release.arguments().join(" "));
-    // `rmq` prints next steps only to a terminal.
+    // `rmq` prints follow-up commands only to a terminal, so run it under `script`, which provides one.
     let mut terminal = Command::new("script");
     terminal.args(["-qec", &format!("{render} > /dev/null"), "/dev/null"]).current_dir(&tools.project);
     let printed = String::from_utf8_lossy(&output(&mut terminal)?).replace('\r', "");

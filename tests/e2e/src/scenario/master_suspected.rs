@@ -21,7 +21,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const ROUNDS: usize = 3;
-/// Longer than the replicas' timeout, shorter than the controllers'.
+/// How long the master is frozen: longer than the replicas' timeout for a master, but shorter than the controllers'.
 const FREEZE_TIME: Duration = Duration::from_secs(6);
 const PARTITION_TIME: Duration = Duration::from_secs(12);
 

@@ -25,14 +25,14 @@ pub const SCENARIO: Scenario = Scenario {
 
 const KINDS: [&str; 5] = ["normal", "delayed", "timer", "transactional", "retried"];
 
-/// Long enough for messages of every kind to be pending, and for offsets to be replicated.
+/// The load time before each failover: enough for messages of every kind to be pending, and for offsets to replicate.
 const STEADY_TIME: Duration = Duration::from_secs(25);
 
-/// A broker checks open transactions every 30 s.
+/// The time for all messages to be delivered. A broker checks open transactions only every 30 s.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A broker confirms a consumer's retry before it is replicated (`AbstractSendMessageProcessor.consumerSendMsgBack`).
-/// So each of the two failovers can lose the retries of its last moment: at most half a second of them is accepted.
+/// So each of the two failovers can lose the most recent retries. This limit allows half a second's worth of retries.
 const MAX_LOST_RETRIES: u64 = 20;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -51,7 +51,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Creates a topic for each kind, and starts its producer and consumer.
+/// Creates a topic for each message kind, such as delayed or transactional, and starts its producer and consumer.
 pub(super) fn start<'a>(release: &'a Release, kinds: &[&str]) -> Result<Traffic<'a>> {
     let new: Vec<Metadata> = kinds.iter().map(|kind| Metadata::topic(kind, 4)).collect();
     let created = release.cluster(|cluster| topics::create(cluster, GROUP, &new, Duration::from_mins(1)));

@@ -56,7 +56,7 @@ const NO_CREDENTIALS: [&str; 2] = ["", ""];
 const KINDS: [&str; 5] = ["normal", "ordered", "delayed", "retried", "transactional"];
 /// The longest allowed gap in sending for any message kind, in milliseconds.
 const MAX_GAP_MS: u64 = 5000;
-/// Existing clients refresh their routes every 30 s.
+/// The wait for clients to discover the new brokers. Clients with default settings refresh their routes every 30 s.
 const ROUTE_REFRESH: Duration = Duration::from_secs(35);
 const READ_TIMEOUT: Duration = Duration::from_mins(2);
 
@@ -64,7 +64,7 @@ const READ_TIMEOUT: Duration = Duration::from_mins(2);
 fn chart(testbed: &Testbed, name: &str, set: &str, lines: &[[&str; 2]]) -> Result<Vec<Value>> {
     let args =
         ["template", name, "tests/e2e/charts/raft", "-n", NAMESPACE, "--set", "namesrv.replicas=2", "--set", set];
-    // By default, a broker checks open transactions once a minute.
+    // Make the brokers check open transactions every 5 s instead of once a minute.
     let all = [["deleteWhen=04", "transactionCheckInterval=5000"]].iter().chain(lines);
     let chart = Helm::v4(testbed)?.run(&args)?;
     parse_objects(testbed, name, &all.fold(chart, |text, [old, new]| text.replace(old, new)))
@@ -117,7 +117,7 @@ const ACCOUNTS: &str = "accounts:\n\
     - accessKey: boss\n  secretKey: boss-12345\n  admin: true\n";
 
 fn from_accounts(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    // RocketMQ resolves the file's path relative to its home directory.
+    // The ACL file's path starts with `/../../..`, because RocketMQ resolves it relative to its home directory.
     let values = json!({"broker": {
         "config": {"aclEnable": true, "autoCreateTopicEnable": true, "transactionCheckInterval": 5000},
         "jvm": {"options": ["-Drocketmq.acl.plain.file=/../../../accounts/plain_acl.yml"]},
@@ -145,7 +145,7 @@ fn rendered(testbed: &Testbed, arguments: &[&str]) -> Result<Vec<Value>> {
     manifest::render(&testbed.tools, OLD, NAMESPACE, &[&["-f", &small], arguments].concat())
 }
 
-/// Installs the old cluster.
+/// Installs the cluster to migrate from, and waits until its broker groups are ready.
 fn install_old(
     harness: &mut Harness,
     measured: &mut Measurements,

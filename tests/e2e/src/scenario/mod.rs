@@ -88,7 +88,7 @@ pub struct Scenario {
     pub name: &'static str,
     /// A one-line description.
     pub about: &'static str,
-    /// Which runs include the scenario when it is not named.
+    /// Which test runs include the scenario if the command line names no scenarios.
     pub extent: Extent,
     /// The prerequisites, in addition to the Kubernetes cluster.
     pub tools: &'static [Tool],
@@ -110,14 +110,14 @@ impl Scenario {
     }
 }
 
-/// Which runs include a scenario when it is not named.
+/// Which test runs include a scenario if the command line names no scenarios.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Extent {
-    /// In every run.
+    /// The scenario is in the default run, and in runs with `--all`.
     Always,
-    /// With `--all` only.
+    /// The scenario runs only with `--all`.
     All,
-    /// Only when named, because it needs command-line inputs or is a benchmark.
+    /// The scenario runs only if it is named, because it needs command-line inputs or is a benchmark.
     Named,
 }
 
@@ -144,7 +144,7 @@ pub const ALL: &[&Scenario] = &[
     &store_emptied::SCENARIO,
     &brokers_gone::SCENARIO,
     &outside::REBOOTED,
-    // This scenario leaves several name servers on one node.
+    // The drain scenario is the last to use this shared cluster, because it leaves several name servers on one node.
     &placement::DRAIN,
     &leader_killed::WITH_CONTROLLERS,
     &leader_restarted::WITH_CONTROLLERS,
@@ -224,7 +224,8 @@ pub const ALL: &[&Scenario] = &[
     &doc_commands::SCENARIO,
 ];
 
-/// Returns the named scenarios. Without names, returns the default ones, or all, for this kind of nodes.
+/// Returns the named scenarios. Without names, returns the default scenarios (or, with `all`, the full set) that run on
+/// the given kind of nodes, real or simulated.
 pub fn select(names: &[String], all: bool, nodes: Nodes) -> Result<Vec<&'static Scenario>> {
     if let Some(unknown) = names.iter().find(|name| ALL.iter().all(|scenario| scenario.name != name.as_str())) {
         let valid_names: Vec<_> = ALL.iter().map(|scenario| scenario.name).collect();

@@ -1,4 +1,5 @@
-//! Consumer offsets that are hard to replicate: those of the POP revive service, and a large table.
+//! Tests the replication of two difficult kinds of consumer offsets: the offset of the broker's revive service, which
+//! schedules retries for POP consumers, and a very large offset table.
 
 use std::time::{Duration, SystemTime};
 
@@ -25,10 +26,10 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-/// The consumer group under which a master records its progress through POP checkpoints.
+/// The internal consumer group in which a master records its progress in scheduling retries for POP consumers.
 const REVIVE_GROUP: &str = "CID_RMQ_SYS_REVIVE_GROUP";
 
-/// This many topics and consumer groups, with names of this length, make a table of 2.1 MB.
+/// The number of topics and of consumer groups. With 100-character names, their offsets make a table of 2.1 MB.
 const NAMES: usize = 100;
 const NAME_LENGTH: usize = 100;
 
@@ -36,7 +37,7 @@ const REPLICATION_TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated("offsets", &[], measured)?;
-    // RocketMQ 5.5.0 replicates offsets itself until the first consumer pulls, so one must be running.
+    // Start a consumer: until the first pull, RocketMQ 5.5.0 replicates offsets itself, which would hide a failure.
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
     let (master, _) = faults::leader(&release, GROUP)?;
@@ -56,9 +57,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Receives a message without acknowledging it, and returns the revive offset once the master has scheduled the retry.
+/// Pops messages without acknowledging them. Returns the revive service's offset once the master has scheduled a retry.
 ///
-/// Committing that offset directly would require creating its consumer group, which no broker does by itself.
+/// Committing the revive offset directly would require creating its consumer group, which no broker does by itself.
 fn leave_unacknowledged(cluster: &Cluster, master: &str, topic: &str) -> Result<Offsets> {
     let consumers = "pop-consumers";
     topics::create(cluster, GROUP, &[Metadata::consumer_group(consumers)], REPLICATION_TIMEOUT)?;
@@ -68,11 +69,11 @@ fn leave_unacknowledged(cluster: &Cluster, master: &str, topic: &str) -> Result<
         .with("queueId", 0)
         .with("maxMsgNums", 1)
         .with("invisibleTime", 5000)
-        // The broker rejects a request that is older than this, and all of them have the same `bornTime`.
+        // The broker rejects a request that is older than `pollTime`, and all 16 requests share one `bornTime`.
         .with("pollTime", REPLICATION_TIMEOUT.as_millis())
         .with("bornTime", SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.as_millis())
         .with("initMode", 0);
-    // The first checkpoint of a revive queue has offset 0, and the default eight queues are used in turn.
+    // Pop twice for each of the eight revive queues, which are used in turn: a queue's first entry has offset 0.
     (0..16).try_for_each(|_| cluster.request(master, &pop).map(drop))?;
     wait_for("revive offset on the master", REPLICATION_TIMEOUT, || {
         let mut offsets = cluster.offsets(master)?;
@@ -86,7 +87,7 @@ fn fill_table(cluster: &Cluster, master: &str) -> Result<Offsets> {
     let names: Vec<String> = (0..NAMES).map(|number| format!("large-{number:0NAME_LENGTH$}")).collect();
     let create = |name: &String| [Metadata::topic(name, 1), Metadata::consumer_group(name)];
     names.iter().flat_map(create).try_for_each(|new| new.send(cluster, master))?;
-    // Replicas fetch whole tables, so it is enough to wait for the last topic and consumer group.
+    // Replicas fetch all topics and consumer groups at once, so it is enough to wait for the last of each.
     topics::create(cluster, GROUP, &create(&names[NAMES - 1]), REPLICATION_TIMEOUT)?;
     for topic in &names {
         names.iter().try_for_each(|consumers| Metadata::consumer_offset(topic, consumers).send(cluster, master))?;
@@ -107,7 +108,7 @@ fn await_replication(release: &Release, expected: &Offsets) -> Result<()> {
         for broker in cluster.wait_for_members(GROUP, 3, REPLICATION_TIMEOUT)?.members.values() {
             let mut missing = expected.len();
             let polled = wait_for("replication", REPLICATION_TIMEOUT, || {
-                // Each request makes the broker serialize the whole table.
+                // Poll slowly, because each request makes the broker serialize its whole offset table.
                 std::thread::sleep(Duration::from_secs(1));
                 let actual = cluster.offsets(broker)?;
                 let lacks = |(name, (queue, offset)): &&(&String, _)| {

@@ -53,11 +53,11 @@ pub const BY_ADDRESS: Scenario = Scenario {
     run: by_address,
 };
 
-/// The first name server node port, in examples/three-nodes.yaml and by default.
+/// The node port of the first name server in examples/three-nodes.yaml. The next constant is `rmq`'s default.
 const BY_NAME_PORT: u16 = 29870;
 const BY_ADDRESS_PORT: u16 = 30001;
 
-/// Six TCP retransmissions instead of fifteen.
+/// A sysctl that makes dead TCP connections time out after six retransmissions instead of fifteen.
 const SHORT_TCP_TIMEOUT: &str = "net.ipv4.tcp_retries2=6";
 
 fn by_name(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -65,8 +65,8 @@ fn by_name(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     fail_nodes(release, &names(), DISCONNECT, RECONNECT, measured)
 }
 
-/// After a reboot, Pods have new addresses, and connections to the old ones hang without a reset. The kernel times them
-/// out after 15 minutes, and until then a server cannot rejoin its group.
+/// Reboots nodes under load. Their Pods get new addresses, and connections to the old addresses hang without a reset.
+/// By default, the kernel times these connections out after 15 minutes; until then a server cannot rejoin its group.
 fn rebooted(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     fail_nodes(release, &names(), lose_power, power_on, measured)
@@ -114,7 +114,7 @@ fn name_servers(prefix: &str, first_port: u16) -> String {
     (0..).zip(NODES).map(server).collect::<Vec<_>>().join(";")
 }
 
-/// Pods are marked unready after their node has sent no heartbeat for 12 s.
+/// The time for the Pods of an unreachable node to be marked unready, which happens after 12 s without a heartbeat.
 const UNREADY_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// An operation on a node.
@@ -150,7 +150,7 @@ fn fail_nodes(
         traffic.record_fault(&format!("{}, a follower's node, disappears", follower.node))?;
         fail(release, &follower.node)?;
         if !release.pods("controller").is_empty() {
-            // The two remaining controllers form a quorum only with the one that has just returned.
+            // Wait for a leader controller. Its quorum needs the controller on the node that was restored earlier.
             leader_controller(release)?;
         }
         traffic.await_progress()?;
@@ -162,7 +162,7 @@ fn fail_nodes(
         .record_fault(&format!("the API server no longer hears {}, the leader's node, which works on", leader.node))?;
     release.testbed.kubelet.set_unreachable(&leader.node, true);
     wait_for("Pods that are called not ready", UNREADY_TIMEOUT, || Ok(leader.is_marked_unready().then_some(())))?;
-    // The messages are read back over new connections.
+    // Verification reads the messages over new connections, which must work although the Pods are marked unready.
     traffic.verify(measured)?;
     release.testbed.kubelet.set_unreachable(&leader.node, false);
     Ok(())

@@ -1,6 +1,6 @@
-//! Network partitions in which replicas could depose a master that still has producers.
+//! Network partitions in which replicas could trigger a failover while producers still send to the old master.
 //!
-//! A deposed master acknowledges the sends that are waiting for replication, and the new master does not have them.
+//! A demoted master acknowledges the sends that are waiting for replication, although the new master lacks them.
 
 use std::sync::Arc;
 use std::thread::sleep;
@@ -45,18 +45,18 @@ pub const UNTIL_FAILOVER: Scenario = Scenario {
     ..FROM_NAME_SERVER
 };
 
-/// Longer than the replicas' timeout for an unresponsive master, shorter than the controllers'.
+/// How long a partition lasts: longer than the replicas' timeout for a master, but shorter than the controllers'.
 const PARTITION_TIME: Duration = Duration::from_secs(8);
 
-/// Replicas give up on a master after 3 to 4 s; replication connections close after 5 s.
+/// Partition lengths around two timeouts: replicas give up on a master after 3 to 4 s, and disconnect after 5 s.
 const BRIEF_CUTS: [Duration; 3] = [Duration::from_secs(4), Duration::from_millis(4500), Duration::from_secs(5)];
 
-/// An election that was decided during a partition can still be requested this long after it has healed.
+/// The wait after a partition heals. A replica that decided on an election during the partition can request it late.
 const SETTLE_TIME: Duration = Duration::from_secs(15);
 
 const ROUNDS: usize = 2;
 
-/// Producers in each of the two client Pods.
+/// The number of producers in each of the two client Pods.
 const SENDERS: usize = 3;
 
 fn from_name_server(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -107,9 +107,9 @@ fn until_failover(harness: &mut Harness, measured: &mut Measurements) -> Result<
 /// Two client Pods, one on each side of a partition.
 struct Clients<'a> {
     release: &'a Release,
-    /// Cannot reach the isolated Pods, and follows a failover within a second.
+    /// The client that cannot reach the isolated Pods. It follows a failover within a second.
     remote: Traffic<'a>,
-    /// Stays connected to the old master, and keeps its route for up to 30 s.
+    /// The client that stays connected to the old master. It keeps its stale route for up to 30 s.
     local: Traffic<'a>,
 }
 
@@ -117,7 +117,7 @@ impl<'a> Clients<'a> {
     fn connect(release: &'a Release) -> Result<Self> {
         let remote = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
         let local = Traffic::join(release, remote.topic(), &ClientKind::with_defaults(release))?;
-        // Each JVM loads the client library now, before the other one's producers take the CPU.
+        // Warm up both JVMs now, so that neither loads the client library while the other's producers use the CPU.
         remote.await_first_message()?;
         local.await_first_message()?;
         Ok(Self { release, remote, local })

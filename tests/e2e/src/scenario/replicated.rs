@@ -1,4 +1,4 @@
-//! `replicated` mode has no failover. While the master is down, replicas serve reads, and it returns with all messages.
+//! Tests `replicated` mode, which has no failover: replicas serve reads while the master is down, and nothing is lost.
 
 use std::time::Duration;
 

@@ -56,8 +56,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     measured.notes.push(text);
     let not_restarted = release.pods("broker").into_iter().filter(|pod| before.contains(&pod.uid)).count();
     Assertion::Ready.check(not_restarted == 0, || format!("{not_restarted} brokers were not restarted"))?;
-    // RocketMQ 5.5.0 leaves the `abort` file if a message arrives during shutdown. The next start then rechecks the
-    // last files.
+    // RocketMQ 5.5.0 leaves the `abort` file if a message arrives during shutdown. The broker then runs crash recovery
+    // at its next start.
     let may_abort = has_controllers;
     for uid in &before {
         let termination = testbed.kubelet.last_termination(uid);

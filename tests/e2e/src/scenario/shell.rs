@@ -50,7 +50,7 @@ impl<'a> Shell<'a> {
         let commands = self.block(guide, marker)?;
         // `kubectl diff` exits with 1 if there are differences.
         let code = i32::from(commands.contains("kubectl diff"));
-        // A user would stop at the first failing command. Programs in the working directory take precedence.
+        // `set -e` stops at the first failing command, as a user would. Programs in the working directory come first.
         let printed = self.run(&format!("set -e\nPATH=$PWD:$PATH\n{commands}"), code).context(guide);
         Assertion::Commands.attribute(printed)
     }
@@ -64,7 +64,7 @@ impl<'a> Shell<'a> {
         Ok(block.context("no end of the block")?.1.to_owned())
     }
 
-    /// Runs a script and returns its stdout. Fails on another exit code or on a warning.
+    /// Runs a script and returns its stdout. Fails if the exit code is not `code`, or if stderr has a warning.
     pub fn run(&self, text: &str, code: i32) -> Result<String> {
         let output = self.output(text)?;
         let (printed, stderr) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));

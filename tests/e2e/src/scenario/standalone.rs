@@ -22,11 +22,11 @@ use crate::tools::Tool;
 const MESSAGES: u32 = 600;
 const OTHER_GROUP: &str = "rocketmq-broker-g1";
 
-/// After the load, messages trickle in too slowly to fill the pages that RocketMQ waits for before a flush by default.
+/// The send interval before the power loss: too slow to fill the pages that RocketMQ, by default, waits for to flush.
 const TRICKLE_INTERVAL: Duration = Duration::from_millis(200);
 const TRICKLE_TIME: Duration = Duration::from_secs(3);
 
-/// The documented flush window is 500 ms. Two busy cores get more time.
+/// Messages acknowledged this soon before the power loss may be lost. The docs say 500 ms; two busy cores need more.
 const FLUSH_WINDOW_MS: u64 = 1_500;
 
 pub const SCENARIO: Scenario = Scenario {

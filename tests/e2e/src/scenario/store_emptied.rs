@@ -43,7 +43,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     faults::await_catch_up(release, GROUP)?;
     // Topics are synced separately from messages, every ten seconds.
     traffic.await_topic_sync(GROUP)?;
-    // After this kill, every quorum includes the resynced broker, so each acknowledgement depends on it.
+    // After the next kill, every quorum includes the resynced broker, so each acknowledgement depends on that broker.
     let (next, other) = faults::leader(release, GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with one refilled member left", other.name))?;
     other.block_restart();

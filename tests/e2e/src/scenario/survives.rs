@@ -40,9 +40,9 @@ struct Case {
 enum Source {
     /// `rmq render` with these arguments.
     Rmq(&'static [&'static str]),
-    /// A chart in the style of the original one. It allows brokers to share a node, and here they do.
+    /// The third-party test chart. It allows brokers to share a node, and the test schedules them all on one node.
     Chart,
-    /// The same chart after `rmq post-render --harden`.
+    /// The third-party test chart after `rmq post-render --harden`.
     HardenedChart,
 }
 
@@ -88,7 +88,7 @@ const CASES: &[Case] = &[
         name: "controller, one copy",
         source: Rmq(&["-f", "examples/minimal.yaml", "--set", "broker.acknowledge=oneCopy"]),
         members: 3,
-        // If a replica fails too, the outcome depends on which broker the controllers elect.
+        // Only single-broker failures: if a replica fails too, the outcome depends on which broker is elected.
         failures: &[Master, NodeOfMaster],
     },
     Case {
@@ -129,7 +129,7 @@ struct Prediction {
     loss_causes: Vec<String>,
 }
 
-/// Extra time, because two cores are slower than the machines that the predicted pauses assume.
+/// The time added to a predicted pause, because the two test cores are slower than the prediction assumes.
 const SLACK: Duration = Duration::from_secs(10);
 /// How long the master may still acknowledge messages that were already replicated.
 const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
@@ -140,7 +140,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for (number, case) in CASES.iter().enumerate() {
         let (release, input_arguments) = case.install(&harness.testbed, &format!("survives-{number}"))?;
         await_groups(&release, &[GROUP], case.members, measured)?;
-        // The chart's brokers are now scheduled on one node, so the other nodes can be uncordoned.
+        // The unhardened chart's brokers are now scheduled on one node, so the other nodes can be uncordoned.
         harness.testbed.restore_nodes()?;
         for failure in case.failures {
             let summary = check_prediction(&release, &input_arguments, case, *failure);
@@ -182,7 +182,7 @@ fn check_prediction(release: &Release, input_arguments: &[String], case: &Case, 
     let outage = Outage::new(release, failure)?;
     let prediction = predict(&release.testbed, input_arguments, &outage.names())?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    // The predicted pause is checked below.
+    // Relax the general limit on pauses in sending, because the predicted pause is checked separately below.
     traffic.max_gap = Duration::from_mins(5);
     traffic.await_progress()?;
     traffic.record_fault(&format!("{}: {} away", case.name, outage.names().join(" and ")))?;
@@ -201,7 +201,7 @@ fn check_prediction(release: &Release, input_arguments: &[String], case: &Case, 
     faults::await_healthy(release, GROUP, case.members)?;
     let mut measured = Measurements::default();
     traffic.verify(&mut measured)?;
-    // A node without a network keeps its page cache, so unflushed messages survive here.
+    // A predicted loss of unflushed messages cannot occur in this test: a disconnected node keeps its page cache.
     ensure!(
         prediction.messages != "lost" || prediction.loss_causes == ["unflushed"],
         "rmq says that messages are lost, and all are there"

@@ -17,7 +17,7 @@ const WARM_UP: Duration = Duration::from_secs(20);
 const ROUND: Duration = Duration::from_secs(4);
 const ROUNDS: usize = 21;
 
-/// The sorted rounds that bound the median with at least 95 % confidence (a sign test on 21 samples).
+/// The indexes into the 21 sorted results that bound the median with at least 95 % confidence (by the sign test).
 const CONFIDENCE_RANKS: [usize; 2] = [5, 15];
 
 /// Returns the median, over all rounds, of the throughput of `tuned` divided by that of `stock`.
@@ -50,7 +50,7 @@ struct Producers<'a> {
 
 impl<'a> Producers<'a> {
     fn warmed_up(release: &'a Release) -> Result<Self> {
-        // A replica outside the SyncStateSet is not waited for.
+        // Wait until all replicas are in sync. A master does not wait for other replicas, which would inflate the rate.
         faults::await_healthy(release, GROUP, 3)?;
         let client = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
         let producers = Self { topics: client.load(GROUP, SENDERS)?, client };

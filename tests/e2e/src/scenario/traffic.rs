@@ -29,21 +29,22 @@ pub const MIN_MESSAGES: u64 = 500;
 /// The longest allowed interval without an acknowledgement.
 pub const MAX_GAP: Duration = Duration::from_mins(1);
 
-/// The limit for an external client when the master's node fails. The gap is usually 12 s, but has reached 59 s.
+/// The longest allowed pause in sending for an external client after the master's node fails. The pause is usually
+/// 12 s, but has reached 59 s.
 pub const MAX_EXTERNAL_GAP: Duration = Duration::from_secs(90);
 
-/// The time for [`MIN_MESSAGES`]: eight messages per second. Starting servers use most of the two cores.
+/// The time to acknowledge [`MIN_MESSAGES`]. It allows eight per second, because starting servers use most of the CPU.
 const PROGRESS_TIMEOUT: Duration = Duration::from_mins(1);
 
-/// About 150 messages per second: enough to detect a loss, and light enough for two cores.
+/// The pause between sends. It gives about 150 messages per second: enough to detect a loss, yet light for two cores.
 const SEND_INTERVAL: Duration = Duration::from_millis(5);
 
-/// The route refresh interval of the sample clients. The library's default of 30 s makes gaps up to 29 s longer.
+/// The route refresh interval of the sample clients. The library's default of 30 s delays recovery by up to 29 s.
 const ROUTE_REFRESH: Duration = Duration::from_secs(1);
 const DEFAULT_ROUTE_REFRESH: Duration = Duration::from_secs(30);
 
 const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
-/// A new master may still be rebuilding its consume queues, and consumers refresh routes only periodically.
+/// The time to read messages back. A new master may be rebuilding its consume queues, and consumers' routes can be old.
 const READ_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// A master that accepts messages makes them readable within this time.
@@ -56,7 +57,7 @@ pub enum ClientKind {
     Inside,
     /// An existing in-cluster application with the library's default settings.
     Existing {
-        /// `host:port;host:port`.
+        /// The name server addresses, as `host:port;host:port`.
         name_servers: String,
         /// The ACL user name and password. An empty name disables authentication.
         account: [&'static str; 2],
@@ -70,7 +71,7 @@ pub enum ClientKind {
     },
     /// A client on the external network.
     Outside {
-        /// `host:port;host:port`.
+        /// The name server addresses, as `host:port;host:port`.
         name_servers: String,
         /// Lines for /etc/hosts.
         hosts: String,
@@ -94,7 +95,7 @@ pub struct Traffic<'a> {
     /// How many acknowledged messages may be lost.
     pub max_lost: usize,
     faults: Vec<Fault>,
-    /// A broker group and a consumer offset that it must still have at the end.
+    /// A broker group, and an idle consumer's offset that the broker group must still have at the end of the test.
     idle_offset: Option<(String, Metadata)>,
     /// The network endpoint of an in-cluster client.
     host: Option<Arc<Host>>,
@@ -137,7 +138,7 @@ impl<'a> Traffic<'a> {
         &self.driver
     }
 
-    /// Returns the network of a client inside the cluster.
+    /// Returns the simulated network host of an in-cluster client. Fails for an external client.
     pub fn host(&self) -> Result<Arc<Host>> {
         self.host.clone().context("an external client has no Pod")
     }
@@ -167,7 +168,7 @@ impl<'a> Traffic<'a> {
         Assertion::Rate.attribute(all).map(drop)
     }
 
-    /// Waits until every broker of the group has the topic and the committed offset, even after losing its store.
+    /// Waits until every broker of the group has the client's topic and, if committed, the idle consumer's offset.
     pub fn await_topic_sync(&self, group: &str) -> Result<()> {
         if let Some((_, offset)) = &self.idle_offset {
             let new = slice::from_ref(offset);
@@ -179,7 +180,7 @@ impl<'a> Traffic<'a> {
 
     /// Commits an offset for an idle consumer group, and waits until it is replicated to every broker.
     ///
-    /// Another consumer must be running: RocketMQ 5.5.0 replicates offsets itself until the first consumer pulls.
+    /// Another consumer must be running: until the first pull, RocketMQ 5.5.0 replicates offsets itself.
     pub fn commit_idle_offset(&mut self, group: &str) -> Result<()> {
         let consumers = format!("{}-resting", self.topic);
         let offset = Metadata::consumer_offset(&self.topic, &consumers);
@@ -226,9 +227,9 @@ impl<'a> Traffic<'a> {
         Ok(topics)
     }
 
-    /// Stops the load, checks that no acknowledged message is lost, and returns their number.
+    /// Stops the producers on these topics, and checks that no message is lost. Returns the number of acknowledgements.
     ///
-    /// The group must be accepting messages.
+    /// The broker group must be accepting messages when this function is called.
     pub fn end_load(&self, topics: &[String]) -> Result<u64> {
         let sent: Vec<ProducerStats> =
             topics.iter().map(|topic| self.driver.stop_producing(topic)).collect::<Result<_>>()?;
@@ -249,7 +250,7 @@ impl<'a> Traffic<'a> {
         Ok(())
     }
 
-    /// Stops producing, records the gaps, and verifies that all acknowledged messages can be read.
+    /// Stops producing, records the pause in sending after each fault, and checks that no acknowledged message is lost.
     pub fn verify(self, measured: &mut Measurements) -> Result<()> {
         let sent = self.driver.stop_producing(&self.topic)?;
         measured.rate = Some(sent.rate());

@@ -53,17 +53,17 @@ pub const WITH_COORDINATOR_BY_HELM: Scenario = Scenario {
     ..BY_HELM
 };
 
-/// The output of earlier versions for `small.yaml` and this namespace. Do not edit it: it represents deployed clusters.
+/// The manifests that earlier `rmq` versions rendered for `small.yaml`. Do not edit them: they stand for live clusters.
 const MANIFESTS: &str = "tests/e2e/released";
 const NAMESPACE: &str = "upgraded";
 
-/// A file of [`MANIFESTS`], and the arguments with which it was rendered.
+/// The name of a manifest file in tests/e2e/released, and the `rmq render` arguments with which it was rendered.
 type Released = (&'static str, &'static [&'static str]);
 
 const OLDEST: Released = ("controller.yaml", &[]);
 const LATER: Released = ("coordinator.yaml", &["--set-json", r#"topics=[{"name":"orders"}]"#]);
 
-/// The ConfigMap from which brokers of both releases run their probes and preStop hook.
+/// The ConfigMap with the probe and preStop scripts of the brokers that earlier `rmq` versions rendered.
 const OLD_SCRIPTS: &str = "rocketmq-broker-config-controller";
 
 const BROKER_PORT: u16 = 10911;

@@ -30,7 +30,7 @@ pub const LOWERED: Scenario = Scenario {
     ..RAISED
 };
 
-/// On a busy machine, `mqadmin` may leave a line empty.
+/// The time for `mqadmin` to report every broker's new version. On a busy machine, it may omit a version at first.
 const VERSION_TIMEOUT: Duration = Duration::from_mins(1);
 
 fn change(harness: &mut Harness, measured: &mut Measurements, [before, after]: [&str; 2]) -> Result<()> {

@@ -27,18 +27,18 @@ use crate::sandbox::tmpfs;
 /// The tmpfs options of each broker's disk.
 const DISK: &str = "size=512m";
 
-/// Above the alert's threshold, and below the ratio at which a broker rejects writes.
+/// The disk usage to fill up to: above the alert's threshold, and below the ratio at which a broker rejects writes.
 const FULL_RATIO: f64 = 0.87;
 
 const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
-/// Longer than any alert's `for` duration (ten minutes, shortened tenfold) plus one scrape.
+/// How long a healthy cluster is watched: longer than any alert's `for` (ten minutes, shortened tenfold) plus a scrape.
 const QUIET_TIME: Duration = Duration::from_secs(66);
 const FIRING_TIMEOUT: Duration = Duration::from_mins(2);
 
-/// An alert with its severity.
+/// The name and severity of an expected alert.
 type Expected = (&'static str, &'static str);
 
-/// The alerts for single servers and for consumers, whose faults are injected together.
+/// The alerts expected when one server of each kind is down, a disk is almost full, and consumers hang or leave.
 const SINGLE_FAULTS: &[Expected] = &[
     ("RocketMQConsumersBehind", "critical"),
     ("RocketMQConsumersGone", "critical"),
@@ -119,7 +119,7 @@ fn disks(release: &Release) -> Result<Vec<(String, PathBuf)>> {
     Ok(disks)
 }
 
-/// Fills a disk up to [`FULL_RATIO`].
+/// Writes a filler file until the disk is full enough to trigger the disk usage alert.
 fn fill(dir: &Path) -> Result<()> {
     let mut file = std::fs::File::create(dir.join("somebody-elses-backup"))?;
     let chunk = vec![0; 1 << 20];
@@ -135,14 +135,14 @@ fn usage(dir: &Path) -> Result<f64> {
     Ok(1.0 - disk.blocks_free() as f64 / disk.blocks() as f64)
 }
 
-/// Prometheus, and the alerts that may fire.
+/// A running Prometheus, and the alerts that the faults injected so far allow to fire.
 struct Watch {
     prometheus: Prometheus,
     allowed: Vec<Expected>,
 }
 
 impl Watch {
-    /// Returns the firing alerts. Fails if one of them is unexpected.
+    /// Returns the firing alerts. Fails if an alert fires that no injected fault explains.
     fn firing(&self) -> Result<BTreeSet<Alert>> {
         let firing = self.prometheus.firing()?;
         let is_allowed = |alert: &Alert| self.allowed.contains(&(&alert.name, &alert.severity));
@@ -160,7 +160,7 @@ impl Watch {
         Ok(())
     }
 
-    /// Waits until these additional alerts fire.
+    /// Adds the `expected` alerts to the allowed alerts, and waits until each of them has fired.
     fn await_firing(&mut self, expected: &[Expected], measured: &mut Measurements) -> Result<()> {
         let begin = Instant::now();
         self.allowed.extend(expected);

@@ -37,11 +37,11 @@ pub const SCENARIO: Scenario = Scenario {
 
 const MONITORED: [&str; 4] = ["-f", "examples/monitored.yaml", "-f", "tests/e2e/values/monitored.yaml"];
 
-/// The smallest cluster that exports every series.
+/// The `--set` values of the smallest cluster that exports every Prometheus series.
 const SMALL: &str =
     "mode=standalone,broker.replicas=1,namesrv.replicas=1,proxy.replicas=1,console.enabled=false,toolbox.enabled=false";
 
-/// A rate needs two scrapes.
+/// The time to wait for metric data. A `rate()` has no result until Prometheus has scraped twice.
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(30);
 
 fn series(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -51,7 +51,7 @@ fn series(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_groups(&release, &[GROUP], 1, measured)?;
     let prometheus = Assertion::Alerts.attribute(Prometheus::start(&release))?;
     let traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    // Controller mode has additional rules, which use the same series.
+    // Render controller mode too: it has additional alert rules, which query the same series as standalone mode.
     let all = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
     let mut queries = panels(&release.objects)?;
     queries.extend(alerts(&all)?);
@@ -63,7 +63,7 @@ fn series(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Negative control: the check must fail for a series that does not exist.
+/// Negative control: renames a metric in the queries, and checks that the series is then reported as missing.
 fn detects_missing_series(prometheus: &Prometheus, queries: &[String]) -> Result<()> {
     let renamed: Vec<String> = queries.iter().map(|query| query.replace("_lag_messages{", "_lag{")).collect();
     ensure!(renamed != queries, "no query has the series that is to be renamed");
@@ -101,7 +101,7 @@ fn names(queries: &[String]) -> BTreeSet<String> {
     pieces.filter_map(name).filter(|name| !name.is_empty()).collect()
 }
 
-/// Returns the query of every panel.
+/// Returns the query of every panel in the rendered Grafana dashboards.
 fn panels(objects: &[Value]) -> Result<Vec<String>> {
     let dashboards = objects.iter().filter(|object| object["metadata"]["labels"]["grafana_dashboard"] == "1");
     let texts = dashboards.filter_map(|object| object["data"].as_object()).flat_map(|data| data.values());

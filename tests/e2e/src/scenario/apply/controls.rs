@@ -1,4 +1,4 @@
-//! Negative controls: faults that the checks of this scenario must detect.
+//! Negative controls for the `apply` scenario: deliberately faulty objects that its checks must detect.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ use crate::testbed::Testbed;
 
 const NAMESPACE: &str = "controls";
 
-/// Injects a live difference, an unknown field and a Pod Security violation.
+/// Checks that a modified live object, an unknown field and a Pod Security violation are each detected.
 pub fn check(testbed: &Testbed) -> Result<()> {
     testbed.create_namespace(NAMESPACE)?;
     let objects = manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &["-f", "examples/minimal.yaml"])?;

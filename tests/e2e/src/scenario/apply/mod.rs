@@ -43,7 +43,7 @@ pub const THOROUGH: Scenario = Scenario {
     run: |harness, measured| run(harness, measured, 1),
 };
 
-/// One in `sample` examples is also applied to a namespace that contains other objects.
+/// Applies every example to an empty namespace, and one in `sample` examples also to a namespace with other objects.
 fn run(harness: &mut Harness, measured: &mut Measurements, sample: usize) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;

@@ -1,4 +1,4 @@
-//! Applies the original chart's node ports to an API server with the default node port range.
+//! Applies examples/three-nodes.yaml, which has node ports below 30000, to an API server with the default port range.
 
 use std::collections::BTreeSet;
 
@@ -55,7 +55,7 @@ fn is_out_of_range(object: &Value) -> bool {
     ports.filter_map(|port| port["nodePort"].as_u64()).any(|port| !(30_000..=32_767).contains(&port))
 }
 
-/// With the example's wider range, `rmq` prints a hint. With the default range, it reports an error.
+/// Checks that `rmq` prints a hint for the example's wider node port range, and an error for the default range.
 fn check_rmq_findings(harness: &Harness) -> Result<()> {
     let tools = &harness.testbed.tools;
     let hint = manifest::findings(tools, &["-f", "examples/three-nodes.yaml"])?;

@@ -1,4 +1,4 @@
-//! The API server accepts every field that the hardening passes write into third-party manifests.
+//! Checks that the API server accepts every field that `rmq post-render --harden` writes into third-party manifests.
 
 use std::collections::BTreeSet;
 use std::path::Path;

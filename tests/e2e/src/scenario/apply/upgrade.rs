@@ -30,7 +30,7 @@ pub fn check(testbed: &Testbed, namespace: &str, example: &str, objects: &[Value
     Ok(())
 }
 
-/// Fails if an object disappears or changes its ports or selector. Jobs are exempt, because each gets a new name.
+/// Fails if an object disappears or changes its ports or selector. Jobs are exempt: a changed Job gets a new name.
 fn ensure_stable(before: &[Value], after: &[Value]) -> Result<()> {
     let name = |object: &Value| format!("{} {}", object["kind"], object["metadata"]["name"]);
     let after: BTreeMap<String, &Value> = after.iter().map(|object| (name(object), object)).collect();

@@ -10,12 +10,12 @@ use crate::scenario::faults;
 use crate::scenario::harness::GROUP;
 use crate::scenario::traffic::Traffic;
 
-/// How long producers get to find the new master before the old one restarts.
+/// How long producers get to find the new master before the old master restarts.
 const RESUME_TIME: Duration = Duration::from_secs(15);
 
 /// Kills the master, notes whether a replica is elected and producers resume, and restarts the old master.
 ///
-/// Producers need not resume: with `twoCopies`, a group of two brokers accepts no messages while one is down.
+/// Producers need not resume: with `acknowledge: twoCopies`, a group of two brokers rejects sends while one is down.
 pub fn test(release: &Release, traffic: &mut Traffic, members: usize, notes: &mut Vec<String>) -> Result<()> {
     if members < 2 || !has_elections(release) {
         notes.push("failover: not tested, this cluster has none".to_owned());
@@ -41,7 +41,7 @@ pub fn test(release: &Release, traffic: &mut Traffic, members: usize, notes: &mu
     traffic.await_progress()
 }
 
-/// Returns true in controller mode and with DLedger.
+/// Returns true if the brokers elect their master, which they do in controller mode and with DLedger.
 fn has_elections(release: &Release) -> bool {
     let files = release.objects.iter().filter_map(|object| object["data"].as_object()).flat_map(|data| data.values());
     let mut lines = files.filter_map(Value::as_str).flat_map(str::lines);

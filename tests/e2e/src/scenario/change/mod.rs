@@ -1,4 +1,4 @@
-//! Rehearses a change of values under load, and reports what happens beside what `rmq plan` predicts.
+//! Changes a cluster's values under load, and reports the observed effects next to the prediction of `rmq plan`.
 
 mod failover;
 mod rollout;
@@ -37,7 +37,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     measured.notes.push(format!("rmq plan: {}", Plan::run(&testbed.tools, &files, &[])?.summary));
     let small = manifest::small_values(&testbed.tools).display().to_string();
     let [old, new] = files.map(|file| {
-        // The user's values override the test sizing.
+        // The user's values file comes last, so that it overrides the reduced resource sizes of the test cluster.
         let arguments = ["-f", &small, "-f", &file.display().to_string()];
         let objects = manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &arguments)?;
         let release = Release::from_objects(testbed, NAMESPACE, objects);
@@ -65,7 +65,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&old)
 }
 
-/// A change in progress, and the facts that were observed so far.
+/// A trial of a values change on a cluster under load, with the observations collected for the report.
 struct Rehearsal<'a, 'b> {
     traffic: Traffic<'a>,
     rejected: OnRejection,
@@ -86,7 +86,7 @@ impl Rehearsal<'_, '_> {
         }
     }
 
-    /// Applies a release and waits until its replicas are in sync and accept messages. Returns their number.
+    /// Applies a release, and waits until its brokers are in sync and accept messages. Returns the number of brokers.
     fn roll_out(&mut self, release: &Release, step: &str) -> Result<usize> {
         self.traffic.record_fault(&format!("the {step} is applied"))?;
         self.apply(release)?;

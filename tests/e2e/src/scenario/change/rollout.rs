@@ -84,7 +84,7 @@ fn pending_workloads(release: &Release) -> Result<Vec<String>> {
         for mut workload in release.testbed.client().list("apps/v1", kind, Some(&release.namespace))? {
             let component = &workload["metadata"]["labels"]["app.kubernetes.io/component"];
             if !NOT_RUN.iter().any(|name| component == name) {
-                // The items of a list have no kind.
+                // The API server omits `kind` from the items of a list response, and the display name needs it.
                 workload["kind"] = kind.into();
                 pending
                     .extend(progress(&workload).map(|text| format!("{}: {text}", manifest::display_name(&workload))));

@@ -16,13 +16,13 @@ use crate::testbed::NODES;
 /// The timeout for the first message, which covers route lookup, connecting and, at worst, an election.
 const FIRST_MESSAGE_TIMEOUT: Duration = Duration::from_secs(12);
 
-/// The timeout of one driver command. The client tries each message three times.
+/// The timeout of one command to the Java test client, which tries to send each message three times.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// How many messages follow the first.
+/// How many messages a client sends after its first acknowledged message.
 const MESSAGES: u32 = 20;
 
-/// An in-cluster client's messages are acknowledged.
+/// Checks that the brokers acknowledge the messages of an in-cluster client.
 pub(super) fn inside_sends(context: &mut CheckContext) -> Result<()> {
     let client = Traffic::join(context.release, &context.topic, &ClientKind::Inside)?;
     let journal = send(client.driver(), &context.topic)?;
@@ -30,13 +30,13 @@ pub(super) fn inside_sends(context: &mut CheckContext) -> Result<()> {
     Ok(())
 }
 
-/// An external client's messages are acknowledged. It uses node addresses and the names in its hosts file.
+/// Checks that the brokers acknowledge the messages of an external client, which uses node addresses and a hosts file.
 pub(super) fn outside_sends(context: &mut CheckContext) -> Result<()> {
     let client = Traffic::join(context.release, &context.topic, &outside(context)?)?;
     send(client.driver(), &context.topic).map(drop)
 }
 
-/// In controller mode, consumer offsets are replicated to every broker while a consumer runs.
+/// In controller mode, checks that consumer offsets are replicated to every broker while a consumer runs.
 pub(super) fn offsets_are_replicated(context: &mut CheckContext) -> Result<()> {
     if context.release.pods("controller").is_empty() {
         return Ok(());
@@ -59,7 +59,7 @@ fn outside(context: &CheckContext) -> Result<ClientKind> {
     Ok(ClientKind::Outside { name_servers: name_servers.join(";"), hosts })
 }
 
-/// Sends until one message is acknowledged, and then a batch that must not fail. Returns the journal.
+/// Sends until one message is acknowledged, then a batch that must not fail. Returns the file that lists the batch.
 fn send(driver: &Driver, topic: &str) -> Result<PathBuf> {
     let begin = Instant::now();
     loop {

@@ -11,23 +11,23 @@ use crate::scenario::controllers::broker_ids;
 use crate::scenario::harness::GROUP;
 use crate::scenario::{faults, traffic};
 
-/// An election takes 6 to 10 s.
+/// The time to wait for a master. An election takes 6 to 10 s.
 const ELECTION_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A broker registers with all name servers at once.
+/// The time for the other name servers to report the brokers. A broker registers with all name servers at once.
 const REGISTRATION_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// A broker registers immediately after it starts.
+/// The time for a restarted broker to rejoin its group. A broker registers immediately after it starts.
 const REJOIN_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// A replica syncs topics every 10 s.
+/// The time for a new topic to reach every broker. A replica syncs topics every 10 s.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(25);
 
 /// The settings of tests/e2e/values/small.yaml. They differ from RocketMQ's defaults, so an ignored key is detected.
 const SETTINGS: [(&str, &str); 3] =
     [("mappedFileSizeCommitLog", "16777216"), ("maxHashSlotNum", "10000"), ("maxIndexNum", "20000")];
 
-/// At least one name server reports all brokers and a master.
+/// Waits until at least one name server reports all brokers of the group, including a master.
 pub(super) fn one_leader(context: &mut CheckContext) -> Result<()> {
     let members = context.members;
     context.release.cluster(|cluster| {
@@ -39,7 +39,7 @@ pub(super) fn one_leader(context: &mut CheckContext) -> Result<()> {
     })
 }
 
-/// All name servers report the same brokers.
+/// Checks that all name servers report the same brokers.
 pub(super) fn name_servers_agree(context: &mut CheckContext) -> Result<()> {
     let all =
         context.release.cluster(|cluster| cluster.wait_for_members(GROUP, context.members, REGISTRATION_TIMEOUT))?;
@@ -47,12 +47,12 @@ pub(super) fn name_servers_agree(context: &mut CheckContext) -> Result<()> {
     Ok(())
 }
 
-/// The group has a master after one Pod was stopped.
+/// Checks that the broker group has a master. This check runs after a broker Pod was stopped.
 pub(super) fn has_leader(context: &mut CheckContext) -> Result<()> {
     faults::leader(context.release, GROUP).map(drop)
 }
 
-/// The brokers keep their IDs after all controllers and one broker were replaced.
+/// Checks that the brokers have kept their IDs after all controllers and one broker were replaced.
 ///
 /// A broker that has lost its identity file rejoins with a new ID.
 pub(super) fn same_broker_ids(context: &mut CheckContext) -> Result<()> {
@@ -69,7 +69,7 @@ pub(super) fn same_broker_ids(context: &mut CheckContext) -> Result<()> {
     Ok(())
 }
 
-/// Each running broker has the settings from the values.
+/// Checks that each running broker reports the config settings of the values file.
 pub(super) fn settings_apply(context: &mut CheckContext) -> Result<()> {
     context.release.cluster(|cluster| {
         let server = cluster.name_servers().first().copied();
@@ -86,7 +86,7 @@ pub(super) fn settings_apply(context: &mut CheckContext) -> Result<()> {
     })
 }
 
-/// A new topic is replicated to every broker.
+/// Creates a topic, and checks that it is replicated to every broker.
 pub(super) fn topic_synced(context: &mut CheckContext) -> Result<()> {
     context.topic = traffic::create_topic(context.release, GROUP, SYNC_TIMEOUT)?;
     Ok(())

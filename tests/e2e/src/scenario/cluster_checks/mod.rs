@@ -1,8 +1,8 @@
-//! The sequence of checks that runs on the unmutated cluster and on each mutant.
+//! The checks of the mutation tests. They run on a correct cluster and on each mutant (a cluster with one fault).
 //!
-//! Each check has one assertion. The first failure ends the sequence, because later checks depend on earlier ones.
-//! Checks that a mutant must fail have short timeouts, which the control cluster still meets easily. The other checks
-//! have generous timeouts for busy machines.
+//! Each check has one named assertion. The first failure ends the sequence, because later checks depend on earlier
+//! checks. A check that some mutant must fail has a short timeout, which the correct cluster still meets easily. The
+//! other checks have generous timeouts for busy machines.
 
 mod clients;
 mod group;
@@ -27,22 +27,22 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 
-/// The cluster under test, and the state that checks pass to later ones.
+/// The cluster under test, and the state that earlier checks leave for later checks.
 struct CheckContext<'a> {
     release: &'a Release,
     measured: &'a mut Measurements,
     /// The number of brokers in the only group.
     members: usize,
     topic: String,
-    /// The in-cluster client, and the journal of the messages to verify at the end.
+    /// The in-cluster client, and the file that lists its acknowledged messages, which the last check reads back.
     inside: Option<(Traffic<'a>, PathBuf)>,
     /// The broker IDs and addresses from before any Pod was stopped. Empty without controllers.
     broker_ids_before: BTreeMap<u64, String>,
-    /// The Pod that was stopped.
+    /// The broker Pod that the clean shutdown check deleted.
     stopped: Option<Arc<PodHandle>>,
 }
 
-/// A check with the assertion to which its failure is attributed.
+/// A check function, with the named assertion that is reported if the check fails.
 type Check = (Assertion, fn(&mut CheckContext) -> Result<()>);
 
 /// All checks, in order.
@@ -83,7 +83,7 @@ pub fn run(release: &Release, measured: &mut Measurements) -> Result<()> {
     };
     for (assertion, check) in CHECKS {
         let begin = Instant::now();
-        // A limitation of the simulated kubelet must not be attributed to the cluster.
+        // Check the testbed first, so that a failure of the simulated kubelet is not blamed on the RocketMQ cluster.
         Assertion::Kubelet.attribute(release.testbed.check())?;
         assertion.attribute(check(&mut context))?;
         log_progress(&format!("{assertion} holds ({:.1} s)", begin.elapsed().as_secs_f64()));

@@ -15,7 +15,7 @@ use crate::kubelet::pods::PodHandle;
 use crate::network::dns;
 use crate::process::wait_for;
 
-/// CoreDNS caches responses for 5 s.
+/// The time for a host name to resolve. CoreDNS caches responses for 5 s.
 const RESOLVE_TIMEOUT: Duration = Duration::from_secs(20);
 
 const PUBLISH_TIMEOUT: Duration = Duration::from_secs(20);
@@ -26,7 +26,7 @@ const PEERS: &str = "dLegerPeers";
 /// The broker config keys that contain Pod host names.
 const KEYS: [&str; 4] = [PEERS, "namesrvAddr", "controllerAddr", "brokerIP2"];
 
-/// Every host name in the brokers' config files resolves.
+/// Checks that every host name in the brokers' config files resolves to its Pod.
 pub(super) fn all_resolve(context: &mut CheckContext) -> Result<()> {
     for pod in context.brokers() {
         published_before_ready(context, &pod)?;
@@ -37,7 +37,7 @@ pub(super) fn all_resolve(context: &mut CheckContext) -> Result<()> {
     Ok(())
 }
 
-/// The stopped Pod's host names resolve to its replacement.
+/// Checks that the host names of the deleted broker Pod resolve to its replacement Pod.
 pub(super) fn successor_resolves(context: &mut CheckContext) -> Result<()> {
     let stopped = context.stopped.as_ref().context("no Pod was stopped")?;
     let pod = super::super::faults::await_replacement(context.release, stopped)?;
@@ -55,7 +55,7 @@ fn published_before_ready(context: &CheckContext, pod: &PodHandle) -> Result<()>
     let was_ready = pod.snapshot().is_ready;
     wait_for(&format!("published name of {}", pod.name), PUBLISH_TIMEOUT, || {
         let is_published = is_published(context, pod)?;
-        // Read readiness second: without `publishNotReadyAddresses`, a Pod becomes ready before it is published.
+        // Read readiness after the endpoints: without `publishNotReadyAddresses`, a Pod is ready before it is listed.
         let in_time = was_ready || !pod.snapshot().is_ready;
         ensure!(in_time, "{} is ready, and nobody could resolve its name before", pod.name);
         Ok(is_published.then_some(()))

@@ -11,13 +11,14 @@ use crate::process::{output, wait_for};
 use crate::release::NAME_SERVER_PORT;
 use crate::report::assertion::Assertion;
 
-/// Scheduling and provisioning normally take a second.
+/// The time for all broker Pods to get an IP address. Scheduling and volume provisioning normally take a second.
 const SCHEDULING_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// A container that exits at startup is restarted with an increasing back-off.
+/// The time to run a command in a container. A container that exits at startup restarts with an increasing back-off.
 const EXEC_TIMEOUT: Duration = Duration::from_secs(25);
 
-/// A JVM opens its port after 3 s on an idle machine, and much later on a busy one. No mutant waits for this timeout.
+/// The time for a server to open its port: 3 s on an idle machine, and much longer on a busy one. The timeout can be
+/// generous, because no mutation test expects this check to fail.
 const PORT_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// The time from the registration of all brokers until they are in sync.
@@ -26,7 +27,7 @@ const READY_TIMEOUT: Duration = Duration::from_secs(30);
 /// The path of the broker's store.
 const STORE: &str = "/home/rocketmq/store";
 
-/// All broker Pods exist at the same time, each with a node and an address.
+/// Checks that all broker Pods exist at the same time, each with a node and an IP address.
 pub(super) fn all_started(context: &mut CheckContext) -> Result<()> {
     wait_for(&format!("address for each of {} brokers", context.members), SCHEDULING_TIMEOUT, || {
         let brokers = context.brokers();
@@ -35,7 +36,7 @@ pub(super) fn all_started(context: &mut CheckContext) -> Result<()> {
     })
 }
 
-/// Each broker's user can write to the store.
+/// Checks that the user of each broker container can write to the store directory.
 pub(super) fn user_writes(context: &mut CheckContext) -> Result<()> {
     for pod in context.brokers() {
         let what = format!("answer from the container of {}", pod.name);
@@ -45,9 +46,9 @@ pub(super) fn user_writes(context: &mut CheckContext) -> Result<()> {
     Ok(())
 }
 
-/// Returns `None` while the container is not running.
+/// Returns whether the container's user can write to the store, or `None` while the container is not running.
 fn can_write(pod: &PodHandle) -> Option<bool> {
-    // The directory does not exist until the container's root file system is built.
+    // Print nothing if the store directory is missing: it appears only once the root file system is built.
     let script = format!("test -d {STORE} && if test -w {STORE}; then echo yes; else echo no; fi");
     let mut command = pod.snapshot().exec_handle?.exec(&["sh".to_owned(), "-c".to_owned(), script])?;
     match output(&mut command).ok()?.as_slice() {
@@ -57,7 +58,7 @@ fn can_write(pod: &PodHandle) -> Option<bool> {
     }
 }
 
-/// Each name server and broker accepts TCP connections.
+/// Checks that each name server and broker accepts TCP connections.
 pub(super) fn ports_open(context: &mut CheckContext) -> Result<()> {
     let mut all = Vec::new();
     for pod in context.release.pods("namesrv") {
@@ -77,7 +78,7 @@ pub(super) fn ports_open(context: &mut CheckContext) -> Result<()> {
     Ok(())
 }
 
-/// All server Pods become ready.
+/// Checks that all broker, name server and controller Pods become ready.
 pub(super) fn all_ready(context: &mut CheckContext) -> Result<()> {
     wait_for("ready Pods", READY_TIMEOUT, || {
         let mut pods = context.brokers();

@@ -12,16 +12,16 @@ use crate::scenario::controllers::broker_ids;
 use crate::scenario::faults;
 use crate::scenario::harness::GROUP;
 
-/// The grace period of the deletion. A broker needs 5 s, or up to 16 s on RocketMQ 5. A mutant that ignores SIGTERM
-/// would otherwise take 120 s.
+/// The grace period for deleting a broker Pod. A broker needs 5 s, or up to 16 s on RocketMQ 5. With the Pod's own
+/// grace period, a faulty broker that ignores SIGTERM would delay the test by 120 s.
 const GRACE_SECONDS: u32 = 25;
 
 const REPLACE_TIMEOUT: Duration = Duration::from_mins(1);
 
-/// A re-elected master first rebuilds its consume queues from the commit log.
+/// The time for messages to become readable. A re-elected master first rebuilds its consume queues from the commit log.
 const AUDIT_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Replaces all controller Pods, as a node upgrade eventually does. Their broker metadata must survive.
+/// Replaces all controller Pods, as a node upgrade does. Records the broker IDs, which the controllers must retain.
 pub(super) fn controllers_replaced(context: &mut CheckContext) -> Result<()> {
     let controllers = context.release.pods("controller");
     if !controllers.is_empty() {
@@ -37,7 +37,7 @@ pub(super) fn controllers_replaced(context: &mut CheckContext) -> Result<()> {
     Ok(())
 }
 
-/// The broker exits on SIGTERM and closes its store.
+/// Deletes a broker Pod, and checks that the broker exits on SIGTERM and closes its store.
 ///
 /// A replica is stopped if there is one, which saves the time of an election.
 pub(super) fn clean_stop(context: &mut CheckContext) -> Result<()> {
@@ -48,7 +48,7 @@ pub(super) fn clean_stop(context: &mut CheckContext) -> Result<()> {
     faults::stop(context.release, &pod, &json!({"gracePeriodSeconds": GRACE_SECONDS}), context.measured)
 }
 
-/// All previously acknowledged messages can be read.
+/// Checks that all previously acknowledged messages can still be read.
 pub(super) fn messages_persist(context: &mut CheckContext) -> Result<()> {
     let (client, journal) = context.inside.as_ref().context("no client has sent")?;
     let audit = audit(client.driver(), &context.topic, std::slice::from_ref(journal), AUDIT_TIMEOUT)?;

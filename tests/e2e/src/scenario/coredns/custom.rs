@@ -11,11 +11,11 @@ use crate::parallel;
 use crate::progress::log_progress;
 use crate::report::assertion::Assertion;
 
-/// The distributions, with strategies, whose CoreDNS imports keys of a ConfigMap.
+/// Pairs of Kubernetes distribution and `--strategy` for which CoreDNS imports the `coredns-custom` ConfigMap.
 const IMPORTING: [(&str, &str); 5] =
     [("k3s", "zone"), ("k3s", "rewrite"), ("aks", "zone"), ("aks", "hosts"), ("aks", "rewrite")];
 
-/// The distributions, with strategies, whose whole Corefile is replaced.
+/// Pairs of Kubernetes distribution and `--strategy` for which `rmq` prints a complete replacement Corefile.
 const REPLACING: [(&str, &str); 6] = [
     ("kubeadm", "hosts"),
     ("kubeadm", "zone"),

@@ -20,7 +20,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     without_fallthrough(fixture)
 }
 
-/// Checks that other names stop resolving without the `fallthrough` at the end of each snippet.
+/// Checks that unrelated names stop resolving if `fallthrough` is removed from the block that `rmq` adds.
 fn without_fallthrough(fixture: &Fixture) -> Result<()> {
     let merged = fixture.rmq_output(&["merge", "-"], &fixture.stock("kubeadm")?)?;
     let closed = merged.replacen("        fallthrough\n", "", 1);

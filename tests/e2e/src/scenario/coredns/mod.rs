@@ -60,7 +60,7 @@ fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
 }
 
 impl<'a> Fixture<'a> {
-    /// Applies only the example's Services, because name resolution needs no Pods.
+    /// Applies only the Services of examples/three-nodes.yaml (DNS needs no Pods), and starts the upstream resolver.
     fn new(harness: &'a Harness) -> Result<Self> {
         let testbed = &harness.testbed;
         let release = Release::prepare(testbed, NAMESPACE, &["-f", "examples/three-nodes.yaml"], |objects| {
@@ -100,7 +100,7 @@ impl<'a> Fixture<'a> {
         manifest::run_rmq(&self.testbed.tools, &args, stdin)
     }
 
-    /// Returns a Corefile of tests/data/coredns/stock.
+    /// Reads a distribution's default Corefile from tests/data/coredns/stock.
     fn stock(&self, name: &str) -> Result<String> {
         let path = self.testbed.tools.project.join(format!("tests/data/coredns/stock/{name}.corefile"));
         std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))

@@ -1,4 +1,4 @@
-//! `NodeLocal DNSCache`: a caching CoreDNS that forwards only the cluster domain to the central one.
+//! Tests `NodeLocal DNSCache`: a caching CoreDNS that forwards only the cluster domain to the central CoreDNS.
 
 use std::net::Ipv4Addr;
 
@@ -14,7 +14,7 @@ pub fn check(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
 }
 
 fn check_forwarding(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
-    // This Corefile logs every query.
+    // Use the Corefile of Alibaba Cloud ACK, because it logs every query, which shows what the cache forwards.
     let rmq_output = fixture.rmq_output(&["merge", "-"], &fixture.stock("ack")?)?;
     let central = fixture.start("central", &[("Corefile", &rmq_output)])?;
     ensure_resolution(&central, names, Resolution::Nodes)?;
@@ -32,7 +32,7 @@ fn check_forwarding(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     let query_line = |name: &str| format!("\"A IN {name}. ");
     let query_text = names.first().map(|broker| query_line(&broker.name)).context("no name")?;
     let count_before = central.logged(&query_text);
-    // The central CoreDNS has the names, but the cache does not forward these queries to it.
+    // The central CoreDNS resolves the brokers' names, but the unmodified cache does not forward those queries to it.
     ensure_resolution(&plain, names, Resolution::NxDomain).context("it must not know what CoreDNS was told")?;
     ensure!(central.logged(&query_text) == count_before, "CoreDNS was asked, although nothing says so");
     let merged = fixture.rmq_output(&["merge", "--nodelocaldns", "-"], &stock)?;

@@ -25,9 +25,9 @@ const UNRELATED_QUERIES: [(&str, &str); 10] = [
 /// A DNS response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// `NOERROR`, `NXDOMAIN`, `SERVFAIL` and others.
+    /// The response code, such as `NOERROR`, `NXDOMAIN` or `SERVFAIL`.
     pub status: String,
-    /// Owner, type and data of each record.
+    /// The name, type and data of each DNS record in the answer section.
     pub records: BTreeSet<String>,
 }
 
@@ -47,12 +47,12 @@ impl Answer {
     }
 }
 
-/// Returns the responses to the unrelated queries.
+/// Sends the queries that are unrelated to the brokers' names, and returns the responses.
 pub fn unrelated_answers(server: &Server) -> Result<Vec<Answer>> {
     UNRELATED_QUERIES.iter().map(|(name, kind)| server.query(name, kind)).collect()
 }
 
-/// Fails if a response to an unrelated query has changed.
+/// Fails if the response to a query that is unrelated to the brokers' names has changed.
 pub fn ensure_same_answers(before: &[Answer], after: &[Answer]) -> Result<()> {
     for (((name, kind), before), after) in UNRELATED_QUERIES.iter().zip(before).zip(after) {
         ensure!(before == after, "{name} {kind}: {before:?} before, {after:?} after");
@@ -82,11 +82,11 @@ pub fn ensure_healthy(unrelated_answers: &[Answer]) -> Result<()> {
 /// What the brokers' names resolve to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Resolution {
-    /// Node addresses.
+    /// The IP addresses of the brokers' nodes.
     Nodes,
-    /// Cluster IPs.
+    /// The cluster IPs of the brokers' Services.
     Services,
-    /// NXDOMAIN.
+    /// The names do not resolve (NXDOMAIN).
     NxDomain,
 }
 

@@ -18,7 +18,8 @@ use crate::testbed::Testbed;
 
 const CONFIG_DIRECTORY: &str = "/etc/coredns";
 const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
-/// The `kubernetes` plugin waits up to 5 s for the API server, and a dozen servers start at once.
+/// The time for CoreDNS to start. Its `kubernetes` plugin waits up to 5 s for the API server, and a dozen CoreDNS
+/// instances start at once.
 const START_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// A running CoreDNS. Dropping it kills the process.

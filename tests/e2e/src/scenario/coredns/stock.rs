@@ -1,4 +1,4 @@
-//! Merges the brokers' names into each stock Corefile with each strategy, and removes them again.
+//! Runs `rmq coredns merge` on each distribution's default Corefile with each `--strategy`, and then with `--remove`.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::report::assertion::Assertion;
 
-/// A stock Corefile, its supported strategies, and the rejected strategies with their finding codes.
+/// A default Corefile, the merge strategies that work for it, and the strategies that `rmq` rejects, with error codes.
 struct Stock {
     name: &'static str,
     strategies: &'static [&'static str],
@@ -30,7 +30,7 @@ const fn without_hosts(name: &'static str) -> Stock {
     Stock { strategies: &["zone", "rewrite"], rejected: &[("hosts", DEPENDS_ON_IMPORTS)], ..all_strategies(name) }
 }
 
-/// The result depends on content outside the Corefile.
+/// The error code for a merge whose result would depend on files that the Corefile imports or reads.
 const DEPENDS_ON_IMPORTS: &str = "RMQ034";
 const UNSUPPORTED: &str = "RMQ038";
 
@@ -38,17 +38,17 @@ const STRATEGIES: &[&str] = &["hosts", "zone", "rewrite"];
 
 const ALL: [Stock; 10] = [
     all_strategies("kubeadm"),
-    // Its `hosts` block reads a file.
+    // The `hosts` block of the k3s Corefile reads a file.
     without_hosts("k3s"),
     all_strategies("rke2"),
     all_strategies("kubespray"),
     all_strategies("ack"),
-    // An imported file may contain a `hosts` block.
+    // The AKS Corefile imports files, which may contain a `hosts` block.
     without_hosts("aks"),
     all_strategies("eks"),
     all_strategies("tke"),
     Stock { reverse_lookup: false, ..all_strategies("private-hosts") },
-    // As for `aks`. In addition, the responsible server block cannot resolve Services.
+    // An imported file may contain a `hosts` block. `rewrite` fails too: the server block cannot resolve Services.
     Stock {
         strategies: &["zone"],
         rejected: &[("hosts", DEPENDS_ON_IMPORTS), ("rewrite", UNSUPPORTED)],

@@ -1,4 +1,4 @@
-//! The checks of the hardened chart, each with its own assertion. They stop at the first failure.
+//! Checks a third-party chart after `rmq post-render --harden`. The sequence stops at the first failed assertion.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -25,7 +25,7 @@ use crate::scenario::placement::{kubectl_drain, pending_reasons};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::testbed::{NODES, Testbed};
 
-/// Scheduling normally takes a second.
+/// The time for the Pods to be scheduled, which normally takes a second.
 const SCHEDULING_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Settings from the brokers' config files, which must be in effect.
@@ -36,12 +36,12 @@ const UNSUPPORTED_KEYS: [&str; 3] = ["storePathConsumerQueue=", "maxHashSlotsNum
 /// The UID of the RocketMQ image.
 const IMAGE_USER: u32 = 3000;
 
-/// The chart after some hardening passes, in its own namespace.
+/// A release of the third-party test chart in its own namespace, after `rmq post-render` has hardened it.
 pub struct HardenedChart {
     release: Release,
     /// The manifests to apply.
     stream: String,
-    /// The same manifests with one changed broker setting.
+    /// The hardened manifests with one broker setting changed, to test that a config change triggers a rollout.
     changed: String,
     /// The brokers' expected UID. Hardening keeps root brokers as root, so that they can access their existing files.
     broker_user: u32,
@@ -93,7 +93,7 @@ impl HardenedChart {
         })
     }
 
-    /// Runs the checks that need no running server, with only one schedulable node. Then uncordons the others.
+    /// Runs the checks that need no running server while only one node is schedulable, and then uncordons all nodes.
     pub fn check_apply_and_placement(&self) -> Result<()> {
         cordon_all_but_one(&self.release.testbed)?;
         self.run_check(Assertion::ApiServer, Self::applied_twice)?;
@@ -123,7 +123,7 @@ impl HardenedChart {
         Ok(())
     }
 
-    /// The live objects match the rendered ones, and a second apply changes nothing.
+    /// Checks that the live objects match the rendered objects, and that a second apply changes nothing.
     fn applied_twice(&self) -> Result<()> {
         let (testbed, objects) = (&self.release.testbed, &self.release.objects);
         let live = || objects.iter().map(|object| testbed.client().read(object)).collect::<Result<Vec<Value>>>();
@@ -134,7 +134,7 @@ impl HardenedChart {
         compare::ensure_same(&once, &live()?)
     }
 
-    /// With one schedulable node, one broker is scheduled, and anti-affinity keeps the other two Pending.
+    /// Checks that, with one schedulable node, one broker is scheduled and anti-affinity keeps the other two Pending.
     fn one_member_on_one_node(&self) -> Result<()> {
         let waiting = wait_for("one broker with a node and two without", SCHEDULING_TIMEOUT, || {
             self.release.testbed.check()?;
@@ -148,7 +148,7 @@ impl HardenedChart {
         Ok(())
     }
 
-    /// A change in a mounted config file changes the Pod template.
+    /// Checks that a change in a mounted config file changes the Pod template, which restarts the brokers.
     fn changed_file_restarts(&self) -> Result<()> {
         let dry_run = stream::would_apply(&self.release.testbed, &self.changed)?;
         let dry_run = &find(&dry_run, "StatefulSet", GROUP)?["spec"]["template"];
@@ -188,7 +188,7 @@ impl HardenedChart {
         Ok(())
     }
 
-    /// Each broker has applied the settings in its config file, and has no unsupported key.
+    /// Checks that each broker has applied the settings in its config file, and has no unsupported key.
     fn settings_apply(&self) -> Result<()> {
         self.release.cluster(|cluster| {
             let server = cluster.name_servers().first().copied().context("no name server")?;
@@ -207,7 +207,7 @@ impl HardenedChart {
         })
     }
 
-    /// An external client can produce through the advertised node ports.
+    /// Checks that an external client can produce through the advertised node ports.
     fn outside_sends(&self, topic: &str) -> Result<()> {
         let mut hosts = String::new();
         for pod in self.release.pods("broker") {
@@ -260,7 +260,7 @@ fn check_clean_stop(release: &Release, pod: &PodHandle, took: Duration, measured
     })
 }
 
-/// Returns the restrictions of the `security` pass that a process lacks. For root, only the UID is checked.
+/// Returns the restrictions of the `security` hardening pass that a process lacks. For root, only the UID is checked.
 fn missing_restrictions(status: &str, mounts: &str, user: u32) -> Vec<String> {
     let field = |name: &str| {
         let value = status.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'));

@@ -1,4 +1,4 @@
-//! Hardens a running release of the chart that already stores messages.
+//! Applies `rmq post-render --harden` to a running release of a third-party chart that already stores messages.
 
 use std::time::{Duration, Instant};
 
@@ -31,7 +31,7 @@ const NAMESPACE: &str = "in-place";
 const EPHEMERAL_NAMESPACE: &str = "spared";
 const MESSAGES: u32 = 500;
 
-/// Each of the three old brokers ignores SIGTERM for its 30 s grace period.
+/// The rollout timeout. It is long because each of the three unhardened brokers ignores SIGTERM for 30 s.
 const ROLLOUT_TIMEOUT: &str = "--timeout=300s";
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -56,8 +56,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Checks that hardening does not restart brokers whose store is ephemeral, and that sending continues.
 ///
-/// Their image is from a private registry, their volume is not mounted at the store, and their config sets no store
-/// path.
+/// In this test, the brokers' image is from a private registry, their volume is not mounted at the store directory,
+/// and their config sets no store path.
 fn check_ephemeral_store(harness: &Harness) -> Result<String> {
     let mut measured = Measurements::default();
     let testbed = &harness.testbed;
@@ -75,7 +75,7 @@ fn check_ephemeral_store(harness: &Harness) -> Result<String> {
     let brokers = || release.pods("broker").iter().map(|pod| pod.uid.clone()).collect::<Vec<_>>();
     let before = brokers();
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    // Name servers restart. Clients keep their routes, but a slow machine causes pauses of its own.
+    // Hardening restarts the name servers. Clients keep their routes, but sending can still pause on a slow machine.
     traffic.max_gap = Duration::from_mins(1);
     traffic.await_progress()?;
     Assertion::ApiServer.attribute(stream::apply(testbed, &hardened))?;

@@ -1,4 +1,4 @@
-//! Tests `--harden` on a chart in the style of the original one. Without the flag, the manifests are unchanged.
+//! Tests `rmq post-render --harden` on a typical third-party chart. Without the flag, the manifests are unchanged.
 //!
 //! The chart is tests/e2e/charts/raft. Its brokers start through a shell, have only preferred anti-affinity, and have
 //! no PodDisruptionBudget. Their node ports differ from their listen ports, and their config has keys that RocketMQ
@@ -45,9 +45,9 @@ pub const LEFT_OUT: Scenario = Scenario {
     run: left_out,
 };
 
-/// Each pass that affects this chart, with the assertion that fails without it.
+/// Each hardening pass that affects the test chart, with the assertion that fails if the pass is omitted.
 ///
-/// `advertise` has no effect, because the chart already sets the brokers' addresses.
+/// The `advertise` pass is not listed, because the chart already sets the brokers' addresses.
 const PASS_ASSERTIONS: [(&str, Assertion); 7] = [
     ("placement", Assertion::Placement),
     ("checksum", Assertion::Rollout),
@@ -58,10 +58,10 @@ const PASS_ASSERTIONS: [(&str, Assertion); 7] = [
     ("disruption-budget", Assertion::Budget),
 ];
 
-/// The environment variable that restricts the scenario to one pass, for debugging.
+/// The environment variable that names the only hardening pass to omit, for debugging.
 const FILTER_VARIABLE: &str = "RMQ_E2E_WITHOUT";
 
-/// The original chart runs brokers as root.
+/// The chart value that runs the brokers as root, like the third-party chart that the test chart imitates.
 const AS_ROOT: &str = "broker.runAsRoot=true";
 const AS_IMAGE_USER: &str = "broker.runAsRoot=false";
 
@@ -105,7 +105,7 @@ fn left_out(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Ok(())
 }
 
-/// Fails unless the chart, hardened without one pass, fails at that pass's assertion.
+/// Hardens the chart with one pass omitted, and checks that the `expected` assertion then fails.
 fn fails_without(harness: &Harness, pass: &'static str, expected: Assertion) -> Result<String> {
     log_progress(&format!("without {pass} it must fail at {expected}"));
     let namespace = format!("no-{pass}");

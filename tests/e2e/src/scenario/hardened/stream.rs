@@ -20,11 +20,11 @@ const PASSES: [&str; 8] =
 /// Which hardening passes run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Passes {
-    /// None: as without `--harden`.
+    /// No hardening pass runs, as without `--harden`.
     None,
-    /// All of them: `--harden`.
+    /// Every hardening pass runs, as with `--harden`.
     All,
-    /// All but one.
+    /// Every hardening pass runs except the named pass.
     AllBut(&'static str),
 }
 

@@ -26,7 +26,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-/// The chart and values of the release, which has cluster-scoped local volumes and node ports.
+/// The chart to install. The values below give the release cluster-scoped local volumes and node ports.
 pub(super) const CHART: &str = "charts/rocketmq";
 const VALUES: [&str; 2] = ["-f", "examples/by-address.yaml"];
 const RELEASE: &str = "orders";
@@ -48,7 +48,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     testbed.restore_nodes()
 }
 
-/// The test of one Helm version in one namespace.
+/// The install, upgrade, rollback and uninstall test for one Helm version, in its own namespace.
 struct HelmTest<'a> {
     testbed: &'a Testbed,
     helm: &'a Helm,
@@ -162,7 +162,7 @@ impl HelmTest<'_> {
         objects::ensure_live(&expected, &self.live(&expected)?)
     }
 
-    /// No Pod can start here, so `helm test` must fail. Only the Job that it creates is checked.
+    /// Checks the Job that `helm test` creates. The command itself must fail, because all nodes are cordoned.
     fn test(&self) -> Result<()> {
         self.helm.expect_failure(&["test", RELEASE, "-n", self.namespace, "--timeout", "2s"])?;
         let mut expected = self.expected(&["--only", "smoke-test"])?;

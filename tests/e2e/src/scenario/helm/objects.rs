@@ -13,7 +13,7 @@ use crate::testbed::Testbed;
 
 /// The names of the objects that Kubernetes creates in every namespace.
 const DEFAULT_OBJECTS: [&str; 2] = ["kube-root-ca.crt", "default"];
-/// The namespaced kinds that `rmq` renders, those that their controllers create, and Helm's release Secrets.
+/// The namespaced kinds to list: the kinds that `rmq` renders, Pods, PVCs, and Secrets (which store Helm releases).
 const KINDS: [(&str, &str); 10] = [
     ("v1", "ConfigMap"),
     ("v1", "Pod"),

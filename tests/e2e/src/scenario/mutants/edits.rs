@@ -1,11 +1,11 @@
-//! The edits that inject each fault. Each applies one mistake everywhere that a faulty template would.
+//! Manifest edits for the mutation tests. Each edit injects one mistake, everywhere that a faulty template would.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::manifests::{at, broker_pod, broker_services, object, remove, remove_argument, rewrite};
 
-/// An offset that gives an unused node port.
+/// Adding this offset to a rendered node port gives a node port that is not in use.
 const UNUSED_PORT_OFFSET: u64 = 100;
 
 /// A broker's VIP port, which in-cluster clients and replicas use, is `listenPort` minus this offset.
@@ -107,12 +107,12 @@ pub fn unknown_replication_address(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "brokerIP2", |_, line| Some(line.replace("-headless", "-copies")))
 }
 
-/// A broker's Service exposes only the client ports, not the replication port.
+/// Points the replication address (`brokerIP2`) at the broker's Service, which does not expose the replication port.
 pub fn replication_through_service(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "brokerIP2", |_, line| line.split('.').next().map(str::to_owned))
 }
 
-/// The second broker advertises the first broker's address.
+/// Makes the second broker advertise the first broker's address and port.
 pub fn duplicate_address(objects: &mut [Value]) -> Result<()> {
     for key in ["brokerIP1", "listenPort"] {
         let mut first = String::new();
@@ -150,7 +150,7 @@ pub fn misspelt_key(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "maxHashSlotNum", |_, line| Some(line.replace("maxHashSlotNum", "maxHashSlotsNum")))
 }
 
-/// A proxy advertises its listen port to remoting clients, so the node port must match it.
+/// Makes the proxy's node port differ from its listen port, which the proxy advertises to remoting clients.
 pub fn proxy_port_differs(objects: &mut [Value]) -> Result<()> {
     let ports = at(object(objects, "Service", "proxy")?, "/spec/ports")?.as_array_mut().context("no ports")?;
     let remoting = ports.iter_mut().find(|port| port["name"] == "remoting").context("no port for remoting")?;

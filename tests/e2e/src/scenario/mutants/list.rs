@@ -1,4 +1,4 @@
-//! The list of mutants.
+//! The list of mutants: faults that the mutation tests inject into the rendered manifests.
 
 use anyhow::Result;
 use serde_json::Value;
@@ -14,7 +14,7 @@ pub struct Mutant {
     pub change: &'static str,
     /// The assertion that must fail.
     pub assertion: Assertion,
-    /// The cluster that the fault needs.
+    /// The cluster topology that is needed to expose the fault.
     pub size: Size,
     /// Injects the fault.
     pub edit: fn(&mut [Value]) -> Result<()>,
@@ -25,9 +25,9 @@ pub struct Mutant {
 pub enum Size {
     /// One broker, for faults that show without replication.
     One,
-    /// A group of three.
+    /// A group of three DLedger brokers.
     Three,
-    /// A group of three with controllers.
+    /// A group of three brokers in controller mode.
     Controllers,
 }
 
@@ -53,7 +53,7 @@ impl Size {
     }
 }
 
-/// All mutants. Those of one size share an unmutated control cluster.
+/// All faults to inject. Faults with the same cluster topology share one control run on a cluster without faults.
 pub const MUTANTS: &[Mutant] = &[
     Mutant {
         name: "root",

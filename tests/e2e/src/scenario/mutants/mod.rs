@@ -38,7 +38,7 @@ pub const WITH_CONTROLLERS: Scenario = Scenario {
     run: |harness, measured| run(harness, measured, |mutant| mutant.size == Size::Controllers),
 };
 
-/// The environment variable that restricts the scenario to one mutant, for debugging.
+/// The environment variable that names the only fault to inject, for debugging.
 const FILTER_VARIABLE: &str = "RMQ_E2E_MUTANT";
 
 fn run(harness: &mut Harness, measured: &mut Measurements, is_wanted: fn(&Mutant) -> bool) -> Result<()> {
@@ -57,7 +57,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements, is_wanted: fn(&Mutant
         }
         control(harness, size, measured).context("the control, in which no fault is planted")?;
         if size == Size::Controllers {
-            // Eighteen servers at once are too many for two cores.
+            // Delete the control cluster first: together with a faulty cluster, it has too many servers for two cores.
             harness.delete_shared_cluster()?;
         }
         for mutant in same_size {
@@ -106,8 +106,8 @@ fn test_mutant(harness: &Harness, mutant: &Mutant) -> Result<Duration> {
     Ok(took)
 }
 
-/// Returns the result of a mutant's checks, and the time since its manifests were applied. Fails if the fault cannot be
-/// injected.
+/// Installs a cluster with one injected fault and runs the checks. Returns their result and the time since the
+/// manifests were applied. Fails if the fault cannot be injected.
 fn run_checks(harness: &Harness, mutant: &Mutant, namespace: &str) -> Result<(Result<()>, Duration)> {
     let mut injected = Err(anyhow::anyhow!("rmq did not render"));
     let begin = std::time::Instant::now();

@@ -34,7 +34,7 @@ pub const SCENARIO: Scenario = Scenario {
 /// A Secret with administrator credentials that the brokers reject.
 const WRONG_SECRET: &str = "stranger";
 
-/// A healthy server recovers in half this time.
+/// The time to wait for a fault's effect, or for recovery. A healthy server recovers in half this time.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -73,7 +73,8 @@ fn node_port(release: &Release, authority: &Authority) -> Result<()> {
     })
 }
 
-/// A NetworkPolicy does not affect established connections, so a replica is restarted.
+/// Blocks the replication port with a NetworkPolicy, and checks that a replica cannot catch up. The replica is
+/// restarted first, because a NetworkPolicy does not affect established connections.
 fn replication_port(release: &Release) -> Result<()> {
     inject(release, "a policy without the port for copies", edits::replication_blocked, || {
         let (_, master) = faults::leader(release, GROUP)?;

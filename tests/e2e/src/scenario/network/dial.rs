@@ -26,12 +26,12 @@ pub enum Answer {
     NoRoute,
 }
 
-/// Returns the reply of `host` to a client with this source address.
+/// Returns the reply that the test server on `host` sends to a client whose source address is `to`.
 pub fn reply_from(host: &Host, to: Ipv4Addr) -> Answer {
     Answer::Reply(format!("{} {to}", host.name()))
 }
 
-/// Runs a closure in a host's network namespace, or in the fabric.
+/// Runs a closure in a host's network namespace. With `None`, runs it in the harness's own network namespace.
 pub fn at<T: Send>(origin: Option<&Host>, work: impl FnOnce() -> T + Send) -> Result<T> {
     match origin {
         Some(host) => host.in_namespace(work),
@@ -39,7 +39,7 @@ pub fn at<T: Send>(origin: Option<&Host>, work: impl FnOnce() -> T + Send) -> Re
     }
 }
 
-/// Connects from a host or from the fabric. `limit` applies separately to connecting and to reading.
+/// Connects from a host, or from the harness if `from` is `None`. `limit` applies separately to connecting and reading.
 pub fn dial(from: Option<&Host>, (address, port): (Ipv4Addr, u16), limit: Duration) -> Result<Answer> {
     let reply = at(from, || -> std::io::Result<String> {
         let mut reply = String::new();

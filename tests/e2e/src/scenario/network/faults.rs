@@ -1,4 +1,4 @@
-//! Checks how a disconnected host, a failed node and a deleted Pod appear from each location.
+//! Checks how connections to a disconnected host, a failed node and a deleted Pod fail, in-cluster and externally.
 
 use anyhow::{Result, ensure};
 

@@ -1,4 +1,4 @@
-//! The fixture: three hosts, and Services that have them as endpoints.
+//! The fixture of the network tests: three simulated Pod hosts, and Services that have these hosts as endpoints.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -23,7 +23,7 @@ pub const ECHO: u16 = 7;
 /// A port on which no server listens.
 pub const CLOSED: u16 = 1;
 
-/// Nodes 1 and 2.
+/// The IP addresses of `node1` and `node2`.
 pub const NODES: [Ipv4Addr; 2] = [Ipv4Addr::new(192, 168, 1, 176), Ipv4Addr::new(192, 168, 1, 177)];
 
 /// The node ports of Services `one`, `none`, `local` and `echo`.
@@ -32,11 +32,11 @@ pub const NODE_PORTS: [u16; 4] = [30901, 30902, 30903, 30904];
 /// The hosts and the cluster IPs of their Services.
 pub struct Fixture<'a> {
     pub testbed: &'a Testbed,
-    /// On node 1.
+    /// A simulated Pod on `node1`, which also runs the echo server.
     pub a: Host,
-    /// On node 1.
+    /// A second simulated Pod on `node1`.
     pub b: Host,
-    /// On node 2.
+    /// A simulated Pod on `node2`.
     pub c: Host,
     addresses: BTreeMap<String, Ipv4Addr>,
 }
@@ -57,7 +57,7 @@ impl<'a> Fixture<'a> {
             }
         }
         fixture.set_endpoints()?;
-        // Wait for the last rule that the tests depend on.
+        // Wait for the routing rule of the Service `echo`, which is the last rule that the tests depend on.
         fixture.await_answer(None, (fixture.service("echo")?, PORT), |answer| *answer == Answer::Timeout)?;
         Ok(fixture)
     }
@@ -100,7 +100,7 @@ impl<'a> Fixture<'a> {
         self.testbed.network.outside()
     }
 
-    /// Waits until a connection from a host or from the fabric has the expected result.
+    /// Waits until a connection from a host, or from the harness if `from` is `None`, has the expected result.
     pub fn await_answer(
         &self,
         from: Option<&Host>,
@@ -119,7 +119,7 @@ impl<'a> Fixture<'a> {
     }
 }
 
-/// Connects from a host or from the fabric, and fails unless the result is the expected one.
+/// Connects from a host, or from the harness if `from` is `None`, and fails unless the result is `want`.
 pub fn expect(what: &str, from: Option<&Host>, (address, port): (Ipv4Addr, u16), want: &Answer) -> Result<()> {
     let got = dial(from, (address, port), if *want == Answer::Timeout { SILENCE_TIMEOUT } else { TIMEOUT })?;
     let origin = from.map_or("the fabric", Host::name);

@@ -1,4 +1,4 @@
-//! Tests which addresses are reachable from each location, and which source address the server sees.
+//! Tests which addresses Pods, external clients and the harness can reach, and which source address the server sees.
 
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;

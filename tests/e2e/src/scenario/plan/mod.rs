@@ -115,7 +115,7 @@ fn differences(testbed: &Testbed, change: &str, namespace: &str) -> Result<Vec<S
     apply(testbed.client(), &old)?;
     let before = revisions(testbed.client(), &old)?;
     let rejected = apply_collecting_rejections(testbed.client(), &new)?;
-    // Discard the warnings of this change, or they would fail the next one.
+    // Discard the API server's warnings for this change, or they would fail the next test case.
     testbed.client().take_warnings();
     let after = revisions(testbed.client(), &old)?;
     testbed.drain_namespace(namespace)?;

@@ -1,4 +1,4 @@
-//! Objects read back from the API server do not differ from the values that they were rendered from.
+//! Checks that `rmq plan` reports no change between live objects and the values that they were rendered from.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -13,14 +13,14 @@ use crate::release::Release;
 use crate::scenario::apply::apply;
 use crate::testbed::Testbed;
 
-/// Applies an example, reads it back, and returns what `rmq plan` reports unless that is no change.
+/// Applies an example, and runs `rmq plan` from the live objects to the example. Returns `None` if nothing changes.
 pub fn difference(testbed: &Testbed, example: &str) -> Result<Option<String>> {
     let stem = Path::new(example).file_stem().context("an example without a name")?;
     let namespace = format!("live-{}", stem.display());
     let objects = manifest::render(&testbed.tools, Release::NAME, &namespace, &["-f", example])?;
     testbed.create_namespace_for(&objects, &namespace)?;
     apply(testbed.client(), &objects)?;
-    // Once the controllers have written a status, the Pods, ReplicaSets and PVCs exist.
+    // Wait until the workload controllers have written a status, because the Pods, ReplicaSets and PVCs then exist.
     revisions(testbed.client(), &objects)?;
     let live = testbed.scratch.path(&format!("{namespace}.yaml"));
     std::fs::write(&live, read_back(testbed, &namespace, &objects)?)?;
@@ -44,7 +44,7 @@ fn read_back(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<Ve
     let mut kinds: BTreeSet<&str> = others.iter().filter_map(|object| object["kind"].as_str()).collect();
     kinds.extend(["Pod", "ReplicaSet", "PersistentVolumeClaim"]);
     let mut text = get(&[&Vec::from_iter(kinds).join(",")])?;
-    // PersistentVolumes have no namespace: a list would include those of other examples.
+    // Get PersistentVolumes by name. They are cluster-scoped, so a list would include the volumes of other examples.
     let names: Vec<&str> = volumes.iter().filter_map(|volume| volume["metadata"]["name"].as_str()).collect();
     if !names.is_empty() {
         text.extend(b"---\n");
