@@ -31,7 +31,7 @@ pub const PREREQUISITES: &[Prerequisite] = &[
     Prerequisite::Namespaces,
 ];
 
-/// The prerequisites of scenarios on real nodes.
+/// The prerequisites of the scenarios that run Pods on a real kubelet and containerd.
 pub const REAL_NODE_PREREQUISITES: &[Prerequisite] = &[
     Prerequisite::RustToolchain,
     Prerequisite::CCompiler,
@@ -75,7 +75,7 @@ pub fn fetch() -> Result<()> {
     rocketmq::SERVERS.iter().try_for_each(|version| rocketmq::driver(version).map(drop))
 }
 
-/// Builds the runner and the tools that `args` needs. The returned command does not have the arguments yet.
+/// Builds the e2e runner and the tools that `args` needs. Returns the runner's command, without `args` applied.
 fn prepare(args: &[String]) -> Result<Command> {
     prerequisites::require(PREREQUISITES)?;
     let program = build_runner()?;

@@ -35,7 +35,7 @@ const CLASSES: [Class; 10] = [
     },
 ];
 
-/// Keys that default to an IP address or the host name. Both probe environments agree on these, but machines do not.
+/// Keys that default to an IP address or the host name. They vary by machine, but not between two dumps on one machine.
 const ADDRESSES: [&str; 5] = ["brokerIP1", "brokerIP2", "brokerName", "localServeAddr", "proxyName"];
 
 /// Type and default of a key in one version.
@@ -73,7 +73,7 @@ pub fn add(version: &str) -> Result<()> {
     Ok(())
 }
 
-/// Returns the keys of every class. Releases that `is_read` excludes, and unpublished artifacts, keep their old data.
+/// Returns the keys of every class. Data files supply those of unpublished artifacts and releases that `is_read` skips.
 fn tables(releases: &[Release], is_read: impl Fn(&Release) -> bool) -> Result<BTreeMap<&'static str, KeyTable>> {
     let mut tables: BTreeMap<&str, KeyTable> = CLASSES.iter().map(|class| (class.name, KeyTable::new())).collect();
     for (number, release) in releases.iter().enumerate().filter(|(_, release)| is_read(release)) {
@@ -113,7 +113,7 @@ fn emit(releases: &[Release], tables: &BTreeMap<&str, KeyTable>, mode: Tables) -
     Ok(())
 }
 
-/// Dumps a release's keys in two different environments. A default that differs between them is marked `computed`.
+/// Dumps a release's keys with two JVM and environment settings. A default that differs is marked `computed`.
 fn dump(release: &Release) -> Result<Vec<(&'static str, String, KeyDefinition)>> {
     let first = dump_in(release, "first", &["-XX:ActiveProcessorCount=1", "-Xmx128m"])?;
     let second = dump_in(release, "second", &["-XX:ActiveProcessorCount=64", "-Xmx256m"])?;

@@ -1,7 +1,7 @@
 //! The Wasmtime configuration that compilation and execution share.
 //!
-//! Only xtask includes the compiler. It must agree with the launcher on every setting that affects machine code, and
-//! Wasmtime checks this when it loads the file.
+//! Only xtask includes Wasmtime's compiler. The compiler and the launcher must agree on every setting that affects
+//! machine code, and Wasmtime checks this when it loads `rmq.cwasm`.
 
 use wasmtime::Config;
 

@@ -75,7 +75,7 @@ fn display_name(arg: &OsStr) -> String {
     stem.strip_prefix("kubectl-").map_or_else(|| stem.to_owned(), |plugin| format!("kubectl {plugin}"))
 }
 
-/// Returns the path of `rmq.cwasm`. Symlinks are resolved, because installers such as krew link to the launcher.
+/// Returns the path of `rmq.cwasm` next to the launcher. Resolves symlinks, because krew runs the launcher through one.
 fn artifact_path() -> Result<PathBuf, LaunchError> {
     let program = std::env::current_exe().and_then(std::fs::canonicalize);
     let program = program.map_err(|error| LaunchError::new(format!("cannot tell where this program lies: {error}")))?;

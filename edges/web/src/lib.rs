@@ -3,7 +3,8 @@
 //! Each export accepts a JSON request and returns a JSON response. The request mirrors the CLI arguments, and the
 //! response has the same output, findings and exit code as the CLI. Offsets are UTF-16 code units, as in JavaScript.
 //!
-//! The module is built twice: with all calls, and without the `later` feature. The web UI loads the smaller one first.
+//! The module is built twice: with all calls, and with only the startup calls (without the `later` feature). The web UI
+//! loads the smaller module first.
 //!
 //! An export throws only for a malformed request, which is a bug in the caller. Invalid user input produces findings.
 
@@ -14,7 +15,7 @@ mod utf16;
 
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
-/// Declares exports. Each one calls the handler in the module of the same name.
+/// Declares functions exported to JavaScript. Each one calls `handle` in the `calls` submodule of the same name.
 macro_rules! exports {
     ($group:ident, $on_error:ident: $($(#[$doc:meta])* $name:ident as $js:ident;)+) => {$(
         $(#[$doc])*

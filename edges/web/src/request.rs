@@ -19,17 +19,17 @@ pub(crate) struct File {
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub(crate) struct Cluster {
-    /// The files of `-f`.
+    /// The values files, as for `-f`.
     values: Vec<File>,
-    /// `--set`.
+    /// The arguments of `--set`.
     set: Vec<String>,
-    /// `--set-string`.
+    /// The arguments of `--set-string`.
     set_string: Vec<String>,
-    /// `--set-json`.
+    /// The arguments of `--set-json`.
     set_json: Vec<String>,
-    /// NAME.
+    /// The release name.
     name: Option<String>,
-    /// `--namespace`.
+    /// The namespace of the release, as for `--namespace`.
     namespace: Option<String>,
 }
 

@@ -16,7 +16,7 @@ struct Response<'a, T> {
     #[serde(flatten)]
     value: Option<T>,
     diagnostics: Vec<Finding<'a>>,
-    /// 0 or 2.
+    /// The CLI's exit code: 0 on success, or 2 on an error.
     exit_code: u8,
 }
 
@@ -44,7 +44,7 @@ pub(crate) struct Range {
 pub(crate) enum OnError {
     /// The result is dropped, as in the CLI.
     Drop,
-    /// The result is kept, because it describes the findings.
+    /// The result is kept despite errors, because it summarises the findings, as the result of `lint` does.
     #[cfg(feature = "later")]
     Keep,
 }

@@ -33,7 +33,7 @@ impl<'a> Utf16Index<'a> {
         Range { from: self.utf16_offset(bytes.start), to: self.utf16_offset(bytes.end) }
     }
 
-    /// Converts a byte offset. It is clamped to the end of the text, and rounded down to a character boundary.
+    /// Converts a byte offset to UTF-16. It is clamped to the end of the text, and rounded down to a character start.
     pub(crate) fn utf16_offset(&self, byte: usize) -> usize {
         let next = self.checkpoints.partition_point(|(checkpoint, _)| *checkpoint <= byte);
         let (start, unit) =
@@ -44,7 +44,7 @@ impl<'a> Utf16Index<'a> {
     }
 }
 
-/// Converts a UTF-16 offset. It is clamped to the end of the text, and rounded down to a character boundary.
+/// Converts a UTF-16 offset to bytes. It is clamped to the end of the text, and rounded down to a character boundary.
 #[cfg(any(feature = "later", test))]
 pub(crate) fn byte_offset(text: &str, unit: usize) -> usize {
     let mut units = 0;

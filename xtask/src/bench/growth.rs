@@ -1,4 +1,4 @@
-//! `lint`, `import` and `plan` take linear time and memory, also on inputs that repeat one thing many times.
+//! Checks that `lint`, `import` and `plan` take linear time and memory, even on highly repetitive inputs.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -15,7 +15,7 @@ const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 /// Writes an input of the given size under the given name, and returns the arguments that read it.
 type Input = fn(&str, usize) -> Result<Vec<PathBuf>>;
 
-/// The name of a row, the larger of its two sizes, the arguments before the input, and the input.
+/// The benchmark cases: a label, the larger input size, the `rmq` arguments, and the function that writes the input.
 const CASES: [(&str, usize, &[&str], Input); 8] = [
     ("lint, 20,000 ACL accounts", 20_000, &["lint"], accounts),
     ("lint, 2,000 equal directories", 2000, &["lint"], |name, count| Ok(vec![directories(name, count)?])),
@@ -84,7 +84,7 @@ fn topics(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     Ok(vec![write_input(name, &format!("{{\"topicConfigTable\":{{{}}}}}", topics.join(",\n")))?])
 }
 
-/// ConfigMaps with two findings each, of which a comment suppresses one.
+/// Writes ConfigMaps with two lint findings each. An `rmq:ignore` comment suppresses one of the two.
 fn findings(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     write(name, count, |index| {
         format!(
@@ -95,7 +95,7 @@ fn findings(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     })
 }
 
-/// A cluster among many unrelated Deployments, as both sides of a plan.
+/// Writes a cluster among many unrelated Deployments. Returns the path twice, as the old and new input of `rmq plan`.
 fn applications(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     let paths = write(name, count, |index| {
         let (head, labels) = (if index == 0 { CLUSTER } else { "" }, format!("{{app: app{index}}}"));

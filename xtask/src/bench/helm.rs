@@ -28,7 +28,7 @@ pub fn template(helm: &Path, extra: usize) -> Command {
     command
 }
 
-/// Returns the `extra` that makes the chart render `objects` objects, or 0 if it already renders more.
+/// Returns how many extra objects the benchmark chart needs to render `objects` in total, or 0 if it has enough.
 pub fn extra_for(helm: &Path, objects: usize) -> Result<usize> {
     let fixed = count_objects(&process::output(&mut template(helm, 0))?);
     Ok(objects.saturating_sub(fixed))

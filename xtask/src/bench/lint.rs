@@ -13,7 +13,7 @@ use super::millis;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode, KUBECONFORM};
 
-/// The input repeats this cluster, each time in a different namespace.
+/// The manifests of one cluster. The benchmark input repeats them, each time in a different namespace.
 const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 const CLUSTERS: usize = 2000;
 const SPAWNS: usize = 5;

@@ -11,9 +11,9 @@ use nix::unistd::getuid;
 
 /// A program to be measured.
 pub struct Subject {
-    /// Its name in the table.
+    /// The program's label in the results table.
     pub name: String,
-    /// How many objects it prints.
+    /// How many Kubernetes objects the program prints or processes.
     pub objects: usize,
     /// Creates the command to run.
     pub call: Box<dyn Fn() -> Command>,

@@ -133,7 +133,7 @@ fn render(rmq: &Path) -> Command {
 /// Prints each ratio with its budget, and returns whether all budgets are met.
 fn budgets(samples: &[Samples]) -> bool {
     let medians: Vec<f64> = samples.iter().map(|samples| millis(samples.median())).collect();
-    // The baseline is the dynamically linked empty process. A static one, like `rmq`, costs a quarter of that.
+    // The baseline is the dynamically linked empty process. Linked statically like `rmq`, it uses a quarter of the CPU.
     let [empty, _, _, rmq, launcher, helm_3, helm_4] = medians[..] else { return false };
     let rows = [
         ("rmq / empty process", rmq / empty, "at most", MAX_RATIO_TO_EMPTY, rmq / empty <= MAX_RATIO_TO_EMPTY),

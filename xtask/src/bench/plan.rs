@@ -11,7 +11,7 @@ use super::scale::{MAX_GROWTH, SPAWNS, print_row, stored_brokers, write_input};
 use crate::process;
 use crate::support::build::{self, Profile};
 
-/// The size of each of the two larger files, in bytes. The smaller ones are a quarter of that.
+/// The size in bytes of the old and the new file in the large run. The small run uses a quarter of this size.
 const SIZE: usize = 10 << 20;
 
 /// The maximum peak memory per byte of input.
@@ -60,14 +60,14 @@ pub fn print() -> Result<bool> {
     Ok(is_met)
 }
 
-/// Dense flow-style manifests, in which every broker gets a new image.
+/// Returns old and new third-party manifests in dense flow style. Every broker's image differs between the two.
 #[expect(clippy::unnecessary_wraps, reason = "the signature of a case")]
 fn third_party(_: &Path, brokers: usize) -> Result<[String; 2]> {
     let new = stored_brokers(brokers);
     Ok([new.replace(":4.9.7", ":4.9.6"), new])
 }
 
-/// The manifests of `rmq`, in which a config key of every broker changes.
+/// Renders old and new manifests with `rmq`. One config key of every broker differs between the two.
 fn rendered(rmq: &Path, groups: usize) -> Result<[String; 2]> {
     let render = |hours: u32| -> Result<String> {
         let values = format!("broker.groups={groups},broker.config.fileReservedTime={hours}");

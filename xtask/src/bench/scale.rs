@@ -97,7 +97,7 @@ fn one_group(count: usize) -> String {
     grouped(count, |index| (0, index))
 }
 
-/// `member` maps a broker's index to its group and `brokerId`.
+/// Returns manifests for `count` brokers. `member` maps a broker's index to its group and `brokerId`.
 fn grouped(count: usize, member: fn(usize) -> (usize, usize)) -> String {
     let mut out = String::new();
     for index in 0..count {

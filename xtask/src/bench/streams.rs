@@ -145,7 +145,7 @@ fn push_mixed(out: &mut String, index: usize) {
     if index.is_multiple_of(WORKLOAD_INTERVAL) { push_workload(out, index) } else { push_config_map(out, index) }
 }
 
-/// Appends a CRD with text from real charts that a quick search for RocketMQ can mistake for a match.
+/// Appends a CRD with text from real charts that the post-renderer's fast text search could mistake for RocketMQ.
 fn push_crd(out: &mut String, index: usize) {
     let _ = write!(
         out,

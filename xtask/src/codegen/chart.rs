@@ -47,7 +47,7 @@ pub fn generate(root: &Path) -> Result<GeneratedFiles> {
     Ok(files.into_iter().map(|(name, text)| (format!("{CHART}/{name}"), text)).collect())
 }
 
-/// Returns the starter file with everything after `version` commented out, because any key in it would count as set.
+/// Returns the `rmq init` values with everything after `version` commented out: any key here would count as user-set.
 fn values_file() -> String {
     let starter = values::starter(&Starter {
         language: Language::English,

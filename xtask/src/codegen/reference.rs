@@ -52,7 +52,7 @@ const INTRO_ZH: &str = "\
 /// Sections that several components have. They are documented once, and each component lists only its defaults.
 const SHARED: [&str; 3] = ["jvm", "resources", "probes"];
 
-/// Collects the paths of the sections that have the common fields.
+/// Collects the paths of the values sections that include the fields common to all components.
 fn common_sections(fields: Fields, path: &str, paths: &mut Vec<String>) {
     for field in fields.iter().filter(|slice| !is_common(slice)).copied().flatten() {
         let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };

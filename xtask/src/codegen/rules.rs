@@ -80,7 +80,7 @@ pub fn docs_directory(language: Language) -> &'static str {
     language.pick("docs/rules", "docs/zh/rules")
 }
 
-/// The sources of the page of a rule that has a model check.
+/// The source files of the documentation page of a rule that checks the cluster model, not only manifests.
 struct RuleDocs {
     code: Code,
     doc: String,

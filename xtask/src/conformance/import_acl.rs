@@ -1,7 +1,7 @@
 //! Compares the permissions before and after `rmq import`, with the ACL checks in RocketMQ's published jars.
 //!
-//! The old checks read `plain_acl.yml`. The new ones read the files that the init container of a rendered broker writes.
-//! The new cluster must allow no additional request, and the same requests for each account that no warning names.
+//! ACL 1.0 reads `plain_acl.yml`. ACL 2.0 reads the files that the init container of a rendered broker writes.
+//! The imported cluster must allow no additional request. An account may lose requests only if a warning names it.
 //! The exceptions are in [`GAPS`].
 
 use std::collections::BTreeSet;
@@ -17,16 +17,16 @@ use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::rocketmq::{self, Release};
 
-/// 4.9.7 has the untyped YAML loader and restricts administrators. 5.2.0 does neither.
+/// The ACL 1.0 versions to test. 4.9.7 has the untyped YAML loader and restricts administrators; 5.2.0 does neither.
 const OLD: [&str; 2] = ["4.9.7", "5.2.0"];
 const NEW: [&str; 2] = ["5.3.3", "5.5.0"];
 const BROKER: &str = "rocketmq-broker-0";
 
-/// The last topic and the last group are missing from the metadata.
+/// The topics to request. The topic and the consumer group named `later` are left out of the imported metadata.
 const TOPICS: [&str; 4] = ["orders", "audit", "%DLQ%billing", "later"];
 const GROUPS: [&str; 3] = ["billing", "readers", "later"];
 
-/// What ACL 1.0 denies and ACL 2.0 allows, whatever the rules say. docs/accounts.md lists these.
+/// Requests that ACL 1.0 denies and ACL 2.0 allows, regardless of the ACL rules. docs/accounts.md lists them.
 const GAPS: [&str; 3] = [
     "known-gaps pw-known-gaps update-broker config",
     "known-gaps pw-known-gaps update-group readers",
@@ -81,7 +81,7 @@ pub fn run() -> Result<()> {
     Ok(())
 }
 
-/// Returns the special cases, followed by every combination of a default permission, a named rule and `admin`.
+/// Returns a `plain_acl.yml`: hand-written accounts, then one per combination of default permission, rule and `admin`.
 fn accounts() -> Result<String> {
     let mut text = fs::read_to_string(process::project_root().join("tests/tools/acl/plain_acl.yml"))?;
     let kinds = [
@@ -117,7 +117,7 @@ fn requests(accounts: &str) -> String {
     lines.into_iter().collect()
 }
 
-/// Writes values.yaml and secrets.yaml into `home`, and returns all text that reports on accounts.
+/// Runs `rmq import`, writing values.yaml and secrets.yaml to `home`. Returns its warnings and the values' comments.
 fn import(rmq: &Path, root: &Path, home: &Path, files: &[&str]) -> Result<String> {
     fs::create_dir_all(home)?;
     let mut import = Command::new(rmq);
@@ -193,7 +193,7 @@ fn allowed(version: &str, root: &Path, home: &Path) -> Result<Requests> {
 /// Fails for a gained permission and for a silently lost one. Returns the number of reported losses.
 fn compare(old: &Requests, new: &Requests, warnings: &str) -> Result<usize> {
     let account = |request: &str| request.split(' ').next().unwrap_or_default().to_owned();
-    // An old broker that converts a password rejects its written form. That changes the password, not a permission.
+    // An ACL 1.0 broker that converts a password rejects the password as written, so accepting it gains no permission.
     let is_other_password = |request: &str| warnings.contains(&format!("`{}` (secretKey)", account(request)));
     let gained: Vec<&String> = new.difference(old).filter(|request| !is_other_password(request)).collect();
     ensure!(gained.is_empty(), "{} permissions are gained: {gained:#?}", gained.len());

@@ -57,7 +57,7 @@ fn check_archive(fixture: &Fixture, package: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Rendering must fail without the module. Otherwise the earlier checks did not run the launcher.
+/// Checks that rendering fails without `rmq.cwasm`, which proves that the earlier checks ran the launcher.
 fn check_missing_module(native: &Path, package: &Path) -> Result<()> {
     let fixture = Fixture::new(native, &package.join("kubectl-rmq"))?;
     std::fs::remove_file(package.join(launcher::MODULE))?;

@@ -152,7 +152,7 @@ fn check_transformer(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
-/// The generator must yield the same objects, and the documented problem with `namePrefix` must still exist.
+/// The generator must match `rmq render`. `namePrefix` must still miss names inside configs, as the docs warn.
 fn check_generator(fixture: &Fixture) -> Result<()> {
     fixture.write_files("plain-values", &[("values.yaml", "broker: {groups: 2}\n")])?;
     let rendered = fixture.rmq(&["render", "rocketmq", "-n", "mq", "-f", "plain-values/values.yaml"])?;
@@ -205,7 +205,7 @@ fn with_stale_replicas(files: &BTreeMap<PathBuf, String>) -> Result<String> {
     Ok(text)
 }
 
-/// With `harden: true`, the function must change a third-party chart exactly as `--harden` does.
+/// With `harden: true`, the KRM function must change a third-party chart exactly as `--harden` does.
 fn check_harden(fixture: &Fixture) -> Result<()> {
     let chart = std::fs::read_to_string(process::project_root().join("tests/data/streams/raft-chart.yaml"))?;
     let config = fixture.read("transformer/post-render.yaml")?;

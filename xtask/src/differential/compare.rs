@@ -36,7 +36,7 @@ pub(super) enum Verdict {
     Wrong(&'static str),
 }
 
-/// Post-renders an input with both the fast path and full parsing.
+/// Post-renders an input twice, with the fast path that skips unrelated documents and with full parsing.
 pub(super) fn attempt(config: &Config, stream: &str) -> Attempt {
     let mut sources = Sources::new();
     let source = sources.add("mutant.yaml", stream);
@@ -44,7 +44,7 @@ pub(super) fn attempt(config: &Config, stream: &str) -> Attempt {
     let full = pipeline::post_render_in_full(&sources, source, config, &RequestedRelease::default());
     let (after, full_after) = (text(stream, &result), text(stream, &full));
     let edited = result.value.as_ref().map_or_else(|| stream.to_owned(), |result| edit::apply(stream, &result.edits));
-    // Only full parsing rejects input that cannot be split. The fast path passes it on for Kubernetes to reject.
+    // Only full parsing rejects input that cannot be split into documents. The fast path leaves that to Kubernetes.
     let inconsistency = if after != full_after {
         Some("the fast path differs from full parsing")
     } else if edited != after {
@@ -99,7 +99,7 @@ fn json(node: &Node) -> Value {
     serde_json::to_value(node).unwrap_or_default()
 }
 
-/// Compares the plan with what Kubernetes parses from the input and from the output.
+/// Compares the planned edits with the objects that Kubernetes parses from the post-renderer's input and output.
 pub(super) fn verdict(stream: &str, attempted: &Attempt, before: &ParsedYaml, after: &ParsedYaml) -> Verdict {
     if let Some(inconsistency) = attempted.inconsistency {
         return Verdict::Wrong(inconsistency);

@@ -14,7 +14,7 @@ use crate::support::platform::Platform;
 use crate::tools::go::{self, BuildMode};
 use crate::tools::scripts;
 
-/// `Namespaces` implies root, which the image test needs for `chroot`.
+/// The prerequisites of the release tests. `Namespaces` implies root, which the image test needs for `chroot`.
 pub const PREREQUISITES: &[Prerequisite] = &[
     Prerequisite::RustToolchain,
     Prerequisite::CCompiler,
@@ -84,7 +84,7 @@ fn command_for(platform: Platform, program: &Path) -> Result<Command> {
     Ok(command)
 }
 
-/// Older versions of Wine lack bcryptprimitives.dll. Windows searches the program's directory first.
+/// Builds bcryptprimitives.dll, which older Wine versions lack, next to the program, where Windows looks first.
 fn add_missing_dll(program: &Path) -> Result<()> {
     let source = process::project_root().join("tests/tools/wine/bcryptprimitives.c");
     let mut compiler = Command::new("x86_64-w64-mingw32-gcc");

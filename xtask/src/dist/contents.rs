@@ -38,7 +38,7 @@ pub fn package_specs(platforms: &[Platform]) -> Vec<PackageSpec> {
     package_specs
 }
 
-/// The plugin for Helm 3 and 4: the plugin files from the project root without the build hooks, and the native program.
+/// Adds the files of the plugin for Helm 3 and 4: its metadata without the build hooks, and the native program.
 fn helm_plugin(package: &mut Package, profile: Profile, platform: Platform) -> Result<()> {
     let metadata = with_version("plugin.yaml")?;
     let (metadata, _) = metadata.split_once("\nhooks:").context("plugin.yaml has no hooks")?;
@@ -104,7 +104,7 @@ fn launcher(package: &mut Package, dir: &str, name: &str, profile: Profile, plat
     package.copy(&format!("{dir}{}", launcher::MODULE), Mode::Plain, &built.join(launcher::MODULE))
 }
 
-/// Adds the native `rmq` under this name, from which it detects its caller.
+/// Adds the native `rmq` under this file name. The program detects from its name whether kubectl or Helm calls it.
 fn native(package: &mut Package, dir: &str, name: &str, profile: Profile, platform: Platform) -> Result<()> {
     let program = build::program("rmq", "rmq", profile, platform)?;
     package.copy(&format!("{dir}{name}{}", platform.suffix()), Mode::Executable, &program)

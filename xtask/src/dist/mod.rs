@@ -25,7 +25,7 @@ use package::{Mode, Package, Root, write_tar};
 /// The version of all release artifacts.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// The name of the file with the checksums of all archives.
+/// The name of the file with the SHA-256 checksums of all archives.
 pub const CHECKSUMS: &str = "SHA256SUMS";
 
 /// The built release artifacts.

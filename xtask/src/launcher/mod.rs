@@ -14,7 +14,7 @@ use crate::{cache, process};
 
 /// The file names under which kubectl and Helm find the launcher.
 ///
-/// The second is a copy, because Helm 4 rejects a plugin directory that contains a symbolic link.
+/// The second file is a copy of the first, because Helm 4 rejects a plugin directory that contains a symbolic link.
 pub const NAMES: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
 
 /// The precompiled module, which the launcher loads from its own directory.

@@ -11,9 +11,9 @@ use crate::process;
 
 /// The environment variable that overrides the browser's path.
 const VARIABLE: &str = "RMQ_CHROMIUM";
-/// In order of preference. Ubuntu's `chromium-browser` may be a stub that only asks for a snap.
+/// The browser's executable names, best first. Ubuntu's `chromium-browser` may be a stub that only asks for a snap.
 const PROGRAMS: [&str; 4] = ["chromium", "google-chrome", "google-chrome-stable", "chromium-browser"];
-/// Screenshots of the Chinese web UI need a CJK font.
+/// The Debian packages to install. Screenshots of the Chinese web UI need a CJK font.
 const PACKAGES: [&str; 2] = ["chromium", "fonts-noto-cjk"];
 
 /// Returns the path of the browser.

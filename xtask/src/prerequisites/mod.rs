@@ -135,7 +135,7 @@ enum Decision {
     Unavailable,
 }
 
-/// Calls `offered`, which queries the package manager, only if the installed version is missing or too old.
+/// Decides whether to install a program. Queries the package manager (`offered`) only if it is missing or too old.
 fn decide(detected: Option<Version>, min_version: Version, offered: impl FnOnce() -> Option<Version>) -> Decision {
     if detected.is_some_and(|version| version >= min_version) {
         return Decision::Use;
@@ -161,7 +161,7 @@ impl Requirement {
         if met { Ok(()) } else { Err(self.unmet(detected, packages)) }
     }
 
-    /// Returns the oldest version that the probes print, or `None` if one of them fails.
+    /// Returns the oldest version that the version commands print, or `None` if one of them fails.
     fn find(&self) -> Option<Version> {
         let mut oldest = None;
         for probe in self.probes {

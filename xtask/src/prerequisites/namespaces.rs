@@ -1,4 +1,4 @@
-//! Linux namespaces for the e2e tests. They are probed, because many machines support them but forbid creating them.
+//! Checks that the e2e tests can create Linux namespaces by trying it: many machines support them but forbid it.
 
 use std::process::{Command, Stdio};
 

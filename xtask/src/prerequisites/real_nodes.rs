@@ -1,4 +1,4 @@
-//! What real nodes need besides namespaces: package managers for their programs, and cgroups that can be created.
+//! Checks what running a real kubelet and containerd needs besides namespaces: package managers and writable cgroups.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -7,7 +7,7 @@ use super::UnmetPrerequisite;
 use super::apt::Packages;
 use crate::process;
 
-/// What containerd does first: it mounts an overlay on a tmpfs, here also in a new cgroup namespace.
+/// Mounts an overlay on a tmpfs, as containerd does at startup. The probe runs in a new cgroup namespace.
 const PROBE: &str = "mount -t tmpfs tmpfs /run && cd /run && mkdir l u w m && \
                      mount -t overlay -o lowerdir=l,upperdir=u,workdir=w overlay m";
 

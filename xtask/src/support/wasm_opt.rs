@@ -27,8 +27,9 @@ pub enum Goal {
 }
 
 impl Goal {
-    /// Chosen by measuring both modules. Hoisting constants shrinks the file, but enlarges it after gzip. Sorting
-    /// functions by name puts similar code together, which helps only gzip, as does rebuilding the control flow.
+    /// Returns the wasm-opt flags, chosen by measuring the Helm and web modules. Hoisting constants shrinks the file,
+    /// but enlarges it after gzip. Sorting functions by name puts similar code together, which helps only gzip, as does
+    /// rebuilding the control flow.
     ///
     /// `--low-memory-unused` is safe: the first kilobyte is the far end of the stack, which only an overflow reaches.
     fn passes(self) -> &'static [&'static str] {

@@ -18,9 +18,9 @@ use crate::{codegen, differential, dist, e2e, launcher, process, tools, web};
 
 /// One named check.
 pub struct Step {
-    /// The name that selects it on the command line.
+    /// The name that selects the step on the command line.
     pub name: &'static str,
-    /// The suite that runs it by default.
+    /// The suite that runs the step by default.
     pub suite: Suite,
     /// What a successful run shows. Printed in progress output and by `--list`.
     pub description: &'static str,
@@ -103,7 +103,7 @@ pub const STEPS: &[Step] = &[
     step("e2e-all", ProveAll, "all e2e scenarios", e2e::PREREQUISITES, || e2e::prove(&["--all"])),
 ];
 
-/// The agent's tasks are a separate program, which builds without `rmq`.
+/// Runs the Java agent's checks through `cargo xtask agent`, a separate program that builds without `rmq`.
 fn agent() -> Result<()> {
     process::run(process::cargo().args(["xtask", "agent", "check"]))
 }

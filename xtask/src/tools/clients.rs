@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::{go, maven, scripts};
 use crate::{cache, process};
 
-/// The languages that work through a proxy. [`REMOTING`] lists those that work without one.
+/// The client languages that work through a RocketMQ proxy.
 pub const VIA_PROXY: &[&str] = &["java", "spring", "java-grpc", "go-grpc", "python", "node"];
 pub const REMOTING: &[&str] = &["java", "spring", "go"];
 /// The client locations that `rmq client --from` accepts.

@@ -15,11 +15,11 @@ use crate::process;
 use crate::support::build;
 
 const MODULE: &str = "github.com/coredns/coredns";
-/// Maps each Corefile to the line that CoreDNS rejects, or to null.
+/// The JSON file that maps each test Corefile to the line that CoreDNS rejects, or to null.
 const CASES: &str = "tests/corefile/words.json";
 /// Strings in the `case` labels of a plugin's setup.go that are arguments of an option, not options.
 const ARGUMENTS: [&str; 7] = ["no_rec", "domain", "random", "round_robin", "sequential", "until-ready", "continuously"];
-/// A deliberate error in `whoami`, the last plugin that CoreDNS sets up. Failing there means all others were accepted.
+/// A deliberate error in `whoami`, the plugin that CoreDNS sets up last. Reaching it means all other plugins are valid.
 const SENTINEL: &str = "sentinel.test {\n    whoami stop\n}\n";
 
 /// Compares the plugin and option names, then starts CoreDNS with each Corefile.
@@ -102,7 +102,7 @@ fn corefiles() -> Result<()> {
     Ok(())
 }
 
-/// Returns the line that CoreDNS rejected, or `None` if it failed only on the sentinel or the missing API server.
+/// Returns the line that CoreDNS rejected, or `None` if it failed only on the `whoami` error or the missing API server.
 fn rejected_line(output_text: &str) -> Result<Option<usize>> {
     if output_text.contains("plugin/whoami") || output_text.contains("in-cluster") {
         return Ok(None);

@@ -16,7 +16,7 @@ use crate::{cache, process};
 pub enum Goldens {
     /// Report an error.
     Check,
-    /// Rewrite them.
+    /// Rewrite the golden files with the oracle's output.
     Bless,
 }
 
@@ -58,7 +58,7 @@ pub fn check(goldens: Goldens) -> Result<()> {
     Ok(())
 }
 
-/// Checks or updates the expected results in a casebook file. Returns the names of the cases that are stale.
+/// Checks or updates the expected results in a file of test cases. Returns the names of the cases that are stale.
 fn check_cases(
     path: &Path,
     answers: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>,

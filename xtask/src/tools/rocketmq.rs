@@ -10,7 +10,7 @@ use anyhow::{Context, Result, bail, ensure};
 use super::maven;
 use crate::{cache, process};
 
-/// The list of the releases; the library reads it too.
+/// The file that lists the RocketMQ releases with a key table. The `rmq` library reads it too.
 const RELEASES: &str = "src/rocketmq/keys/data/releases.txt";
 
 /// The artifacts that contain config classes. Some releases lack some of them on Maven Central.
@@ -212,7 +212,7 @@ fn parse_finding(line: &str) -> Result<Finding> {
     Ok(Finding { file: file.into(), verdict, key: owned(key), written: owned(written), read: owned(read) })
 }
 
-/// Keys that every role has: a valid one, an unknown one, a number with a trailing space, and a misspelt boolean.
+/// Config lines that test the reader: a valid key, an unknown key, a number with a trailing space, a misspelt boolean.
 const INJECTED_FAULTS: &str =
     "listenPort=12345\nlistenPorts=12345\nserverWorkerThreads=16 \nuseEpollNativeSelector=flase\n";
 

@@ -51,7 +51,7 @@ pub fn home(interpreter: &Path) -> Result<PathBuf> {
     Ok(home.with_context(|| format!("{} has no installation prefix", program.display()))?.to_owned())
 }
 
-/// Runs a client with an invalid `RMQ_COUNT`. It rejects that only after it has loaded all its libraries.
+/// Checks that a client loads its libraries: it rejects an invalid `RMQ_COUNT` only after it has loaded them all.
 pub fn check_starts(interpreter: &Path, program: &Path) -> Result<()> {
     let mut command = Command::new(interpreter);
     // Some libraries write a log file in the home directory as soon as they are loaded.

@@ -48,7 +48,7 @@ const TOUR: [&str; 2] = ["tour: preset", "tour: the same from one file"];
 /// The tests that Playwright can run in a stock Firefox. The others need printing, axe-core, or focus outside the page.
 const FIREFOX_TESTS: [&str; 6] = ["commands:", "errors:", "form:", "map:", "policy:", "tour:"];
 
-/// Runs the [`TOUR`] tests with the development build of the web module, which the parity tests also use.
+/// Runs the browser tests of a typical user's path, with the development build that the parity tests also use.
 pub fn run_tour() -> Result<()> {
     run_tests(Profile::Dev, &build::target().join("page/tour"), &TOUR)
 }

@@ -1,6 +1,6 @@
 //! Finds the file arguments on a command line, and the permissions that each one needs.
 //!
-//! A test in `rmq` generates the argument table from the CLI grammar, so the two stay in sync.
+//! A test in `rmq` generates the argument table (list.txt) from the CLI grammar, so the table cannot drift from it.
 
 use std::ffi::{OsStr, OsString};
 
@@ -108,7 +108,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    /// Returns true if the command so far has subcommands.
+    /// Returns true if the command scanned so far has subcommands.
     fn is_group(&self) -> bool {
         let is_subcommand =
             |command: &str| command.strip_prefix(&self.command).is_some_and(|rest| rest.starts_with('/'));
@@ -144,7 +144,7 @@ impl<'a> Scanner<'a> {
         self.paths.extend(kind.into_iter().flat_map(|kind| paths(kind, arg)));
     }
 
-    /// Applies the table's `last` row to the final positional argument.
+    /// Records the final positional argument as a path, if the argument table has a `last` row for this command.
     fn finish(&mut self) {
         if let Some((kind, last)) = self.kind("last").zip(self.last) {
             self.paths.extend(paths(kind, last));
@@ -157,7 +157,7 @@ impl<'a> Scanner<'a> {
     }
 }
 
-/// Returns the paths in a value.
+/// Returns the file paths in the value of an argument of this kind.
 fn paths(kind: ArgKind, value: &OsStr) -> Vec<PathArg> {
     match kind {
         ArgKind::Value => Vec::new(),

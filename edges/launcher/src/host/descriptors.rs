@@ -9,9 +9,9 @@ use wasi::{Errno, Filetype};
 use super::errno;
 use rmq::sys::closed::{Stream, is_closed};
 
-/// Lower descriptors are the standard streams.
+/// The descriptor of the first preopened path. Descriptors 0 to 2 are the standard streams.
 const FIRST_PREOPEN: usize = 3;
-/// No command opens this many files at once.
+/// The limit on open files and directories. No `rmq` command needs this many at once.
 const MAX_OPEN_FILES: usize = 64;
 
 /// The resource that a file descriptor refers to.
@@ -36,7 +36,7 @@ impl Descriptors {
         Self { preopen_count, files: Vec::new() }
     }
 
-    /// Returns the index in the view of a preopen's descriptor.
+    /// Converts the file descriptor of a preopened path to its index in the list of preopens.
     pub(super) fn preopen_index(&self, fd: u32) -> Result<usize, Errno> {
         let index = (fd as usize).checked_sub(FIRST_PREOPEN).filter(|index| *index < self.preopen_count);
         index.ok_or(wasi::ERRNO_BADF)

@@ -4,10 +4,10 @@ use std::io::{Error, ErrorKind};
 
 use wasi::Errno;
 
-/// A symlink loop, which has no stable `ErrorKind`. The values are for Linux and macOS; Windows has no equivalent.
+/// The errno of a symlink loop on Linux or macOS, which has no stable `ErrorKind`. Windows has no equivalent.
 const ELOOP: i32 = if cfg!(target_os = "linux") { 40 } else { 62 };
 
-/// Returns the WASI error number. The guest formats the message.
+/// Maps a host I/O error to a WASI error number. The guest formats the error message itself.
 pub(crate) fn from_io_error(error: &Error) -> Errno {
     match error.kind() {
         ErrorKind::NotFound => wasi::ERRNO_NOENT,

@@ -213,7 +213,7 @@ fn write_strings(memory: &mut Memory, strings: &[Vec<u8>], mut list: u32, mut of
     Ok(())
 }
 
-/// Writes an `fdstat`. All but terminals report every right, because each operation checks its own permission.
+/// Writes a WASI `fdstat`. Every descriptor except a terminal reports all rights: each operation checks permissions.
 fn write_fdstat(memory: &mut Memory, offset: u32, kind: Filetype) -> Result<(), Errno> {
     let is_terminal = kind == wasi::FILETYPE_CHARACTER_DEVICE;
     let rights = if is_terminal { wasi::RIGHTS_FD_READ | wasi::RIGHTS_FD_WRITE } else { Rights::MAX };

@@ -1,4 +1,4 @@
-//! Compiles for Java 8, with warnings as errors.
+//! Compiles the Java agent for Java 8, with warnings as errors.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -24,11 +24,11 @@ pub fn tests(files: &[PathBuf], output: &Path) -> Result<()> {
     process::run(ecj.args(files))
 }
 
-/// Compiles everything with the JDK's compiler, whose warnings differ from those of the pinned one.
+/// Compiles all Java files with `javac`, whose warnings differ from those of the pinned Eclipse compiler.
 pub fn lint() -> Result<()> {
     let output = Scratch::new("javac")?;
     let mut javac = Command::new("javac");
-    // With `options`, JDK 21 and later warn that Java 8 is obsolete.
+    // Disable the `options` lint, under which JDK 21 and later warn that Java 8 is obsolete.
     javac.args(JAVA_8).args(["-Xlint:all,-options", "-Werror", "-d"]).arg(output.path());
     javac.arg("-cp").arg(std::env::join_paths(tools::JUNIT.jars()?)?);
     process::run(javac.args(project::java_files()?))

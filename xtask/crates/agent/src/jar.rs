@@ -1,4 +1,4 @@
-//! `agent/rmq-agent.jar`: the same sources always give the same bytes.
+//! Builds `agent/rmq-agent.jar` reproducibly: the same sources always give the same bytes.
 
 use anyhow::{Context, Result, ensure};
 
@@ -8,7 +8,7 @@ use crate::{compile, zip};
 
 const JAR: &str = "rmq-agent.jar";
 
-/// The launcher loads all other classes from a nested jar, which is compressed as a whole.
+/// The agent's entry class. It loads all other classes from a nested jar, which is compressed as a whole.
 const LAUNCHER: &str = "dev/rmq/agent/Launcher.class";
 const NESTED: &str = "dev/rmq/agent/classes.jar";
 

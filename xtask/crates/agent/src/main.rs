@@ -1,6 +1,6 @@
 //! `cargo xtask agent`: builds, formats, lints and tests the Java program in `agent/`.
 //!
-//! This is separate from `xtask`, which depends on `rmq`, which embeds the jar.
+//! This crate is separate from `xtask`, because `xtask` depends on `rmq`, which embeds the jar that this crate builds.
 
 mod compile;
 mod format;

@@ -18,7 +18,7 @@ pub struct Tool {
 /// The Eclipse compiler. The bytes of the committed jar depend on this version, and not on the JDK that runs it.
 pub const ECJ: Tool = Tool { group: "org.eclipse.jdt", artifact: "ecj", version: "3.43.0" };
 
-/// The last release that runs on JDK 17.
+/// The Java formatter, pinned to its last release that runs on JDK 17.
 pub const FORMATTER: Tool =
     Tool { group: "com.google.googlejavaformat", artifact: "google-java-format", version: "1.28.0" };
 
@@ -43,7 +43,7 @@ impl Tool {
     /// Returns a `java` command with this tool on its class path.
     pub fn java(&self) -> Result<Command> {
         let mut java = Command::new("java");
-        // These runs are too short to benefit from the optimizing compiler.
+        // The tools exit too quickly to benefit from the JVM's optimizing JIT compiler.
         java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"]).arg(std::env::join_paths(self.jars()?)?);
         Ok(java)
     }

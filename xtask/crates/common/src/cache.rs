@@ -43,7 +43,7 @@ pub fn keyed(tool: &str, recipe: &[&str], make: impl FnOnce(&Path) -> Result<()>
     Ok(dir)
 }
 
-/// Returns the path that the directory given to `make` has after [`keyed`] has renamed it.
+/// Maps the temporary directory in which a tool is built to its final path in the cache.
 pub fn destination(partial: &Path) -> PathBuf {
     partial.with_file_name(partial.file_name().unwrap_or_default().to_string_lossy().trim_start_matches('.'))
 }

@@ -1,6 +1,6 @@
 //! Code that the tasks share: child processes, build directories, the tool cache and Maven.
 //!
-//! **Invariant:** it does not depend on `rmq`, because `cargo xtask agent` builds a file that `rmq` embeds.
+//! **Invariant:** this crate does not depend on `rmq`, because `cargo xtask agent` builds a file that `rmq` embeds.
 
 pub mod cache;
 pub mod directories;

@@ -45,7 +45,7 @@ pub fn plugins() -> Result<Plugins> {
     let (wasm, (compiler, launcher)) = (wasm?, host?);
 
     eprintln!("[2/3] Compiling the module to machine code, so that it starts quickly");
-    // The directory of `cargo xtask prove launcher`: the tests check the same file.
+    // `cargo xtask prove launcher` uses this directory too, so its tests check the module that gets installed.
     let directory = launcher.ancestors().nth(2).context("cargo reported no target directory")?.join("launcher-dev");
     std::fs::create_dir_all(&directory).with_context(|| format!("cannot create {}", directory.display()))?;
     let module = directory.join(MODULE);
@@ -97,7 +97,7 @@ impl Progress {
     }
 }
 
-/// Returns the `executable` of a message from cargo. A JSON crate would add to every user's build time.
+/// Extracts the `executable` field from a cargo JSON message by hand: a JSON crate would slow every user's build.
 fn executable(message: &str) -> Option<PathBuf> {
     let (mut chars, mut path) = (message.rsplit_once(r#""executable":""#)?.1.chars(), String::new());
     loop {

@@ -1,4 +1,4 @@
-//! Writes and removes the files of an installation. Files that it did not create are never overwritten or removed.
+//! Writes and removes the files of an installation. Files of other programs are never overwritten or removed.
 
 use std::fs;
 use std::io::{self, ErrorKind};
@@ -12,12 +12,12 @@ use crate::layout::{COMPLETION, Layout, Link, MODULE, POST_RENDERER};
 
 const HELM_PLUGIN: &str = include_str!("../../../../packaging/rmq-post-renderer.plugin.yaml");
 
-/// What is at the path of a link before the installation.
+/// What occupies the path where the installer wants to create a symbolic link.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Existing {
     /// Nothing, or the link of an earlier installation.
     Free,
-    /// A symbolic link to the native `rmq`, as earlier instructions had users create.
+    /// A symbolic link to the native `rmq`, which older installation instructions told users to create.
     LinkToNative,
     Foreign,
 }
@@ -41,7 +41,7 @@ pub fn check(layout: &Layout) -> Result<()> {
         );
     }
     for directory in [&layout.bin, &layout.data] {
-        // The nearest ancestor that exists, so that a failed build leaves no directories behind.
+        // Test write access in the nearest existing ancestor, so that a failed build leaves no directories behind.
         let probe = directory.ancestors().find(|path| path.exists()).unwrap_or(directory).join(".rmq-install");
         let written = fs::write(&probe, "").and_then(|()| fs::remove_file(&probe));
         written.with_context(|| format!("cannot write to {}; pass --prefix DIR", directory.display()))?;
@@ -49,7 +49,7 @@ pub fn check(layout: &Layout) -> Result<()> {
     Ok(())
 }
 
-/// Installs the plugins, and returns each link with what was there before.
+/// Installs the plugins. Returns each symbolic link, with what occupied its path before the installation.
 pub fn install(layout: &Layout, plugins: &Plugins) -> Result<Vec<(Link, Existing)>> {
     check(layout)?;
     for launcher in layout.launchers() {

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 
-/// The launcher finds out from its name whether kubectl or Helm calls it.
+/// The launcher's file name as a kubectl plugin. The launcher detects from its name whether kubectl or Helm calls it.
 pub const KUBECTL_PLUGIN: &str = "kubectl-rmq";
 pub const POST_RENDERER: &str = "rmq-post-renderer";
 pub const COMPLETION: &str = "kubectl_complete-rmq";
@@ -13,20 +13,20 @@ pub const MODULE: &str = "rmq.cwasm";
 
 /// The directories of an installation, as absolute paths.
 pub struct Layout {
-    /// Holds symbolic links into `data`.
+    /// The directory for commands, which are symbolic links into `data`.
     pub bin: PathBuf,
-    /// Holds the files.
+    /// The directory for the installed launchers, modules and plugin metadata.
     pub data: PathBuf,
     /// The `--prefix` that was given.
     pub prefix: Option<PathBuf>,
 }
 
-/// A command in [`Layout::bin`].
+/// A symbolic link that provides a command in [`Layout::bin`].
 pub struct Link {
     pub path: PathBuf,
     pub target: PathBuf,
     pub purpose: &'static str,
-    /// False if another program of this name may stay, such as the native `rmq`.
+    /// False if the link is skipped when another program, such as the native `rmq`, already has its name.
     pub is_required: bool,
 }
 
@@ -40,7 +40,7 @@ impl Layout {
             let prefix = std::path::absolute(prefix)?;
             return Ok(Self { bin: prefix.join("bin"), data: prefix.join("share/rmq"), prefix: Some(prefix) });
         }
-        // As `cargo install` does. rustup has put this directory on the PATH.
+        // Choose the bin directory as `cargo install` does. rustup has put that directory on the PATH.
         let mut roots = ["CARGO_INSTALL_ROOT", "CARGO_HOME"].into_iter().filter_map(std::env::var_os);
         let home = std::path::absolute(home()?)?;
         let root = roots.find(|root| !root.is_empty()).map_or_else(|| home.join(".cargo"), PathBuf::from);
@@ -62,7 +62,7 @@ impl Layout {
         self.helm_4().join(POST_RENDERER)
     }
 
-    /// Returns the two launchers. Each needs [`MODULE`] beside it, and Helm 4 rejects a plugin that contains a link.
+    /// Returns the kubectl and Helm launchers. Each needs its own copy of the module: Helm 4 rejects links in a plugin.
     pub fn launchers(&self) -> [PathBuf; 2] {
         [self.kubectl().join(KUBECTL_PLUGIN), self.helm_plugin().join("bin").join(POST_RENDERER)]
     }

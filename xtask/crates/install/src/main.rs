@@ -1,9 +1,9 @@
 //! Builds the WebAssembly plugins for kubectl and Helm from this checkout, and installs or removes them.
 //!
-//! This is separate from `xtask`, which takes longer to compile than a user should wait.
+//! This crate is separate from `xtask`, which takes longer to compile than a user should wait.
 //!
-//! **Invariant:** it never writes to Helm's plugin directory. Helm 3 and Helm 4 share that directory by default, and one
-//! Helm 4 plugin in it disables all plugins of Helm 3.
+//! **Invariant:** the installer never writes to Helm's plugin directory. Helm 3 and Helm 4 share that directory by
+//! default, and one Helm 4 plugin in it disables all plugins of Helm 3.
 
 mod build;
 mod files;
@@ -49,7 +49,7 @@ fn run(args: &[OsString]) -> Result<()> {
         report::uninstalled(&layout, &files::uninstall(&layout)?);
         return Ok(());
     }
-    // Fail before the build, not after it.
+    // Check for conflicts and write access first, so that the user does not wait for a build that cannot be installed.
     files::check(&layout)?;
     let plugins = build::plugins()?;
     eprintln!("[3/3] Installing");

@@ -38,7 +38,7 @@ If you use only Helm 4, run this once and omit HELM_PLUGINS:
     Ok(())
 }
 
-/// Warns if the shell will not find the commands, or finds others first.
+/// Warns if the installed commands are not on the PATH, or if programs earlier on the PATH shadow them.
 fn warn_about_path(layout: &Layout, links: &[(Link, Existing)]) {
     let directories: Vec<PathBuf> = std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()).collect();
     let bin = layout.bin.canonicalize().ok();

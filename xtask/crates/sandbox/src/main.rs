@@ -1,6 +1,6 @@
 //! Compiles modules ahead of time for the launcher, and tests the launcher with invalid and hostile modules.
 //!
-//! This is separate from `xtask`: the compiler takes longer to build than all tasks, and only the launcher needs it.
+//! This crate is separate from `xtask`: Wasmtime's compiler is slow to build, and only the launcher tasks need it.
 
 mod compile;
 mod hostile;

@@ -1,6 +1,6 @@
 //! The entry point of `cargo xtask`: prints usage and progress at once, then compiles and executes the task's program.
 //!
-//! **Invariant:** it has no dependencies, so that it compiles within seconds on a fresh machine.
+//! **Invariant:** this crate has no dependencies, so that it compiles within seconds on a fresh machine.
 
 use std::io;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! Changes each value in turn, as listed in tests/rules/flips.txt. The chart and its test hook must follow each change.
+//! Changes each value listed in tests/rules/flips.txt in turn, and checks that the chart still matches `rmq render`.
 
 use std::path::PathBuf;
 
@@ -13,7 +13,7 @@ struct ValueChange {
     is_rejected: bool,
 }
 
-/// Checks every row with these Helm versions, in parallel. Returns the number of rows.
+/// Checks every value change with these Helm versions, in parallel. Returns the number of changes.
 pub fn run(fixture: &Fixture, helms: &[Helm]) -> Result<usize> {
     let changes = read()?;
     ensure!(changes.len() > 150, "the table has {} rows", changes.len());
@@ -43,7 +43,7 @@ fn check_with(fixture: &Fixture, helm: &Helm, change: &ValueChange) -> Result<()
     super::ensure_rendered(helm, &fixture.chart, &change.args)
 }
 
-/// Reads the table. tests/rules/flips.rs documents its format.
+/// Reads the value changes in tests/rules/flips.txt. tests/rules/flips.rs documents the format.
 fn read() -> Result<Vec<ValueChange>> {
     let root = process::project_root();
     let table = std::fs::read_to_string(root.join("tests/rules/flips.txt"))?;

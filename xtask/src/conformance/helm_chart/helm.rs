@@ -90,7 +90,7 @@ pub fn copy_dir(from: &Path, to: &Path) -> Result<()> {
 }
 
 impl Helm {
-    /// Helm 3 takes the path of the post-renderer's executable.
+    /// Sets up Helm 3, which takes the path of the post-renderer's executable.
     fn v3(dir: &Path, rmq: &Path, package: &Path) -> Result<Self> {
         let post_renderer = ["--post-renderer".to_owned(), package.join("bin").join(PLUGIN).display().to_string()];
         Ok(Self {
@@ -103,7 +103,7 @@ impl Helm {
         })
     }
 
-    /// Helm 4 needs the package installed as a plugin.
+    /// Sets up Helm 4, and installs the post-renderer package as a plugin.
     fn v4(dir: &Path, rmq: &Path, package: &Path) -> Result<Self> {
         let helm = Self {
             name: "helm-4",

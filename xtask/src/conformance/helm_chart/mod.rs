@@ -16,7 +16,7 @@ use serde_json::Value;
 use crate::process;
 use helm::{Fixture, Helm};
 
-/// The name and the namespace of every release here.
+/// The name and the namespace of the Helm release in all chart tests.
 const RELEASE: (&str, &str) = ("orders", "mq");
 
 /// Checks only Helm 4, with the examples and a few invalid values.

@@ -100,7 +100,7 @@ impl<'a> Source<'a> {
 
     fn helm_install(&self, version: Version, line: &str) -> Result<()> {
         let helm = Helm::new(version, "from-git")?;
-        // One path for both Helms, so that the second can reuse the build.
+        // Both Helm versions use the same data directory, so that the second installation reuses the cargo build.
         let data = self.scratch.join("helm");
         let run = |line: &str| {
             let mut shell = helm.run(Path::new("sh"));
@@ -113,7 +113,7 @@ impl<'a> Source<'a> {
         run("helm plugin uninstall rmq").map(drop)
     }
 
-    /// Runs a line with this user's Rust. The build is not optimised, which takes a fifth of the time.
+    /// Runs a shell command with this user's Rust toolchain. Builds are unoptimised, which takes a fifth of the time.
     fn run(&self, shell: &mut Command, line: &str, directory: &Path) -> Result<String> {
         shell.envs(rust_environment()).env("RMQ_URL", &self.url).env("RMQ_COMMIT", &self.commit);
         shell.env("CARGO_TARGET_DIR", build::target().join("from-git")).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");

@@ -1,4 +1,4 @@
-//! `cargo xtask install`, used as the README says, by a user whose Helm 3 and Helm 4 share one `HELM_DATA_HOME`.
+//! Tests `cargo xtask install` as the README describes it, with Helm 3 and Helm 4 sharing one `HELM_DATA_HOME`.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -115,7 +115,7 @@ fn readme(user: &User) -> Result<()> {
     Ok(())
 }
 
-/// The printed commands work as they are, although the paths in them have a space and an apostrophe.
+/// Checks that the commands that the installer prints work verbatim, with a space and an apostrophe in their paths.
 fn printed_commands(user: &User, output: &str) -> Result<()> {
     ensure!(output.contains(&user.bin().join("kubectl-rmq").display().to_string()), "no path is printed:\n{output}");
     let command = |label: &str| {
@@ -129,7 +129,7 @@ fn printed_commands(user: &User, output: &str) -> Result<()> {
     user.renders(&user.four, &command("Helm 3:")?)
 }
 
-/// Earlier instructions linked `kubectl-rmq` to the native `rmq`. The link is replaced, and the program stays.
+/// Checks that installing replaces an old `kubectl-rmq` link to the native `rmq`, but keeps the native program.
 fn replaces_only_the_link(user: &User) -> Result<()> {
     let native = user.bin().join("rmq");
     fs::write(&native, "the native program")?;

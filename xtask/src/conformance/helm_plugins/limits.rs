@@ -15,7 +15,7 @@ const OUTPUTS: [(&str, i32, &str); 4] = [
     ("{}", 2, "nil pointer dereference"),
 ];
 
-/// A failure can mean that Helm has lifted a limitation.
+/// Checks that Helm still has each known limitation. A failure can mean that Helm has lifted one.
 pub fn check(fixture: &Fixture) -> Result<()> {
     check_wasm_post_renderer()?;
     check_new_format_in_helm_3(fixture)

@@ -45,7 +45,7 @@ pub fn run_shipped() -> Result<()> {
 
 fn check(profile: Profile) -> Result<()> {
     let artifacts = make(profile)?;
-    // Helm passes every example the same way, and the step `wasm` compares all of them.
+    // A sample is enough: Helm passes every example the same way, and the `wasm` test step compares all examples.
     let examples = examples()?.into_iter().step_by(if profile == Profile::Dist { 1 } else { EXAMPLE_STRIDE }).collect();
     let fixture = Fixture { artifacts, rmq: build::native("rmq", profile)?, examples };
     if profile == Profile::Dist {

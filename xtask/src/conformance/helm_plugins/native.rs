@@ -21,7 +21,7 @@ platformCommand:
 /// The line that Helm appends to stderr when a plugin fails.
 const HELM_ERROR_LINE: &str = "Error: plugin \"rmq\" exited with error\n";
 
-/// Its context sets the namespace that Helm passes to plugins if `-n` is absent.
+/// A kubeconfig whose context sets the namespace that Helm passes to plugins if `-n` is absent.
 const KUBECONFIG: &str = "\
 apiVersion: v1
 kind: Config

@@ -60,7 +60,7 @@ struct Helm4Override {
     refused: bool,
 }
 
-/// The result in `rmq`, where it deliberately differs from Helm, and the reason.
+/// The expected result in `rmq` for a case in which it deliberately differs from Helm, and the reason.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Deviation {

@@ -66,7 +66,7 @@ fn check_all(programs: &Programs, cases: &[Case], dir: &Path) -> Result<Vec<Stri
     Ok(lines.concat().concat())
 }
 
-/// Returns the failures of a case. For an injected fault, a failure is a program whose result does not reveal it.
+/// Returns the failures of a case. A case with a deliberately wrong expectation fails if a program matches it.
 fn check_case(programs: &Programs, case: &Case, home: &Path) -> Result<Vec<String>> {
     std::fs::create_dir_all(home)?;
     for (name, text) in &case.files {

@@ -21,7 +21,7 @@ pub enum Expected {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     Values(Value),
-    /// The program failed, with these error codes and this start of its stderr.
+    /// The program failed. `message` holds the first lines of its stderr.
     Rejected {
         codes: Vec<String>,
         message: String,

@@ -32,17 +32,17 @@ pub struct Case {
     pub expect: Expect,
     /// The input files, in the order of `-f`.
     pub files: Vec<File>,
-    /// `--set`.
+    /// The arguments of `--set`.
     pub set: Vec<String>,
-    /// `--set-string`.
+    /// The arguments of `--set-string`.
     pub set_string: Vec<String>,
-    /// `--set-json`.
+    /// The arguments of `--set-json`.
     pub set_json: Vec<String>,
     /// The release name.
     pub name: Option<String>,
-    /// `-n`.
+    /// The namespace, passed as `--namespace`.
     pub namespace: Option<String>,
-    /// `-o`: yaml, json or name.
+    /// The output format for `-o`: yaml, json or name.
     pub format: &'static str,
     /// The arguments for a `post-render` case. Empty for `render`.
     pub post_render: &'static [&'static str],

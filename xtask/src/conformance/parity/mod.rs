@@ -1,7 +1,7 @@
 //! Checks that the native program, the launcher, the WASI program and the web module print identical bytes.
 //!
-//! The native program and the launcher run as one process per case. tests/parity/run.mjs runs the other two, with all
-//! cases in one Node.js process. All inputs and outputs are kept in target/parity for debugging.
+//! The native program and the launcher run as one process per case. tests/parity/run.mjs runs the WebAssembly builds,
+//! with all cases in one Node.js process. All inputs and outputs are kept in target/parity for debugging.
 
 mod case;
 mod generate;
@@ -92,7 +92,7 @@ fn seed() -> Result<u64> {
     }
 }
 
-/// The examples, then the random cases.
+/// Returns a case for each example values file, followed by the random cases for this seed.
 fn all_cases(seed: u64) -> Result<Vec<Case>> {
     let mut cases = examples(&process::project_root().join("examples"))?;
     println!(

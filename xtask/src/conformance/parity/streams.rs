@@ -9,7 +9,7 @@ use crate::process;
 const VARIANTS: [(&str, &[&str]); 2] =
     [("plain", &["post-render"]), ("hardened", &["post-render", "--harden", "-n", "prod"])];
 
-/// Inputs are named `NAME.yaml`. Files with two extensions are golden outputs, and are skipped.
+/// Returns the cases for each `NAME.yaml` in tests/data/streams. Skips golden outputs, which have two extensions.
 pub fn cases() -> Result<Vec<Case>> {
     let dir = process::project_root().join("tests/data/streams");
     let mut cases = Vec::new();

@@ -58,7 +58,7 @@ const FRAGMENTS: [&str; 40] = [
     "\u{85}",
 ];
 
-/// Runs the test.
+/// Parses mutated Corefiles with both CoreDNS and `rmq`, and fails if the results differ.
 pub fn run() -> Result<()> {
     let oracle = go_oracle::build()?;
     let cases = casebook::read(&process::project_root().join("tests/corefile/cases.txt"))?;

@@ -1,6 +1,6 @@
-//! The programs of real nodes: Kubernetes, runc, the CNI plugins and JDK 8 from conda-forge, and the system's containerd.
+//! Downloads what e2e nodes run: Kubernetes, runc, the CNI plugins and JDK 8 from conda-forge, and containerd from apt.
 //!
-//! All are unpacked into the cache. None is installed, because the package of containerd would start a service.
+//! The programs are unpacked into the cache instead of installed, because the containerd package would start a service.
 
 mod image;
 
@@ -21,7 +21,7 @@ const RUNTIME: [&str; 5] = [
     "cni-plugins=1.3.0",
 ];
 
-/// The official RocketMQ image has Java 8.
+/// The conda package of JDK 8, the Java version in the official RocketMQ image.
 const JDK: &str = "openjdk=8.0.472";
 
 /// Downloads everything that the cache lacks.
@@ -29,7 +29,7 @@ pub fn fetch() -> Result<()> {
     tools().map(drop)
 }
 
-/// Returns the paths in the shape of `NodeTools` in tests/e2e/src/tools.rs.
+/// Downloads the node programs, and returns their paths as the JSON for `NodeTools` in tests/e2e/src/tools.rs.
 pub fn tools() -> Result<Value> {
     let runtime = conda("node-runtime", &RUNTIME)?;
     Ok(json!({
@@ -40,7 +40,7 @@ pub fn tools() -> Result<Value> {
     }))
 }
 
-/// Returns a directory like that of [`kubernetes::build`], with Kubernetes in the version of the nodes.
+/// Returns a directory with links to the control plane programs, in the same Kubernetes version as the kubelet.
 pub fn control_plane() -> Result<PathBuf> {
     let (released, built) = (conda("node-runtime", &RUNTIME)?.join("bin"), kubernetes::build()?);
     cache::keyed("node-control-plane", &[&released.to_string_lossy(), &built.to_string_lossy()], |directory| {

@@ -1,4 +1,4 @@
-//! `rmq addresses`.
+//! The web UI's equivalent of `rmq addresses`: lists the addresses of a cluster.
 
 use rmq::clients::addresses::{Address, addresses as all};
 use rmq::diagnostic::Report;
@@ -14,7 +14,7 @@ use crate::request::Cluster;
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct Request {
     cluster: Cluster,
-    /// `-o`.
+    /// The output format, as for `-o`.
     format: Format,
     /// The language of the table, of the comments for firewalld, and of `purposes`.
     language: Option<Language>,

@@ -1,4 +1,4 @@
-//! `rmq client`.
+//! The web UI's equivalent of `rmq client`: generates an example client program.
 
 use rmq::clients::code::{self, File, Language};
 use rmq::cluster::reach::Position;
@@ -14,9 +14,9 @@ use crate::request::Cluster;
 pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
-    /// `--lang`.
+    /// The programming language of the client, as for `--lang`.
     language: Keyword<&'static Language>,
-    /// `--from`.
+    /// Where the client runs relative to the cluster, as for `--from`.
     from: Position,
 }
 

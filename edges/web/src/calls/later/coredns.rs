@@ -1,4 +1,4 @@
-//! `rmq coredns hosts|zone|rewrite`.
+//! The web UI's equivalent of `rmq coredns hosts|zone|rewrite`: prints CoreDNS config for a cluster's host names.
 
 use rmq::clients::coredns::{PORT, Strategy};
 use rmq::diagnostic::Report;
@@ -15,7 +15,7 @@ use crate::request::Cluster;
 pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
-    /// Defaults to the strategy in the values.
+    /// How CoreDNS resolves the cluster's host names. Defaults to the strategy in the values.
     strategy: Option<Strategy>,
     /// The language of the generated comments.
     language: Language,

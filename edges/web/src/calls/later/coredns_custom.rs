@@ -1,4 +1,4 @@
-//! `rmq coredns custom`.
+//! The web UI's equivalent of `rmq coredns custom`: prints the custom DNS config for a Kubernetes distribution.
 
 use rmq::clients::coredns::Strategy;
 use rmq::clients::coredns::distribution::Distribution;
@@ -16,9 +16,9 @@ pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
     distribution: Keyword<&'static Distribution>,
-    /// `--strategy`. Defaults to the strategy in the values, or else to the best one for the distribution.
+    /// The value of `--strategy`. Defaults to the strategy in the values, or else to the best one for the distribution.
     strategy: Option<Strategy>,
-    /// `--nodelocaldns`.
+    /// Whether the Kubernetes cluster runs a node-local DNS cache, as for `--nodelocaldns`.
     #[serde(default)]
     node_local: bool,
     /// The language of the generated comments.
@@ -28,7 +28,7 @@ pub(crate) struct Request {
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
-    /// The comments, if the output format cannot contain them.
+    /// The explanatory comments, returned separately if the output format cannot contain comments.
     beside: String,
 }
 

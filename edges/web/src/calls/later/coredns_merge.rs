@@ -1,4 +1,4 @@
-//! `rmq coredns merge`.
+//! The web UI's equivalent of `rmq coredns merge`: merges a cluster's host names into a Corefile.
 
 use rmq::clients::coredns::Strategy;
 use rmq::clients::coredns::merge::MergeAction;
@@ -18,7 +18,7 @@ pub(crate) struct Request {
     file: File,
     #[serde(default)]
     job: Action,
-    /// `--strategy`. Defaults to the strategy in the values.
+    /// The value of `--strategy`. Defaults to the strategy in the values.
     strategy: Option<Strategy>,
 }
 
@@ -29,16 +29,16 @@ enum Action {
     /// Adds or updates the cluster's DNS names.
     #[default]
     Put,
-    /// `--remove`.
+    /// Removes the cluster's DNS names, as `--remove` does.
     Remove,
-    /// `--nodelocaldns`.
+    /// Makes a node-local DNS cache forward queries for the cluster's names to CoreDNS, as `--nodelocaldns` does.
     NodeLocalDns,
 }
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
-    /// The texts for the diff view.
+    /// The text before and after the merge, for the diff view.
     before: String,
     after: String,
 }

@@ -1,4 +1,4 @@
-//! `rmq hosts`.
+//! The web UI's equivalent of `rmq hosts`: prints hosts file entries for a cluster.
 
 use rmq::clients::hosts::{self, Form, Os};
 use rmq::diagnostic::Report;
@@ -13,9 +13,9 @@ use crate::request::Cluster;
 pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
-    /// `--os`.
+    /// The operating system that the hosts file is for, as for `--os`.
     os: Os,
-    /// `--block`.
+    /// Whether to wrap the entries in BEGIN and END marker comments, as `--block` does.
     #[serde(default)]
     block: bool,
 }

@@ -1,4 +1,4 @@
-//! `rmq lint`.
+//! The web UI's equivalent of `rmq lint`: checks manifests and config files.
 
 use rmq::analysis::lint::{self, SkippedFile};
 use rmq::diagnostic::source::{Location, SourceId, Sources, Span};
@@ -16,7 +16,7 @@ use crate::request::File;
 pub(crate) struct Request {
     /// The files, which are linted together.
     files: Vec<File>,
-    /// The language of `unseen`.
+    /// The language of the messages about unchecked components in the response.
     language: Option<Language>,
 }
 
@@ -26,11 +26,11 @@ pub(crate) struct Response {
     seen: usize,
     /// The components whose config could not be checked, each with the reason.
     unseen: Vec<String>,
-    /// The tool that must first render a file into manifests.
+    /// The tool (`helm` or `kustomize`) that must render a skipped file into manifests before it can be linted.
     tool: Option<&'static str>,
 }
 
-/// Adds files to `sources` without any pasted terminal output, and returns the notices about that output.
+/// Adds files to `sources`, stripping terminal output that was pasted with them. Returns notices about what it strips.
 pub(super) fn add_pasted(files: Vec<File>, sources: &mut Sources) -> (Vec<SourceId>, Diagnostics) {
     let mut notices = Diagnostics::new();
     let add = |file: File| {

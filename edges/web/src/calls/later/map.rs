@@ -1,4 +1,4 @@
-//! `rmq addresses -o svg`, and `rmq survives` for the nodes and Pods that the user marks as failed.
+//! Draws a cluster diagram like `rmq addresses -o svg`, and simulates node or Pod failures like `rmq survives`.
 
 use rmq::analysis::survival::{Failure, Setup};
 use rmq::diagnostic::Report;
@@ -17,7 +17,7 @@ pub(crate) struct Request {
     cluster: Cluster,
     width: Width,
     language: Language,
-    /// `--without`. If empty, any one node fails.
+    /// The nodes and Pods that fail, as for `--without`. If empty, the failure of any one node is assessed.
     #[serde(default)]
     without: Vec<String>,
     /// True if the nodes are examples, not the user's own.

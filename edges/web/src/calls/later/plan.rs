@@ -1,4 +1,4 @@
-//! `rmq plan`.
+//! The web UI's equivalent of `rmq plan`: predicts the effect of a change on a running cluster.
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
@@ -16,13 +16,13 @@ use crate::request::File;
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Request {
-    /// OLD.
+    /// The manifests or values before the change.
     old: File,
-    /// NEW.
+    /// The manifests or values after the change.
     new: File,
-    /// `--name`.
+    /// The release name, as for `--name`.
     name: Option<String>,
-    /// `--namespace`.
+    /// The namespace of the release, as for `--namespace`.
     namespace: Option<String>,
     /// The language of the report.
     language: Language,

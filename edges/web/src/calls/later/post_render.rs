@@ -1,4 +1,4 @@
-//! `rmq post-render`.
+//! The web UI's equivalent of `rmq post-render`: edits rendered manifests, and reports the changes.
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
@@ -17,10 +17,10 @@ use crate::request::File;
 pub(crate) struct Request {
     /// The manifests, as multi-document YAML.
     stream: File,
-    /// `--harden`.
+    /// Whether to harden third-party RocketMQ workloads, as `--harden` does.
     #[serde(default)]
     harden: bool,
-    /// `--namespace`.
+    /// The namespace of the release, as for `--namespace`.
     namespace: Option<String>,
     /// The language of the report.
     language: Option<Language>,
@@ -29,9 +29,9 @@ pub(crate) struct Request {
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
-    /// What `--report` writes.
+    /// The report of the changes, as `--report` writes it.
     report: String,
-    /// The same report, grouped by object.
+    /// The report of the changes, grouped by Kubernetes object.
     sections: Vec<report::Section>,
 }
 

@@ -1,4 +1,4 @@
-//! `rmq addresses --from`.
+//! The web UI's equivalent of `rmq addresses --from`: reports whether a client at a location can reach the cluster.
 
 use rmq::clients::connectivity::Answer;
 use rmq::cluster::reach::Position;
@@ -15,7 +15,7 @@ use crate::request::Cluster;
 pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
-    /// `--from`.
+    /// Where the client runs relative to the cluster, as for `--from`.
     from: Position,
 }
 
@@ -23,7 +23,7 @@ pub(crate) struct Request {
 pub(crate) struct Response {
     output: String,
     reach: Answer,
-    /// The reason and the remedy in Chinese.
+    /// The Chinese explanation of why the client can or cannot connect.
     #[serde(rename = "reasonZh")]
     reason_zh: &'static str,
     #[serde(rename = "remedyZh")]

@@ -25,7 +25,7 @@ pub(crate) struct Response {
     reasons: Vec<LocatedReason>,
 }
 
-/// A reason with its range in the object's YAML, which excludes the `---` and `# Source` lines.
+/// A design rationale, with the range of the object's YAML that it explains. Offsets exclude `---` and `# Source`.
 #[derive(Debug, Serialize)]
 struct LocatedReason {
     #[serde(flatten)]

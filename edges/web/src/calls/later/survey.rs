@@ -1,4 +1,4 @@
-//! `rmq addresses -o svg` and `rmq survives`, for third-party manifests.
+//! Draws a diagram of third-party manifests like `rmq addresses -o svg`, and simulates failures like `rmq survives`.
 
 use std::collections::BTreeMap;
 
@@ -24,13 +24,13 @@ pub(crate) struct Request {
     files: Vec<File>,
     width: Width,
     language: Language,
-    /// `--without`. If empty, any one node fails.
+    /// The nodes and Pods that fail, as for `--without`. If empty, the failure of any one node is assessed.
     #[serde(default)]
     without: Vec<String>,
 }
 
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
-    // The `lint` call reports what was pasted with the files.
+    // Discard the notices about pasted terminal output: the web UI's `lint` call already reports them.
     let (files, _) = add_pasted(request.files, sources);
     let options = SvgOptions { width: request.width, language: request.language, is_alone: false };
     let survey = pipeline::survey(sources, &files);

@@ -16,7 +16,7 @@ pub(crate) struct Request {
 pub(crate) struct Response {
     /// Whether the text is valid YAML.
     readable: bool,
-    /// The values, or null.
+    /// The explicitly set values, or `None` if the text is not valid YAML.
     tree: Option<Node>,
     /// The defaults that depend on the mode, each with its field path.
     defaults: Vec<(String, Value)>,

@@ -1,4 +1,4 @@
-//! `rmq render`.
+//! The web UI's equivalent of `rmq render`: renders the manifests of a cluster.
 
 use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Diagnostics, Report};
@@ -14,9 +14,9 @@ use crate::response::Range;
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct Request {
     cluster: Cluster,
-    /// `-o`.
+    /// The output format, as for `-o`.
     format: Format,
-    /// `--only`.
+    /// Selectors that limit the output to some objects, as for `--only`.
     only: Vec<String>,
 }
 

@@ -22,7 +22,7 @@ pub struct Invocation {
     format: &'static str,
 }
 
-/// Which inputs contain the values.
+/// How the values are passed to `rmq`: in one file, on stdin, or split over two files.
 #[derive(Clone, Copy, Debug)]
 enum Delivery {
     File,
@@ -62,7 +62,7 @@ pub fn invocation() -> impl Strategy<Value = Invocation> {
     )
 }
 
-/// Usually selects no flags, so that they do not mask the generated values.
+/// Selects up to two of the flags, and usually none, so that they rarely override the generated values.
 fn some_flags(flags: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
     prop_oneof![2 => vec(Just(""), 0), 1 => subsequence(flags.to_vec(), 0..=2)]
 }

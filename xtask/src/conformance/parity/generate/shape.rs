@@ -8,14 +8,14 @@ use proptest::sample::select;
 pub struct Shape {
     /// The RocketMQ version, or `None` for the default.
     pub version: Option<&'static str>,
-    /// `broker.groups`.
+    /// The number of broker groups (`broker.groups`).
     pub groups: u16,
-    /// `broker.replicas`.
+    /// The number of brokers in each group (`broker.replicas`).
     pub replicas: u16,
-    /// `namesrv.replicas`.
+    /// The number of name servers (`namesrv.replicas`).
     pub namesrv: u16,
     pub exposure: Exposure,
-    /// `broker.persistence.type`.
+    /// The storage type of the brokers (`broker.persistence.type`).
     pub store: &'static str,
     /// The number of Kubernetes nodes in addition to the required ones.
     pub spare_nodes: u16,
@@ -32,11 +32,11 @@ pub enum Exposure {
     None,
     /// Through node ports.
     NodePort {
-        /// `external.advertise`.
+        /// The kind of address that brokers advertise (`external.advertise`).
         advertise: &'static str,
-        /// `broker.port`.
+        /// The port of the first broker (`broker.port`).
         base: u16,
-        /// `broker.portStep`.
+        /// The distance between the ports of consecutive brokers (`broker.portStep`).
         step: u16,
         /// The number of unused ports between consecutive broker groups.
         slack: u16,

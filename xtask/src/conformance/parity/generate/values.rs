@@ -25,7 +25,7 @@ const AMBIGUOUS_STRINGS: &[&str] = &[
     " pad ",
 ];
 
-/// Returns values of this shape.
+/// Generates valid values for a cluster with this topology and sizing.
 pub fn values(shape: &Shape) -> ValueStrategy {
     object(vec![
         mode(shape),
@@ -135,7 +135,7 @@ fn options() -> impl Strategy<Value = Vec<String>> {
     proptest::collection::vec("-D[a-z]{1,8}=[a-z0-9]{1,8}", 0..=2)
 }
 
-/// The memory limit leaves about half for the page cache.
+/// Returns the broker's resources. The memory limit leaves about half of the memory for the page cache.
 fn resources(shape: &Shape) -> Value {
     let used = shape.heap + shape.direct;
     json!({"requests": {"cpu": "500m", "memory": format!("{used}Mi")}, "limits": {"memory": format!("{}Mi", used * 2 + 512)}})
