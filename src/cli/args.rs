@@ -101,7 +101,7 @@ fn parse(program: &str, mut args: &[OsString]) -> Parsed {
     }
     let mut definition = language::command(definition);
     let mut matches = definition.try_get_matches_from_mut(args)?;
-    // If a flag precedes the subcommand name, the loop above stops early and clap resolves the subcommand.
+    // If a flag precedes the subcommand name, the name lookup above stops early, and clap resolves the subcommand.
     while let Some((name, inner)) = matches.remove_subcommand() {
         let missing =
             || definition.error(ErrorKind::MissingSubcommand, language::message(&msg!("a command is missing")));
@@ -143,9 +143,9 @@ fn execute(caller: Caller, command: &Subcommand, matches: &ArgMatches) -> u8 {
 
 /// Prints clap's help to stdout, or its usage error to stderr, and returns the exit code.
 fn print_clap_error(mut error: clap::Error) -> u8 {
-    // All valid values are listed anyway, and the closest spelling can mean the opposite: `inside`, `outside`.
+    // Drop "did you mean": clap lists all values, and the closest can mean the opposite (`inside`, `outside`).
     error.remove(ContextKind::SuggestedValue);
-    // For `lint -f FILE`, this tip would explain how to name a file called `-f`.
+    // Drop clap's other tips: for `lint -f FILE`, clap would explain how to name a file called `-f`.
     error.remove(ContextKind::Suggested);
     let text = error.context().fold(error.render().to_string(), |text, (_, value)| match value {
         ContextValue::String(given) => text.replace(given, &hide(given, TextKind::Value)),

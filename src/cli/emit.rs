@@ -21,7 +21,7 @@ const MAX_PRINTED: usize = 200;
 pub(crate) struct Session {
     /// The source texts, in the order in which they were read.
     pub(crate) sources: Sources,
-    /// The sources that hold values or manifests, in the form that `pipeline` accepts.
+    /// The values and manifests to process: references into `sources`, which are passed to the `pipeline` functions.
     pub(crate) inputs: Vec<Input>,
     pub(crate) caller: Caller,
     /// True if the command completed, but must exit with 1 because of its findings.
@@ -113,7 +113,7 @@ impl Session {
         }
     }
 
-    /// Escapes and prints already translated lines, which can contain names from the input, unless `--quiet` is set.
+    /// Prints translated lines to stderr, unless `--quiet` is set. Escapes them, because they can quote the input.
     pub(crate) fn details(&self, lines: &[String]) {
         if !self.quiet {
             io::write_stderr(&lines.iter().map(|line| one_line(line) + "\n").collect::<String>());
@@ -142,7 +142,7 @@ impl Session {
     }
 }
 
-/// Limits the list to the most severe diagnostics, and appends one that counts the omitted ones.
+/// Keeps the `MAX_PRINTED` most severe diagnostics, and appends a note with the number of omitted diagnostics.
 fn truncate(diagnostics: Diagnostics) -> Diagnostics {
     let total = diagnostics.iter().count();
     if total <= MAX_PRINTED {

@@ -26,7 +26,7 @@ pub(crate) fn message(message: &Message) -> String {
     try_message(message).unwrap_or_else(|| message.to_string())
 }
 
-/// Translates a fixed text of one or more lines. The last column of each line is a key in the catalogue.
+/// Translates static text line by line. Only each line's last column is looked up in the message catalogue.
 pub(crate) fn lines(text: &str) -> String {
     translate_last_column(text, |english| chinese::lookup(english).map(str::to_owned))
 }
@@ -55,7 +55,7 @@ pub(crate) fn clap_output(text: &str) -> String {
     translate_last_column(text, chinese::translate_clap)
 }
 
-/// Columns are separated by two spaces. All but the last hold commands and flags, which are never translated.
+/// Translates the text after each line's last double space. Earlier columns hold commands and flags, so they are kept.
 fn translate_last_column(text: &str, translate: fn(&str) -> Option<String>) -> String {
     if !is_chinese() {
         return text.to_owned();

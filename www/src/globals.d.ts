@@ -1,4 +1,4 @@
-/** True in the single-file build. */
+/** True in the build that packs the whole web UI into a single HTML file. */
 declare const __ONE_FILE__: boolean;
 
 /** The file stem, English name and Chinese name of each example. */

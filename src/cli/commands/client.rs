@@ -45,7 +45,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let cluster = inputs::connectivity(matches, session)?;
     let language = text(matches, "lang").and_then(code::language);
     let position = text(matches, "from").and_then(Position::parse);
-    // clap has already validated both values.
+    // clap has already validated `--lang` and `--from`.
     let Some((language, position)) = language.zip(position) else { return Ok(()) };
     let files = session.check(cluster.and_then(|cluster| code::program(&cluster, language, position)))?;
     match (matches.get_one::<PathBuf>("output-dir"), text(matches, "file")) {

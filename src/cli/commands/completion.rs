@@ -27,7 +27,7 @@ To complete `kubectl rmq`, kubectl 1.26 and later runs the file kubectl_complete
     ..Subcommand::EMPTY
 };
 
-/// kubectl passes the arguments after the plugin name, and expects completions in cobra's protocol.
+/// The `kubectl_complete-rmq` script. kubectl passes it the plugin's arguments, and expects cobra-style completions.
 const KUBECTL: &str = "#!/bin/sh\nexec kubectl rmq __complete \"$@\"\n";
 
 fn define(command: Command) -> Command {

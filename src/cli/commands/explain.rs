@@ -68,14 +68,14 @@ fn parse_file(name: &str) -> Result<(&'static str, ConfigFile), Diagnostics> {
     })
 }
 
-/// Describes the config key `name` for each of the files that has it.
+/// Describes the config key `name` for each RocketMQ config file in `files` that supports the key.
 fn explain_key(
     files: &[(&str, ConfigFile)],
     name: &str,
     version: Option<Version>,
     language: Language,
 ) -> Result<String, Diagnostics> {
-    // For a pasted line of a config file, look up its key.
+    // The user may have pasted a whole `key=value` line, so keep only the key.
     let name = name.split(['=', ':']).next().unwrap_or_default().trim_matches([' ', '"', '`']);
     let newest = Table::all().last();
     let table = version.map_or(newest, |version| keys::for_version(version).table()).or(newest);

@@ -3,27 +3,27 @@
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, ArgAction};
 
-/// Returns `--name VALUE`.
+/// Defines the option `--name VALUE`.
 pub(crate) fn option(name: &'static str, value: &'static str, help: &'static str) -> Arg {
     Arg::new(name).long(name).value_name(value).help(help)
 }
 
-/// Returns `--name VALUE` with a fixed set of valid values.
+/// Defines the option `--name VALUE`, which accepts only one of `choices`.
 pub(crate) fn choice(name: &'static str, value: &'static str, choices: &[&'static str], help: &'static str) -> Arg {
     option(name, value, help).value_parser(PossibleValuesParser::new(choices))
 }
 
-/// Returns `-o FORMAT`. The first format is the default.
+/// Defines the option `-o FORMAT`. The first of `formats` is the default.
 pub(crate) fn output(value: &'static str, formats: &[&'static str], help: &'static str) -> Arg {
     choice("output", value, formats, help).short('o').default_value(formats.first().copied().unwrap_or_default())
 }
 
-/// Returns a repeatable `--name VALUE`.
+/// Defines the option `--name VALUE`, which can be given several times.
 pub(crate) fn repeated(name: &'static str, value: &'static str, help: &'static str) -> Arg {
     option(name, value, help).action(ArgAction::Append)
 }
 
-/// Returns the boolean flag `--name`.
+/// Defines the boolean flag `--name`.
 pub(crate) fn switch(name: &'static str, help: &'static str) -> Arg {
     Arg::new(name).long(name).action(ArgAction::SetTrue).help(help)
 }

@@ -56,7 +56,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     match target {
         Some(path) if !secrets.is_empty() => io::write_secret_file(path, &secrets)?,
         None if !secrets.is_empty() => {
-            // A message would mask `FILE`, because it follows an option whose name suggests a secret.
+            // Not a `Message`: its secret masking would hide `FILE`, because that word follows `--secrets`.
             let hint = "The passwords are not kept: give `--secrets FILE`, or make the Secrets yourself.\n";
             session.hint(&language::lines(hint));
         }

@@ -38,13 +38,13 @@ pub(super) fn define(command: Command) -> Command {
     ])
 }
 
-/// Reads the inputs, and returns the endpoints of the cluster that they describe.
+/// Reads the `-f` and `--set` inputs, and returns the endpoints of the cluster that they describe.
 pub(super) fn access(matches: &ArgMatches, session: &mut Session) -> Result<Report<Access>, Diagnostics> {
     load_cluster(matches, session)?;
     Ok(pipeline::access(&session.sources, &session.inputs, &release(matches, session)))
 }
 
-/// Reads the inputs, and returns whether clients can connect.
+/// Reads the `-f` and `--set` inputs, and determines from where clients can connect to the cluster.
 pub(super) fn connectivity(matches: &ArgMatches, session: &mut Session) -> Result<Report<Connectivity>, Diagnostics> {
     load_cluster(matches, session)?;
     Ok(pipeline::connectivity(&session.sources, &session.inputs, &release(matches, session)))
@@ -57,9 +57,9 @@ pub(super) fn release(matches: &ArgMatches, session: &Session) -> RequestedRelea
     RequestedRelease { name: owned("name"), namespace: owned("namespace"), helm_namespace }
 }
 
-/// Formats the input arguments for a suggested command, each after a space.
+/// Formats NAME, `-n` and `-f` for use in a suggested command line. Each argument is preceded by a space.
 ///
-/// Returns ` …` if they include stdin, which cannot be read again, or `--set` values, which may be passwords.
+/// Returns ` …` if the inputs include stdin, which cannot be read again, or `--set` values, which may be passwords.
 pub(super) fn format_args(matches: &ArgMatches) -> String {
     let is_set = SET_FLAGS.iter().any(|flag| matches.contains_id(flag));
     let files: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
@@ -130,7 +130,7 @@ fn load_as(matches: &ArgMatches, session: &mut Session, limits: &io::InputLimits
     if diagnostics.is_empty() { Ok(()) } else { Err(diagnostics) }
 }
 
-/// A source added to the session, with diagnostics about any pasted terminal output that was removed from it.
+/// The ID of a loaded file, and diagnostics about any terminal output, such as a shell prompt, stripped from it.
 type AddedSource = (SourceId, Diagnostics);
 
 /// Reads values or manifests into the session.
@@ -167,14 +167,14 @@ pub(super) fn read_stream(session: &mut Session, path: &Path) -> Result<AddedSou
     }
 }
 
-/// Like [`read_stream`], but prints the diagnostics.
+/// Reads a file of manifests like [`read_stream`], and also prints the resulting diagnostics.
 pub(super) fn add_stream(session: &mut Session, path: &Path) -> Result<SourceId, Diagnostics> {
     read_stream(session, path).and_then(|read| print_notices(session, read))
 }
 
-/// If the command failed on `input`, reports pasted terminal output as the likely cause.
+/// If `report` has an error about `input`, adds pasted terminal output (such as a shell prompt) as the likely cause.
 ///
-/// This is for commands that copy their input to stdout, and therefore cannot strip that output while reading.
+/// This is for commands that copy their input to stdout, and therefore cannot strip terminal output while reading.
 pub(super) fn with_pasted_hint<T>(session: &Session, input: SourceId, report: Report<T>) -> Report<T> {
     let is_failure = report.diagnostics.iter().any(|diagnostic| {
         diagnostic.severity == Severity::Error

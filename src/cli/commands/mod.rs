@@ -38,7 +38,7 @@ pub(crate) struct Subcommand {
     /// Returns an error message if the combination of arguments is invalid.
     pub(crate) validate: fn(&ArgMatches) -> Option<Message>,
     pub(crate) run: fn(&ArgMatches, &mut Session) -> Result<(), Diagnostics>,
-    /// The members of a group, in the order in which `--help` lists them. A group itself is never run.
+    /// The nested subcommands, in `--help` order. If there are any, this command's own `run` is never called.
     pub(crate) subcommands: &'static [&'static Self],
 }
 

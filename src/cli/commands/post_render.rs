@@ -1,4 +1,4 @@
-//! `rmq post-render`: reads manifests, expands `RocketMQCluster` objects, runs the passes, and prints the result.
+//! `rmq post-render`: reads manifests, expands `RocketMQCluster` objects, modifies workloads, and prints the result.
 
 use std::path::{Path, PathBuf};
 
@@ -120,13 +120,13 @@ fn read(matches: &ArgMatches, session: &mut Session) -> Result<(String, Vec<u8>,
     Ok((name, bytes, config))
 }
 
-/// Writes the report before it returns the error, because Helm 4 does not show a post-renderer's stderr.
+/// Writes the error to the `--report` file and then returns it. Helm 4 does not show a post-renderer's stderr.
 fn fail(matches: &ArgMatches, session: &Session, diagnostics: Diagnostics) -> Result<(), Diagnostics> {
     write_report(matches, session, &Report::failed(diagnostics.clone()))?;
     Err(diagnostics)
 }
 
-/// The fast path for input that is copied without decoding. Returns the result, and whether hardening is enabled.
+/// The fast path for input that needs no change. Returns the post-render result, and whether hardening is enabled.
 fn pass_through(
     matches: &ArgMatches,
     session: &Session,
@@ -149,7 +149,7 @@ fn with_flags(config: Config, matches: &ArgMatches) -> Config {
     }
 }
 
-/// Returns the result, and whether hardening is enabled.
+/// Post-renders the manifests in `stream`. Returns the result, and whether hardening is enabled.
 fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: Option<SourceId>) -> (Outcome, bool) {
     let release = RequestedRelease {
         name: None,
@@ -161,7 +161,7 @@ fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: 
     (config.and_then(|config| pipeline::post_render(&session.sources, stream, &config, &release)), is_hardening)
 }
 
-/// Writes the report, if one was requested. Call this before printing manifests, so that a failure prints none.
+/// Writes the `--report` file, if requested. Call this first, so that no manifests are printed if the write fails.
 fn write_report(matches: &ArgMatches, session: &Session, result: &Outcome) -> Result<(), Diagnostics> {
     let Some(path) = report_path(matches) else { return Ok(()) };
     let report = match text(matches, "report-format") {

@@ -78,7 +78,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         }
         None => print(&manifests, text(matches, "output"))?,
     }
-    // The next steps apply to a complete cluster, so `--only` omits them.
+    // The "next steps" hints apply to a complete cluster, so they are not printed with `--only`.
     if only.is_empty() {
         let typed = suggested_commands(matches, session);
         session.next_steps(|language| manifests.next_steps(&typed, language));

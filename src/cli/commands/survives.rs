@@ -34,7 +34,7 @@ fn define(command: Command) -> Command {
     inputs::define(command).args([flags::repeated("without", "NAME", without).value_delimiter(','), output])
 }
 
-/// Reads the inputs. Files get the larger size limit of manifests.
+/// Reads the `-f` and `--set` inputs. Each file may hold manifests, so the larger manifest size limit applies.
 fn load(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let mut others = matches.clone();
     let files: Vec<PathBuf> = others.remove_many("values").into_iter().flatten().collect();
@@ -55,7 +55,7 @@ fn split_names(lists: &[String]) -> Vec<String> {
     let is_separator = |ch: char| ch.is_whitespace() || matches!(ch, ',' | '，' | '、');
     let names = lists.iter().flat_map(|list| list.split(is_separator)).filter(|name| !name.is_empty());
     let names: Vec<String> = names.map(str::to_owned).collect();
-    // An empty name is kept, so that it is reported as unknown.
+    // If `--without` was given only empty names, keep them, so that they are reported as unknown.
     if names.is_empty() { lists.to_vec() } else { names }
 }
 

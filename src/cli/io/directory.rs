@@ -1,4 +1,4 @@
-//! Writes a directory of files. All are written under temporary names first, then each is replaced atomically.
+//! Writes files into a directory: first all under temporary names, then each is atomically renamed to its final name.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};

@@ -10,7 +10,7 @@ use super::temp_file::{self, TempFile};
 use super::{io_error, unwritable};
 use crate::sys::atomic_write;
 
-/// Fails if `path` exists or its directory does not. Commands call this before long work or prompts.
+/// Fails if `path` exists or its parent directory is missing. Commands call this before long work or prompts.
 pub(crate) fn ensure_absent(path: &Path, help: &'static str) -> Result<(), Diagnostics> {
     if fs::symlink_metadata(path).is_ok() {
         return Err(already_exists(path, help));

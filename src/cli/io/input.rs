@@ -12,13 +12,13 @@ use crate::sys::closed::{Stream, is_closed};
 /// The size limit and the error messages for one kind of input.
 pub(crate) struct InputLimits {
     max_bytes: u64,
-    /// The help for an input that exceeds `max_bytes`.
+    /// The help text of the error for an input that exceeds `max_bytes`.
     too_large: &'static str,
-    /// The message and the help if stdin is a terminal. `rmq` does not wait for typed input.
+    /// The error message and help text for reading stdin from a terminal. `rmq` does not wait for typed input.
     at_terminal: (&'static str, &'static str),
 }
 
-/// Values, a Corefile or a hosts file. The limit is far above their real size, and too low to exhaust memory.
+/// The limits for values, a Corefile or a hosts file: far above their real size, but too low to exhaust memory.
 pub(crate) const TEXT: InputLimits = InputLimits {
     max_bytes: crate::values::MAX_INPUT_BYTES as u64,
     too_large: "check that it is the file that you mean",
@@ -28,7 +28,7 @@ pub(crate) const TEXT: InputLimits = InputLimits {
     ),
 };
 
-/// Manifests. The limit is above the size of any real cluster. Each stage needs a few times its input size in memory.
+/// The limits for manifests: larger than any real cluster. Each processing stage needs several times that in memory.
 pub(crate) const STREAM: InputLimits = InputLimits {
     max_bytes: 64 << 20,
     too_large: "give fewer documents at a time",
@@ -38,13 +38,13 @@ pub(crate) const STREAM: InputLimits = InputLimits {
     ),
 };
 
-/// Values or manifests.
+/// The limits for an input that can be either values or manifests.
 pub(crate) const CLUSTER: InputLimits = InputLimits { at_terminal: TEXT.at_terminal, ..STREAM };
 
 const STDIN: &str = "<stdin>";
 const MAX_ANSWER_BYTES: u64 = 4096;
 
-/// Returns true for `-`.
+/// Returns true if the path is `-`, which means stdin.
 pub(crate) fn is_stdin(path: &Path) -> bool {
     path.as_os_str() == "-"
 }

@@ -29,14 +29,14 @@ pub(crate) use tree::search;
 /// The size of the stdout buffer. The manifests of a typical cluster fit into one write.
 const STDOUT_BUFFER_BYTES: usize = 64 << 10;
 
-/// The messages for a WebAssembly host that gives the program no file system access.
+/// The messages that `rmq` prints when it runs in a WebAssembly host that provides no file system access.
 #[derive(Clone, Copy, Debug)]
 pub struct NoFileAccess {
     /// Why files cannot be opened.
     pub reason: &'static str,
-    /// The help for a failed read: how to pass input instead.
+    /// The help text for a failed file read: how to pass input without files.
     pub read: &'static str,
-    /// The help for a failed write: how to get output instead.
+    /// The help text for a failed file write: how to get output without files.
     pub write: &'static str,
     /// The paragraph that is appended to `--help`.
     pub note: &'static str,
@@ -57,7 +57,7 @@ pub(crate) fn no_file_access() -> Option<NoFileAccess> {
 /// The environment variable with the path of the post-render report.
 pub(crate) const REPORT_ENV_VAR: &str = "RMQ_REPORT";
 
-/// Every environment variable that the program reads. The launcher passes only these into its sandbox.
+/// Every environment variable that `rmq` reads. The launcher passes only these into its WebAssembly sandbox.
 pub(crate) const ENV_VARS: [&str; 8] = [
     "CLICOLOR_FORCE",
     "HELM_NAMESPACE",
@@ -160,7 +160,7 @@ fn io_error(message: impl Into<Message>, help: &str) -> Diagnostics {
     Diagnostic::error(code::UNREADABLE_FILE, message).help(help).into()
 }
 
-/// `ELOOP`, for which Rust has no stable `ErrorKind` yet. Windows does not have it.
+/// The OS error code for a symlink loop, for which Rust has no stable `ErrorKind` yet. Windows has no such code.
 const ELOOP: i32 = match () {
     () if cfg!(target_os = "linux") => 40,
     () if cfg!(target_os = "wasi") => 32,

@@ -5,7 +5,7 @@ use std::io::{Error, ErrorKind};
 /// Preopened directories get the file descriptors after the three standard streams.
 const FIRST_PREOPEN: wasi::Fd = 3;
 
-/// Returns true if the path is outside of all preopened directories, whether or not it exists.
+/// Returns true if the error is for a path outside of all preopened directories, whether or not that path exists.
 pub(super) fn is_invisible(error: &Error) -> bool {
     match error.raw_os_error() {
         Some(code) => u16::try_from(code).is_ok_and(|code| code == wasi::ERRNO_NOTCAPABLE.raw()),

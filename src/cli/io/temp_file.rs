@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use crate::sys::atomic_write;
 
-/// Limits the retries after a concurrent run has removed our temporary file. Each run cleans up once, at its start.
+/// The maximum number of renames to try. Another `rmq` process can delete our temporary file once, in its cleanup.
 const MAX_ATTEMPTS: usize = 100;
 
 /// A file with a temporary name. It is removed on drop, unless it was renamed.
@@ -21,7 +21,7 @@ pub(super) struct TempFile<'a> {
 
 impl<'a> TempFile<'a> {
     pub(super) fn write(directory: &Path, text: &'a str) -> io::Result<Self> {
-        // The name is random. If a name were reused after a cleanup, its first owner could rename our file.
+        // Use a random name. If a deleted file's name were reused, the process that created it could rename our file.
         let number = RandomState::new().hash_one(0);
         let path = directory.join(format!(".{number:016x}{}", atomic_write::TEMP_SUFFIX));
         let mut file = OpenOptions::new().write(true).create_new(true).open(&path)?;
@@ -49,7 +49,7 @@ impl Drop for TempFile<'_> {
     }
 }
 
-/// Removes temporary files left by killed runs. A concurrent run that loses its file writes it again.
+/// Removes temporary files left by killed `rmq` processes. A running process that loses its file writes it again.
 pub(super) fn remove_stale(directory: &Path) {
     for entry in fs::read_dir(directory).into_iter().flatten().flatten() {
         if entry.file_name().to_str().is_some_and(atomic_write::is_temp_file) {

@@ -16,7 +16,7 @@ const MAX_FILES: usize = 10_000;
 /// The maximum number of entries under linked directories. A link can point to the root of the file system.
 const MAX_LINKED_ENTRIES: usize = 10_000;
 
-/// The result of a search. Every list is sorted.
+/// The paths that a recursive directory search found, by category. Every list is sorted.
 #[derive(Debug, Default)]
 pub(crate) struct Tree {
     pub(crate) files: Vec<PathBuf>,
@@ -100,7 +100,7 @@ impl Tree {
             .is_some_and(|extension| EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known)));
         let target = if kind.is_symlink() { fs::metadata(&path).map(|target| target.file_type()) } else { Ok(kind) };
         match target {
-            // `..data` and its target hold the files of a mounted ConfigMap, which are found through their links.
+            // Skip Git's data, and the `..data` directories of a mounted ConfigMap, whose files are also symlinked.
             _ if name == ".git" || name.starts_with("..") && !is_candidate => {}
             Ok(target) if target.is_dir() && is_excluded => self.excluded.push(path),
             Ok(target) if target.is_dir() && kind.is_symlink() => links.push(path),

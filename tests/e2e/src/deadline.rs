@@ -1,4 +1,4 @@
-//! Timeouts that stretch with the machine's load.
+//! Timeouts that last longer when the machine is under CPU load.
 
 use std::time::{Duration, Instant};
 
@@ -34,8 +34,8 @@ fn load() -> String {
     std::fs::read_to_string("/proc/loadavg").unwrap_or_default()
 }
 
-/// Returns the CPU share of one runnable process. `load` is the content of /proc/loadavg: `0.00 0.01 0.05 RUNNING/ALL
-/// PID`.
+/// Returns the fraction of a CPU that one runnable process gets.
+/// `load` is the content of /proc/loadavg: `0.00 0.01 0.05 RUNNING/ALL PID`.
 fn cpu_share(load: &str, processors: f64) -> f64 {
     let running = load.split(' ').nth(3).and_then(|counts| counts.split('/').next()?.parse().ok());
     processors / processors.max(running.unwrap_or(0.0))

@@ -1,4 +1,4 @@
-//! The producers of tests/e2e/go, built with the library versions that `rmq client` prints.
+//! Runs the Go test producers in tests/e2e/go. They use the same library versions as the samples of `rmq client`.
 
 use std::fs::File;
 use std::path::PathBuf;
@@ -13,14 +13,14 @@ use crate::process::output;
 use crate::release::Release;
 use crate::tools::Tools;
 
-/// Each program, with the client template whose `go.mod` it uses.
+/// Each Go producer program, with the directory in templates/clients whose `go.mod` it is built with.
 const PROGRAMS: [(&str, &str); 2] = [("remoting", "go"), ("grpc", "go-grpc")];
 
 fn directory(tools: &Tools) -> PathBuf {
     tools.project.join("target/e2e/go")
 }
 
-/// Compiles both programs.
+/// Compiles the remoting and gRPC Go producers.
 pub fn build(tools: &Tools) -> Result<()> {
     PROGRAMS.iter().try_for_each(|(program, template)| {
         let mut go = Command::new("go");
@@ -40,7 +40,7 @@ pub struct GoProducer {
 }
 
 impl GoProducer {
-    /// Starts the program `remoting` or `grpc`. Its stderr goes to the directory of the container logs.
+    /// Starts the Go producer named by `program`: `remoting` or `grpc`. Its stderr is saved with the container logs.
     pub fn start(release: &Release, program: &str, topic: &str, servers: &[String]) -> Result<Self> {
         let (testbed, name) = (&release.testbed, format!("go-{program}"));
         let host = testbed.network.add_pod(&name)?;

@@ -119,7 +119,7 @@ impl Helm {
     }
 }
 
-/// Parses multi-document YAML with a client-side dry run of `kubectl`.
+/// Parses multi-document YAML into objects, using a client-side dry run of `kubectl create`.
 pub fn parse_objects(testbed: &Testbed, name: &str, stream: &str) -> Result<Vec<serde_json::Value>> {
     let file = testbed.scratch.path(&format!("{name}.yaml"));
     std::fs::write(&file, stream)?;

@@ -61,7 +61,7 @@ fn start(args: &[String]) -> Result<ExitCode> {
     let scenarios = scenario::select(&options.scenarios, options.all, options.nodes)?;
     match options.list {
         None => {
-            // The sandbox has no network from which to download modules.
+            // Build the Go producers now: inside the sandbox, there is no network from which to download Go modules.
             if scenarios.iter().any(|scenario| scenario.tools.contains(&Tool::GoProducers)) {
                 go_producer::build(&tools::Tools::from_environment()?)?;
             }

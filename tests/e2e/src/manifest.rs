@@ -58,7 +58,7 @@ pub fn is_broker_group(object: &Value) -> bool {
     object["kind"] == "StatefulSet" && object["metadata"]["labels"]["app.kubernetes.io/component"] == "broker"
 }
 
-/// Returns the path of the values that make a cluster small enough for a test.
+/// Returns the path of the values file that reduces a cluster's resource use for the tests.
 pub fn small_values(tools: &Tools) -> std::path::PathBuf {
     tools.project.join(Path::new("tests/e2e/values/small.yaml"))
 }

@@ -14,13 +14,13 @@ or:    e2e change OLD NEW [--orphan]";
 pub struct Options {
     /// The names of the scenarios to run. If empty, the default scenarios run.
     pub scenarios: Vec<String>,
-    /// Also run the scenarios marked `Extent::All`.
+    /// `--all`: also run the scenarios that are skipped by default (`Extent::All`).
     pub all: bool,
-    /// Real or simulated nodes. Naming a scenario that needs real nodes also selects them.
+    /// Whether to use real or simulated nodes. Naming a scenario that needs real nodes also selects real nodes.
     pub nodes: Nodes,
     /// Keep the cluster running after the last scenario, until the process is killed.
     pub keep: bool,
-    /// Print a list instead of running scenarios.
+    /// List the scenarios (`--list`) or their required tools (`--tools`) instead of running them.
     pub list: Option<List>,
     /// The directory for container logs. By default they are in the scratch directory and kept only on failure.
     pub logs: Option<PathBuf>,
@@ -29,7 +29,7 @@ pub struct Options {
     pub json: Option<PathBuf>,
 }
 
-/// The lists that the command line can print.
+/// What to list instead of running scenarios.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum List {
     Scenarios,
@@ -37,7 +37,7 @@ pub enum List {
     Tools,
 }
 
-/// Command-line inputs of the scenarios that run only when named.
+/// Command-line inputs for the `manifests`, `commands` and `change` scenarios, which run only when named.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Inputs {
     /// Files for the scenario `manifests`.
@@ -46,17 +46,17 @@ pub struct Inputs {
     pub commands: Option<PathBuf>,
     /// The old and new values files for the scenario `change`.
     pub change: Option<[PathBuf; 2]>,
-    /// How `change` handles a StatefulSet whose update is rejected.
+    /// How the `change` scenario handles a StatefulSet whose update the API server rejects.
     pub rejected: OnRejection,
 }
 
 /// What to do with a StatefulSet whose update the API server rejects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum OnRejection {
-    /// Leave it unchanged.
+    /// Leave the StatefulSet unchanged.
     #[default]
     Keep,
-    /// Delete it with `--cascade=orphan` and create it again.
+    /// Delete the StatefulSet with `--cascade=orphan` and create it again.
     Orphan,
 }
 

@@ -72,7 +72,7 @@ pub fn output_with_stdin(command: &mut Command, stdin: &str) -> Result<Vec<u8>> 
     let name = command.get_program().to_string_lossy().into_owned();
     let piped = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = piped.spawn().with_context(|| format!("cannot start {name}"))?;
-    // The child may close stdin early. Its exit status and output then decide the result.
+    // Ignore write errors: the child may close stdin early, and its exit status decides the result.
     let _ = child.stdin.take().map(|mut pipe| pipe.write_all(stdin.as_bytes()));
     let output = child.wait_with_output()?;
     if !output.status.success() {
@@ -81,7 +81,7 @@ pub fn output_with_stdin(command: &mut Command, stdin: &str) -> Result<Vec<u8>> 
     Ok(output.stdout)
 }
 
-/// Polls until the closure returns a value. On timeout, the error names `what` was awaited.
+/// Calls `poll` until it returns a value. `what` describes the awaited event for the timeout error.
 pub fn wait_for<T>(what: &str, limit: Duration, mut poll: impl FnMut() -> Result<Option<T>>) -> Result<T> {
     let mut deadline = Deadline::new(limit);
     loop {

@@ -5,7 +5,7 @@ use std::time::Instant;
 
 static START: OnceLock<Instant> = OnceLock::new();
 
-/// Prints a line, prefixed with the time since the first line.
+/// Prints a progress message to stderr, prefixed with the seconds since the first message.
 pub fn log_progress(text: &str) {
     let begin = START.get_or_init(Instant::now);
     eprintln!("{:7.1} s  {text}", begin.elapsed().as_secs_f64());

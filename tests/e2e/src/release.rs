@@ -22,7 +22,7 @@ pub const NAME_SERVER_PORT: u16 = 9876;
 pub struct Release {
     pub testbed: Arc<Testbed>,
     pub namespace: String,
-    /// The prefix of its object names.
+    /// The release name, which is the prefix of all object names.
     pub name: &'static str,
     /// The rendered manifests.
     pub objects: Vec<Value>,
@@ -31,7 +31,7 @@ pub struct Release {
 }
 
 impl Release {
-    /// The default release name. Releases differ by namespace.
+    /// The default release name. Releases in the tests share this name and use different namespaces.
     pub const NAME: &'static str = "rocketmq";
 
     /// Renders a test-sized cluster and applies it to a new namespace.
@@ -127,7 +127,7 @@ impl Release {
         Ok(())
     }
 
-    /// Creates the directories of local `PersistentVolumes`, as the next steps of `rmq render` instruct.
+    /// Creates the directories of local `PersistentVolumes`, a manual step that `rmq render` tells users to do.
     pub fn create_volume_directories(&self) -> Result<()> {
         for volume in self.objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
             let node = &volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
@@ -208,7 +208,7 @@ impl Release {
         self.await_job(name)
     }
 
-    /// Creates a Secret, as the next steps of `rmq render` instruct.
+    /// Creates a Secret in the release's namespace, a manual step that `rmq render` tells users to do.
     pub fn add_secret(&self, name: &str, data: &Value) -> Result<()> {
         let metadata = serde_json::json!({"name": name, "namespace": self.namespace});
         let secret =
@@ -216,12 +216,12 @@ impl Release {
         self.testbed.client().create(&secret).map(drop)
     }
 
-    /// Waits until the topics Job finishes, and returns whether it succeeded, with its log.
+    /// Waits until the Job that creates the topics finishes, and returns whether it succeeded, with its log.
     pub fn await_topics_job(&self) -> Result<(bool, String)> {
         self.await_job(self.topics_job()?)
     }
 
-    /// Returns the name of the topics Job.
+    /// Returns the name of the Job that creates the topics.
     pub fn topics_job(&self) -> Result<&str> {
         let job = self.objects.iter().find(|object| object["kind"] == "Job").context("no Job makes topics")?;
         job["metadata"]["name"].as_str().context("a Job without a name")

@@ -79,7 +79,7 @@ pub fn tmpfs(target: &Path, options: &str) -> Result<()> {
         .with_context(|| format!("cannot mount a tmpfs on {}", target.display()))
 }
 
-/// Returns the command line of this program with another subcommand.
+/// Returns the command line that runs the `e2e` executable with `subcommand`.
 pub fn this_program(subcommand: &str) -> Vec<OsString> {
     vec![PROGRAM.into(), subcommand.into()]
 }

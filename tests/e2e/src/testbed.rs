@@ -20,7 +20,7 @@ use crate::process::wait_for;
 use crate::sandbox::Scratch;
 use crate::tools::Tools;
 
-/// The node names and addresses that the examples use.
+/// The names and addresses of the test nodes. They match the values files in examples/.
 pub const NODES: [(&str, &str); 3] =
     [("node1", "192.168.1.176"), ("node2", "192.168.1.177"), ("node3", "192.168.1.178")];
 
@@ -30,7 +30,7 @@ pub const SPARE: (&str, &str) = ("node4", "192.168.1.179");
 /// The label on the namespaces that scenarios create.
 const TEST_LABEL: &str = "rmq.dev/e2e";
 
-/// The node port range of the API servers. It covers every example, including the original chart's ports.
+/// The API server's node port range. It covers every example, including the ports below 30000 in three-nodes.yaml.
 pub const NODE_PORTS: &str = "28000-32767";
 
 /// A running Kubernetes cluster. Dropping it stops all components.
@@ -56,7 +56,7 @@ enum NodeBackend {
 }
 
 impl Testbed {
-    /// Starts the control plane, the nodes and DNS. The nodes are real if the tools include their programs.
+    /// Starts the control plane, the nodes and DNS. The nodes are real if `tools.nodes` is set, else simulated.
     pub fn start(tools: &Tools, scratch: &Scratch, logs: PathBuf) -> Result<Self> {
         let simulated = if tools.nodes() == Nodes::Real { Vec::new() } else { [NODES.as_slice(), &[SPARE]].concat() };
         let network = Arc::new(Network::new(&simulated)?);
@@ -67,7 +67,7 @@ impl Testbed {
         let kubelet = Arc::new(Kubelet::start(&control_plane.client, tools, scratch, &network, logs)?);
         let mut additions = Additions::default();
         let node_backend = if let Some(tools) = &tools.nodes {
-            // kube-proxy translates the address of the DNS Service to this one.
+            // Also listen on the gateway address, which is the endpoint of the `kube-dns` Service.
             additions.server_lines = format!("    bind {GATEWAY}\n");
             NodeBackend::Real(RealNodes::start(
                 &Launch { tools, scratch, control_plane: &control_plane, logs: &kubelet.logs() },
@@ -130,7 +130,7 @@ impl Testbed {
         )
     }
 
-    /// Creates the strictest namespace that admits these objects.
+    /// Creates a namespace with the strictest Pod Security Standard that admits these objects.
     ///
     /// Only the `privileged` Pod Security Standard admits Pods with `hostNetwork`.
     pub fn create_namespace_for(&self, objects: &[Value], name: &str) -> Result<()> {
@@ -170,7 +170,7 @@ impl Testbed {
 
     /// Like [`Self::delete_namespace`], but waits only until the Pods and node ports are gone.
     ///
-    /// The namespace object remains for about 10 s, because its controller starts late and checks twice.
+    /// The Namespace object remains for about 10 s, because the namespace controller starts late and checks twice.
     pub fn drain_namespace(&self, name: &str) -> Result<()> {
         let object = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
         self.client().delete(&object, &json!({}))?;
@@ -262,7 +262,7 @@ impl Testbed {
         if is_node { Ok(()) } else { Node::from(machine).create(self.client()) }
     }
 
-    /// Restores the initial nodes, powered on, connected and uncordoned.
+    /// Resets the cluster to its three initial nodes, all powered on, connected and uncordoned.
     pub fn restore_nodes(&self) -> Result<()> {
         let spare = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": SPARE.0}});
         self.client().delete(&spare, &json!({}))?;

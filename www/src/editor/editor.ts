@@ -115,7 +115,7 @@ export class Editor {
   }
 }
 
-/** Calls `handle` when a paste would replace the whole document. If it returns true, the editor ignores the paste. */
+/** Calls `handle` when a paste would replace the whole document. If `handle` returns true, the paste is ignored. */
 export function onPasteOverAll(handle: (text: string) => boolean): Extension {
   return EditorView.domEventHandlers({
     paste: (event, { state }) => {

@@ -1,4 +1,4 @@
-/** Several edits of the values, applied as one undo step. */
+/** Applies several edits to the values YAML as one undo step. */
 
 import { EngineError } from "../engine/engine";
 import type { Context } from "../page/context";
@@ -12,7 +12,7 @@ export interface ValueEdit {
 /**
  * Applies all edits or none, and preserves comments and layout.
  *
- * Returns null on success, else the reason. `plan` gets the parsed values, and the defaults that depend on their mode.
+ * Returns null on success, else an error message. `plan` computes the edits from the parsed values and their defaults.
  */
 export async function applyEdits({ engine, editor, t }: Context, plan: (tree: unknown, defaults: [string, unknown][]) => ValueEdit[]): Promise<string | null> {
   const before = editor.text;

@@ -10,7 +10,7 @@ import { phrases } from "./phrases";
 import { createShadowHost } from "./shadow";
 import { theme } from "./theme";
 
-/** Longer texts are not highlighted, because parsing them would block the page. */
+/** The maximum length of a text that gets syntax highlighting. Parsing a longer text would block the UI. */
 export const MAX_HIGHLIGHT_LENGTH = 400_000;
 
 export type Syntax = "yaml" | "plain";
@@ -60,7 +60,7 @@ export class Viewer {
     if (isNewDocument) this.#view.scrollDOM.scrollTop = 0;
   }
 
-  /** Folds base64 that is wrapped over many lines, such as the agent's jar. Copies and downloads still include it. */
+  /** Folds multi-line base64 values, such as the Java agent's jar. Copied and downloaded text still includes them. */
   #foldBinaryData(text: string): void {
     const effects = [...text.matchAll(/: "\\\n[\w+/= \\\n]{1000,}"/g)].map(({ index, 0: match }) =>
       foldEffect.of({ from: index + ': "'.length, to: index + match.length - 1 }));
@@ -75,7 +75,7 @@ export class Viewer {
     this.#view.focus();
   }
 
-  /** Shows notes between the lines. */
+  /** Shows explanatory notes below the lines that they refer to. */
   explain(notes: readonly Block[]): void {
     setBlocks(this.#view, notes);
   }

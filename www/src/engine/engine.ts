@@ -4,8 +4,8 @@
  * Requests with the same key are coalesced: at most one runs and one is queued, and a newer request replaces the queued
  * one. A worker that traps, runs out of memory or times out is restarted, and its current request is rejected.
  *
- * The page starts with a small module that has only the calls needed first. Any other call triggers the download of
- * the full module. The small module keeps serving its calls in the meantime.
+ * The UI starts with a small WebAssembly module that exports only the calls needed at startup. Any other call triggers
+ * the download of the full module. The small module keeps serving its calls in the meantime.
  */
 
 import type { Call, FromWorker, Module, Request, Response, ToWorker } from "./protocol";
@@ -34,7 +34,7 @@ interface Job {
 /** The worker is restarted if a call takes longer than this. */
 const TIMEOUT_MS = 20_000;
 
-/** Calls triggered by typing or hovering. They do not show the loading indicator. */
+/** The WebAssembly calls that typing or hovering triggers. They do not show the loading indicator. */
 const BACKGROUND_CALLS: readonly Call[] = ["complete", "hover"];
 
 export class Engine {
@@ -53,7 +53,7 @@ export class Engine {
     this.start();
   }
 
-  /** Runs a call of the module. While it is queued, a later request with the same `key` supersedes it. */
+  /** Calls a function of the WebAssembly module. While queued, the request is superseded by any with the same `key`. */
   run<C extends Call>(call: C, request: Request<C>, key: string | null = null): Promise<Response<C>> {
     return new Promise((resolve, reject) => {
       const { health } = this;
@@ -165,7 +165,7 @@ export class Engine {
     job?.fail(new EngineError(reason, why));
   }
 
-  /** Rejects the requests that cannot be served. If only the full module failed, the small one keeps working. */
+  /** Handles a WebAssembly load failure: rejects the requests that the startup module, if loaded, cannot serve. */
   #onLoadFailure(why: string): void {
     const hasNoModule = this.#calls.size === 0;
     if (hasNoModule) this.#worker?.terminate();

@@ -26,9 +26,9 @@ export interface Finding {
   labels: { file: string; line: number; column: number; text: string }[];
   notes: string[];
   help?: string;
-  /** The fix that `help` suggests. */
+  /** The values edit that applies the fix which the finding's `help` text suggests. */
   edit?: { field: string; value: unknown };
-  /** The templates and arguments of the parameterized texts above, for translation. */
+  /** The message templates and arguments behind this finding's texts, which the UI needs to translate them. */
   sentences?: Message[];
 }
 
@@ -44,7 +44,7 @@ interface BaseResponse {
   exitCode: 0 | 2;
 }
 
-/** The fields of `T` are absent if any finding is an error. */
+/** The response of a call that can fail. The fields of `T` are absent if any finding is an error. */
 type Result<T> = BaseResponse & Partial<T>;
 
 export interface RenderedObject {
@@ -72,7 +72,7 @@ export interface Address {
 export interface Reachability {
   position: string;
   verdict: "works" | "works-with-names" | "fails";
-  /** True if the verdict depends on something that the manifests do not show, such as the advertised address. */
+  /** True if reachability depends on something that the manifests do not show, such as the advertised address. */
   isUnsure?: boolean;
   reason: string;
   remedy?: string;
@@ -112,7 +112,7 @@ export interface InstallStep {
   about: string;
   aboutZh: string;
   text: string;
-  /** The commands for each node. A null `node` means every node. */
+  /** The commands to run on each Kubernetes node. A null `node` means every node. */
   machines?: { node: string | null; text: string }[];
 }
 
@@ -168,7 +168,7 @@ export interface Choices {
   systems: string[];
 }
 
-/** The number of RocketMQ components found, the unchecked configs, and the tool that must render the input first. */
+/** What the linter covered: the number of RocketMQ components, the unchecked configs, and any tool to run first. */
 export interface LintCoverage {
   seen: number;
   unseen: string[];
@@ -192,12 +192,12 @@ export interface ReportSection {
 
 export interface PostRenderResult {
   output: string;
-  /** The text that `--report` writes. */
+  /** The text that `rmq post-render --report` writes. */
   report: string;
   sections: ReportSection[];
 }
 
-/** The layout and language of the map, and the nodes and Pods whose failure is simulated. */
+/** The layout and language of the cluster diagram, and the nodes and Pods whose failure is simulated. */
 interface MapOptions {
   width: "wide" | "narrow";
   language: "en" | "zh";
@@ -245,13 +245,13 @@ export type Call = keyof Calls;
 export type Request<C extends Call> = Calls[C][0];
 export type Response<C extends Call> = Calls[C][1];
 
-/** The small module that is loaded at startup, or the full module with every call. */
+/** Which WebAssembly module to load: the small one for startup, or the full one with every call. */
 export type Module = "start" | "whole";
 
-/** From the page to the worker. */
+/** A message from the main thread to the web worker: a module to load, or a call to run. */
 export type ToWorker = { module: Module; wasm: string | ArrayBuffer } | { id: number; call: Call; request: string };
 
-/** From the worker to the page. `ready` lists the available calls. A worker is unusable after a fatal failure. */
+/** A message from the web worker. `ready` lists the available calls. A worker is unusable after a fatal failure. */
 export type FromWorker =
   | { ready: string[] }
   | { unavailable: string }

@@ -16,7 +16,7 @@ export function createWorker(): Worker {
   return new Worker(new URL("./worker.ts", import.meta.url), { type: "module" });
 }
 
-/** Returns the URL of a module or, in the single-file build, its bytes. */
+/** Returns the URL of a WebAssembly module or, in the build that is a single HTML file, its embedded bytes. */
 export async function moduleSource(module: Module): Promise<string | ArrayBuffer> {
   if (!__ONE_FILE__) return new URL(module === "start" ? startUrl : wholeUrl, document.baseURI).href;
   const compressed = Uint8Array.from(atob(embeddedText("rmq-wasm")), (character) => character.charCodeAt(0));

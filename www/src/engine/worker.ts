@@ -3,7 +3,7 @@
 import * as start from "rmq-engine/start/rmq_web.js";
 import type { FromWorker, Module, ToWorker } from "./protocol";
 
-/** The exports of the loaded module. The full module replaces the startup module. */
+/** The exported functions of the loaded WebAssembly module. They are replaced when the full module has loaded. */
 let calls: Record<string, (request: string) => string> = {};
 
 self.onmessage = (event: MessageEvent<ToWorker>) => {
@@ -29,7 +29,7 @@ function handleCall(id: number, call: string, request: string): void {
     if (handler === undefined) throw new Error(`the module has no call ${call}`);
     post({ id, response: handler(request) });
   } catch (error) {
-    // A trap leaves the module's memory in an unknown state; a rejected request does not.
+    // A WebAssembly trap is fatal, because it leaves the module's memory in an unknown state. Other errors are not.
     post({ id, failed: errorMessage(error), fatal: error instanceof WebAssembly.RuntimeError || error instanceof RangeError });
   }
 }

@@ -18,10 +18,10 @@ export type Edit = (path: Path, value?: unknown) => void;
 export interface Binding {
   context: Context;
   path: Path;
-  /** The defaults that depend on `mode`, by formatted field path. */
+  /** The default values that depend on the cluster's `mode`, keyed by field path, such as `broker.replicas`. */
   defaults: ReadonlyMap<string, unknown>;
   edit: Edit;
-  /** Shows a value in the editor. */
+  /** Selects the value at `path` in the YAML editor. */
   reveal: (path: Path) => void;
 }
 
@@ -59,7 +59,7 @@ export function createControl(field: Field, binding: Binding): Control {
   }
 }
 
-/** Formats a path as findings do, such as `nodes[0].name`. */
+/** Formats a field path in the notation that findings use, such as `nodes[0].name`. */
 export function formatPath(path: Path): string {
   return path.map((segment, index) => (typeof segment === "number" ? `[${segment}]` : index === 0 ? segment : `.${segment}`)).join("");
 }

@@ -14,7 +14,7 @@ export class Form {
   readonly #context: Context;
   readonly #body = h("div", { class: "form-body" });
   readonly #notice = h("p", { class: "banner", hidden: true });
-  /** The help of the focused field. It has a fixed position, because expanding a field would shift click targets. */
+  /** The focused field's help text. It has a fixed position, because showing it inline would shift click targets. */
   readonly #helpText = h("p", { class: "about quiet", "aria-hidden": "true" });
   readonly #defaults = new Map<string, unknown>();
   #controls: [Field, Control][] = [];
@@ -57,7 +57,7 @@ export class Form {
     if (readable) for (const [field, control] of this.#controls) control.set(values[field.name]);
   }
 
-  /** Sets a value as a control does. */
+  /** Sets the value at `path` in the YAML, as if the user had changed its form control. */
   set(path: Path, value: unknown): void {
     this.#edit(path, value);
   }
@@ -94,7 +94,7 @@ export class Form {
     for (;;) {
       const text = editor.text;
       const response = await engine.run("edit", { text, path: [...path], ...(value === undefined ? {} : { value }) });
-      // The text changed during the request, so compute the edit again.
+      // The editor's text changed while the WebAssembly call was running, so compute the edit again.
       if (editor.text !== text) continue;
       if (response.changes !== undefined) editor.change(response.changes);
       this.#showNotice(response.changes === undefined ? t("formFailed", response.diagnostics[0]?.message ?? "") : null);

@@ -13,7 +13,7 @@ export interface Frame {
   mark(isSet: boolean): void;
 }
 
-/** Wraps a control in a frame. Set `isGroup` if several controls share the label. */
+/** Adds a label, help text and reset button to a control. Set `isGroup` if several controls share the label. */
 export function createFrame(field: Field, binding: Binding, body: (id: string, describedBy: string) => HTMLElement, isGroup = false): Frame {
   const { t, language } = binding.context;
   const id = uniqueId("field");

@@ -52,7 +52,7 @@ function createRow(field: Field, binding: Binding, name: string, inputs: Map<str
     button("✕", () => binding.edit(path), { "aria-label": `${t("formRemove")}: ${field.name}.${name}` }));
 }
 
-/** `settings` maps also hold numbers and booleans. Other maps hold only strings. */
+/** Parses a typed map value. Fields of type `settings` also hold numbers and booleans; other maps hold only strings. */
 function parseValue(field: Field, text: string): unknown {
   if (field.type !== "settings") return text;
   if (text === "true" || text === "false") return text === "true";

@@ -4,7 +4,7 @@ import { h, prose } from "../dom";
 import type { Field } from "../engine/protocol";
 import { createControl, formatPath, type Control, type Binding } from "./control";
 
-/** Exposes `build`, so that the field search can look inside closed sections. */
+/** A collapsible form section. The field search calls `build` to create the controls of a closed section. */
 export interface Section extends Control {
   element: HTMLDetailsElement;
   build(): void;

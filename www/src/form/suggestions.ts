@@ -20,7 +20,7 @@ async function loadSuggestions(binding: Binding, list: HTMLElement): Promise<voi
   list.replaceChildren(...items.map((item) => h("option", { value: item.label }, item.detail)));
 }
 
-/** Returns YAML that ends where the first key under `path` would start. */
+/** Returns the YAML of the parent keys of `path`, ending at the indentation where its first child key would start. */
 function yamlPrefix({ path }: Binding): string {
   return `${path.map((segment, depth) => `${"  ".repeat(depth)}${segment}:\n`).join("")}${"  ".repeat(path.length)}`;
 }

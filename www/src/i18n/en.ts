@@ -39,7 +39,7 @@ export const en = {
   result: "Result",
   yamlLabel: "Values as YAML",
   yamlKeys: "Tab leaves the editor. Ctrl+Space completes, F8 goes to the next finding.",
-  // The questions and the paste box.
+  // The setup wizard and the paste box.
   startTitle: "A RocketMQ cluster on Kubernetes, in five answers",
   startLoss: "What may happen when a node fails?",
   startLossNo: "No acknowledged message is lost: three replicas, with automatic failover",
@@ -66,7 +66,7 @@ export const en = {
   boxHelp: "Load its values, manifests or `broker.conf`.",
   boxHint: "Paste here, such as helm template output",
   boxGo: "Load",
-  // States.
+  // Loading and error states.
   loading: "Loading rmq …",
   working: "Working …",
   rulePage: "About {0}",
@@ -84,7 +84,7 @@ export const en = {
   crashedResult: "rmq stopped while it worked on this text, so there is no result for it.",
   findings: "Errors: {0}, warnings: {1}, notes: {2}",
   noFindings: "No findings",
-  // Tabs.
+  // Tab titles and their shared strings.
   tabManifests: "Manifests",
   tabDiff: "Diff",
   tabReport: "Report",
@@ -125,7 +125,7 @@ export const en = {
   downloadValues: "Download the values",
   file: "File",
   downloadZip: "All as .zip",
-  // Manifests.
+  // The Manifests tab.
   objects: "{0} objects",
   filter: "Filter",
   filterNone: "No object matches the filter.",
@@ -134,7 +134,7 @@ export const en = {
   why: "Why",
   allObjects: "All objects",
   manifestLabel: "Manifest of {0}",
-  // CoreDNS.
+  // The CoreDNS tab.
   strategy: "Strategy",
   strategyOfValues: "As dns.strategy of the values says",
   strategyHosts: "Lines of the hosts plugin",
@@ -150,7 +150,7 @@ export const en = {
   remove: "Take the names out again",
   diff: "What changes",
   merged: "After the merge",
-  // Hosts and clients.
+  // Hosts file entries and sample clients.
   hostsFile: "Hosts file",
   system: "System",
   block: "With markers, to find the lines again",
@@ -161,7 +161,7 @@ export const en = {
   fromOtherNamespace: "in another namespace",
   fromOtherCluster: "in another Kubernetes cluster",
   fromOutside: "outside of Kubernetes",
-  // Addresses.
+  // Addresses and client connectivity.
   format: "Form",
   reach: "Who gets through",
   reachWorks: "works",
@@ -177,10 +177,10 @@ export const en = {
   columnNode: "node",
   columnFor: "for",
   columnTest: "test",
-  // Diagnostics.
+  // The notes that show findings.
   help: "What to do",
   goTo: "Go to line {0}",
-  // Post-render.
+  // Post-render mode.
   stream: "Manifests",
   openFile: "Open a file",
   fileTooLarge: "{0} is larger than {1} MB, so nothing was read.",
@@ -190,7 +190,7 @@ export const en = {
   streamHint: "Paste or drop manifests: what `helm template` prints, or `kubectl get -o yaml`. They stay in this browser.",
   harden: "Harden RocketMQ workloads",
   streamEmpty: "Paste manifests to see what is wrong with them, and what rmq makes of them.",
-  // Form.
+  // The form view of the values.
   formUnreadable: "The YAML cannot be read right now, so the form rests. Mend it on the YAML side; the first finding says where.",
   formDefault: "default",
   formReset: "Back to the default",

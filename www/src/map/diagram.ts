@@ -9,7 +9,7 @@ import SHAPES from "../../../src/output/diagram/shapes.css?raw";
 /** A clickable element of the map: a client location (`from`), a Pod, a finding badge or a node. */
 export type MapItem = { kind: "from" | "pod" | "finding" | "node"; name: string; findings: FindingRef[] };
 
-/** Identifies a finding of a badge. `line` is null for findings about values. */
+/** Identifies a finding that a badge on the map counts. `line` is null if the map's input is a values file. */
 export type FindingRef = { code: string; line: number | null };
 
 /** The input of the map: values or third-party manifests. */
@@ -37,7 +37,7 @@ svg[data-width="narrow"] { max-width: 400px; }
 .gone > text:not(.sign) { fill: var(--quiet); text-decoration: line-through; }
 .gone > .open { fill: var(--edge); }
 .rim { stroke: var(--panel); stroke-width: 2; paint-order: stroke; }
-/* Clients that only pause briefly turn amber. */
+/* Clients that a simulated failure interrupts only briefly are animated in amber. */
 .changed .back { animation: back 2s; }
 @keyframes back { from, to { --state: var(--care); } }
 @media (prefers-reduced-motion: reduce) { .changed .back { animation: none; } }
@@ -60,7 +60,7 @@ export class Diagram {
   readonly #onActivate: (item: MapItem) => void;
   readonly #writeTitle: TitleWriter;
   readonly #resizeObserver = new ResizeObserver(() => this.#onResize());
-  /** Unique per map, so that requests of other maps do not supersede those of this one. */
+  /** The key of this map's engine requests. It is unique, so that another map's requests do not supersede them. */
   readonly #requestKey = uniqueId("map");
   #last: { subject: MapInput; without: string[] } | null = null;
   #width: "wide" | "narrow" = innerWidth < MIN_WIDE_WIDTH ? "narrow" : "wide";
@@ -74,7 +74,7 @@ export class Diagram {
     this.#resizeObserver.observe(this.host);
   }
 
-  /** Draws the cluster with the nodes and Pods in `without` down. The response has no SVG if rendering fails. */
+  /** Draws the cluster as if the nodes and Pods in `without` had failed. On error, the response has no SVG. */
   async show(subject: MapInput, without: string[] = []): Promise<MapResponse> {
     const isChanged = this.#last !== null && this.#last.without.join() !== without.join();
     const last = { subject, without };
@@ -97,7 +97,7 @@ export class Diagram {
     return elements.map((element) => ({ name: element.dataset["node"] ?? "", label: element.querySelector(".head")?.textContent?.trim() ?? "" }));
   }
 
-  /** The names of the Pods that are placed on a node. Pods with generated names are not. */
+  /** The names of the Pods that the map draws on a node. Pods with generated names are not drawn on any node. */
   get pods(): string[] {
     return [...this.#root.querySelectorAll<SVGElement>("[data-pod][data-at]")].map((element) => element.dataset["pod"] ?? "");
   }
@@ -106,7 +106,7 @@ export class Diagram {
     this.#resizeObserver.disconnect();
   }
 
-  /** Inserting the SVG is safe: the library escapes names, and the page's CSP would block any script in it. */
+  /** Inserts the SVG into the DOM. This is safe: the library escapes names, and the CSP would block any script. */
   #draw({ svg }: MapResponse, isChanged = false): void {
     this.host.hidden = svg === undefined;
     if (svg === undefined) return;
@@ -161,7 +161,7 @@ export class Diagram {
   #onResize(): void {
     const last = this.#last;
     if (!this.#measure() || last === null) return;
-    // Use a separate key, so that this request does not supersede one that `show` is waiting for.
+    // Use a separate request key, so that this redraw does not supersede a request that `show` is waiting for.
     this.#request(last, `${this.#requestKey} again`).then((response) => this.#last === last && this.#draw(response), () => undefined);
   }
 }

@@ -9,7 +9,7 @@ export interface Node {
 
 export const EXAMPLE_DOMAIN = "mq.example.com";
 
-/** The options under this key record that the user's real nodes look like the examples. */
+/** The key in `state.options` that records that the user's real nodes match the placeholder names or addresses. */
 export const NODES_OPTION = "nodes";
 
 export function exampleNodes(count: number): Node[] {
@@ -20,14 +20,14 @@ export function isExampleAddress(address: unknown): boolean {
   return exampleNodes(3).some((node) => node.address === address);
 }
 
-/** Returns the example addresses in the values, or the first example name if the values have no addresses. */
+/** Returns the placeholder node addresses in the values or, if the values have no addresses, the name `node1`. */
 export function exampleNodesSignature(text: string): string {
   const values = withoutComments(text);
   const hasAddresses = /\baddress: /.test(values);
   return values.match(hasAddresses ? /\baddress: *["']?192\.168\.1\.17[678]\b/g : /\bname: *node1 *$/m)?.join() ?? "";
 }
 
-/** Returns true while the values contain example nodes. */
+/** Returns true if the values still contain the placeholder nodes of the examples. */
 export function hasExampleNodes({ mode, values, options }: State): boolean {
   return mode === "cluster" && !["", options[NODES_OPTION]?.["own"]].includes(exampleNodesSignature(values));
 }

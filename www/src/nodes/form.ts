@@ -32,7 +32,7 @@ export class NodesForm {
   readonly #controlPlane: HTMLElement;
   readonly #outcome = h("div", { class: "selection", role: "status" });
   #allowsControlPlane = false;
-  /** The values that this form has written. The selection stays visible until they change. */
+  /** The values text that this form last wrote. The selected nodes stay visible until the values change again. */
   #applied: string | null = null;
 
   constructor(context: Context) {
@@ -63,7 +63,7 @@ export class NodesForm {
     this.element.classList.toggle("done", isDone);
   }
 
-  /** Shows which nodes would be used. Returns them if there are enough. */
+  /** Shows which of the pasted nodes the brokers would use. Returns those nodes, or null if there are too few. */
   async #preview(): Promise<Node[] | null> {
     const { engine, editor, t } = this.#context;
     let requirements: Requirements;
@@ -104,7 +104,7 @@ export class NodesForm {
     const failure = await applyEdits(this.#context, (tree) => replacements(tree as Values, nodes));
     if (failure !== null) return fill(this.#outcome, h("p", { class: "bad" }, ...prose(failure)));
     this.#applied = editor.text;
-    // The real nodes can have the same names or addresses as the examples.
+    // Record that these nodes are real, even if they have the same names or addresses as the placeholders.
     store.setOption(NODES_OPTION, "own", exampleNodesSignature(editor.text));
   }
 }
@@ -114,7 +114,7 @@ function requirementsOf({ nodes, proxy }: Values): Omit<Requirements, "allowsCon
   return { count: Math.max(listed.length, 1), needsAddress: isExampleAddress(proxy?.address) || listed.some((node) => node?.address !== undefined) };
 }
 
-/** Replaces every listed node and an example proxy address. A node gets an address only if it had one. */
+/** Returns edits that replace the `nodes` entries and a placeholder proxy address. No `address` key is added. */
 function replacements({ nodes: old, proxy }: Values, nodes: readonly Node[]): ValueEdit[] {
   return nodes.flatMap(({ name, address }, index) => {
     const listed = old?.[index];

@@ -12,12 +12,12 @@ export interface Requirements {
 }
 
 export interface Selection {
-  /** Has fewer than `count` entries if there are not enough usable nodes. */
+  /** The nodes selected for the brokers. There are fewer than the required `count` if too few nodes are usable. */
   used: (Node & { isControlPlane: boolean })[];
   leftOut: { name: string; reason: SkipReason }[];
 }
 
-/** Selects worker nodes in the order of the text, then control plane nodes if they are allowed. */
+/** Selects worker nodes in the order in which `text` lists them, then control plane nodes if they are allowed. */
 export function select(text: string, { count, needsAddress, allowsControlPlane }: Requirements): Selection {
   const rows = parseRows(text);
   const skipReason = ({ status, address, line, isControlPlane }: Row): SkipReason | null => {
@@ -41,7 +41,7 @@ interface Row extends Node {
   line: string;
 }
 
-/** Returns each node once. The header, a shell prompt and other lines without a node status are skipped. */
+/** Parses `kubectl get nodes` output into one row per node. Skips the header, shell prompts and other lines. */
 function parseRows(text: string): Row[] {
   const rows = new Map<string, Row>();
   for (const line of text.split("\n")) {

@@ -5,7 +5,7 @@ import { Decoration, EditorView, WidgetType, type DecorationSet } from "@codemir
 import { h } from "../dom";
 
 export interface Block {
-  /** Any offset within the line. */
+  /** Any document offset within the line below which the block appears. */
   at: number;
   /** Identifies the block. A block with an unchanged key is not redrawn. */
   key: string;
@@ -28,7 +28,7 @@ class BlockWidget extends WidgetType {
     return element;
   }
 
-  /** The editor must not handle events of the note's buttons. */
+  /** Makes CodeMirror ignore events inside the note, so that the note's buttons handle them. */
   override ignoreEvent(): boolean {
     return true;
   }
@@ -47,7 +47,7 @@ const field = StateField.define<DecorationSet>({
 
 export const blocks: Extension = field;
 
-/** Replaces all blocks of the editor. */
+/** Replaces all block widgets that show notes in the editor. */
 export function setBlocks(view: EditorView, items: readonly Block[]): void {
   view.dispatch({ effects: setBlocksEffect.of(items) });
 }

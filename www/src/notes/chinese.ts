@@ -14,7 +14,7 @@ export function toChinese(english: string, { sentences = [] }: Finding): string 
   return text === null ? toSentence(english) : text + (/[。？！：）]$/.test(text) ? "" : "。");
 }
 
-/** Returns null if the template has no translation. src/i18n/chinese/mod.rs does the same for the CLI. */
+/** Translates a message, or returns null if its template has no translation. Mirrors src/i18n/chinese/mod.rs. */
 function translate({ template, gaps }: Message): string | null {
   const translation = TABLE.get(template);
   if (translation === undefined) return null;

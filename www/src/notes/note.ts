@@ -6,7 +6,7 @@ import type { Context } from "../page/context";
 import { hasPage, openRuleDialog } from "../rules/dialog";
 import type { Language } from "../state/state";
 
-/** `applyFix` is called when the user accepts the finding's suggested fix. */
+/** Renders a finding as a note. `applyFix` is called when the user accepts the finding's suggested fix. */
 export function renderNote(context: Context, finding: Finding, applyFix?: () => void): HTMLElement {
   const { t, language } = context;
   const ruleButton = hasPage(finding.code) ? button(t("why"), () => void openRuleDialog(context, finding.code), { "aria-haspopup": "dialog", title: t("rulePage", finding.code) }) : null;
@@ -43,7 +43,7 @@ function renderBody(finding: Finding, format: (text: string, finding: Finding) =
   return [h("p", {}, h("strong", {}, ...prose(localize(finding.message))), ...help), ...notes.map((note) => h("p", { class: "quiet" }, ...prose(localize(note))))];
 }
 
-/** Adds a capital and a full stop. Messages have neither, because the CLI prints them after a severity label. */
+/** Capitalizes a message and adds a full stop. Messages have neither, because the CLI prints them after `error:`. */
 export function toSentence(text: string): string {
   const end = /[.?!:)。]$/.test(text) ? "" : ".";
   // Do not capitalize a hyphenated program name.

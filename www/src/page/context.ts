@@ -15,11 +15,11 @@ export interface Context {
   /** `editor` holds the values, and `streamEditor` holds the manifests of post-render mode. */
   editor: Editor;
   streamEditor: Editor;
-  /** Whether the page shows only the connection card. */
+  /** Whether the UI shows only the connection card: the addresses and ports that a client needs. */
   isCard: boolean;
 }
 
-/** On a narrow screen, the input pane is also a tab. */
+/** The tab id of the input editor, which becomes a tab on a narrow screen. */
 export const VALUES_TAB = "values";
 
 /** The file names under which findings refer to the editors' contents. */
@@ -31,7 +31,7 @@ export function inputFileOf({ mode, values, stream }: State): SourceFile {
   return mode === "cluster" ? { name: VALUES_FILE, text: values } : { name: MANIFESTS_FILE, text: stream };
 }
 
-/** Builds the `cluster` argument of engine calls from the state. */
+/** Builds the `cluster` argument of WebAssembly calls from the UI state. */
 export function clusterOf(state: State): ClusterInput {
   return {
     values: [inputFileOf(state)],

@@ -18,7 +18,7 @@ export async function detectMode(engine: Engine, text: string): Promise<Mode> {
   try {
     const error = (await engine.run("render", { cluster: { values: files } })).diagnostics.find(({ severity }) => severity === "error");
     if (error === undefined) return "cluster";
-    // `lint` also recognizes config files and other charts' values, so it repeats the error only for rmq values.
+    // If `lint` reports the same error, the text is invalid rmq values, not a config file or another chart's values.
     const { diagnostics } = await engine.run("lint", { files });
     const isSameError = diagnostics.some(({ code, message }) => code === error.code && message === error.message);
     return isSameError && error.name !== "other-format" ? "cluster" : "post-render";

@@ -29,7 +29,7 @@ export function renderHeader(context: Context, props: HeaderProps, hasResult: bo
     h("div", { class: "right" }, hasResult ? share : null, language, theme), link.status);
 }
 
-/** Moves the focus without navigating, because the URL fragment holds the share link. */
+/** Handles the "skip to the result" link. It only moves the focus, because the URL fragment holds the share link. */
 function skipToResult(event: Event): void {
   event.preventDefault();
   document.getElementById("result")?.focus();

@@ -4,7 +4,7 @@ import { button, fill, h } from "../dom";
 import type { Health } from "../engine/engine";
 import type { Context } from "./context";
 
-/** Returns null if the module is ready. */
+/** Returns a banner with the WebAssembly module's loading or failure status, or null if the module is ready. */
 export function healthNotice(context: Context, health: Health, retry: () => void): HTMLElement | null {
   const { t } = context;
   if (!("why" in health)) return health.state === "ready" ? null : h("p", { class: "loading", role: "status" }, t("loading"));

@@ -23,7 +23,7 @@ import { healthNotice } from "./notice";
 import { renderHeader } from "./header";
 import { ValuesPane } from "./values";
 
-/** The `history.state` values of the two screens. */
+/** The `history.state` values of the setup wizard and of the main screen. */
 const WIZARD_SCREEN = "questions";
 const MAIN_SCREEN = "cluster";
 
@@ -36,7 +36,7 @@ export class Page {
   readonly #editor: Editor;
   readonly #streamEditor: Editor;
   readonly #notice = h("div", {});
-  /** Kept here, so that the wizard shows the same answers when the user returns to it. */
+  /** The setup wizard's answers. They are kept here, so that they survive when the user leaves the wizard. */
   readonly #answers = { ...DEFAULT_ANSWERS };
   #preferences: Preferences;
   #values: ValuesPane | null = null;
@@ -136,13 +136,13 @@ export class Page {
     const mode = await detectMode(this.#engine, text);
     const before = this.#store.state;
     this.#setInput(text, mode, file === undefined ? { origin: "paste" } : { origin: "file", file });
-    // The first tab shows the findings of manifests. On a narrow screen, the editor tab would hide it.
+    // Open the first tab, which shows the manifests' findings. On a narrow screen, the editor tab would hide them.
     if (mode === "post-render" && before.mode !== mode) this.#store.update({ tab: INITIAL.tab });
-    // Loading the same text again starts no new preview.
+    // Loading identical text triggers no new preview, so redraw the current one to end the pending state.
     if (!inputsDiffer(before, this.#store.state)) this.#result?.redraw();
   }
 
-  /** Replaces the text of a mode. Values also become the baseline. */
+  /** Replaces the editor text of a mode. Loaded values also become the baseline that the Plan tab compares with. */
   #setInput(text: string, mode: Mode, source: Omit<Baseline, "text">): void {
     const editor = mode === "cluster" ? this.#editor : this.#streamEditor;
     editor.replace(text);
@@ -219,7 +219,7 @@ export class Page {
     this.#main.dataset["tab"] = state.tab;
     if (state.mode !== before.mode || state.tab !== before.tab) void this.#result?.open();
     else if (state.options !== before.options || state.baseline !== before.baseline) this.#result?.redraw();
-    // The status bar also shows whether the nodes are still examples.
+    // Refresh when the user confirms the nodes, because the status bar warns about placeholder nodes.
     if (state.options["nodes"] !== before.options["nodes"]) void this.#source.refresh();
   }
 

@@ -10,7 +10,7 @@ export interface InputActions {
   load(text: string, file?: string): void;
 }
 
-/** Returns the box. Files that are dropped on `pane` are loaded too. */
+/** Creates the paste box. Files that are dropped on `pane` are loaded like pasted text. */
 export function createPasteBox(context: Context, pane: HTMLElement, { askQuestions, load }: InputActions): HTMLElement {
   const { t } = context;
   const id = uniqueId("box");
@@ -24,7 +24,7 @@ export function createPasteBox(context: Context, pane: HTMLElement, { askQuestio
   const loadButton = button(t("boxGo"), submit, { hidden: true });
   const paste = (event: ClipboardEvent) => {
     const text = event.clipboardData?.getData("text/plain") ?? "";
-    // After typing, a paste is only part of the text.
+    // Load a paste immediately only if the box is empty. Otherwise it is only part of what the user is typing.
     if (field.value !== "" || text.trim() === "") return;
     event.preventDefault();
     load(text);

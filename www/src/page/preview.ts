@@ -1,4 +1,4 @@
-/** Computes a preview whenever the inputs change, and discards previews of outdated inputs. */
+/** Recomputes the preview (the output and its findings) whenever the inputs change, and discards outdated previews. */
 
 import { EngineError, type Engine } from "../engine/engine";
 import type { Finding, LintCoverage, PostRenderResult, RenderedObject } from "../engine/protocol";
@@ -16,17 +16,17 @@ export type PreviewResult =
     before: string;
     linted: Partial<LintCoverage>;
     changed: PostRenderResult | null;
-    /** What post-rendering reports in addition to `rmq lint`. Only its own tabs show this. */
+    /** The diagnostics that post-rendering reports in addition to `rmq lint`. Only the Report tab shows them. */
     messages: Finding[];
   };
 
 export interface Preview {
   /** The state from which the preview was computed. */
   state: State;
-  /** Null if the values have errors, there are no manifests, or the module failed. */
+  /** The rendered output. Null if the values have errors, there are no manifests, or the WebAssembly module failed. */
   result: PreviewResult | null;
   findings: Finding[];
-  /** The message to show instead of a result if the module failed. */
+  /** The message to show instead of a result if the WebAssembly module failed. */
   error: MessageKey | null;
 }
 

@@ -27,7 +27,7 @@ export class StatusBar {
     this.element = h("footer", { class: "strip" }, this.#counts, h("span", { class: "quiet wide-only" }, context.t("nextFinding")), this.#liveRegion);
   }
 
-  /** If there are no findings, `caveat` is shown instead of "No findings". */
+  /** Shows the finding counts. If there are no findings, shows `caveat`, if given, instead of "No findings". */
   show(findings: readonly Finding[], caveat: MessageKey | null): void {
     const { t } = this.#context;
     const emptyText = t(caveat ?? "noFindings");

@@ -109,7 +109,7 @@ export class ValuesPane {
   }
 }
 
-/** Returns why values without findings are not ready to apply. */
+/** Returns a warning if the values still have placeholder nodes or a placeholder domain, and otherwise null. */
 function caveatOf(state: State): MessageKey | null {
   if (hasExampleNodes(state)) return "nodesFirst";
   return hasExampleDomain(state) ? "domainFirst" : null;

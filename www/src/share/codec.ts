@@ -3,17 +3,17 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { parseState, type State } from "../state/state";
 
-/** The fragment prefixes of links to the full page and to the connection card. */
+/** The URL fragment prefixes of share links: to the full UI, or to the card with a client's connection details. */
 const PREFIXES = { page: "#s=", card: "#connect=" };
 
 export type LinkTarget = keyof typeof PREFIXES;
 
-/** Other programs do not reliably preserve longer URLs. */
+/** The maximum length of a share link. Other programs do not reliably preserve longer URLs. */
 export const MAX_LINK_LENGTH = 30_000;
 /** Limits the decompressed size, to guard against decompression bombs. */
 const MAX_STATE_BYTES = 32 << 20;
 
-/** The baseline is left out: it can hold passwords that the values no longer have. */
+/** Encodes the state for a share link. Omits the Plan tab's baseline, which can hold passwords that were removed. */
 export function encodeFragment(state: State, target: LinkTarget): string {
   const compressed = deflateSync(strToU8(JSON.stringify({ ...state, baseline: undefined })), { level: 9 });
   const text = Array.from(compressed, (byte) => String.fromCharCode(byte)).join("");
@@ -29,7 +29,7 @@ export function isCard(fragment: string): boolean {
   return fragment.startsWith(PREFIXES.card);
 }
 
-/** Returns null if the fragment is not a share link, or is truncated or corrupt. */
+/** Decodes the state from a share link. Returns null for any other fragment, or a truncated or corrupt one. */
 export function decodeFragment(fragment: string): State | null {
   if (!isLink(fragment)) return null;
   try {

@@ -26,7 +26,7 @@ export class ShareLink {
     if (fragment.length > MAX_LINK_LENGTH) return fill(this.status, t("shareTooLong", fragment.length), " ", downloadButton);
     if (this.target === "page") history.replaceState(history.state, "", fragment);
     const { href } = new URL(fragment, location.href);
-    // The user must copy the link manually, so this message does not expire.
+    // If copying fails, show the link without a timeout, so that the user can copy it manually.
     if (!(await copy(href))) return fill(this.status, `${t("shareFailed")} ${href}`);
     // A file: URL works only on this machine.
     if (location.protocol === "file:") fill(this.status, t("shareFile"), " ", downloadButton);

@@ -1,4 +1,4 @@
-/** The state of a first visit: a cluster whose brokers advertise names, so that it has a CoreDNS snippet. */
+/** The UI state on a first visit: a cluster whose brokers advertise host names, so that the CoreDNS tab has content. */
 
 import { translator } from "../i18n/index";
 import { exampleNodes } from "../nodes/examples";

@@ -14,12 +14,12 @@ export class Session {
   readonly store: Store;
   /** Whether the URL has a share link that cannot be decoded. Mail clients truncate long links. */
   readonly isLinkBroken: boolean;
-  /** Whether the link opens only the connection card. In that case the saved state is neither read nor written. */
+  /** Whether the link shows only a client's connection details. The saved state is then neither read nor written. */
   readonly isCard: boolean;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isDirty = false;
 
-  /** `initial` is the state for a first visit. */
+  /** Loads the state from the share link or from local storage. `initial` is the fallback for a first visit. */
   constructor(initial: State) {
     const linked = decodeFragment(location.hash);
     this.isCard = linked !== null && isCard(location.hash);
@@ -27,7 +27,7 @@ export class Session {
     const isOwnLink = linked !== null && saved !== null && hasSameInput(saved, linked);
     if (linked !== null && saved !== null && !isOwnLink && !hasSameInput(saved, initial)) saveBackup(saved);
     this.isLinkBroken = linked === null && isLink(location.hash);
-    // Share puts the link into the address bar, and a reload after that must keep the baseline.
+    // The Share button puts its link into the address bar. Links omit `baseline`, so reload it from storage.
     this.store = new Store(isOwnLink ? { ...linked, baseline: saved.baseline } : (linked ?? saved ?? initial));
     if (!this.isCard) this.store.subscribe(() => this.#onChange());
     addEventListener("pagehide", () => this.#save());
@@ -60,7 +60,7 @@ export class Session {
     history.replaceState(history.state, "", location.pathname + location.search);
   }
 
-  /** Deletes the backup. */
+  /** Deletes the backup of the state that a share link replaced. */
   dismiss(): void {
     saveBackup(null);
   }

@@ -1,13 +1,13 @@
-/** The state of the page. A reload restores all of it; a link carries all but the baseline. */
+/** The state of the web UI. A reload restores all of it; a share link carries everything except `baseline`. */
 
 export type Mode = "cluster" | "post-render";
 export type View = "form" | "yaml";
 
 const ORIGINS = ["example", "questions", "file", "paste", "link", "visit", "editor"] as const;
 
-/** What the Plan tab compares the values with. */
+/** The earlier version of the cluster, with which the Plan tab compares the current values. */
 export interface Baseline {
-  /** Values, or the manifests of a running cluster. */
+  /** The earlier values, or the manifests of a running cluster. */
   text: string;
   origin: (typeof ORIGINS)[number];
   /** The file name, if the origin is a file. */
@@ -51,7 +51,7 @@ export const INITIAL: State = {
   options: {},
 };
 
-/** Reads a state from untrusted JSON. Without a baseline, the values become the baseline, with this origin. */
+/** Parses a state from untrusted JSON. If it has no `baseline`, its values become the baseline, labelled `origin`. */
 export function parseState(json: unknown, origin: "link" | "visit"): State {
   const fields = (typeof json === "object" && json !== null ? json : {}) as Record<string, unknown>;
   const text = (name: keyof State, fallback: string) => (typeof fields[name] === "string" ? (fields[name] as string) : fallback);

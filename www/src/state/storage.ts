@@ -5,7 +5,7 @@ import { parseState, type Preferences, type State } from "./state";
 const STATE_KEY = "rmq-page";
 const BACKUP_KEY = "rmq-page-before-the-link";
 const PREFERENCES_KEY = "rmq-page-preferences";
-/** Browsers allow about 5 MB of local storage per origin. */
+/** The maximum length of the saved JSON. Browsers allow about 5 MB of local storage per origin. */
 const MAX_STATE_LENGTH = 2_000_000;
 
 export function loadState(): State | null {
@@ -23,7 +23,7 @@ export function saveBackup(state: State | null): void {
   else write(BACKUP_KEY, JSON.stringify(state));
 }
 
-/** Saves the state, without the baseline if both do not fit. A state that is too large removes the saved one. */
+/** Saves the state. If it is too large, omits `baseline`; if it is still too large, deletes the stored state. */
 export function saveState(state: State): void {
   const json = JSON.stringify(state);
   const text = json.length > MAX_STATE_LENGTH ? JSON.stringify({ ...state, baseline: undefined }) : json;

@@ -61,7 +61,7 @@ class ConnectView implements TabView {
     this.element.append(this.#nodes.element, h("div", { class: "title" }, h("h2", {}, t("connectFrom")), this.#share), link.status, this.#from, this.#reach, this.#details);
   }
 
-  /** The state for a link to the connection card: the values and this tab's options. */
+  /** The state to share with a client's developer: the values and this tab's options, for the connection card. */
   get #sharedState(): State {
     const { values, name, namespace, options } = this.#context.store.state;
     return { ...INITIAL, values, name, namespace, tab: ID, options: { nodes: options["nodes"] ?? {}, [ID]: { ...options[ID], from: this.#position } } };
@@ -71,7 +71,7 @@ class ConnectView implements TabView {
     const { engine, store, isCard } = this.#context;
     this.#choices ??= (await engine.run("choices", {})) as Choices;
     if (!isCard) this.#nodes.show(store.state);
-    // Manifests hold Secrets, and are too long for a link.
+    // Offer a share link only for values. Manifests hold Secrets, and are too long for a link.
     this.#share.hidden = preview.state.mode !== "cluster";
     this.#isExposed = await this.#targetsExternalClients(preview.state);
     this.#renderControls(this.#choices);
@@ -113,7 +113,7 @@ class ConnectView implements TabView {
     const { t, language, engine, store } = this.#context;
     const { reach, reasonZh, remedyZh, diagnostics } = await engine.run("reach", { cluster: clusterOf(preview.state), from: this.#position }, "reach");
     this.#details.hidden = reach === undefined;
-    // For manifests: why there is no verdict, or else the findings of `rmq lint` that concern addresses.
+    // For third-party manifests, show why reachability is unknown, or else the lint findings about addresses.
     const relevant = reach === undefined ? diagnostics : preview.findings.filter(({ code, from }) => diagnostics.some((diagnostic) => diagnostic.code === code && diagnostic.from === from));
     const notes = (preview.state.mode === "cluster" ? [] : relevant).map((finding) => renderNote(this.#context, finding));
     if (reach === undefined) return void fill(this.#reach, ...(hasObjects(preview.state.stream) ? notes : [h("p", {}, t("reachUnknown"))]));
@@ -150,7 +150,7 @@ class ConnectView implements TabView {
   }
 }
 
-/** Returns the reason why a positive verdict is not certain, or null if there is none. */
+/** Returns why a client might fail to connect although the cluster seems reachable, or null if there is no doubt. */
 function caveatOf({ verdict, isUnsure }: Reachability, state: State, { findings }: Preview): MessageKey | null {
   if (verdict === "fails") return null;
   if (isUnsure === true) return "reachUnsure";
@@ -159,7 +159,7 @@ function caveatOf({ verdict, isUnsure }: Reachability, state: State, { findings 
   return findings.some(({ severity }) => severity === "error") ? "reachErrors" : null;
 }
 
-/** The columns are those of `rmq addresses -o csv`. */
+/** Renders the cluster's addresses as a table, with the same columns as `rmq addresses -o csv`. */
 function addressTable(rows: readonly Address[], t: Translate): HTMLTableElement {
   const head = (["columnComponent", "columnName", "columnInside", "columnOutside", "columnNode", "columnFor", "columnTest"] as const).map((key) => t(key));
   const cells = (row: Address) => [

@@ -1,4 +1,4 @@
-/** Failure simulation: switches nodes and Pods off on the map, and shows the outcome. */
+/** Failure simulation: lets the user fail nodes and Pods on the cluster map, and shows the outcome. */
 
 import { button, fill, h, icon, prose, select } from "../dom";
 import type { MapResponse } from "../engine/protocol";
@@ -43,7 +43,7 @@ export class FailurePanel {
     this.banner.hidden = outcome === "";
     const [summary = "", ...reasons] = outcome.split("\n").filter((line) => line !== "");
     this.#updateBanner(this.#renderControls(without, diagram), isSurvived, isSurvived === null ? t("failUnknown") : toSentence(summary.replace(/^.*?(: |：)/, "")));
-    // The reason is not translated, so it is shown only in English.
+    // The reason why the outcome is unknown has no translation, so only the English UI shows it.
     if (isSurvived === null) return fill(this.#outcome, h("p", {}, t("failUnknown")), language === "en" && h("p", { class: "quiet" }, ...prose(toSentence(outcome))));
     const state = !isSurvived ? "bad" : hasExampleNodes(store.state) ? "" : "good";
     fill(this.#outcome, h("p", { class: state }, state !== "" && icon(isSurvived ? "good" : "error"), " ", ...prose(summary)),

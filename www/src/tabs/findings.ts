@@ -11,7 +11,7 @@ type PostRenderPreview = Extract<PreviewResult, { kind: "stream" }>;
 
 const SEVERITY_ORDER: readonly Finding["severity"][] = ["error", "warning", "info"];
 
-/** For each tool, a hint and the command that renders its input to manifests. */
+/** For input that Helm or Kustomize must render first: the key of a hint message, and the command to run. */
 const TOOLS = {
   helm: ["needsHelm", "helm template RELEASE CHART -f values.yaml"],
   kustomize: ["needsKustomize", "kubectl kustomize ."],

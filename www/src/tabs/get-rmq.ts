@@ -1,4 +1,4 @@
-/** The dialog "Where to get rmq". There is no release, so it shows how to install from a checkout. */
+/** The "Where to get rmq" dialog. No binaries are published, so it shows how to install from a Git checkout. */
 
 import { h, prose } from "../dom";
 import type { MessageKey } from "../i18n/index";

@@ -20,7 +20,7 @@ const SMOKE_TEST = "smoke-test.yaml";
 
 const APPLICATION = "application.yaml";
 
-/** Matches the file names in a step that the page can generate. */
+/** Matches the names of the files in an installation step that the web UI can generate for download. */
 const FILE_NAME_PATTERN = /(?<=[ /])(values|manifests|smoke-test|application)\.yaml|(?<= \.\/)rocketmq-[\w.-]+\.tgz/g;
 
 const PHASES: readonly (readonly [InstallStep["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
@@ -79,7 +79,7 @@ class InstallView implements TabView {
     return h("li", {}, h("p", {}, ...prose((isChinese ? step.aboutZh : step.about) + punctuation)), this.#downloadButtons(method, step), ...commands);
   }
 
-  /** Offers each file at the first step that needs it. */
+  /** Returns a download button for each file that this installation step is the first to use. */
   #downloadButtons(method: InstallMethod, step: InstallStep): HTMLElement {
     const { t } = this.#context;
     const filesIn = ({ about, text }: InstallStep): string[] => (about.includes(APPLICATION) ? about : text).match(FILE_NAME_PATTERN) ?? [];

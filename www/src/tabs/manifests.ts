@@ -91,7 +91,7 @@ class ManifestsView implements TabView {
 
   #select(key: string): void {
     this.#context.store.setOption(ID, "object", key);
-    // The viewer is updated by the next call of `show`, which the changed option triggers.
+    // Only highlight the row here. Changing the selection triggers `show`, which updates the YAML viewer.
     for (const row of this.#tree.querySelectorAll<HTMLElement>(".row")) {
       if (row.dataset["key"] === key) row.setAttribute("aria-current", "true");
       else row.removeAttribute("aria-current");

@@ -64,13 +64,13 @@ class MapView implements TabView {
     fill(this.#details, h("h2", {}, t("leftToDo")), h("ol", {}, ...items), button(t("allSteps"), () => store.update({ tab: "install" }), { class: "link" }));
   }
 
-  /** Returns the findings that a badge counts, in the badge's order. */
+  /** Returns the findings that a badge on the map counts, in the order in which the badge lists them. */
   #findingsAt({ findings: refs }: MapItem): Finding[] {
     const all = this.#preview?.findings ?? [];
     return [...new Set(refs.flatMap(({ code, line }) => all.filter((finding) => finding.code === code && (line === null || (finding.line ?? 1) === line))))];
   }
 
-  /** Each click on a badge goes to its next finding. */
+  /** Selects the next finding of a map badge in the editor. Repeated clicks cycle through the badge's findings. */
   #revealNextFinding(badge: MapItem): void {
     const all = this.#findingsAt(badge);
     this.#visited = all[(all.findIndex((finding) => finding === this.#visited) + 1) % all.length];

@@ -1,4 +1,4 @@
-/** What the change from the baseline to the current values does to a running cluster, as `rmq plan` reports it. */
+/** The Plan tab: like `rmq plan`, reports how changing from the earlier values (the baseline) affects a cluster. */
 
 import { button, fill, h, prose } from "../dom";
 import { DiffView } from "../editor/diff";
@@ -67,7 +67,7 @@ class PlanView implements TabView {
     this.#viewer.destroy();
   }
 
-  /** Shows the baseline as a diff against the values. Manifests and unchanged values are shown as they are. */
+  /** Shows a diff from the earlier values to the current values. Manifests and unchanged values get no diff. */
   #showBaseline({ text, origin, file = "" }: Baseline, values: string): void {
     const { t } = this.#context;
     this.#origin.textContent = t(ORIGINS[origin], file);

@@ -82,7 +82,7 @@ export function needsLocalDisks({ clients }: Answers): boolean {
   return clients === "nodes";
 }
 
-/** Returns the answers with every forced choice applied. */
+/** Returns the wizard's answers, with storage forced to local disks if brokers advertise node addresses. */
 export function applyConstraints(answers: Answers): Answers {
   return needsLocalDisks(answers) ? { ...answers, data: "local" } : answers;
 }

@@ -15,7 +15,7 @@ export function generateValues(selected: Answers, t: Translate): string {
   const header = QUESTIONS.flatMap(({ id, title, answers: options }) =>
     options.flatMap(({ value, label }) => (value === answers[id] ? [`# ${t(title)} ${t(label)}`] : [])));
   const sections = [
-    // Both are pinned, because a later rmq can have other defaults.
+    // Pin `mode` and `version`, because a later rmq can have other defaults.
     [...header, `mode: ${answers.loss === "no" ? "controller" : "standalone"}`, "version: 5.5.0"],
     nodes(answers, t), external(answers, t), broker(answers), proxy(answers, t), accounts(answers), trial(answers),
   ];
@@ -44,7 +44,7 @@ function broker({ loss, data }: Answers): Line[] {
   return ["broker:", ...(isTrial ? small : []), "  persistence:", data === "local" && "    type: local", isTrial && "    size: 3Gi"];
 }
 
-/** gRPC clients need proxies. Remoting clients still connect to the brokers, because not all of them work through a proxy. */
+/** Returns the `proxy` values for gRPC clients. Remoting clients bypass the proxy, as some fail through it. */
 function proxy({ loss, clients, library }: Answers, t: Translate): Line[] {
   if (library === "classic") return [];
   return [
@@ -61,7 +61,7 @@ function accounts({ accounts: enabled }: Answers): Line[] {
   ];
 }
 
-/** Two name servers are the minimum that avoids RMQ201, and they can share a node. */
+/** Returns the values of a minimal trial cluster. Two name servers avoid lint rule RMQ201, and can share a node. */
 function trial({ loss }: Answers): Line[] {
   return loss === "trial" ? ["namesrv:", "  replicas: 2", "  jvm: {heap: 128Mi}", "", "console:", "  enabled: false"] : [];
 }

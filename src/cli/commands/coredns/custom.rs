@@ -1,4 +1,4 @@
-//! `rmq coredns custom`: prints the CoreDNS extension manifest of a Kubernetes distribution.
+//! `rmq coredns custom`: prints the manifest through which a Kubernetes distribution extends its CoreDNS config.
 
 use crate::clients::coredns::Strategy;
 use crate::clients::coredns::distribution::Distribution;
@@ -35,7 +35,7 @@ fn define(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    // clap has already validated the value.
+    // clap has already validated `--distribution`.
     let Some(distribution) = text(matches, "distribution").and_then(Distribution::parse) else { return Ok(()) };
     let cluster = inputs::access(matches, session)?;
     let strategy = text(matches, "strategy").and_then(Strategy::parse);

@@ -8,7 +8,7 @@ use crate::yaml::Value;
 
 const DEFAULT_LOCAL_PATH: &str = "/var/lib/rocketmq";
 
-/// Why an answer is rejected.
+/// The reason why an answer to `rmq init` is invalid, and how to correct it.
 pub(in crate::cli::commands) struct InvalidAnswer {
     pub(super) message: Message,
     pub(super) help: &'static str,
@@ -16,7 +16,7 @@ pub(in crate::cli::commands) struct InvalidAnswer {
 
 impl From<InvalidAnswer> for Diagnostics {
     fn from(InvalidAnswer { message, help }: InvalidAnswer) -> Self {
-        // Passing the message with its template would add a `sentences` field to the JSON format of these errors.
+        // Pass plain text: a `Message` would add its template to the JSON output, as a `sentences` field.
         Diagnostic::error(code::INVALID_VALUE, message.as_str()).help(help).into()
     }
 }
@@ -35,7 +35,7 @@ pub(super) fn mode(answer: &str) -> Result<Mode, InvalidAnswer> {
     }
 }
 
-/// Parses all `--node` flags. The names must be unique, and there must be no nodes or at least one per broker.
+/// Parses all `--node` flags. Node names must be unique. If any node is given, there must be one for each broker.
 pub(super) fn nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, String)>, InvalidAnswer> {
     let mut nodes = Vec::new();
     for answer in answers {
@@ -54,7 +54,7 @@ pub(super) fn brokers(mode: Mode) -> usize {
     }
 }
 
-/// Rejects a non-empty list that has fewer nodes than brokers.
+/// Rejects a node list that is not empty but has fewer nodes than a broker group has brokers.
 pub(super) fn check_node_count(nodes: &[(String, String)], mode: Mode) -> Result<(), InvalidAnswer> {
     let (actual, expected) = (nodes.len(), brokers(mode));
     if actual == 0 || actual >= expected {

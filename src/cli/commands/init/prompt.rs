@@ -6,7 +6,7 @@ use crate::values::{Mode, Storage};
 use super::answer::{self, InvalidAnswer};
 use crate::cli::{io, language};
 
-/// The user's terminal, or a script of answers in tests.
+/// Prints prompts and reads answers: on the user's terminal, or from prepared answers in tests.
 pub(super) trait Dialogue {
     /// Translates a message; `None` keeps the English text.
     fn translate(&self, message: &Message) -> Option<String>;
@@ -14,7 +14,7 @@ pub(super) trait Dialogue {
     /// Reads one trimmed line; `None` at the end of the input.
     fn read_line(&mut self) -> Result<Option<String>, Diagnostics>;
 
-    /// Prints a translated message between two pieces of layout, which are not translated.
+    /// Prints a translated message between the untranslated strings `before` and `after`, such as indentation.
     fn print_message(&mut self, before: &str, message: &Message, after: &str) {
         let text = self.translate(message).unwrap_or_else(|| message.to_string());
         self.print(&[before, &text, after].concat());
@@ -38,7 +38,7 @@ impl Dialogue for Terminal {
     }
 }
 
-/// Asks whether message loss is acceptable, which decides the mode.
+/// Asks whether message loss is acceptable, and returns the matching mode: `standalone` or `controller`.
 pub(super) fn mode(dialogue: &mut dyn Dialogue) -> Result<Mode, Diagnostics> {
     let no = msg!("three brokers hold each message, and another one takes over within seconds");
     let yes = msg!("one broker holds it: cheaper, but its messages wait while it is down");

@@ -13,7 +13,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 use crate::k8s::documents::{self, CleanedText};
 use crate::pipeline::LintReport;
 
-/// Path fragments that suggest RocketMQ, for files whose content cannot be read.
+/// Path substrings that suggest a RocketMQ file. They decide the relevance of a file whose content cannot be read.
 const ROCKETMQ_PATH_HINTS: [&str; 7] =
     ["mq", "broker", "namesrv", "nameserver", "controller.conf", "values", "plain_acl"];
 
@@ -80,7 +80,7 @@ struct Reader<'a> {
     skipped: &'a mut Skipped,
     files: Vec<SourceId>,
     findings: Diagnostics,
-    /// The digests of the files to check. Set while links are read, so that a link to such a file is not checked again.
+    /// The content digests of `files`, set while symlinks are read. A symlink with a known digest is skipped.
     digests: Option<BTreeSet<String>>,
 }
 
@@ -94,7 +94,7 @@ impl Reader<'_> {
             Ok((_, bytes)) => bytes,
             Err(error) => return self.unreadable(path, &error),
         };
-        // For a file that is not UTF-8, its ASCII characters decide whether it is relevant.
+        // For a file that is not UTF-8, use its ASCII characters to decide whether it concerns RocketMQ.
         let ascii = std::str::from_utf8(&bytes).is_err() || bytes.contains(&0);
         let ascii = ascii.then(|| String::from_utf8_lossy(&documents::searchable(&bytes)).replace('\u{fffd}', "?"));
         let pasted = match lint::decode_file(&name, bytes) {
@@ -116,7 +116,7 @@ impl Reader<'_> {
             Relevance::RocketMq | Relevance::Context => {
                 let is_template = lint::SkippedFile::classify(&pasted.text, None).is_some();
                 let (file, notices) = pasted.add(sources, name);
-                // Conditional branches in a Helm template repeat keys, so drop the notices for templates.
+                // The `if` and `else` branches of a Helm template repeat keys, so drop the diagnostics for templates.
                 self.findings.extend(if is_template { Diagnostics::new() } else { notices });
                 self.files.push(file);
             }
@@ -136,7 +136,7 @@ impl Reader<'_> {
         ROCKETMQ_PATH_HINTS.iter().any(|name| relative.contains(name))
     }
 
-    /// Reports a file whose content is unknown: as an error if its path suggests RocketMQ, and otherwise as a warning.
+    /// Reports an unreadable file: as an error if it appears to concern RocketMQ, and otherwise as a warning.
     fn unreadable(&mut self, path: &Path, errors: &Diagnostics) {
         let is_too_large = errors.iter().any(|error| error.code == code::INPUT_TOO_LARGE);
         let is_relevant = self.path_suggests_rocketmq(path)

@@ -77,7 +77,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     for (file, skip) in &all.left {
         skipped.add((*skip).into(), session.sources.get(*file).map(|source| source.name.clone()).unwrap_or_default());
     }
-    // The session masks the secrets of its inputs when it prints findings.
+    // Register each file with a finding as an input, because the session masks secrets only in its inputs.
     let locations = findings
         .iter()
         .flat_map(|finding| finding.location.into_iter().chain(finding.labels.iter().map(|label| label.location)));
@@ -147,7 +147,7 @@ fn filter_findings(
     for (file, skip) in all.left.iter().filter(|(file, _)| named.contains(file)) {
         kept.push(skip.to_error(sources, Location { source: *file, span: Span::new(0, 0) }));
     }
-    // In a file of pasted terminal output, syntax errors are only symptoms, so drop them.
+    // If a file contains pasted terminal output, report only that cause, and drop the resulting syntax errors.
     let is_cause = |finding: &&Diagnostic| finding.code == code::PASTED_TEXT && finding.severity == Severity::Error;
     let source = |finding: &Diagnostic| finding.location.map(|at| at.source);
     let explained: BTreeSet<_> = kept.iter().filter(is_cause).map(source).collect();

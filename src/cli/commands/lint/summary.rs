@@ -7,10 +7,10 @@ use crate::diagnostic::{Diagnostics, Severity};
 use crate::i18n::{Language, Localized};
 use crate::output::grouped;
 
-/// The maximum number of paths that are listed for one reason.
+/// The maximum number of skipped paths that the report lists for each skip reason.
 const MAX_NAMED: usize = 5;
 
-/// Why a path is not checked. Reasons that can hide a problem come first.
+/// Why `rmq lint` skipped a path. The report lists reasons in this order: those that can hide a problem come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Reason {
     Unreadable,
@@ -75,7 +75,7 @@ impl Reason {
     }
 }
 
-/// The paths that are not checked, by reason.
+/// The paths that `rmq lint` skipped, grouped by reason.
 #[derive(Default)]
 pub(super) struct Skipped(BTreeMap<Reason, Vec<String>>);
 
@@ -84,7 +84,7 @@ impl Skipped {
         self.0.entry(reason).or_default().push(path);
     }
 
-    /// Returns one line per reason.
+    /// Returns one `Skipped (REASON): PATHS` line for each reason.
     pub(super) fn lines(&self, language: Language) -> Vec<String> {
         let line = |(reason, paths): (&Reason, &Vec<String>)| {
             let named: Vec<&str> = paths.iter().take(MAX_NAMED).map(String::as_str).collect();
@@ -104,7 +104,7 @@ impl Skipped {
     }
 }
 
-/// The numbers in the last line of the report.
+/// The file and finding counts for the last line of the lint report.
 pub(super) struct Counts<'a> {
     pub(super) checked: usize,
     pub(super) skipped: usize,

@@ -5,7 +5,7 @@ use clap::{ArgAction, Command};
 use super::*;
 use crate::cli::{args, io};
 
-/// The launcher's list of arguments, which this test generates.
+/// The generated file that tells the WebAssembly launcher which command-line arguments are paths.
 const LIST: &str = "edges/launcher/src/args/list.txt";
 
 const HEADER: &str = "\
@@ -13,7 +13,7 @@ const HEADER: &str = "\
 # A test of the program writes it from the grammar: RMQ_BLESS=1 cargo test --lib
 ";
 
-/// Generates the list from the clap definitions: one line per argument that takes a value.
+/// Generates the launcher's argument list from the clap definitions: one line per argument that takes a value.
 fn list() -> String {
     let root = args::root("rmq");
     let mut list = HEADER.to_owned();
@@ -25,7 +25,7 @@ fn list() -> String {
     list
 }
 
-/// Describes a command, or each member of a group under the name `group/command`.
+/// Appends the arguments of a command to `list`. Nested subcommands are listed under the name `parent/command`.
 fn describe_all(list: &mut String, name: &str, command: &Command) {
     if !command.has_subcommands() {
         return describe(list, name, command);
@@ -68,7 +68,7 @@ fn spellings(arg: &Arg, position: usize) -> Vec<String> {
     short.chain(long).collect()
 }
 
-/// Returns how the value is used. Fails if an argument looks like a path but has no marker from `paths`.
+/// Returns how `rmq` uses an argument's value, such as `read` or `written`. Panics if a path argument is unmarked.
 fn kind(arg: &Arg) -> &'static str {
     let kind = match arg.get_value_hint() {
         ValueHint::FilePath => "read",

@@ -53,7 +53,7 @@ pub struct Event {
 impl Client {
     /// Creates a client that authenticates with this bearer token.
     pub fn new(base: &str, token: &str) -> Self {
-        // The certificate is self-signed, and both ends are in the sandbox's private network namespace.
+        // Skip verification: the certificate is self-signed, and client and server share a private network namespace.
         let tls = TlsConfig::builder().disable_verification(true).build();
         let config = Agent::config_builder().tls_config(tls).http_status_as_error(false).build();
         Self {
@@ -120,7 +120,7 @@ impl Client {
         }
     }
 
-    /// Calls the callback for every existing object of a kind and then for every change, until it returns false.
+    /// Calls `on_event` for every existing object of a kind and then for every change, until `on_event` returns false.
     pub fn watch(&self, api_version: &str, kind: &str, on_event: &mut dyn FnMut(Event) -> bool) -> Result<()> {
         let path = kind::collection(api_version, kind, None)?;
         let list = self.json(&Method::GET, &path, None)?;

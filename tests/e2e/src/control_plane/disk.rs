@@ -12,10 +12,10 @@ use anyhow::{Context, Result, bail};
 use crate::process::output;
 use crate::sandbox::Scratch;
 
-/// The image is sparse, so only written blocks use memory.
+/// The size of the disk image in bytes. The file is sparse, so only written blocks use memory.
 const SIZE: u64 = 1 << 30;
 
-/// A file system that stays mounted on a directory for the rest of the run.
+/// A loop-mounted ext4 file system that can simulate a power failure. It stays mounted until the test run ends.
 #[derive(Debug)]
 pub struct Disk {
     image: PathBuf,
@@ -33,7 +33,7 @@ impl Disk {
         Ok(disk)
     }
 
-    /// Resets a directory on the disk to its content after a power failure. No process may be writing to it.
+    /// Simulates a power failure: discards the unflushed writes under `dir`. No process may be writing to `dir`.
     pub fn lose_power(&self, dir: &Path) -> Result<()> {
         let image = self.image.with_extension("found");
         self.copy(&image)?;
@@ -45,7 +45,7 @@ impl Disk {
         std::fs::remove_file(&image).context("cannot remove the copy of the disk")
     }
 
-    /// Copies the image, and retries if the kernel wrote to it meanwhile, so that the copy is consistent.
+    /// Copies the disk image to `to`. For a consistent copy, retries if the kernel modified the image meanwhile.
     fn copy(&self, to: &Path) -> Result<()> {
         let written = || std::fs::metadata(&self.image).and_then(|image| image.modified());
         for _ in 0..20 {

@@ -3,7 +3,7 @@
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-/// The kind, its plural, and whether it is namespaced.
+/// Each supported Kubernetes kind, with its plural resource name and whether it is namespaced.
 const KINDS: [(&str, &str, bool); 23] = [
     ("Certificate", "certificates", true),
     ("ConfigMap", "configmaps", true),

@@ -1,4 +1,4 @@
-//! The control plane: the real etcd, API server, scheduler and controller manager, running on the fabric.
+//! The control plane: the real etcd, API server, scheduler and controller manager, in the test's network namespace.
 
 pub mod client;
 pub mod disk;
@@ -27,7 +27,7 @@ pub const TOKEN: &str = "e2e";
 
 const NODE_KUBECONFIG: &str = "kubeconfig-of-nodes";
 
-/// The controllers that the tests depend on. The others would only use CPU.
+/// The controllers to enable in kube-controller-manager. The tests need no others, which would only use CPU.
 const CONTROLLERS: [&str; 17] = [
     "deployment-controller",
     "disruption-controller",
@@ -48,12 +48,12 @@ const CONTROLLERS: [&str; 17] = [
     "ttl-after-finished-controller",
 ];
 
-/// The settings that differ between the control planes of a run.
+/// The settings that differ between control planes, when a test run starts more than one.
 #[derive(Clone, Copy, Debug)]
 pub struct Settings {
-    /// The name of its scratch subdirectory.
+    /// The name of the control plane's subdirectory in the scratch directory.
     pub name: &'static str,
-    /// The API server's port. etcd uses the next two.
+    /// The API server's port. etcd listens on `port + 1` and `port + 2`.
     pub port: u16,
     /// The node ports that the API server allows.
     pub node_ports: &'static str,
@@ -77,7 +77,7 @@ pub enum RolloutBehaviour {
 #[derive(Debug)]
 pub struct ControlPlane {
     pub client: Client,
-    /// For `kubectl`, CoreDNS and Helm.
+    /// The path of the administrator's kubeconfig, which `kubectl`, CoreDNS and Helm use.
     pub kubeconfig: PathBuf,
     port: u16,
     nodes: Nodes,
@@ -141,7 +141,7 @@ impl ControlPlane {
         (GATEWAY.to_string(), self.port)
     }
 
-    /// Returns the kubeconfig for real nodes, which reach the API server at the fabric's address.
+    /// Returns the kubeconfig for real kubelets, which reach the API server at the gateway address, not at localhost.
     pub fn node_kubeconfig(&self) -> PathBuf {
         self.kubeconfig.with_file_name(NODE_KUBECONFIG)
     }
@@ -204,13 +204,13 @@ fn api_server(kubernetes: &Path, dir: &Path, settings: Settings) -> Command {
     let mut command = Command::new(kubernetes.join("kube-apiserver"));
     let in_dir = |flag: &str, name: &str| format!("{flag}={}", dir.join(name).display());
     command.args([
-        // Pods connect to the fabric's address, for which the certificate is issued.
+        // Listen on all addresses: Pods connect to the gateway address, for which the certificate is issued.
         "--bind-address=0.0.0.0",
         "--authorization-mode=RBAC",
         "--service-account-issuer=https://kubernetes.default.svc",
         "--endpoint-reconciler-type=none",
         "--kubelet-preferred-address-types=InternalIP",
-        // Installers set this flag. By default, the API server rejects all privileged containers.
+        // Kubernetes installers set this flag too. Without it, the API server rejects all privileged containers.
         "--allow-privileged=true",
     ]);
     command.arg(format!("--advertise-address={GATEWAY}"));
@@ -241,7 +241,7 @@ fn start_controllers(
     let mut command = Command::new(kubernetes.join("kube-controller-manager"));
     command.arg("--kubeconfig").arg(kubeconfig).args(["--leader-elect=false", "--secure-port=0"]);
     command.arg(format!("--controllers={}", CONTROLLERS.join(",")));
-    // With real nodes, every setting is the default of their version.
+    // Only simulated nodes get overrides. With real nodes, the controller manager keeps its default settings.
     if nodes == Nodes::Simulated {
         // The time until a node counts as unreachable is 50 s by default, and shorter here to save time.
         command.args(["--node-monitor-period=1s", "--node-monitor-grace-period=12s"]);

@@ -76,15 +76,15 @@ impl Node {
 }
 
 impl Heartbeats {
-    /// Sends a heartbeat every 2 s for each node that is not down. It has no effect for a machine without a Node
-    /// object.
+    /// Sends a heartbeat every 2 s for each node that is not down.
+    /// A heartbeat has no effect until the node's Node object exists.
     pub fn start(client: &Client, nodes: Vec<Node>, is_down: impl Fn(&str) -> bool + Send + 'static) -> Self {
         let shutdown = Arc::new(AtomicBool::default());
         let (client, flag) = (client.clone(), Arc::clone(&shutdown));
         thread::spawn(move || {
             while !flag.load(Ordering::Relaxed) {
                 for node in nodes.iter().filter(|node| !is_down(&node.name)) {
-                    // The next iteration retries. If all heartbeats fail, the node correctly becomes unreachable.
+                    // Ignore errors: the next iteration retries, and a node without heartbeats becomes unreachable.
                     let _ = node.report(&client);
                 }
                 thread::sleep(Duration::from_secs(2));

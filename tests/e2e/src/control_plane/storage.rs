@@ -40,7 +40,7 @@ impl Provisioner {
         let (client, scratch, flag) = (client.clone(), scratch.clone(), Arc::clone(&shutdown));
         thread::spawn(move || {
             while !flag.load(Ordering::Relaxed) {
-                // A failed PVC is retried in the next iteration.
+                // Ignore errors: a PVC that could not be provisioned is retried in the next iteration.
                 let _ = provision_all(&client, &scratch);
                 thread::sleep(Duration::from_millis(300));
             }
@@ -68,7 +68,7 @@ fn provision_all(client: &Client, scratch: &Scratch) -> Result<()> {
     Ok(())
 }
 
-/// Completes a PVC expansion. Only the objects change, because a directory has no size.
+/// Completes a PVC expansion by updating the PV and PVC capacity. The backing directory has no size limit to raise.
 fn expand(client: &Client, pvc: &Value) -> Result<()> {
     let (requested, capacity) = (&pvc["spec"]["resources"]["requests"], &pvc["status"]["capacity"]);
     let size = |quantities: &Value| quantities["storage"].as_str().map_or(Ok(0), bytes);
@@ -105,7 +105,7 @@ fn provision(client: &Client, scratch: &Scratch, pvc: &Value, node: &str) -> Res
         std::fs::create_dir_all(shared_path(scratch, &path))?;
         volume["spec"]["nfs"] = json!({"server": "storage.e2e", "path": path});
     } else {
-        // On a real node, only paths under /var map to the node's disk.
+        // Use /var/lib: on a real node, it is bind-mounted from the host directory that serves as the node's disk.
         let path = format!("/var/lib{path}");
         std::fs::create_dir_all(node_path(scratch, node, &path))?;
         volume["spec"]["local"] = json!({"path": path});

@@ -1,4 +1,4 @@
-//! Runs a test client in a container like that of a Pod, but without a Pod object.
+//! Runs a test client in a container that resembles a Pod's container, but has no Pod object on the API server.
 
 use std::path::PathBuf;
 use std::process::Command;

@@ -20,7 +20,7 @@ const KILLED: i32 = 137;
 /// A running container. Dropping it kills the process.
 #[derive(Debug)]
 pub struct Container {
-    /// `unshare`, the parent of the container's PID 1.
+    /// The `unshare` process, which is the parent of the container's PID 1.
     child: Child,
     exec_handle: ExecHandle,
     started: Instant,
@@ -28,7 +28,7 @@ pub struct Container {
     is_killed: AtomicBool,
 }
 
-/// Runs commands in a container. It stops working when the container exits.
+/// A handle for running commands in a container, like `kubectl exec`. It is valid until the container exits.
 #[derive(Clone, Debug)]
 pub struct ExecHandle {
     parent: u32,
@@ -68,7 +68,7 @@ impl Container {
     pub fn signal(&self, signal: Signal) {
         if let Some(process) = self.exec_handle.process() {
             self.is_killed.fetch_or(signal == Signal::SIGKILL, Ordering::Relaxed);
-            // A process that has already exited needs no signal.
+            // Ignore errors: the process may have exited already.
             let _ = kill(process, signal);
         }
     }

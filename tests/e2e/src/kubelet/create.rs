@@ -95,7 +95,7 @@ fn identity(pod: &PodSecurityContext, container: &spec::SecurityContext) -> Resu
     })
 }
 
-/// Returns the target of a container's probes.
+/// Returns the network namespace, address and exec handle that a container's probes use.
 pub fn probe_target(container: &Container, sandbox: &PodSandbox) -> Target {
     Target {
         namespace: sandbox.namespace(),

@@ -14,7 +14,7 @@ pub struct RuntimeFields {
     pub node_address: String,
 }
 
-/// Returns a container's environment variables. Those of the manifest override those of the image.
+/// Returns a container's environment variables. A variable in the manifest overrides the image's variable.
 pub fn variables(
     image: Vec<(String, String)>,
     container: &Container,

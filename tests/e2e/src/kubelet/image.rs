@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::tools::Tools;
 
-/// Images that are not published as jars. Their Pods stay Pending, and the run lists them.
+/// Images that cannot be simulated, because their jars are not published. Their Pods stay Pending and are reported.
 const NOT_RUNNABLE: [&str; 3] = ["rocketmq-dashboard", "rocketmq-console", "rocketmq-exporter"];
 
 /// A simulated image.
@@ -69,8 +69,10 @@ impl ImageContent {
     }
 }
 
-/// Using only the C1 compiler starts a dozen JVMs fastest. TLS is disabled because each server needs four seconds to
-/// generate a self-signed certificate, which third-party charts leave on. TLS options in a manifest take precedence.
+/// JVM options for all test containers. Using only the C1 compiler starts a dozen JVMs fastest.
+///
+/// TLS is disabled: third-party charts leave it on, and each server then needs four seconds to generate a self-signed
+/// certificate. TLS options in a manifest take precedence.
 const JDK_JAVA_OPTIONS: &str = "--add-opens=java.base/java.nio=ALL-UNNAMED \
     --add-opens=java.base/java.lang=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED \
     --add-exports=java.base/sun.nio.ch=ALL-UNNAMED -XX:TieredStopAtLevel=1 -Dtls.server.mode=disabled";

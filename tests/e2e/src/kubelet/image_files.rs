@@ -1,7 +1,7 @@
 //! Substitutes for the start scripts and logging configuration of the RocketMQ image.
 //!
-//! Like the image's scripts, these call each other and Java without `exec`. SIGTERM therefore reaches the shell that is
-//! PID 1, but not the JVM. They pass only the manifest's JVM options, because those of the image require JDK 8.
+//! Like the originals, these scripts call each other and Java without `exec`, so SIGTERM reaches only the PID 1 shell,
+//! not the JVM. They pass only the manifest's JVM options, because the image's JVM options require JDK 8.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -20,13 +20,13 @@ const RUN_SERVER: &str = r#"#!/bin/sh
 exit $?
 "#;
 
-/// Sets `user.home` explicitly, so that Java does not depend on /etc/passwd.
+/// The substitute `mqadmin` script. It sets `user.home`, so that Java does not depend on /etc/passwd.
 const MQADMIN: &str = r#"#!/bin/sh
 exec java -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -cp "$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*" \
   org.apache.rocketmq.tools.command.MQAdminStartup "$@"
 "#;
 
-/// Writes the files under `ROCKETMQ_HOME` in a container's root file system.
+/// Writes the start scripts and logback configs under `home`, the `ROCKETMQ_HOME` of a container.
 pub fn write(home: &Path) -> Result<()> {
     let (bin, conf) = (home.join("bin"), home.join("conf"));
     fs::create_dir_all(&bin).and_then(|()| fs::create_dir_all(&conf)).context("cannot make the folders of an image")?;
@@ -38,7 +38,7 @@ pub fn write(home: &Path) -> Result<()> {
             &format!("#!/bin/sh\nsh \"$ROCKETMQ_HOME/bin/runserver.sh\" {class} \"$@\"\nexit $?\n"),
         )?;
     }
-    // Without these files, `mqadmin` and the servers of 4.9 exit at startup. RocketMQ 5 uses other file names.
+    // Without a logback config, `mqadmin` and the 4.9 servers exit at startup. RocketMQ 5 uses other file names.
     for name in ["broker", "namesrv", "tools"] {
         for file in [format!("logback_{name}.xml"), format!("rmq.{name}.logback.xml")] {
             fs::write(conf.join(file), LOGBACK.replace("{name}", name))?;

@@ -2,9 +2,9 @@
 //!
 //! Flow: a Pod watch creates one [`pods::PodHandle`] and one [`worker`] thread for each Pod. The worker prepares the
 //! network, volumes and environment, starts the containers ([`container`], [`runtime`]), probes them and patches the
-//! status. It reads Pod specs only from the API server. A test can hold down, kill or disconnect a Pod.
+//! status. It reads Pod specs only from the API server. A test can kill a Pod, block its restart or disconnect it.
 //!
-//! On real nodes it runs nothing: [`observer`] fills the same handles from the status that the real kubelets report.
+//! With real nodes, this kubelet runs no Pods: [`observer`] fills the handles from the Pod status on the API server.
 //!
 //! **Invariant:** an unsupported Pod field fails the run; it is never silently ignored ([`spec`]).
 
@@ -46,13 +46,13 @@ use worker::Worker;
 /// The name of the broker's sidecar container.
 const COORDINATOR: &str = "coordinator";
 
-/// The kubelet of all nodes of a run.
+/// The simulated kubelet. One instance serves all nodes of a test run.
 #[derive(Debug)]
 pub struct Kubelet {
     shared: Arc<Shared>,
 }
 
-/// The state that all workers share.
+/// The kubelet state that all per-Pod worker threads share.
 #[derive(Debug)]
 pub struct Shared {
     client: Client,
@@ -163,7 +163,7 @@ impl Kubelet {
         self.shared.state().history.iter().rfind(|termination| termination.uid == uid).cloned()
     }
 
-    /// Returns and clears the non-fatal events.
+    /// Returns and clears the kubelet's messages about non-fatal events, such as failed probes.
     pub fn take_notes(&self) -> Vec<String> {
         std::mem::take(&mut self.shared.state().notes)
     }
@@ -178,7 +178,7 @@ impl Kubelet {
         self.shared.logs.clone()
     }
 
-    /// Fails if the kubelet could not implement a manifest.
+    /// Fails if the simulated kubelet could not run a Pod, for example because of an unsupported field.
     pub fn check(&self) -> Result<()> {
         match self.shared.state().failures.first() {
             None => Ok(()),
@@ -256,7 +256,7 @@ impl Shared {
         }
     }
 
-    /// Drops the Pods that were deleted between two watches, because neither watch reports them.
+    /// Removes Pods that were deleted while the watch was restarting, because no watch event reports those deletions.
     fn forget_deleted(&self) {
         let Ok(pods) = self.client.list("v1", "Pod", None) else { return };
         let exists = |uid: &String| pods.iter().any(|pod| pod["metadata"]["uid"] == **uid);

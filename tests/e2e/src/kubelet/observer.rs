@@ -1,4 +1,4 @@
-//! Follows a Pod that a real kubelet runs, so that scenarios see it as they see a simulated one.
+//! Tracks a Pod that a real kubelet runs, so that scenarios can use the same `PodHandle` as for a simulated Pod.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -20,7 +20,7 @@ use super::volumes::node_path;
 
 const TICK: Duration = Duration::from_millis(100);
 
-/// Updates an entry from the status that the kubelet has reported.
+/// Updates a Pod's handle from the Pod status that the real kubelet has reported.
 pub(super) fn update(shared: &Shared, handle: &PodHandle, pod: &Value) {
     let (status, before) = (&pod["status"], handle.snapshot());
     let containers = status["containerStatuses"].as_array().map_or(&[][..], Vec::as_slice);
@@ -63,7 +63,7 @@ fn volumes(shared: &Shared, handle: &PodHandle, pod: &Value) -> BTreeMap<String,
     pod["spec"]["volumes"].as_array().into_iter().flatten().filter_map(directory).collect()
 }
 
-/// Sends the signals that a scenario asks for and copies the container logs, until the Pod is gone.
+/// Until the Pod is deleted, sends its containers the signals that a scenario requests, and copies their logs.
 pub(super) fn follow(shared: &Shared, handle: &PodHandle) -> Result<()> {
     let mut copied = BTreeMap::new();
     while !handle.gone.load(Ordering::Relaxed) && !shared.shutdown.load(Ordering::Relaxed) {
@@ -78,7 +78,7 @@ pub(super) fn follow(shared: &Shared, handle: &PodHandle) -> Result<()> {
             let processes = processes(&handle.container_ids());
             ensure!(!processes.is_empty(), "no process to send {signal} to");
             for process in processes {
-                // A process that has exited meanwhile needs no signal.
+                // Ignore errors: the process may have exited already.
                 let _ = kill(process, signal);
             }
         }
@@ -88,7 +88,7 @@ pub(super) fn follow(shared: &Shared, handle: &PodHandle) -> Result<()> {
     Ok(())
 }
 
-/// Returns the processes of these containers. `/proc` shows only the processes of this run.
+/// Returns the PIDs in the containers with these IDs. `/proc` lists only this test run's PID namespace.
 pub fn processes(containers: &[String]) -> Vec<Pid> {
     let process = |entry: fs::DirEntry| {
         let pid = entry.file_name().to_str()?.parse().ok()?;
@@ -98,7 +98,7 @@ pub fn processes(containers: &[String]) -> Vec<Pid> {
     fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(process).collect()
 }
 
-/// Appends new lines of the runtime's log files, which the kubelet deletes with the Pod, to the logs of the run.
+/// Appends new lines of a Pod's CRI logs to the test's log directory, because the kubelet deletes them with the Pod.
 fn copy_logs(shared: &Shared, handle: &PodHandle, copied: &mut BTreeMap<PathBuf, u64>) -> Result<()> {
     let PodHandle { namespace, name, uid, node, .. } = handle;
     let list = |directory: PathBuf| fs::read_dir(directory).into_iter().flatten().flatten();

@@ -1,4 +1,4 @@
-//! The resources that the containers of a Pod share: the network namespace and the name resolution files.
+//! The resources that the containers of a Pod share: the network namespace, /etc/hosts and /etc/resolv.conf.
 
 use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};

@@ -27,7 +27,7 @@ pub struct PodHandle {
     /// The test prevents the Pod's containers from starting.
     pub(super) restart_blocked: AtomicBool,
     kill_requested: AtomicBool,
-    /// A pending SIGSTOP or SIGCONT for all containers, or 0.
+    /// The number of the signal (SIGSTOP or SIGCONT) to send to all containers next, or 0 for none.
     pending_signal: AtomicI32,
     /// The Pod's `Ready` condition on the API server is false.
     marked_unready: AtomicBool,
@@ -35,7 +35,7 @@ pub struct PodHandle {
     snapshot: Mutex<PodSnapshot>,
     peak_memory: AtomicU64,
     host: Mutex<Weak<Host>>,
-    /// On a real node, the IDs of its current containers.
+    /// The IDs of the Pod's current containers. Set only on a real node.
     container_ids: Mutex<Vec<String>>,
 }
 
@@ -54,7 +54,7 @@ pub struct PodSnapshot {
     pub waiting: Option<String>,
     /// The host directory of each volume.
     pub volumes: BTreeMap<String, PathBuf>,
-    /// Runs commands in the most recently started container, other than the coordinator.
+    /// Runs commands in the most recently started container, not counting the `coordinator` sidecar.
     pub exec_handle: Option<ExecHandle>,
 }
 
@@ -64,7 +64,7 @@ pub struct Termination {
     pub pod: String,
     pub uid: String,
     pub container: String,
-    /// 143 after SIGTERM, 137 after SIGKILL.
+    /// The container's exit code: 143 after SIGTERM, 137 after SIGKILL.
     pub exit_code: i32,
     /// The RocketMQ store still had its `abort` file, so the next start runs crash recovery.
     pub left_abort: bool,
@@ -150,7 +150,7 @@ impl PodHandle {
         self.snapshot.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Returns the Pod's network endpoint. Fails if it has none.
+    /// Returns the Pod's network namespace and address. Fails if the Pod has no network.
     pub fn host(&self) -> Result<Arc<Host>> {
         let host = self.host.lock().unwrap_or_else(PoisonError::into_inner).upgrade();
         host.with_context(|| format!("Pod {} has no network", self.name))

@@ -1,7 +1,7 @@
 //! Startup, liveness and readiness probes. TCP probes run ten times as often as the manifest specifies.
 //!
-//! TCP liveness and readiness probes therefore also fail ten times sooner. Startup probes do not: a dozen JVMs on two
-//! cores start as slowly as one broker with a full disk.
+//! TCP liveness and readiness probes therefore also fail ten times sooner. Startup probes keep their total timeout,
+//! because a dozen JVMs on two cores start as slowly as one broker with a full disk.
 
 use std::fs::File;
 use std::net::{IpAddr, SocketAddr, TcpStream};
@@ -46,7 +46,7 @@ pub struct Target {
     pub namespace: PathBuf,
     /// The address of the Pod.
     pub address: IpAddr,
-    /// Runs exec probes.
+    /// The handle that runs the commands of exec probes in the container.
     pub exec_handle: ExecHandle,
 }
 
@@ -111,7 +111,7 @@ impl ProbeRunner {
         self
     }
 
-    /// Runs the probe if it is due. Returns the result once a threshold is reached.
+    /// Runs the probe if it is due. Returns whether it passed, once its success or failure threshold is reached.
     fn run_if_due(&mut self, target: &Target) -> Option<bool> {
         if Instant::now() < self.next {
             return None;
@@ -150,7 +150,7 @@ fn succeeds_within(command: &mut Command, timeout: Duration) -> bool {
             Err(_) => break,
         }
     }
-    // `nsenter` forwards no signals, and an orphaned probe process would keep the Pod from terminating.
+    // Kill the probe itself: `nsenter` forwards no signals, and an orphaned probe would block Pod termination.
     match child_of(child.id()) {
         Some(probe_process) => drop(kill(probe_process, Signal::SIGKILL)),
         None => drop(child.kill()),

@@ -182,7 +182,7 @@ fn build_image(dir: &Path, image: &ImageContent) -> Result<()> {
     chown(&user_home, Some(IMAGE_USER), Some(IMAGE_USER)).context("cannot give /home/rocketmq to its user")
 }
 
-/// Pivots to the new root and unmounts the host's.
+/// Makes the container's file system the root with `pivot_root`, and unmounts the host's root.
 fn enter(config: &ContainerConfig) -> Result<()> {
     let old = create_directory(&config.folder.join(".machine"))?;
     chdir(&config.folder)?;

@@ -29,7 +29,7 @@ pub struct Metadata {
     pub annotations: BTreeMap<String, String>,
 }
 
-/// The part of the status that other components have written.
+/// The Pod conditions that other components, such as the scheduler, have already written.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PodStatus {
@@ -47,7 +47,7 @@ pub struct PodSpec {
     pub containers: Vec<Container>,
     pub restart_policy: RestartPolicy,
     pub termination_grace_period_seconds: u64,
-    /// Only validated: every Pod uses the cluster DNS.
+    /// Parsed only to reject unsupported DNS policies: every Pod uses the cluster DNS.
     #[serde(rename = "dnsPolicy")]
     _dns_policy: DnsPolicy,
     pub service_account_name: Option<String>,
@@ -68,7 +68,7 @@ pub struct PodSpec {
     _enable_service_links: Option<IgnoredAny>,
     #[serde(rename = "imagePullSecrets")]
     _image_pull_secrets: Option<IgnoredAny>,
-    // Read only by the scheduler.
+    // The remaining fields are accepted and ignored, because only the scheduler reads them.
     #[serde(rename = "affinity")]
     _affinity: Option<IgnoredAny>,
     #[serde(rename = "schedulerName")]
@@ -189,7 +189,7 @@ pub struct Port {
     pub name: Option<String>,
     #[serde(rename = "containerPort")]
     pub number: u16,
-    /// Read only by the scheduler, which avoids host port conflicts.
+    /// Ignored: only the scheduler reads `hostPort`, to avoid port conflicts.
     #[serde(rename = "hostPort")]
     _on_host: Option<IgnoredAny>,
     #[serde(rename = "protocol")]
@@ -303,7 +303,7 @@ pub enum VolumeSource {
     Projected(ProjectedVolume),
 }
 
-/// Only Secrets are projected. Service account tokens and other sources are omitted.
+/// A projected volume. Only its Secrets are mounted; service account tokens and other sources are omitted.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct ProjectedVolume {
@@ -353,7 +353,7 @@ pub struct Item {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct EmptyDir {
-    /// Ignored: every `emptyDir` is in memory here.
+    /// Ignored: the simulated kubelet stores every `emptyDir` on a tmpfs.
     #[serde(rename = "medium")]
     _medium: Option<IgnoredAny>,
     pub size_limit: Option<String>,

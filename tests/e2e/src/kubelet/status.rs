@@ -13,13 +13,13 @@ use super::spec::{self, RestartPolicy};
 #[derive(Debug)]
 pub struct ContainerState {
     pub spec: spec::Container,
-    /// The running instance and its prober.
+    /// The running container and the thread that probes it, or `None` if the container is not running.
     pub running: Option<(Container, Prober)>,
-    /// The start time of the latest instance.
+    /// The time at which the container last started.
     pub started_at: String,
-    /// The exit code and finish time of the last terminated instance.
+    /// The exit code and finish time of the container's last termination.
     pub terminated: Option<(i32, String)>,
-    /// The termination message of the last terminated instance.
+    /// The message of the container's last termination, read from its `terminationMessagePath`.
     pub message: String,
     /// When to send SIGKILL if the container ignores the SIGTERM that follows a failed probe.
     pub kill_at: Option<Instant>,

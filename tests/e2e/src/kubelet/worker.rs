@@ -104,7 +104,7 @@ impl Worker {
         }
         self.publish();
         if self.shared.is_unreachable(&self.handle.node) {
-            // Other components may change the status meanwhile, so report it again after reconnecting.
+            // Other components may change the Pod status while the node is unreachable, so resend it afterwards.
             self.reported = Value::Null;
             return Ok(());
         }
@@ -220,7 +220,7 @@ impl Worker {
     fn stop(mut self) -> Result<()> {
         let grace = Duration::from_secs(self.handle.grace().unwrap_or(self.pod.spec.termination_grace_period_seconds));
         let deadline = Instant::now() + grace;
-        // Containers stop independently: one without a hook does not wait for the hooks of others.
+        // Containers stop independently: one without a preStop hook gets SIGTERM before other containers' hooks run.
         let has_hook = |state: &ContainerState| state.spec.lifecycle.pre_stop.is_some();
         self.signal(Signal::SIGTERM, |state| !has_hook(state));
         self.run_pre_stop();
@@ -284,8 +284,8 @@ impl Worker {
             stopped: self.stopped,
         };
         let status = report.status();
-        // After a late node lease, the node controller marks Pods unready. They stay out of Services until reported
-        // again.
+        // If a node lease is renewed late, the node controller marks the node's Pods unready. They are removed from
+        // Service endpoints until the kubelet reports their status again.
         let is_wrongly_unready = self.handle.is_marked_unready() && !is_unready(&status);
         if status != self.reported || is_wrongly_unready {
             match self.shared.report_status(&self.handle, &status) {

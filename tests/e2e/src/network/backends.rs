@@ -11,7 +11,7 @@ use super::objects::{Conditions, Service, Slice};
 /// One port of one Service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServicePort {
-    /// `namespace/service/port`.
+    /// The unique name of the port, as `namespace/service/port`.
     pub name: String,
     pub address: Ipv4Addr,
     pub port: u16,
@@ -105,7 +105,7 @@ fn ports_of(service: Service, slices: &[Slice]) -> impl Iterator<Item = ServiceP
             state: endpoint.conditions.into(),
         });
         ServicePort {
-            // A Service's only port may be unnamed. Its number cannot collide with a port name.
+            // A Service's only port may be unnamed. Use its number then, which cannot collide with a port name.
             name: if port.name.is_empty() { format!("{key}/{}", port.port) } else { format!("{key}/{}", port.name) },
             address,
             port: port.port,
@@ -127,7 +127,7 @@ mod tests {
 
     const CONDITIONS: [(&str, State); 6] = [
         (r#"{"ready": true, "serving": true, "terminating": false}"#, State::Ready),
-        // A terminating, unready Pod behind a Service with `publishNotReadyAddresses`.
+        // A terminating, unready Pod that is selected by a Service with `publishNotReadyAddresses`.
         (r#"{"ready": true, "serving": false, "terminating": true}"#, State::Ready),
         (r#"{"ready": false, "serving": true, "terminating": true}"#, State::Terminating),
         (r#"{"ready": false, "serving": false, "terminating": true}"#, State::Unusable),

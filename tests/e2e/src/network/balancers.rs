@@ -1,6 +1,6 @@
 //! A simulated cloud controller that assigns an address in the node network to each `LoadBalancer` Service.
 //!
-//! This module only assigns addresses. The Service rules route the traffic.
+//! This module only assigns addresses. The nftables rules in ruleset.rs route the traffic.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -15,13 +15,13 @@ use serde_json::{Value, json};
 use super::{Network, objects};
 use crate::control_plane::client::Client;
 
-/// The last octet of the first address. The nodes and the external client have lower ones.
+/// The last octet of the first load balancer address. The nodes and the external client have lower addresses.
 const FIRST_OCTET: u8 = 200;
 
-/// The size of the address pool.
+/// The number of addresses that are available for load balancers.
 const POOL_SIZE: u8 = 50;
 
-/// The thread that assigns addresses. Dropping this stops it.
+/// The thread that assigns load balancer addresses. Dropping this stops it.
 #[derive(Debug)]
 pub struct Balancers(Arc<AtomicBool>);
 
@@ -71,7 +71,7 @@ fn assign_all(client: &Client, network: &Network, assigned: &mut BTreeMap<Ipv4Ad
     Ok(())
 }
 
-/// Returns the pool in an order that depends only on the Service name, so that examples can hard-code addresses.
+/// Returns all load balancer addresses, in an order fixed by the Service name, so that examples can hard-code them.
 fn addresses(name: &str) -> impl Iterator<Item = Ipv4Addr> {
     let start = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(POOL_SIZE));
     (FIRST_OCTET..FIRST_OCTET + POOL_SIZE)

@@ -1,4 +1,4 @@
-//! Attaches the nodes and Pods of a cluster to the fabric, by name.
+//! Connects the nodes and Pods of the test cluster to the simulated router (`Fabric`), and looks them up by name.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 
 use super::{Fabric, Host, Pool};
 
-/// The network of a cluster.
+/// The simulated network of the test cluster: its router, its node addresses and its Pod IP allocator.
 #[derive(Debug)]
 pub struct Network {
     fabric: Fabric,
@@ -19,7 +19,7 @@ pub struct Network {
 }
 
 impl Network {
-    /// Creates the fabric in this process's network namespace, and adds these nodes.
+    /// Configures this process's network namespace as the router, and adds these nodes, each as (name, address).
     pub fn new(nodes: &[(&str, &str)]) -> Result<Self> {
         let address = |(name, address): &(&str, &str)| Ok(((*name).to_owned(), address.parse()?));
         let nodes: BTreeMap<String, Ipv4Addr> = nodes.iter().map(address).collect::<Result<_>>()?;
@@ -28,7 +28,7 @@ impl Network {
         Ok(Self { fabric, pool: Pool::new(), nodes, host_networks: Mutex::default() })
     }
 
-    /// Attaches a Pod with a new address. `name` must not have been used before.
+    /// Creates a Pod's network namespace with a new Pod IP. `name` must not have been used before.
     pub fn add_pod(&self, name: &str) -> Result<Host> {
         self.fabric.add_host(name, self.pool.allocate()?)
     }
@@ -50,7 +50,7 @@ impl Network {
         self.fabric.add_node_address(address)
     }
 
-    /// Returns the external client's host.
+    /// Returns the network namespace of the client outside the cluster.
     pub fn outside(&self) -> &Host {
         self.fabric.outside()
     }

@@ -45,14 +45,14 @@ impl ClusterDns {
         let mut server = Self { daemon, corefile: corefile_path, kubeconfig: kubeconfig.to_owned(), log };
         wait_for("answer of CoreDNS", Duration::from_secs(30), || {
             server.daemon.check()?;
-            // This Service always exists, so a record shows that CoreDNS has synced.
+            // The `kubernetes` Service always exists, so its record shows that CoreDNS has synced with the API server.
             let records = query(&format!("kubernetes.default.svc.{DOMAIN}"), "A").unwrap_or_default();
             Ok((!records.is_empty()).then_some(()))
         })?;
         Ok(server)
     }
 
-    /// Replaces the additions and waits for the reload. Fails with CoreDNS's error if the reload fails.
+    /// Regenerates the Corefile with `additions` and waits for the reload. Fails with CoreDNS's error if it fails.
     pub fn change(&mut self, additions: &Additions) -> Result<()> {
         self.replace(&corefile(&self.kubeconfig, additions))
     }
@@ -86,7 +86,7 @@ impl ClusterDns {
     }
 }
 
-/// Queries the cluster DNS from the fabric. The result may be empty.
+/// Queries the cluster DNS with `dig`, and returns the records of type `kind`. The result may be empty.
 pub fn query(name: &str, kind: &str) -> Result<Vec<String>> {
     let mut dig = Command::new("dig");
     dig.arg(format!("@{DNS}")).args(["+short", "+time=1", "+tries=1", "-t", kind, name]);
@@ -106,7 +106,7 @@ fn write(path: &Path, corefile: &str) -> Result<()> {
     std::fs::rename(&new, path).with_context(|| format!("cannot write {}", path.display()))
 }
 
-/// Returns a Corefile like those of common installers.
+/// Returns a Corefile like the default Corefile of common Kubernetes installers.
 ///
 /// It differs in three ways: it binds one address, TTL and cache are 5 s instead of 30 s, and every external name is
 /// NXDOMAIN.

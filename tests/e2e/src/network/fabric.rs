@@ -1,4 +1,4 @@
-//! The fabric: one router that connects all hosts and acts as every simulated node.
+//! The fabric: a router that connects all Pods and the external client, and holds the simulated nodes' addresses.
 
 use std::net::Ipv4Addr;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -10,10 +10,10 @@ use super::kernel::{ip, nft, set_sysctl};
 use super::{GATEWAY, LAN_RANGE, OUTSIDE, POD_RANGE};
 use crate::control_plane::SERVICE_RANGE;
 
-/// The fabric's end of the veth pair to the external client. It holds the node addresses.
+/// The router's end of the veth pair to the external client. This interface holds the node addresses.
 const LAN: &str = "lan";
 
-/// The sysctls of the fabric.
+/// The sysctls to set in the router's network namespace.
 const SYSCTLS: [(&str, &str); 8] = [
     ("net.ipv4.ip_forward", "1"),
     // Hairpin traffic leaves by the interface on which it arrived, and must not cause ICMP redirects.
@@ -21,9 +21,9 @@ const SYSCTLS: [(&str, &str); 8] = [
     ("net.ipv4.conf.default.send_redirects", "0"),
     ("net.ipv4.conf.all.rp_filter", "0"),
     ("net.ipv4.conf.default.rp_filter", "0"),
-    // Otherwise a port without endpoints rejects six connections, and then only one per second.
+    // With ICMP rate limiting, a port without endpoints would reject six connections, then only one per second.
     ("net.ipv4.icmp_ratelimit", "0"),
-    // The rules cover only IPv4, so IPv6 must not bypass them.
+    // The nftables rules cover only IPv4, so disable IPv6, which would bypass them.
     ("net.ipv6.conf.all.disable_ipv6", "1"),
     ("net.ipv6.conf.default.disable_ipv6", "1"),
 ];
@@ -47,8 +47,8 @@ impl Fabric {
             &[
                 "link set lo up".into(),
                 format!("addr add {GATEWAY}/32 dev lo"),
-                // No packet uses this route: the rules translate, reject or drop it first. But without a route the
-                // kernel skips the rules, and with a route over `lo` rejected packets would be dropped.
+                // No packet uses this route: nftables translates, rejects or drops it first. But without a route the
+                // kernel skips the nftables rules, and with a route over `lo` rejected packets would be dropped.
                 format!("route add {SERVICE_RANGE} dev {LAN} src {GATEWAY}"),
             ],
         )?;
@@ -56,14 +56,14 @@ impl Fabric {
         Ok(Self { outside, links: AtomicU32::new(0) })
     }
 
-    /// Returns the external client's host, which can reach only node addresses.
+    /// Returns the network namespace of the client outside the cluster, which can reach only node addresses.
     pub fn outside(&self) -> &Host {
         &self.outside
     }
 
-    /// Attaches a Pod under an unused name.
+    /// Creates a Pod's network namespace and connects it to the router. `name` must not have been used before.
     pub fn add_host(&self, name: &str, address: Ipv4Addr) -> Result<Host> {
-        // Interface names are limited to 15 characters, Pod names to 63.
+        // Number the interface: its name is limited to 15 characters, but a Pod name can have 63.
         Host::pod(name, address, format!("pod{}", self.links.fetch_add(1, Ordering::Relaxed)))
     }
 
@@ -88,7 +88,7 @@ impl Fabric {
 
     /// Forwards traffic for a node's address to `host`, unless a Service rule matches it.
     ///
-    /// Simulated nodes are part of the fabric, so their `hostNetwork` Pods need a separate network namespace.
+    /// Simulated nodes share the router's network namespace, so their `hostNetwork` Pods need a separate one, `host`.
     pub fn forward_node_to(node: Ipv4Addr, host: Ipv4Addr) -> Result<()> {
         nft(&format!(
             "add element ip fabric behind {{ {node} : {host} }}\nadd element ip fabric before {{ {host} : {node} }}"
@@ -102,7 +102,7 @@ impl Fabric {
     }
 }
 
-/// Returns the fabric's nftables rules for reachability.
+/// Returns the router's nftables rules, which decide which hosts can reach each other.
 ///
 /// The chains `arriving` and `leaving` see packets as they are on the wire, before and after NAT.
 fn rules() -> String {

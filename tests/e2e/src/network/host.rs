@@ -16,12 +16,12 @@ use super::{GATEWAY, OUTSIDE};
 pub struct Host {
     name: String,
     address: Ipv4Addr,
-    /// The fabric's end of the veth pair.
+    /// The name of the router's end of this host's veth pair.
     link: String,
 }
 
 impl Host {
-    /// Attaches a Pod. Its only neighbour is the fabric, which routes all of its traffic.
+    /// Creates a Pod's network namespace. Its only link leads to the router (`Fabric`), which is its default gateway.
     pub(super) fn pod(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
         let host = Self::create(name, address, link)?;
         let link = &host.link;
@@ -45,7 +45,7 @@ impl Host {
         Ok(host)
     }
 
-    /// Attaches the external client. It is on the node network and has no other route.
+    /// Creates the external client's network namespace. It is on the node network and has no other route.
     pub(super) fn outside(link: String) -> Result<Self> {
         let host = Self::create("outside", OUTSIDE, link)?;
         ip(None, &[format!("link set {0} up", host.link), format!("route add {OUTSIDE}/32 dev {}", host.link)])?;
@@ -71,7 +71,7 @@ impl Host {
         self.address
     }
 
-    /// Returns the name of the fabric's end of the veth pair.
+    /// Returns the name of the router's end of this host's veth pair.
     pub(super) fn link(&self) -> &str {
         &self.link
     }
@@ -132,7 +132,7 @@ impl Host {
 
 impl Drop for Host {
     fn drop(&mut self) {
-        // Delete the link first: a remaining process keeps the namespace alive, but must be unreachable.
+        // Delete the veth pair first: a surviving process keeps the namespace alive, and must become unreachable.
         let _ = ip(None, &[format!("link del {}", self.link)]);
         let _ = ip(None, &[format!("netns del {}", self.name)]);
     }

@@ -9,7 +9,7 @@ use anyhow::{Context, Result, bail};
 /// Serializes `nft` calls: `nft` fails if the ruleset changes between its read and its write.
 static NFT_LOCK: Mutex<()> = Mutex::new(());
 
-/// Runs `ip` commands as one batch, in the named network namespace or in the fabric. Stops at the first failure.
+/// Runs a batch of `ip` commands in the named network namespace, or else in the current one. Stops at a failure.
 pub fn ip(namespace: Option<&str>, lines: &[String]) -> Result<()> {
     let mut command = Command::new("ip");
     if let Some(namespace) = namespace {

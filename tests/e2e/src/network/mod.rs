@@ -1,7 +1,7 @@
 //! The simulated cluster network: node addresses, the CNI plugin, kube-proxy and CoreDNS.
 //!
-//! The run's own network namespace is the *fabric*. It holds all node addresses, routes between the Pods, and has no
-//! route out of the sandbox. Each Pod has its own network namespace, and so has the external client.
+//! The test's own network namespace acts as a router, called the *fabric*. It holds all node addresses, routes between
+//! Pods, and has no route out of the sandbox. Each Pod and the external client has its own network namespace.
 //!
 //! **Invariant:** the fabric routes packets between namespaces; it never bridges them. Otherwise a Pod's reply would
 //! bypass NAT, and connections through a Service would hang.
@@ -34,7 +34,7 @@ pub const POD_RANGE: &str = "10.244.0.0/16";
 /// The CIDR of the nodes and the external client.
 pub const LAN_RANGE: &str = "192.168.1.0/24";
 
-/// The fabric's address in the Pod CIDR: the source of probes and of masqueraded connections.
+/// The router's address in the Pod CIDR: the Pods' default gateway, and the source of probes and masqueraded traffic.
 pub const GATEWAY: Ipv4Addr = Ipv4Addr::new(10, 244, 0, 1);
 
 /// The address of the external client.

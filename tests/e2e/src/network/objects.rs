@@ -9,7 +9,7 @@ use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
 
-/// Returns `namespace/name`.
+/// Returns the `namespace/name` of a Kubernetes object.
 pub fn key(object: &Value) -> String {
     let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
     format!("{}/{}", text("/metadata/namespace"), text("/metadata/name"))
@@ -18,7 +18,7 @@ pub fn key(object: &Value) -> String {
 /// A Service that has a cluster IP.
 #[derive(Debug)]
 pub struct Service {
-    /// `namespace/name`.
+    /// The Service's `namespace/name`.
     pub key: String,
     pub address: Ipv4Addr,
     /// `externalTrafficPolicy: Local`: node port connections use only endpoints on the receiving node.
@@ -46,7 +46,7 @@ pub struct PortSpec {
     _app_protocol: Option<IgnoredAny>,
 }
 
-/// Fields whose names start with `_` are accepted and ignored.
+/// The `spec` of a Service. Fields whose names start with `_` are accepted and ignored.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct ServiceSpec {
@@ -68,7 +68,7 @@ struct ServiceSpec {
     load_balancer_source_ranges: Vec<String>,
     #[serde(rename = "selector")]
     _selector: Option<IgnoredAny>,
-    /// Read by the load balancer controller.
+    /// Ignored here: only the simulated load balancer controller reads this field.
     #[serde(rename = "loadBalancerIP")]
     _load_balancer_ip: Option<IgnoredAny>,
     #[serde(rename = "allocateLoadBalancerNodePorts")]
@@ -79,7 +79,7 @@ struct ServiceSpec {
 }
 
 impl Service {
-    /// Parses a Service. Returns `None` for a headless Service and for the DNS Service, which need no rules.
+    /// Parses a Service. Returns `None` for a headless Service and for the DNS Service, which need no nftables rules.
     pub fn read(object: &Value) -> Result<Option<Self>> {
         let key = key(object);
         let balancers = object["status"]["loadBalancer"]["ingress"].as_array().into_iter().flatten();

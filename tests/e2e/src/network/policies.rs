@@ -10,12 +10,12 @@ use serde_json::Value;
 
 use super::{GATEWAY, POD_RANGE, objects};
 
-/// Returns the rule that exempts kubelet probes. Masqueraded connections have the same source, but carry a mark.
+/// Returns the nftables rule that allows kubelet probes. Masqueraded traffic has the same source, but has a mark.
 fn kubelet_rule() -> String {
     format!("ip saddr {GATEWAY} meta mark and 0x4000 == 0 accept")
 }
 
-/// Returns the chains that filter new connections: the entry chain, and one for each selected Pod.
+/// Returns the nftables chains for NetworkPolicies: an entry chain, and one chain for each Pod that a policy selects.
 pub fn chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String, Vec<String>>> {
     let mut chains = BTreeMap::from([("policies".to_owned(), vec![kubelet_rule()])]);
     for pod in pods {
@@ -82,7 +82,7 @@ fn selects_pod(selector: &Value, pod: &Value) -> bool {
     labels.into_iter().all(|(key, value)| pod["metadata"]["labels"][key] == *value)
 }
 
-/// Returns the Pod IP. A `hostNetwork` Pod has none of its own.
+/// Returns the Pod IP, or `None` if the Pod has no IP yet or uses `hostNetwork`.
 fn address(pod: &Value) -> Option<Ipv4Addr> {
     let has_pod_ip = pod["spec"]["hostNetwork"] != true;
     pod["status"]["podIP"].as_str().filter(|_| has_pod_ip)?.parse().ok()

@@ -5,10 +5,10 @@ use std::sync::atomic::{AtomicU16, Ordering};
 
 use anyhow::{Result, ensure};
 
-/// The addresses below 10.244.1.0 belong to the fabric.
+/// The last two octets of 10.244.1.0, where Pod IPs start. Lower addresses are reserved for the router.
 const FIRST_ADDRESS: u16 = 0x0100;
 
-/// Never reuses an address, so that a packet for a deleted Pod cannot reach another Pod.
+/// The Pod IP allocator. It never reuses an address, so that a packet for a deleted Pod cannot reach another Pod.
 #[derive(Debug)]
 pub struct Pool(AtomicU16);
 
@@ -23,7 +23,7 @@ impl Pool {
             let next = self.0.fetch_add(1, Ordering::Relaxed);
             ensure!(next >= FIRST_ADDRESS, "all addresses of Pods are taken: a run has 64,000");
             let [third, fourth] = next.to_be_bytes();
-            // The first and the last address of a /24 are legal here, but look like mistakes.
+            // Skip addresses that end in .0 or .255. They are valid in this /16, but look like mistakes.
             if fourth != 0 && fourth != 255 {
                 return Ok(Ipv4Addr::new(10, 244, third, fourth));
             }

@@ -1,4 +1,4 @@
-//! Simulates kube-proxy and the CNI plugin: syncs the fabric's rules with the objects on the API server.
+//! Simulates kube-proxy and the CNI plugin: syncs nftables rules with the Services and NetworkPolicies.
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, Sender, channel};
@@ -31,7 +31,7 @@ pub struct ServiceProxy {
 }
 
 impl ServiceProxy {
-    /// Updates the rules from these objects. Returns true if the rules changed.
+    /// Updates the nftables rules from these Kubernetes objects. Returns true if the rules changed.
     pub fn sync(&mut self, [services, slices, nodes, policies, pods]: &[Vec<Value>; 5]) -> Result<bool> {
         let nodes = nodes.iter().filter_map(|node| Node::read(node).transpose()).collect::<Result<Vec<_>>>()?;
         let ports = backends::ports(services, slices)?;
@@ -44,7 +44,7 @@ impl ServiceProxy {
         Ok(true)
     }
 
-    /// Starts threads that keep the rules in sync until the API server stops.
+    /// Starts threads that watch the API server and keep the nftables rules in sync, until the API server stops.
     pub fn start(self, client: &Client) -> ProxyHandle {
         let handle = ProxyHandle::default();
         let (sender, receiver) = channel();
@@ -72,7 +72,7 @@ impl ServiceProxy {
     }
 }
 
-/// An update with the kind that it concerns.
+/// A Kubernetes kind, and an update to the cached objects of that kind.
 type KindUpdate = (&'static str, Update);
 
 enum Update {
@@ -94,10 +94,10 @@ fn apply_update(objects: &mut BTreeMap<String, Value>, update: Update) {
     }
 }
 
-/// Forwards updates until the receiver is dropped, and restarts the watch when it breaks.
+/// Watches one kind, and sends its changes to `updates` until the receiver is dropped. Restarts a broken watch.
 fn watch(client: &Client, (api_version, kind): (&str, &'static str), updates: &Sender<KindUpdate>) -> Result<()> {
     loop {
-        // List again, because no watch reports a deletion that happened between two watches.
+        // List all objects before each watch, because deletions between two watches produce no event.
         let list = client.list(api_version, kind, None);
         let list = list.with_context(|| format!("the rules for Services are old: no list of {kind}"))?;
         if updates.send((kind, Update::All(list))).is_err() {
@@ -108,7 +108,7 @@ fn watch(client: &Client, (api_version, kind): (&str, &'static str), updates: &S
     }
 }
 
-/// A handle to the running proxy.
+/// A handle to the running kube-proxy simulation, through which its failure can be detected.
 #[derive(Clone, Debug, Default)]
 pub struct ProxyHandle {
     failure: Arc<Mutex<Option<String>>>,

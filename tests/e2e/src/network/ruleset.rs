@@ -9,12 +9,12 @@ use super::objects::Node;
 use super::{DNS, POD_RANGE};
 use crate::control_plane::SERVICE_RANGE;
 
-/// Marks a connection for SNAT to the fabric's address.
+/// The nftables statement that marks a connection for SNAT to the router's address.
 const MASQUERADE: &str = "meta mark set meta mark or 0x4000";
 
-/// The base chains, each with its hook and its rule.
+/// The nftables base chains, each as (name, hook, rule).
 ///
-/// Untranslated Service traffic is rejected just before the fabric's own rules would drop it.
+/// Service traffic that got no DNAT is rejected here, just before the rules in fabric.rs would drop it.
 const HOOKS: [(&str, &str, &str); 7] = [
     ("prerouting", "nat hook prerouting priority dstnat", "jump services"),
     ("output", "nat hook output priority -100", "jump services"),
@@ -22,11 +22,11 @@ const HOOKS: [(&str, &str, &str); 7] = [
     ("refuse-input", "filter hook input priority filter - 1", "ct state new jump refused"),
     ("refuse-forward", "filter hook forward priority filter - 1", "ct state new jump refused"),
     ("refuse-output", "filter hook output priority filter - 1", "ct state new jump refused"),
-    // After all NAT.
+    // NetworkPolicies are enforced after all NAT.
     ("judge", "filter hook postrouting priority 310", "ct state new jump policies"),
 ];
 
-/// A complete set of Service rules.
+/// The nftables chains and sets that implement all Services.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ruleset {
     /// The session affinity set of each endpoint, with its timeout in seconds.
@@ -53,7 +53,7 @@ impl Ruleset {
         rules
     }
 
-    /// Adds further chains.
+    /// Adds more nftables chains, such as the chains for NetworkPolicies.
     pub fn with(mut self, more: BTreeMap<String, Vec<String>>) -> Self {
         self.chains.extend(more);
         self
@@ -112,7 +112,7 @@ impl Ruleset {
         }
     }
 
-    /// Adds a chain that picks one of the endpoints, and returns its name.
+    /// Adds an nftables chain that load-balances across `endpoints`, and returns the chain's name.
     fn balance(&mut self, name: &str, port: &ServicePort, endpoints: &[&Endpoint]) -> String {
         let chains: Vec<String> = endpoints.iter().map(|endpoint| self.endpoint(port, endpoint)).collect();
         if let Some(seconds) = port.affinity {
@@ -154,7 +154,7 @@ impl Ruleset {
     /// Returns the `nft` transaction that replaces the previous rules with these.
     ///
     /// Affinity sets that are still needed are kept, so that clients keep their endpoints. Without previous rules, the
-    /// transaction deletes any table that another proxy left.
+    /// transaction deletes any `services` table that an earlier `ServiceProxy` left.
     pub fn transaction(&self, previous: Option<&Self>) -> String {
         let clear = if previous.is_some() { "flush" } else { "delete" };
         let mut text = format!("add table ip services\n{clear} table ip services\nadd table ip services\n");
@@ -189,7 +189,7 @@ impl Ruleset {
     }
 }
 
-/// Returns the name of an affinity set. It includes the timeout, which the kernel does not allow to change.
+/// Returns the name of a session affinity set. It includes the timeout, because a set's timeout is immutable.
 fn affinity(endpoint_chain: &str, seconds: u32) -> String {
     format!("clients/{seconds}/{endpoint_chain}")
 }
@@ -206,7 +206,7 @@ mod tests {
     use super::*;
     use crate::network::backends;
 
-    /// Service `mq/a` at 10.96.1.1:80 with these fields, and endpoints on nodes n1, n2, ….
+    /// Returns the rules for Service `mq/a` at 10.96.1.1:80 with these `spec` fields, and endpoints on nodes n1, n2, ….
     fn rules(fields: &Value, endpoints: &[&str]) -> Ruleset {
         let mut spec = json!({"type": "NodePort", "clusterIP": "10.96.1.1"});
         spec["ports"] = json!([{"port": 80, "nodePort": 30080, "protocol": "TCP"}]);

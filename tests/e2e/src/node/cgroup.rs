@@ -4,7 +4,7 @@
 //! child of the caller's cgroup, whose limits then apply. With v2, a cgroup that has processes cannot delegate
 //! controllers, so the parent is the nearest ancestor that does.
 //!
-//! Cgroups outlive their processes. The process outside the namespaces removes them, also those of an interrupted run.
+//! Cgroups outlive their processes, so the `e2e` process outside the sandbox removes them, also for interrupted runs.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -36,7 +36,7 @@ pub struct Group {
     path: PathBuf,
 }
 
-/// Returns the cgroups below which a run creates its own, one for each hierarchy that is mounted at `mounts`.
+/// Returns the parent cgroup for a test run in each hierarchy under `mounts`. `membership` is /proc/self/cgroup.
 fn parents(membership: &str, mounts: &Path) -> Result<Vec<Group>> {
     let entries = membership.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
     let below = |hierarchy: &Path, path: &str| hierarchy.join(path.trim_start_matches('/'));
@@ -76,7 +76,7 @@ impl Group {
         let path = self.path.join(name);
         if !path.is_dir() {
             fs::create_dir(&path).with_context(|| format!("cannot create the cgroup {}", path.display()))?;
-            // A new v1 cpuset has no CPUs, and accepts no process.
+            // A new v1 cpuset has no CPUs and accepts no process, so copy the parent's CPUs and memory nodes.
             for file in ["cpuset.cpus", "cpuset.mems"].iter().filter(|_| self.controllers.contains("cpuset")) {
                 fs::write(path.join(file), fs::read(self.path.join(file))?)?;
             }
@@ -84,7 +84,7 @@ impl Group {
         Ok(Self { controllers: self.controllers.clone(), path })
     }
 
-    /// With v2, enables every available controller for the children.
+    /// With cgroup v2, enables every available controller for this cgroup's children.
     fn delegating(self) -> Result<Self> {
         if self.controllers.is_empty() {
             let available = fs::read_to_string(self.path.join("cgroup.controllers"))?;
@@ -134,7 +134,7 @@ pub fn enter(groups: &[Group]) -> Result<()> {
 pub struct Cpu(PathBuf);
 
 impl Cpu {
-    /// Returns the controller of a process; fails unless the process belongs to a node of a test run.
+    /// Returns the CPU cgroup of a process. Fails unless the process runs on a real node of a test run.
     pub fn from_process(process: Pid) -> Result<Self> {
         let groups = fs::read_to_string(format!("/proc/{process}/cgroup"))?;
         let mut entries = groups.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
@@ -165,7 +165,7 @@ impl Cpu {
     }
 }
 
-/// Removes the cgroups of this run and of interrupted ones. The kernel keeps every cgroup that still has a process.
+/// Removes the cgroups of this test run and of interrupted runs. A cgroup that still has a process cannot be removed.
 pub fn clean_up() {
     let is_finished = |run: &str| run == std::process::id().to_string() || !Path::new("/proc").join(run).exists();
     for parent in current_parents().unwrap_or_default() {
@@ -180,7 +180,7 @@ pub fn clean_up() {
 fn remove(group: &Path) {
     let children = fs::read_dir(group).into_iter().flatten().flatten().map(|entry| entry.path());
     children.filter(|child| child.is_dir()).for_each(|child| remove(&child));
-    // The next run tries again.
+    // Ignore errors: the next test run tries to remove the cgroup again.
     let _ = fs::remove_dir(group);
 }
 
@@ -188,7 +188,7 @@ fn remove(group: &Path) {
 mod tests {
     use super::*;
 
-    /// Returns the parents in a directory that imitates /sys/fs/cgroup, as `controllers:path`.
+    /// Returns the parent cgroups found in a mock /sys/fs/cgroup with these files, each as `controllers:path`.
     fn parents_in(name: &str, membership: &str, files: &[(&str, &str)]) -> Result<Vec<String>> {
         let mounts = std::env::temp_dir().join(format!("rmq-cgroup-{}-{name}", std::process::id()));
         for (file, text) in files {

@@ -58,15 +58,16 @@ pub(super) fn kubelet(spec: &Spec) -> Result<Command> {
         "apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration",
         "containerRuntimeEndpoint": "unix:///run/containerd/containerd.sock",
         "clusterDNS": [DNS], "clusterDomain": DOMAIN, "resolvConf": "",
-        // The kubelet's port is reachable only from within the sandbox.
+        // Anonymous access is safe here: the kubelet's port is reachable only from within the sandbox.
         "authentication": {"anonymous": {"enabled": true}, "webhook": {"enabled": false}},
         "authorization": {"mode": "AlwaysAllow"},
         "cgroupDriver": "cgroupfs", "failCgroupV1": false, "failSwapOn": false,
-        // The kubelet must not change sysctls or raise the limits of this process.
+        // The kubelet must not change the host's sysctls, or raise the resource limits that it inherits.
         "protectKernelDefaults": true, "oomScoreAdj": 0, "makeIPTablesUtilChains": false,
         "maxOpenFiles": getrlimit(Resource::RLIMIT_NOFILE)?.1,
         "volumePluginDir": "/var/lib/kubelet/flex",
-        // Images cannot be pulled again, and the free disk space is the host's. `emptyDir` limits still apply.
+        // No image GC or node-pressure eviction: images cannot be pulled again, and the free disk space is the host's.
+        // `emptyDir` size limits still apply.
         "imageGCHighThresholdPercent": 100,
         "evictionHard": signals.into_iter().map(|signal| (signal.to_owned(), json!("0%")))
             .collect::<serde_json::Map<_, _>>(),

@@ -20,7 +20,7 @@ use crate::tools::NodeTools;
 /// The subcommand of this program that runs a node.
 pub const SUBCOMMAND: &str = "node";
 
-/// The global sysctls that the kubelet requires. Plain files with these values are mounted over them.
+/// The host-wide sysctl values that the kubelet requires. They are faked by bind-mounting files over /proc/sys.
 const KERNEL_DEFAULTS: [(&str, &str); 6] = [
     ("vm/overcommit_memory", "1"),
     ("vm/panic_on_oom", "0"),
@@ -36,7 +36,7 @@ pub struct Spec {
     pub(super) name: String,
     pub(super) address: Ipv4Addr,
     pub(super) pod_range: String,
-    /// The node's disk: its `var/lib` and `var/log` replace those of the machine.
+    /// The host directory that serves as the node's disk. Its `var/lib` and `var/log` are mounted over the host's.
     pub(super) root: PathBuf,
     pub(super) logs: PathBuf,
     pub(super) kubeconfig: PathBuf,
@@ -44,7 +44,7 @@ pub struct Spec {
     pub(super) tools: NodeTools,
 }
 
-/// Runs the node that a file describes, until one of its programs exits.
+/// Runs the node whose `Spec` is in the JSON `file`, until containerd, the kubelet or kube-proxy exits.
 pub fn run(file: &Path) -> Result<()> {
     ensure!(std::process::id() == 1, "`e2e {SUBCOMMAND}` is not for the shell: run `cargo xtask e2e --real`");
     let spec: Spec = serde_json::from_slice(&fs::read(file)?)?;
@@ -66,7 +66,7 @@ pub fn run(file: &Path) -> Result<()> {
         prepare(&mut command);
         output(command.args(["--namespace", "k8s.io"]).args(args))
     };
-    // A runc that cannot start would otherwise show only as Pods that stay Pending.
+    // Check runc early: if it cannot start, the only other symptom is that Pods stay Pending.
     let mut runc = Command::new("runc");
     prepare(&mut runc);
     output(runc.arg("--version"))?;
@@ -99,7 +99,7 @@ fn isolate(spec: &Spec) -> Result<()> {
         fs::write(&file, format!("{value}\n"))?;
         bind(&file, &sysctls.join(name))?;
     }
-    // `/run` is shared with the run and holds the node's files. Only these subdirectories are private to the node.
+    // All nodes share `/run`, which holds the scratch directory. Only these subdirectories are private to the node.
     for directory in ["/run/containerd", "/run/netns"] {
         fs::create_dir_all(directory)?;
         tmpfs(Path::new(directory), "mode=755")?;
@@ -108,7 +108,7 @@ fn isolate(spec: &Spec) -> Result<()> {
         fs::create_dir_all(spec.root.join(directory))?;
         bind(&spec.root.join(directory), &Path::new("/").join(directory))?;
     }
-    // The kubelet needs shared mounts. They were made private first, so none propagates out of the node.
+    // The kubelet needs shared mount propagation. `unshare` made all mounts private, so none reaches the host.
     set_flags(Path::new("/"), MsFlags::MS_SHARED | MsFlags::MS_REC)
 }
 

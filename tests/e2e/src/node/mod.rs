@@ -1,6 +1,6 @@
 //! Real nodes: the kubelet, containerd, runc and kube-proxy, each node in its own namespaces and cgroups.
 //!
-//! A node is a host on the fabric, which routes its Pod range to it. [`init`] is its PID 1.
+//! Each node is connected to the simulated router (`Fabric`), which routes its Pod CIDR to it. [`init`] is its PID 1.
 //!
 //! **Invariant:** a node changes nothing outside its namespaces, except for the cgroups that it creates ([`cgroup`]).
 
@@ -28,10 +28,10 @@ use init::Spec;
 /// Whether the nodes of a run are real or simulated.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Nodes {
-    /// Run by [`crate::kubelet`]: they start in a second, and can lose power or hold a container down.
+    /// Nodes simulated by [`crate::kubelet`]. They start in a second, and can lose power or block container restarts.
     #[default]
     Simulated,
-    /// Run by this module.
+    /// Nodes that run the real kubelet, containerd and kube-proxy.
     Real,
 }
 
@@ -44,7 +44,7 @@ pub struct RealNodes {
 
 /// The settings that all nodes of a run share.
 pub struct Launch<'a> {
-    /// The programs and images.
+    /// The executables and container images that a real node needs.
     pub tools: &'a NodeTools,
     pub scratch: &'a Scratch,
     pub control_plane: &'a ControlPlane,
@@ -103,14 +103,14 @@ impl Launch<'_> {
     }
 }
 
-/// A node loses its taints a moment after it becomes ready.
+/// Returns true if a node is ready and has no taints. The taints are removed shortly after the node becomes ready.
 fn is_schedulable(node: &Value) -> bool {
     let mut conditions = node["status"]["conditions"].as_array().into_iter().flatten();
     conditions.any(|condition| condition["type"] == "Ready" && condition["status"] == "True")
         && node["spec"]["taints"].is_null()
 }
 
-/// Creates the Service by which Pods reach CoreDNS, which runs on the fabric.
+/// Creates the `kube-dns` Service through which Pods reach CoreDNS, which listens on the gateway address.
 fn publish_dns(client: &Client) -> Result<()> {
     let ports = json!([{"name": "udp", "port": 53, "protocol": "UDP"}, {"name": "tcp", "port": 53, "protocol": "TCP"}]);
     let metadata =

@@ -44,7 +44,7 @@ struct Relabeling {
     regex: Option<String>,
 }
 
-/// Returns the scrape configs of every `PodMonitor` among the objects. `server` serves the Pod discovery.
+/// Returns the scrape configs of every `PodMonitor` in `objects`. `server` is the HTTP service discovery endpoint.
 pub fn jobs(objects: &[Value], server: SocketAddr) -> Result<Vec<Value>> {
     let mut jobs = Vec::new();
     for object in objects.iter().filter(|object| object["kind"] == "PodMonitor") {

@@ -1,4 +1,4 @@
-//! A minimal HTTP server for Prometheus, which generates each response on request.
+//! A minimal HTTP server from which Prometheus fetches its Pod targets and the volume metrics.
 
 use std::io::{BufRead, BufReader, Write as _};
 use std::net::{SocketAddr, TcpListener, TcpStream};
@@ -26,7 +26,7 @@ impl Server {
                 if flag.load(Ordering::Relaxed) {
                     return;
                 }
-                // Prometheus reports a failed request and retries it.
+                // Ignore errors: Prometheus reports a failed request and retries it.
                 let _ = respond(stream, &page);
             }
         });

@@ -1,14 +1,14 @@
 //! Named assertions.
 //!
-//! Each mutant must fail at one specific assertion. An error therefore carries its assertion as a value, which survives
-//! any added context.
+//! Each deliberately broken manifest (a mutant) must fail one specific assertion. An error therefore carries its
+//! assertion as a value, which survives any added context.
 
 use std::fmt;
 
 use anyhow::{Context, Error, Result};
 use serde::Serialize;
 
-/// Generates the enum, its names and the list of all variants from one definition.
+/// Generates the `Assertion` enum, its `name` method and its `ALL` list from one definition.
 macro_rules! assertions {
     ($($(#[doc = $text:literal])* $variant:ident = $name:literal,)*) => {
         /// A property that a scenario checks.
@@ -52,9 +52,9 @@ assertions! {
     PositionsOnce = "positions-once",
     /// An idle consumer group keeps its consumer offset.
     PositionsKept = "positions-kept",
-    /// No interval without acknowledgements exceeds its limit.
+    /// The producer never goes longer than the allowed time without an acknowledged message.
     Gap = "gap",
-    /// Between faults, throughput stays above a minimum.
+    /// Between injected faults, producer throughput stays above a minimum.
     Rate = "rate",
     /// After SIGTERM, the process exits within its grace period and leaves no `abort` file.
     CleanStop = "clean-stop",
@@ -78,7 +78,7 @@ assertions! {
     Budget = "budget",
     /// A changed config file restarts the Pods that mount it.
     Rollout = "rollout",
-    /// Text and Pods that a change does not target remain unchanged.
+    /// Text and Pods that a configuration change does not concern remain unchanged.
     Unchanged = "unchanged",
     /// The simulated kubelet supports everything in the manifests.
     Kubelet = "kubelet",
@@ -94,13 +94,13 @@ assertions! {
     Persistence = "persistence",
     /// A broker that no longer responds is restarted, with the reason in its termination message.
     Restart = "restart",
-    /// The coordinator stays within its memory and CPU budget, and no container keeps zombie processes.
+    /// The `coordinator` sidecar stays within its memory and CPU budget, and no container keeps zombie processes.
     Footprint = "footprint",
     /// A known upstream bug still reproduces.
     KnownDefect = "known-defect",
     /// A broker group rejects writes without a quorum, and accepts them again with one.
     Quorum = "quorum",
-    /// A live scrape has every series that an alert or a panel queries, and every panel has data.
+    /// Prometheus scrapes every series that an alert or a Grafana panel queries, and every panel has data.
     Series = "series",
     /// Prometheus accepts the rules, and each alert fires only for its own fault.
     Alerts = "alerts",
@@ -112,7 +112,7 @@ impl Assertion {
         if holds { Ok(()) } else { Err(Failed { assertion: self, detail: detail() }.into()) }
     }
 
-    /// Attributes an error to this assertion, unless it already carries one.
+    /// Converts an error into a failure of this assertion, unless it is already the failure of an assertion.
     pub fn attribute<T>(self, result: Result<T>) -> Result<T> {
         result.map_err(|error| match Failed::assertion_of(&error) {
             Some(_) => error,
@@ -136,7 +136,7 @@ impl std::str::FromStr for Assertion {
     }
 }
 
-/// Fails with the first of several independent checks that failed, and names the other failures too.
+/// Combines independent check results: returns the first failure, with the other failures added as context.
 pub fn all(checks: impl IntoIterator<Item = Result<()>>) -> Result<()> {
     let failures = checks.into_iter().filter_map(Result::err);
     let combined = failures.reduce(|first, other| first.context(format!("also failed: {other:#}; first failure")));
@@ -147,12 +147,12 @@ pub fn all(checks: impl IntoIterator<Item = Result<()>>) -> Result<()> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failed {
     pub assertion: Assertion,
-    /// What was observed instead.
+    /// What the scenario observed instead of the asserted property.
     pub detail: String,
 }
 
 impl Failed {
-    /// Returns the assertion that an error carries, under any added context.
+    /// Returns the failed assertion that caused an error, even if context was added to the error.
     pub fn assertion_of(error: &Error) -> Option<Assertion> {
         error.downcast_ref::<Self>().map(|failed| failed.assertion)
     }

@@ -59,7 +59,7 @@ pub struct Measurements {
 }
 
 impl Measurements {
-    /// Records the result of a message reconciliation.
+    /// Records the counts from comparing the acknowledged messages with the messages that were read back.
     pub fn record_reconciliation(&mut self, reconciliation: &Reconciliation) {
         self.acknowledged = Some(reconciliation.acknowledged);
         self.read = Some(reconciliation.read);
@@ -99,7 +99,7 @@ pub struct Stop {
     /// The Pod and its container.
     pub container: String,
     pub signal: String,
-    /// 143 after SIGTERM, 137 after SIGKILL.
+    /// The container's exit code: 143 after SIGTERM, 137 after SIGKILL.
     pub exit_code: i32,
     /// The time from the signal to the exit.
     pub took: Seconds,

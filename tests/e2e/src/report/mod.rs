@@ -1,6 +1,6 @@
 //! The results of a run, as a text table and as JSON.
 //!
-//! **Invariant:** a value that was not measured is omitted. No number, including zero, means "unknown".
+//! **Invariant:** a value that was not measured is omitted. It is never reported as zero or as another placeholder.
 
 pub mod assertion;
 pub mod measured;
@@ -31,7 +31,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// Converts a scenario's result.
+    /// Converts a scenario's `Result` into its outcome.
     pub fn from_result(result: &Result<()>) -> Self {
         match result {
             Ok(()) => Self::Passed,
@@ -57,7 +57,7 @@ pub struct Scenario {
 /// The results of all scenarios of a run.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Report {
-    /// In the order in which they ran.
+    /// The scenario results, in the order in which the scenarios ran.
     pub scenarios: Vec<Scenario>,
 }
 

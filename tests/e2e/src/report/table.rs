@@ -71,7 +71,7 @@ fn aligned(rows: &[[String; 11]]) -> String {
     rows.iter().map(line).collect()
 }
 
-/// Returns a scenario's details, or an empty string if it has none.
+/// Returns a scenario's error, faults, container stops, memory use and notes, or an empty string if it has none.
 fn details(scenario: &Scenario) -> String {
     let mut text = String::new();
     match &scenario.outcome {

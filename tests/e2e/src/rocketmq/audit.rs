@@ -1,4 +1,4 @@
-//! Reads a topic back and reconciles it. A message counts as lost only if it stays missing after retries.
+//! Reads a whole topic and compares it with the acknowledged messages. Missing messages are retried before they count.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -13,20 +13,20 @@ use super::ledger::reconciliation::Reconciliation;
 use super::ledger::{self, Acknowledged};
 use crate::deadline::Deadline;
 
-/// The longest time for which one drain retries a failing broker.
+/// How long one read of the whole topic keeps retrying a failing broker.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// The result of an audit.
+/// The result of reading a topic back and comparing it with the acknowledged messages.
 pub struct Audit {
     pub reconciliation: Reconciliation,
     /// The number of messages whose body differs from the one that was sent.
     pub damaged: u64,
 }
 
-/// Drains a topic and compares it with the journals of all its producers.
+/// Reads a whole topic and compares it with `journals`, the files in which its producers list acknowledged messages.
 ///
-/// A new master may still be rebuilding its consume queues, and a restarted name server has no routes yet. So the drain
-/// is repeated while messages are missing, until `timeout`.
+/// A new master may still be rebuilding its consume queues, and a restarted name server has no routes yet. So the topic
+/// is read again while messages are missing, until `timeout`.
 pub fn audit(reader: &Driver, topic: &str, journals: &[PathBuf], timeout: Duration) -> Result<Audit> {
     let acknowledged: Vec<Vec<Acknowledged>> =
         journals.iter().map(|journal| ledger::acknowledged(journal)).collect::<Result<_>>()?;

@@ -30,7 +30,7 @@ impl ReplicaState {
     }
 }
 
-/// A broker of the group.
+/// A broker's ID and address, as the controller reports them.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Replica {
@@ -38,8 +38,8 @@ pub struct Replica {
     broker_address: String,
 }
 
-/// Queries a controller for a group. The result is empty for an unknown group. Fails if the controller is not the
-/// leader.
+/// Queries a controller for the replica state of a broker group. The state of an unknown group is empty.
+/// Fails if the controller is not the leader.
 pub fn replica_state(controller: SocketAddr, group: &str) -> Result<ReplicaState> {
     #[derive(Deserialize)]
     #[serde(rename_all = "camelCase")]

@@ -1,7 +1,7 @@
 //! Creates topics and consumer groups, and waits until they are replicated to every broker of a group.
 //!
-//! A replica syncs both from its master every ten seconds. If the master is killed before that, its successor does not
-//! have the new topic, and the topic's messages are unreachable.
+//! A replica syncs topics and consumer groups from its master every ten seconds. If the master is killed before that,
+//! the new master does not have the new topic, and the topic's messages are unreachable.
 //!
 //! **Invariant:** only the master is written to. A write to a replica creates a local data version, which the next sync
 //! overwrites, so the topic could disappear again. A replica with the master's data version has synced, and later syncs
@@ -20,7 +20,7 @@ use super::remoting::{Code, Request};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
-/// Read and write permission.
+/// The `perm` value of a topic that is readable and writable.
 const PERMISSION: u32 = 6;
 
 /// A topic, consumer group or consumer offset that is written to the master and synced by its replicas.
@@ -32,7 +32,7 @@ pub struct Metadata {
 }
 
 impl Metadata {
-    /// A topic with this many queues per broker group.
+    /// Describes a topic with `queues` queues per broker group.
     pub fn topic(name: &str, queues: u32) -> Self {
         let request = Request::new(Code::UpdateTopic)
             .with("topic", name)
@@ -46,7 +46,7 @@ impl Metadata {
         Self { name: name.to_owned(), request, list: Code::AllTopics }
     }
 
-    /// A consumer group.
+    /// Describes a consumer group to create.
     pub fn consumer_group(name: &str) -> Self {
         let config = json!({
             "groupName": name,
@@ -63,7 +63,7 @@ impl Metadata {
         Self { name: name.to_owned(), request, list: Code::AllConsumerGroups }
     }
 
-    /// A consumer offset in the first queue of a topic. The topic and the consumer group must exist.
+    /// Describes a consumer offset in the first queue of a topic. The topic and the consumer group must exist.
     pub fn consumer_offset(topic: &str, consumers: &str) -> Self {
         let request = Request::new(Code::UpdateConsumerOffset)
             .with("topic", topic)
@@ -73,20 +73,20 @@ impl Metadata {
         Self { name: format!("{topic}@{consumers}"), request, list: Code::AllConsumerOffsets }
     }
 
-    /// Sends the request to one broker, without waiting for replication.
+    /// Writes this topic, consumer group or offset to one broker, without waiting for replication.
     pub fn send(&self, cluster: &Cluster, broker: &str) -> Result<()> {
         cluster.request(broker, &self.request).map(drop)
     }
 
-    /// Returns true if the master of a group has this entry.
+    /// Returns true if the master of a broker group has this topic, consumer group or offset.
     pub fn exists(&self, cluster: &Cluster, group: &str) -> Result<bool> {
         let (_, leader) = group_and_leader(cluster, group)?;
         Ok(self.table(cluster, &leader)?.names.contains_key(&self.name))
     }
 }
 
-/// Creates the entries on a broker group. Waits until every registered broker has them, and every name server has the
-/// topic routes.
+/// Creates topics, consumer groups or offsets on a broker group. Waits until every registered broker has them, and
+/// every name server has the topic routes.
 ///
 /// Wait for the brokers to register first: unregistered brokers are not checked.
 pub fn create(cluster: &Cluster, group: &str, entries: &[Metadata], timeout: Duration) -> Result<()> {
@@ -116,7 +116,7 @@ pub fn queues(cluster: &Cluster, group: &str, topic: &str) -> Result<Vec<u64>> {
 }
 
 impl Metadata {
-    /// Succeeds if every broker has synced a version of the master's table that contains the entry.
+    /// Succeeds if every broker has synced this topic, consumer group or offset from the master.
     ///
     /// Writes the entry to the master if it is missing there, which can also happen after a failover.
     fn ensure_replicated(&self, cluster: &Cluster, group: &str) -> Result<()> {
@@ -128,7 +128,7 @@ impl Metadata {
         }
         for address in members.members.values() {
             let replica = self.table(cluster, address)?;
-            // The version of the offset table changes with every consumed message.
+            // Do not compare versions for consumer offsets: their data version changes with every consumed message.
             let is_latest = self.list == Code::AllConsumerOffsets || replica.version == table.version;
             let is_replicated = replica.names.contains_key(&self.name) && is_latest;
             ensure!(is_replicated, "{address} has version {} of the leader's {}", replica.version, table.version);
@@ -160,7 +160,7 @@ fn group_and_leader(cluster: &Cluster, group: &str) -> Result<(Group, String)> {
 /// A broker's table of topics, consumer groups or consumer offsets.
 #[derive(Debug, Deserialize)]
 struct Table {
-    /// RocketMQ 4.9 has no data version for consumer offsets.
+    /// The table's data version. It is null for consumer offsets in RocketMQ 4.9.
     #[serde(rename = "dataVersion", default)]
     version: Value,
     #[serde(rename = "topicConfigTable", alias = "subscriptionGroupTable", alias = "offsetTable")]

@@ -74,7 +74,7 @@ export class CorednsView implements TabView {
     return this.#context.store.option(ID, name, fallback);
   }
 
-  /** The selected strategy. Empty if `dns.strategy` in the values applies. */
+  /** The selected CoreDNS strategy, or an empty object to use `dns.strategy` from the values. */
   get #strategy(): { strategy?: string } {
     const strategy = this.#option("strategy", "");
     return strategy === "" ? {} : { strategy };

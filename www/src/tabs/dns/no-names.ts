@@ -1,4 +1,4 @@
-/** What the CoreDNS tab shows for values that need no DNS entries: the reason, and a button that switches to names. */
+/** The CoreDNS tab for values that need no DNS entries: explains why, and offers to make brokers advertise names. */
 
 import { button, fill, h, prose } from "../../dom";
 import { applyEdits, type ValueEdit } from "../../editor/edits";
@@ -47,7 +47,7 @@ function reasonOf({ external }: Values): MessageKey {
   return (external?.domain ?? "") === "" ? "dnsWhyBalancers" : "dnsWhyExternalDns";
 }
 
-/** Advertised names need node ports, and a node with an address for each replica. */
+/** Returns the edits that make brokers advertise host names. That needs node ports, and a node for each replica. */
 function editsToAdvertiseNames(tree: unknown, defaults: [string, unknown][]): ValueEdit[] {
   const values = tree as Values;
   const { nodes, external, broker } = values;
@@ -66,7 +66,7 @@ function editsToAdvertiseNames(tree: unknown, defaults: [string, unknown][]): Va
   ];
 }
 
-/** Removes the load balancer settings of brokers and name servers. Proxies and the console keep theirs. */
+/** Returns edits that remove the load balancers of brokers and name servers, but not of proxies or the dashboard. */
 function removeUnusedLoadBalancers({ external, proxy, console }: Values): ValueEdit[] {
   const path = ["external", "loadBalancer"];
   if (proxy?.service !== "LoadBalancer" && console?.service !== "LoadBalancer") return [{ path }];

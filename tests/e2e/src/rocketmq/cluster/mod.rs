@@ -157,7 +157,7 @@ impl<'a> Cluster<'a> {
         Ok(body.queue_datas.into_iter().map(|queues| queues.broker_name).collect())
     }
 
-    /// Waits until all name servers report the same master for a group, and that master is not `former`.
+    /// Waits until all name servers report the same master for a broker group, other than the address `former`.
     pub fn wait_for_leader(&self, group: &str, former: Option<&str>, timeout: Duration) -> Result<String> {
         let other = former.map_or_else(String::new, |former| format!(" other than {former}"));
         self.wait(&format!("{group} has a leader{other}"), timeout, |views| {

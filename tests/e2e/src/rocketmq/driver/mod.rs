@@ -46,18 +46,18 @@ const COMMAND_TIMEOUT: Duration = Duration::from_secs(10);
 /// The timeout for stopping: a producer finishes its current send, and a consumer unregisters from its brokers.
 const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The settings of a driver.
+/// The settings of a driver, the Java test client.
 #[derive(Clone, Debug)]
 pub struct Options<'a> {
-    /// The compiled classes of the driver.
+    /// The directory with the compiled classes of the Java test client.
     pub classes: &'a Path,
     /// The RocketMQ jars that provide the client library.
     pub jars: &'a Path,
     /// The name server addresses, as `host:port;host:port`.
     pub name_servers: &'a str,
-    /// The directory for journals and logs.
+    /// The directory for the client's logs and its journals, which list the acknowledged messages.
     pub dir: &'a Path,
-    /// Part of every message ID, so it must be unique within a scenario.
+    /// The client's name. It is part of every message ID, so it must be unique within a scenario.
     pub name: &'a str,
     /// The route refresh interval. The library's default is 30 s.
     pub poll: Duration,
@@ -65,7 +65,7 @@ pub struct Options<'a> {
     pub account: [&'a str; 2],
 }
 
-/// A running driver. Dropping it kills the process.
+/// A running Java test client that produces and consumes messages on command. Dropping it kills the process.
 pub struct Driver {
     child: Child,
     input: Mutex<(u64, ChildStdin)>,
@@ -76,7 +76,7 @@ pub struct Driver {
 /// The reply channels of pending commands by ID, or `None` after the driver has exited.
 type ReplyChannels = Arc<Mutex<Option<BTreeMap<u64, Sender<Value>>>>>;
 
-/// A command whose reply is outstanding.
+/// A command that was sent to the Java test client and awaits its reply.
 pub struct Pending<'a> {
     driver: &'a Driver,
     command: String,
@@ -111,7 +111,7 @@ impl Driver {
     /// Starts sending continuously. `poll` overrides the producer's route refresh interval.
     pub fn produce(&self, topic: &str, pause: Duration, poll: Option<Duration>) -> Result<ProducerStats> {
         let poll = poll.map_or_else(String::new, |poll| format!(" {}", poll.as_millis()));
-        // The first producer loads the client library.
+        // Use the long startup timeout, because the first producer has to load the client library.
         self.call(&format!("produce {topic} start {}{poll}", pause.as_millis()), START_TIMEOUT)
     }
 
@@ -189,12 +189,12 @@ impl Driver {
         self.call(&format!("drain {topic} {}", timeout.as_secs()), timeout + Duration::from_mins(1))
     }
 
-    /// Starts producing and consuming messages of these kinds, each on a topic named after the kind.
+    /// Starts producing and consuming each of these message types, on a topic that is named after the type.
     pub fn start_mixed_workload(&self, kinds: &[&str]) -> Result<MixedWorkload> {
         self.call(&format!("mixture start {}", kinds.join(",")), STOP_TIMEOUT)
     }
 
-    /// Stops the mixed workload, and waits until all messages are consumed or `timeout` expires.
+    /// Stops producing the mixed message types, and waits until all messages are consumed or `timeout` expires.
     pub fn stop_mixed_workload(&self, timeout: Duration) -> Result<MixedWorkload> {
         self.call(&format!("mixture stop {}", timeout.as_secs()), 3 * timeout)
     }
@@ -239,7 +239,7 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // Both calls fail only if the process has already exited.
+        // `kill` and `wait` fail only if the process has already exited.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
@@ -269,7 +269,7 @@ fn dispatch_replies(output: impl BufRead, waiting: &ReplyChannels) {
         let id = reply["id"].as_str().and_then(|id| id.parse().ok());
         let sender = id.and_then(|id: u64| lock(waiting).as_mut()?.remove(&id));
         if let Some(sender) = sender {
-            // The caller may have timed out.
+            // Ignore errors: the caller may have timed out and dropped its receiver.
             let _ = sender.send(reply);
         }
     }
@@ -287,7 +287,7 @@ fn arguments(options: &Options) -> Result<Vec<OsString>> {
     arguments.extend([
         property("driver.folder", options.dir),
         property("user.home", options.dir),
-        // The first two are for 4.9.x, the last one is for 5.x.
+        // The first two logging properties are for RocketMQ 4.9.x, and the third is for 5.x.
         "-Drocketmq.client.logUseSlf4j=true".into(),
         property("logback.configurationFile", &logback),
         property("rmq.logback.configurationFile", &logback),
@@ -314,7 +314,7 @@ fn milliseconds(instant: SystemTime) -> Result<u64> {
     Ok(u64::try_from(instant.duration_since(SystemTime::UNIX_EPOCH)?.as_millis())?)
 }
 
-/// Locks a mutex and ignores poisoning: a panic elsewhere leaves these tables consistent.
+/// Locks a mutex and ignores poisoning: a panic in another thread leaves the driver's guarded state consistent.
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

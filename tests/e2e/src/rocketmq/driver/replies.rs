@@ -1,4 +1,4 @@
-//! The driver's replies. Timestamps are Unix milliseconds, or 0 if the event has not happened.
+//! The replies of the Java test client. Timestamps are Unix milliseconds, or 0 if the event has not happened.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -53,14 +53,14 @@ impl ProducerStats {
     }
 }
 
-/// The result of a mixed workload.
+/// The result of producing and consuming several message types at once.
 #[derive(Clone, Debug, Deserialize)]
 pub struct MixedWorkload {
-    /// The statistics by message kind.
+    /// The statistics by message type.
     pub kinds: BTreeMap<String, KindStats>,
 }
 
-/// The statistics of one message kind.
+/// The send and delivery statistics of one message type.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct KindStats {
@@ -133,7 +133,7 @@ pub struct AcknowledgedSince {
     pub acknowledged: u64,
 }
 
-/// The state of the driver's producers and consumers.
+/// The state of the Java test client's producers and consumers.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Status {

@@ -34,7 +34,7 @@ pub fn longest(acknowledged: &[u64], started: u64, stopped: u64) -> Gap {
     intervals(acknowledged, started, stopped).into_iter().max_by_key(Gap::length).unwrap_or_default()
 }
 
-/// Returns the longest gap of each fault.
+/// Returns, for each fault, the longest interval without acknowledgements (gap) that is attributed to it.
 ///
 /// A gap is attributed to every fault that occurs during it or, if there is none, to the last fault before it.
 pub fn gaps(acknowledged: &[u64], started: u64, stopped: u64, faults: &[Fault]) -> Vec<Gap> {

@@ -1,7 +1,7 @@
 //! Compares the messages that brokers acknowledged with those that can be read afterwards.
 //!
-//! **Invariant:** every acknowledged message must be readable, but not the reverse. A message may be stored without an
-//! acknowledgement, even twice.
+//! **Invariant:** every acknowledged message must be readable, but a readable message need not be acknowledged. A
+//! message may be stored without an acknowledgement, even twice.
 
 pub mod gaps;
 pub mod reconciliation;
@@ -45,7 +45,7 @@ pub struct Read {
     pub id: String,
 }
 
-/// Reads the journal of a topic.
+/// Parses a producer's journal: a tab-separated file with one line for each acknowledged message.
 pub fn acknowledged(file: &Path) -> Result<Vec<Acknowledged>> {
     records(file, |fields| {
         let [id, broker, queue, offset, at] = fields else { return None };
@@ -61,7 +61,7 @@ pub fn never_received(acknowledged: &[Acknowledged], received: &Path) -> Result<
     Ok(missing.map(|message| message.id.clone()).collect())
 }
 
-/// Reads the output file of a drain.
+/// Parses the file in which the Java test client lists every message that it read from a topic.
 pub fn drained(file: &Path) -> Result<Vec<Read>> {
     records(file, |fields| {
         let [broker, queue, offset, id] = fields else { return None };
@@ -75,7 +75,7 @@ fn position(broker: &str, queue: &str, offset: &str) -> Option<Position> {
 
 fn records<T>(file: &Path, record: impl Fn(&[&str]) -> Option<T>) -> Result<Vec<T>> {
     let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
-    // A driver that was killed or is still writing may leave an incomplete last line.
+    // A test client that was killed or is still writing may leave an incomplete last line.
     let complete_lines = text.rfind('\n').and_then(|end| text.get(..end)).unwrap_or_default();
     let read = |line: &str| {
         let fields: Vec<&str> = line.split('\t').collect();

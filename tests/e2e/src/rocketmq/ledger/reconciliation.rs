@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use super::{Acknowledged, Position, Read};
 
-/// The number of examples in an error message.
+/// The maximum number of affected messages that an error lists as examples.
 const MAX_EXAMPLES: usize = 5;
 
 /// The comparison of acknowledged messages with the messages that were read back.
@@ -30,7 +30,7 @@ pub struct Reconciliation {
 }
 
 impl Reconciliation {
-    /// Compares the lists. `min_offsets` holds the minimum offset of each queue, by broker group and queue ID.
+    /// Compares acknowledged with read messages. `min_offsets` has each queue's minimum offset, by broker group and ID.
     pub fn new(acknowledged: &[Acknowledged], read: &[Read], min_offsets: &BTreeMap<(String, u32), u64>) -> Self {
         let mut positions_by_id: BTreeMap<&str, BTreeSet<&Position>> = BTreeMap::new();
         for read in read {
