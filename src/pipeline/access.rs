@@ -22,7 +22,7 @@ use crate::yaml::Node;
 /// Returns the addresses of a cluster. [`connectivity`] also checks whether clients can connect to them.
 ///
 /// # Diagnostics
-/// Those of [`connectivity`].
+/// Reports the same diagnostics as [`connectivity`].
 ///
 /// # Examples
 /// ```
@@ -41,8 +41,8 @@ pub fn access(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -
 /// Returns the addresses of a cluster and what stops clients from connecting. The inputs are values or any manifests.
 ///
 /// # Diagnostics
-/// For values, those of [`super::cluster_without_notes`], and those of patches as warnings. For manifests, the lint findings about
-/// addresses, and RMQ063 for each broker whose addresses are unknown.
+/// For values, reports the diagnostics of [`super::cluster_without_notes`], and patch errors as warnings.
+/// For manifests, reports the lint findings about addresses, and RMQ063 for each broker whose addresses are unknown.
 ///
 /// # Examples
 /// ```

@@ -1,4 +1,4 @@
-//! Keeps patches and extra volumes working that were written for releases without the agent.
+//! Keeps users' patches and extra volumes working if they were written before `rmq`'s Java agent replaced its scripts.
 
 use std::collections::BTreeSet;
 
@@ -54,7 +54,7 @@ fn restore_option(before: &Node, after: &mut Node) {
     }
 }
 
-/// Returns true if a volume names a ConfigMap by one of these former names.
+/// Returns true if a volume refers to a ConfigMap by a name that it had in earlier `rmq` releases.
 pub(super) fn needs_rename(volumes: &[Node], former_names: &BTreeSet<String>) -> bool {
     let projected =
         volumes.iter().filter_map(|volume| volume.get("projected")).flat_map(|projected| projected.items("sources"));
@@ -65,7 +65,7 @@ pub(super) fn needs_rename(volumes: &[Node], former_names: &BTreeSet<String>) ->
         .any(|name| former_names.contains(name))
 }
 
-/// Points the volumes of a workload that name a ConfigMap by one of these former names to its current name.
+/// Updates the volumes of a workload that refer to a ConfigMap by a name that it had in earlier `rmq` releases.
 pub(super) fn follow_renames(workload: &mut Node, former_names: &BTreeSet<String>) {
     let volumes = workload.at_mut(&FieldPath::from(POD_SPEC)).and_then(|pod| items_mut(pod, "volumes"));
     let rename = |source: &mut Node| {

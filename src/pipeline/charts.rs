@@ -42,7 +42,7 @@ fn origins(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usi
     origins
 }
 
-/// Returns the values that produce the line at a location, if `file` is that template and the match is unambiguous.
+/// Returns the Helm values that produce the line at a location, if `file` is `template` and the match is unambiguous.
 fn source_values(sources: &Sources, file: SourceId, template: &str, location: Location) -> Option<String> {
     let (source, (_, below_chart)) = (sources.get(file)?, template.rsplit_once("/templates/")?);
     source.name.replace('\\', "/").strip_suffix(below_chart)?.strip_suffix("templates/")?;

@@ -20,7 +20,7 @@ pub struct MergedCorefile {
 /// Returns the commented Corefile lines that resolve the names of a cluster. `strategy` defaults to that of the values.
 ///
 /// # Diagnostics
-/// Those of [`coredns::snippet_with_comments`] and [`remarks::with_node_local`].
+/// Reports the diagnostics of [`coredns::snippet_with_comments`] and [`remarks::with_node_local`].
 ///
 /// # Examples
 /// ```
@@ -41,12 +41,12 @@ pub fn coredns(cluster: &Access, strategy: Option<Strategy>, port: u16, language
         .fail_on_errors()
 }
 
-/// Adds or removes the lines of a cluster in a Corefile, or in manifests that contain one.
+/// Adds or removes the DNS entries of a RocketMQ cluster in a Corefile, or in manifests that contain one.
 ///
-/// `job` defaults to adding them with the strategy of the values.
+/// `job` defaults to adding the entries with the DNS strategy of the values.
 ///
 /// # Diagnostics
-/// Those of [`merge::merge`]; RMQ032 for manifests without a Corefile.
+/// Reports the diagnostics of [`merge::merge`], and RMQ032 for manifests without a Corefile.
 ///
 /// # Examples
 /// ```

@@ -12,7 +12,7 @@ use crate::yaml::write;
 
 /// The kind of the placeholder that makes a chart fail without the post-renderer. The name serves as the error message.
 pub const SENTINEL: &str = "InstallWithRmqPostRenderer";
-/// Helm runs an object with this annotation on `helm test` only.
+/// The annotation that makes an object a Helm hook. With the value `test`, Helm runs the object only on `helm test`.
 const HOOK: &str = "helm.sh/hook";
 /// The annotations that make the smoke test a Helm test hook, as in the `rmq` chart. Helm deletes the Job after it
 /// succeeds, or before the next run.
@@ -84,7 +84,7 @@ fn unknown_kind_error(object: &Object<'_>) -> Diagnostic {
 #[derive(Default)]
 pub(super) struct Expanded {
     pub(super) objects: Vec<Rendered>,
-    /// The node ports of its Services, each with the field that sets it.
+    /// The node ports of the cluster's Services, each with the field of the values that sets it.
     pub(super) node_ports: Vec<(u16, String)>,
 }
 
@@ -113,7 +113,7 @@ pub(super) fn to_documents(document: &Document<'_>, origin: &Origin, objects: &[
         .iter()
         .flat_map(|object| match origin {
             Origin { source: Some(source), .. } => [SOURCE_PREFIX, source, "\n", &object.text],
-            // Helm 4 writes the comment itself.
+            // Helm 4 writes the `# Source:` comment itself.
             Origin { filename: Some(_), .. } => ["---\n", "", "", &object.text],
             _ => [TEMPLATE_SOURCE_PREFIX, object.template, "\n", &object.text],
         })

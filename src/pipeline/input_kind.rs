@@ -9,7 +9,7 @@ use crate::values::{self, Input};
 
 pub(super) enum InputKind {
     Values(Vec<Input>),
-    /// The `RocketMQCluster` objects of a stream that match the request, or all of them if none does. Never empty.
+    /// The `RocketMQCluster` objects with the requested name and namespace, or all if none matches. Never empty.
     Clusters(Vec<(Identity, Input)>),
     Manifests(Vec<SourceId>),
 }
@@ -42,7 +42,7 @@ fn cluster_objects(sources: &Sources, file: SourceId) -> Vec<(Identity, Input)> 
     for document in expand::candidate_documents(sources, file) {
         let document_input = expand::document_input(&document);
         let Ok(node) = document.read() else {
-            // Loading it reports the error.
+            // Keep the unparsable document: loading it as values later reports the syntax error.
             clusters.push((Identity::default(), document_input));
             continue;
         };
@@ -76,7 +76,7 @@ pub(super) fn manifest_files(sources: &Sources, inputs: &[Input]) -> Result<Vec<
     Ok(files)
 }
 
-/// A file with only a `RocketMQCluster` document counts too: [`classify_inputs`] then reads it as values.
+/// Returns true if a file has a Kubernetes object. [`classify_inputs`] later reads a `RocketMQCluster` as values.
 fn contains_manifests(sources: &Sources, file: SourceId) -> bool {
     let documents = documents::split(file, sources.text(file)).unwrap_or_default();
     documents.iter().any(|document| document.read().is_ok_and(|node| is_manifest(&node)))

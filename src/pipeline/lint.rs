@@ -46,8 +46,8 @@ pub struct LintReport {
 ///
 /// # Diagnostics
 ///
-/// Those of [`lint::check_model`] for manifests, and `INVALID_YAML`. For values, those of [`render()`](super::render()),
-/// and those of the rendered manifests as warnings.
+/// For manifests, reports `INVALID_YAML` and the findings of [`lint::check_model`]. For values, reports the diagnostics
+/// of [`render()`](super::render()), and the findings in the rendered manifests as warnings.
 ///
 /// # Examples
 /// ```
@@ -128,7 +128,7 @@ pub(super) fn cap_at_warning(findings: &Diagnostics) -> Diagnostics {
 /// Returns the cluster that manifests describe, with its live status and the lint findings that affect a failure.
 ///
 /// # Diagnostics
-/// `INVALID_YAML`.
+/// Reports `INVALID_YAML` for a file that cannot be parsed.
 pub(super) fn setup(sources: &Sources, files: &[SourceId]) -> Report<Setup> {
     let loaded = load(sources, files);
     let Loaded { inventory, trees, config_files, .. } = &loaded;

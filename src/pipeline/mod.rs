@@ -70,14 +70,15 @@ pub struct ImageUse {
     pub reference: String,
     /// The reference without the mirror registry.
     pub source_reference: String,
-    /// The components that use it.
+    /// The components that use the image.
     pub used_by: Vec<String>,
 }
 
 /// Renders the cluster that the inputs describe. `only` selects objects by `KIND/NAME` or component; empty selects all.
 ///
 /// # Diagnostics
-/// Those of [`values::load`], [`cluster::resolve`] and [`check_cluster`]; RMQ020 when `only` selects nothing.
+/// Reports the diagnostics of [`values::load`], [`cluster::resolve`] and [`check_cluster`], and RMQ020 when `only`
+/// selects nothing.
 ///
 /// # Examples
 /// ```
@@ -98,7 +99,7 @@ pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, o
 /// Returns every image of a cluster.
 ///
 /// # Diagnostics
-/// Those of applying the patches, which can add images.
+/// Reports the errors from applying the user's patches, which can add images.
 ///
 /// # Examples
 /// ```
@@ -122,7 +123,7 @@ pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
 /// Loads, resolves and checks values. A cluster is returned only if no diagnostic is an error.
 ///
 /// # Diagnostics
-/// Those of [`values::load`], [`cluster::resolve`] and [`check_cluster`].
+/// Reports the diagnostics of [`values::load`], [`cluster::resolve`] and [`check_cluster`].
 ///
 /// # Examples
 /// ```
@@ -162,7 +163,8 @@ fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<Rendered>> 
         if let Some(selector) = only.iter().find(|selector| !objects.iter().any(|object| object.matches(selector))) {
             return Err(nothing_selected_error(selector, &objects).into());
         }
-        // A new `rmq` can rename the agent's ConfigMap, so a component cannot rely on an earlier apply for it.
+        // Always include the ConfigMap of `rmq`'s Java agent with a component that mounts it: its name can change
+        // with the `rmq` version, so it may not exist yet.
         let needs_agent = objects.iter().any(|object| {
             object.component.role().is_some_and(|role| cluster.mounts_agent(role))
                 && only.iter().any(|selector| object.component.matches(selector))
@@ -203,7 +205,7 @@ fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
     Diagnostic::error(code::NOTHING_SELECTED, msg!("`--only {}` selects nothing", excerpt.escape_debug())).help(help)
 }
 
-/// Lists the images. Those of containers that the user added are pulled as written, without the mirror registry.
+/// Lists the images of a cluster. Images of user-added containers are pulled as written, without the mirror registry.
 fn image_uses(cluster: &Cluster, patched: impl Iterator<Item = (String, String)>) -> Vec<ImageUse> {
     let mut uses = Vec::new();
     for process in cluster.processes() {

@@ -12,7 +12,7 @@ const ETCD_LIMIT: usize = 3 << 19;
 /// The API server's limit for the data of one ConfigMap.
 const CONFIG_MAP_LIMIT: usize = 1 << 20;
 
-/// Checks the objects after their patches.
+/// Checks the size of the rendered objects, after the user's patches are applied.
 ///
 /// # Diagnostics
 /// RMQ023: an error for an object that is certainly too large, and a warning for one that is too large only as YAML.

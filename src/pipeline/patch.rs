@@ -16,10 +16,10 @@ use crate::yaml::{self, Duplicates, Node, Value, write};
 ///
 /// # Diagnostics
 ///
-/// `PATCH_WITHOUT_TARGET`, those of [`Patch::apply`], and the schema errors of each changed object.
+/// Reports `PATCH_WITHOUT_TARGET`, the diagnostics of [`Patch::apply`], and the schema errors of each changed object.
 pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
-    // The original and the current tree of each patched object.
+    // The parsed YAML of each patched object: the original, and the version with the patches so far.
     let mut trees: Vec<Option<(Node, Node)>> = objects.iter().map(|_| None).collect();
     for patch in &cluster.patches {
         let mut was_used = false;

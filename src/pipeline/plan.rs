@@ -13,16 +13,16 @@ use crate::yaml::{FieldPath, Node};
 /// Returns the effects of a change from one description of a cluster to another: values, or manifests of any chart.
 ///
 /// # Diagnostics
-/// Those of [`super::render()`] for values; RMQ064 if the inputs describe different clusters.
+/// Reports the diagnostics of [`super::render()`] for values, and RMQ064 if the inputs describe different clusters.
 #[doc(hidden)]
 pub fn plan(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Plan> {
     assess(sources, old, new, release).map(|assessment| assessment.plan)
 }
 
-/// As [`plan()`], with the evidence for the result.
+/// Like [`plan()`], but also returns the harmless and unassessed changes, and the workloads that restart.
 ///
 /// # Diagnostics
-/// Those of [`plan()`].
+/// Reports the same diagnostics as [`plan()`].
 ///
 /// # Examples
 /// ```
@@ -38,7 +38,7 @@ pub fn assess(sources: &Sources, old: &Input, new: &Input, release: &RequestedRe
     compare(sources, old, new, release).into()
 }
 
-/// Where the manifests of one side are.
+/// The file with the old or the new manifests: given by the user, or rendered from values.
 enum Manifests {
     Given(SourceId),
     Rendered(SourceId),
@@ -48,7 +48,7 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
     let stream =
         |input: &Input| manifest_files(sources, std::slice::from_ref(input)).map(|files| files.first().copied());
     let (before, after) = (stream(old)?, stream(new)?);
-    // Values rarely name their cluster and namespace, but the manifests on the other side do.
+    // If one input is values and the other is manifests, the release name and namespace default to the manifests'.
     let deployed = before.xor(after).and_then(|file| find_release(sources, file, release)).unwrap_or_default();
     let release = RequestedRelease {
         name: release.name.clone().or(deployed.name),
@@ -71,7 +71,7 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
     Ok(plan::assess(&old, &new))
 }
 
-/// Renders values, and expands the `RocketMQCluster` documents in a stream as the post-renderer does.
+/// Converts an input to manifests: renders values, or expands `RocketMQCluster` documents as the post-renderer does.
 fn render(
     sources: &Sources,
     input: &Input,
@@ -94,7 +94,8 @@ fn render(
     Ok(Manifests::Rendered(rendered.add("", text)))
 }
 
-/// Returns the name and namespace of the cluster in a file that matches the request. Of several, the default name wins.
+/// Returns the release name and namespace of a cluster in a file that matches `requested`.
+/// If several clusters match, the one with the default release name is preferred.
 ///
 /// A cluster is recognised by the name of its first broker group, because Helm overwrites the label `managed-by`.
 fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease) -> Option<RequestedRelease> {

@@ -12,7 +12,7 @@ pub(super) fn discover(objects: &[Rendered]) -> (Inventory, Vec<Node>) {
     load::discover(&sources, &[file])
 }
 
-/// Rendered objects in one multi-document YAML file. Its locations are not valid in the sources of the values.
+/// Rendered objects, joined into one multi-document YAML file. Locations in it do not refer to the user's files.
 pub(super) struct Stream {
     pub(super) sources: Sources,
     pub(super) file: SourceId,

@@ -49,8 +49,7 @@ fn line_number(sources: &Sources, location: Location) -> usize {
     sources.get(location.source).map_or(1, |source| source.position(location.span.start).line)
 }
 
-/// Returns the endpoints. They follow from the addresses that brokers advertise and from the Services, so both must be
-/// known.
+/// Returns the endpoints for clients; `None` unless the input has the Services and the config of every broker.
 fn client_access(Loaded { inventory, trees, .. }: &Loaded<'_>, model: &Model) -> Option<Access> {
     let is_known = model.brokers.iter().all(|brokers| brokers.config.is_ok()) && !inventory.services.is_empty();
     if !is_known {

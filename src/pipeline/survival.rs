@@ -12,7 +12,7 @@ use crate::values::Input;
 /// Returns the outcome of each failure. The inputs are values or third-party manifests.
 ///
 /// # Diagnostics
-/// Those of [`assessments`].
+/// Reports the same diagnostics as [`assessments`].
 #[doc(hidden)]
 pub fn survival(
     sources: &Sources,
@@ -27,7 +27,8 @@ pub fn survival(
 /// Returns the outcome of each failure, with its assumptions.
 ///
 /// # Diagnostics
-/// Those of [`setup`]; RMQ062 for an unknown node or Pod; RMQ063 if the manifests do not determine the outcome.
+/// Reports the diagnostics of [`setup`], RMQ062 for an unknown node or Pod, and RMQ063 if the manifests do not
+/// determine the outcome.
 ///
 /// # Examples
 /// ```
@@ -53,7 +54,8 @@ pub fn assessments(
 /// Returns the cluster whose failures are assessed. Values are assessed by the manifests that they render.
 ///
 /// # Diagnostics
-/// Those of [`super::cluster_without_notes`] and of patches for values; `INVALID_YAML` for manifests.
+/// For values, reports patch errors and the diagnostics of [`super::cluster_without_notes`].
+/// For manifests, reports `INVALID_YAML`.
 #[doc(hidden)]
 pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Setup> {
     worst_setup(sources, inputs, release, Some(&Failure::OneNode))
@@ -112,6 +114,7 @@ fn assess(setup: &Setup, loss: &Failure) -> Result<Assessment, Diagnostics> {
     })
 }
 
+/// Returns true if a name can be a node or Pod of the cluster.
 /// If the cluster lists no nodes, any name may be a node, unless it is a workload's Pod with an ordinal out of range.
 fn may_exist(setup: &Setup, name: &str) -> bool {
     let model = setup.model();

@@ -130,7 +130,7 @@ struct Files {
 struct File {
     key: String,
     text: String,
-    /// True when a pass changes it.
+    /// True when an earlier pass changes the file.
     is_changed: bool,
 }
 

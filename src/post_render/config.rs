@@ -50,7 +50,7 @@ impl Images {
     }
 }
 
-/// The field table of the configuration.
+/// The schema of the post-render configuration: the type, default and description of each field.
 pub const FIELDS: Fields = &[&[
     Field::new(
         "allowEmpty",
@@ -151,7 +151,7 @@ fn document(source: SourceId, text: &str) -> Result<Node, Diagnostics> {
 ///
 /// # Diagnostics
 ///
-/// Those of [`load`].
+/// Reports the same diagnostics as [`load`].
 pub fn read(object: &Node, sources: &Sources) -> Report<Config> {
     Report::from(spec(object)).and_then(|node| schema::read(FIELDS, &node, sources))
 }

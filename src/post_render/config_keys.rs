@@ -1,6 +1,6 @@
 //! `config-keys`: removes config keys that the RocketMQ version ignores, and corrects values that it misreads.
 //!
-//! A correction either spells out how the value is already read, or removes whitespace that made it unreadable.
+//! A correction either writes the value that RocketMQ already uses, or removes whitespace that made it unreadable.
 //! No correction is made that would change a store path, a name or an address.
 
 use super::{Context, Effect, Pass, Steps, Trigger};
@@ -82,11 +82,11 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 
 /// The programs that read a config file.
 enum Reader {
-    /// No known program.
+    /// No known RocketMQ server reads the file.
     None,
-    /// A program about which too little is known, with the reason as a clause.
+    /// A server may read the file, but the file cannot be corrected safely. The message gives the reason.
     Unknown(Message),
-    /// Programs of one kind and version.
+    /// All servers that read the file have this config file type and this RocketMQ version.
     Known(ConfigFile, Version),
 }
 
@@ -110,7 +110,7 @@ fn reader(inventory: &Inventory, file: FileId) -> Reader {
     Reader::Known(kind, version)
 }
 
-/// Classifies a file without a known reader. It may still be a template for the file that is read.
+/// Classifies a file that no server is known to read. A start script may still generate the real config from it.
 fn without_reader(inventory: &Inventory, file: FileId) -> Reader {
     match inventory.first_mounting_component(file).map(|component| (component.role, &component.config)) {
         Some((role, Config::Unknown(why))) => {

@@ -49,9 +49,9 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 /// The termination grace period of a role, in seconds.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct GracePeriod {
-    /// The value to set if the current one is too short.
+    /// The grace period to set if the current one is below `minimum`.
     recommended: i64,
-    /// The shortest acceptable value.
+    /// The shortest acceptable grace period.
     minimum: i64,
 }
 
@@ -70,7 +70,7 @@ impl GracePeriod {
         const FIELD: &str = "terminationGracePeriodSeconds";
         let current = match subject.spec.get(FIELD).map(|current| &current.value) {
             Some(Value::Int(seconds)) => *seconds,
-            // The Kubernetes default.
+            // The Kubernetes default for `terminationGracePeriodSeconds`.
             _ => 30,
         };
         if current < self.minimum {

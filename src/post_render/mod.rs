@@ -35,20 +35,20 @@ pub use plan::{AddedObject, Effect, ObjectPlan, PlannedChange, Skipped, Steps};
 /// When a pass runs.
 #[derive(Clone, Copy, Debug)]
 pub enum Trigger {
-    /// When the function accepts the configuration. It applies to any workload whose document contains this keyword.
+    /// The pass runs if the function accepts the configuration, on any workload whose document contains the keyword.
     Configured(fn(&Config) -> bool, &'static str),
-    /// When the caller requests hardening, or this pass by name.
+    /// The pass runs if the user requests hardening, or requests the pass by name.
     Hardening,
 }
 
-/// One pass.
+/// A post-render pass: one kind of change to third-party manifests, such as adding anti-affinity.
 #[derive(Debug)]
 pub struct Pass {
-    /// Its name in the configuration and in the report.
+    /// The name of the pass in the configuration and in the report.
     pub name: &'static str,
-    /// What it does, in one line.
+    /// What the pass does, in one line.
     pub about: &'static str,
-    /// When it runs.
+    /// When the pass runs.
     pub extent: Trigger,
     /// Plans what to change in an object.
     run: fn(&Context<'_>, &Object<'_>, &mut Steps),

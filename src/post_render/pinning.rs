@@ -13,12 +13,12 @@ const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// Returns why the Pods in the group of a workload may have to share a node, as a clause.
 ///
-/// If the user has requested the pass by name, only a certain conflict counts.
+/// If the user has requested the `placement` pass by name, only a definite conflict is returned, not a possible one.
 pub(super) fn conflict(inventory: &Inventory, subject: &Subject<'_>, is_requested: bool) -> Option<Message> {
     let workload = subject.workload;
     let is_large = inventory.large_group(workload).is_some();
     let members = if is_large { vec![workload] } else { inventory.group_of(workload).ok()? };
-    // The members of a large group are not compared one by one.
+    // A broker group with very many workloads is not compared pairwise, so any pinned Pod is a possible conflict.
     let unchecked = || {
         let node = pinned_nodes(inventory, workload).next().filter(|_| is_large)?;
         Some(msg!("its Pod is pinned to the node `{}`, which other members of its group may use too", node))
@@ -43,7 +43,7 @@ fn shared_node(inventory: &Inventory, members: &[&Workload]) -> Option<Message> 
     Some(msg!("Pods of its group are pinned to the node `{}`, so required anti-affinity would leave one Pending", node))
 }
 
-/// A `ReadWriteOnce` volume is attached to one node at a time.
+/// Describes a PVC that several Pods of the group share. A `ReadWriteOnce` volume binds them all to one node.
 fn shared_claim(members: &[&Workload]) -> Option<Message> {
     let mut seen = BTreeSet::new();
     let claim = members.iter().find_map(|member| {

@@ -51,7 +51,8 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 const HAS_BUDGET: &str = "its chart brings a disruption budget, so somebody has thought of its nodes; name the pass under \
                       `passes` of the configuration to keep its Pods apart all the same";
 
-/// Unless the pass is requested by name, a chart's own design wins: on a single node, the rule leaves Pods Pending.
+/// Returns true if the chart has its own PodDisruptionBudget and the user has not requested this pass by name.
+/// The chart's placement is then kept, because required anti-affinity leaves Pods Pending on a single node.
 fn defers_to_chart(context: &Context<'_>, workload: &Workload) -> bool {
     !is_requested(context) && context.found.has_budget(workload)
 }
@@ -61,7 +62,7 @@ fn is_requested(context: &Context<'_>) -> bool {
     context.config.passes.iter().any(|name| name == PASS.name)
 }
 
-/// Returns the selectors of the replicas that the workload has no anti-affinity to yet.
+/// Returns the selectors of the workloads in the same group for which this workload has no anti-affinity rule yet.
 fn missing_selectors<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result<Vec<&'a Selector>, Message> {
     if let Some(large_group) = context.found.large_group(subject.workload) {
         let selector = large_group.selector.as_ref().ok_or_else(|| {

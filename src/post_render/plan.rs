@@ -28,7 +28,7 @@ string_enum! {
 /// One change, as the report shows it. Values are on one line, truncated, and masked if they may be secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PlannedChange {
-    /// The pass that planned it.
+    /// The name of the pass that planned the change.
     pub pass: &'static str,
     /// The field in the object, as the API server prints paths.
     pub path: Box<str>,
@@ -39,27 +39,27 @@ pub struct PlannedChange {
     /// The reason as a clause, if the values do not make it obvious.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub why: Option<Message>,
-    /// Its effect on a running cluster.
+    /// The effect of the change on a running cluster.
     pub effect: Effect,
 }
 
 /// An object that a pass adds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AddedObject {
-    /// The pass that added it.
+    /// The name of the pass that added the object.
     pub pass: &'static str,
     /// The new object.
     pub identity: Identity,
-    /// Its effect on a running cluster.
+    /// The effect of the new object on a running cluster.
     pub effect: Effect,
 }
 
 /// A change that a pass skipped.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Skipped {
-    /// The pass.
+    /// The name of the pass that skipped the change.
     pub pass: &'static str,
-    /// The reason, as a clause.
+    /// Why the change was skipped, as a clause for the report.
     pub why: Message,
 }
 
@@ -112,7 +112,7 @@ impl Steps {
         self.added.push((object, effect));
     }
 
-    /// Raises the effect of every change to at least a rolling restart if `is_watched` says that it triggers one.
+    /// Marks every change as at least a rolling restart if `is_watched` returns true, that is, Reloader restarts Pods.
     pub(super) fn restart_if(&mut self, is_watched: impl FnOnce() -> bool) {
         if !self.changes.is_empty() && is_watched() {
             self.changes.iter_mut().for_each(|(_, effect, _)| *effect = (*effect).max(Effect::RollingRestart));
@@ -128,7 +128,7 @@ impl Steps {
         self.changes.iter().any(|(change, effect, _)| *effect > Effect::None && is_new(change))
     }
 
-    /// Drops all changes if one restarts Pods and `risk` returns a reason against that.
+    /// Drops all changes of the pass if one of them restarts Pods and `risk` returns a reason why a restart is unsafe.
     ///
     /// The changes without a restart are dropped too, because they may depend on the others.
     pub(super) fn skip_risky_restart(&mut self, object: &Node, risk: impl FnOnce() -> Option<Message>) {

@@ -84,7 +84,7 @@ impl ExternalService<'_> {
             .find_map(|component| component.container.as_ref()?.target_port(port))
     }
 
-    /// Returns the listener on a port if it is the same in all selected Pods; `None` otherwise.
+    /// Returns which broker listener uses a port, if it is the same in all selected Pods; `None` otherwise.
     fn listener(&self, number: u16) -> Result<Option<Listener>, Message> {
         let pods = self.service.ordinal(self.workload).map_or_else(|| ordinals(self.workload), |ordinal| vec![ordinal]);
         let listens: Option<Vec<ListenPorts>> =
@@ -97,7 +97,8 @@ impl ExternalService<'_> {
         Ok(first.filter(|_| all.all(|other| other == first)))
     }
 
-    /// Replicas find each other by the host names in their config. A Service that is named there must keep its ports.
+    /// Checks that a replication or Raft port can be removed from the Service.
+    /// The port must stay if the brokers' config names this Service, because replicas then connect through it.
     fn may_close(&self, listener: Listener) -> Result<(), Message> {
         let key = if listener == Listener::Raft { "dLegerPeers" } else { "brokerIP2" };
         let Config::Files(files) = &self.broker.config else { return Err("its config file is not known".into()) };

@@ -55,7 +55,8 @@ pub(super) fn stop_first(steps: &mut Steps, why: &str) {
     steps.set_because(FieldPath::from(["spec", "strategy", "rollingUpdate"]), one_by_one, Effect::None, why);
 }
 
-/// Makes a single broker or controller Pod stop before its replacement needs the store, or skips the changes.
+/// Makes a single-Pod broker or controller Deployment stop its old Pod before the new one needs the same store.
+/// If the manifest explicitly starts the new Pod first, the changes that would restart it are skipped instead.
 pub(super) fn protect_store(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let stateful = context.components(object).find(|component| context.found.needs_persistent_store(component));
     let workload =

@@ -11,13 +11,13 @@ use crate::yaml::{FieldPath, Node};
 pub(super) struct Subject<'a> {
     /// The workload as discovered, before any pass.
     pub(super) workload: &'a Workload,
-    /// The components in its Pods.
+    /// The RocketMQ components in the workload's Pods.
     pub(super) components: Vec<&'a DiscoveredComponent>,
-    /// The path of its Pod spec.
+    /// The path of the workload's Pod spec.
     pub(super) path: FieldPath,
-    /// Its Pod spec, with the changes of the previous passes.
+    /// The workload's Pod spec, with the changes of the previous passes.
     pub(super) spec: PodSpec<'a>,
-    /// The effect of changing its Pod template.
+    /// The effect of changing the workload's Pod template.
     pub(super) effect: Effect,
 }
 
@@ -43,7 +43,7 @@ impl<'a> Subject<'a> {
         self.components.iter().filter_map(container).collect()
     }
 
-    /// Returns true if its Pods run one of these roles.
+    /// Returns true if the workload's Pods run one of these roles.
     pub(super) fn runs(&self, roles: &[Role]) -> bool {
         self.components.iter().any(|component| roles.contains(&component.role))
     }

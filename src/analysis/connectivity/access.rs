@@ -17,7 +17,8 @@ use crate::rocketmq::Version;
 use crate::values::{DnsStrategy, Exposure, LoadBalancer, StringMap, TrafficPolicy};
 use crate::yaml::Node;
 
-/// Returns `None` without a broker. `namespace` applies to objects that name none.
+/// Returns the cluster's endpoints and the assumptions made; `None` if there is no broker.
+/// `namespace` is the default for objects without one.
 pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<(Access, Assumptions)> {
     let inventory = topology.inventory;
     let workload = inventory
@@ -52,7 +53,7 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
     let access = Access {
         road: ModelSource::Manifests,
         cluster_name: cluster_name.unwrap_or_else(|| "DefaultCluster".to_owned()),
-        // Manifests do not show how names are made to resolve, or the addresses of nodes.
+        // Manifests show neither the DNS strategy nor the addresses of nodes, so these are placeholders.
         dns_strategy: fact("dns.strategy", DnsStrategy::Hosts),
         nodes: fact("nodes", Vec::new()),
         external: external(topology, &endpoints),
@@ -137,10 +138,10 @@ fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
         exposure: fact("external.type", exposure),
         advertise: fact("external.advertise", advertise),
         domain: fact("external.domain", name.and_then(|name| name.split_once('.')).map_or("", |it| it.1).to_owned()),
-        // The default of kube-apiserver. No answer about manifests depends on it.
+        // The default node port range of kube-apiserver. No result for manifests depends on this value.
         node_port_range: fact("external.nodePortRange", PortRange { first: 30_000, last: 32_767 }),
         load_balancer: LoadBalancer {
-            // The addresses are in the endpoints.
+            // The load balancer addresses are stored in the `Endpoint`s instead.
             addresses: StringMap::new(),
             class: class.unwrap_or_default(),
             source_ranges: service.map(|service| topology.source_ranges(service)).unwrap_or_default(),
@@ -166,7 +167,8 @@ fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) 
     is_required
 }
 
-/// RocketMQ's default mode is `permissive`, with a self-signed certificate that clients cannot verify.
+/// Returns whether the servers require or offer TLS.
+/// RocketMQ's default, `permissive` with a self-signed certificate, counts as no TLS: clients cannot verify it.
 fn tls(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
     let is_dialled = |server: &&Server<'_>| matches!(server.role(), Role::NameServer | Role::Broker | Role::Proxy);
     // All Pods of a workload have the same JVM options.

@@ -1,4 +1,4 @@
-//! The ports for clients that NetworkPolicies close to every client, wherever it runs.
+//! Finds the client-facing ports that NetworkPolicies block for every client, wherever it runs.
 
 use super::policy::{Decision, Peer, Pod, Policies};
 use super::server::Server;

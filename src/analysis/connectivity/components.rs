@@ -1,4 +1,4 @@
-//! Checks that apply to clients at every position: the components run, and find each other.
+//! Checks that affect all clients, wherever they run: the components have Pods, and can find each other.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::cluster::{Listener, Role};
 use crate::yaml::Value;
 
 impl<'a> Topology<'a> {
-    /// Checks that a role that is in the manifests has Pods, and that live workloads have a ready one.
+    /// Checks that the workloads of a role have replicas and, if they are live objects, at least one ready Pod each.
     pub(super) fn running(&self, role: Role) -> Check {
         let inventory = self.inventory;
         let first = inventory
@@ -59,7 +59,7 @@ impl<'a> Topology<'a> {
             .then(|| unknown(reasons::DEAD_CONTROLLER_LIST, &broker.workload.identity))
     }
 
-    /// Returns true if a list has fewer addresses than its name servers have Pods. Name servers share no state.
+    /// Returns true if a broker lists fewer name servers than there are Pods. It must register with each of them.
     fn misses_name_servers(&self, broker: &Server<'a>, list: &str) -> bool {
         let mut addresses = list.split(';').filter(|address| !address.trim().is_empty());
         let count = u32::try_from(addresses.clone().count()).unwrap_or(u32::MAX);

@@ -20,7 +20,7 @@ pub(crate) struct BlockedConnection {
     pub(crate) from_role: Role,
     /// The workload that listens.
     pub(crate) to: Identity,
-    /// `Controller` also for a controller that is embedded in a name server.
+    /// The role of the destination. A controller that is embedded in a name server counts as `Controller`.
     pub(crate) to_role: Role,
     /// The container port, or 53 if the DNS query for the destination is denied.
     pub(crate) port: u16,
@@ -37,7 +37,7 @@ struct Link {
     /// The container port, if it is known.
     port: Option<u16>,
     is_by_name: bool,
-    /// True if it goes through a node port or a load balancer, which can translate its addresses.
+    /// True if the connection goes through a node port or a load balancer, which can apply NAT.
     is_translated: bool,
     /// False if the destination was inferred from the namespace, because the configuration does not name it.
     is_certain: bool,
@@ -101,9 +101,9 @@ pub(super) fn workload_links(topology: &Topology<'_>) -> Vec<[usize; 2]> {
     pairs
 }
 
-/// Returns the workloads with the role `from` that are denied every server with the role `to`, each with a policy.
+/// Returns the workloads with the role `from` that NetworkPolicies cut off from every server with the role `to`.
 ///
-/// The key is [`Identity::key`].
+/// The map goes from the workload's [`Identity::key`] to a policy that denies its connections.
 pub(super) fn cut_off<'b>(
     topology: &Topology<'_>,
     blocked: &'b [BlockedConnection],

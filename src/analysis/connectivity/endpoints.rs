@@ -13,13 +13,13 @@ use crate::yaml::Node;
 
 pub(super) struct Endpoints<'t, 'a> {
     pub(super) topology: &'t Topology<'a>,
-    /// The namespace of objects that name none.
+    /// The default namespace for objects without `metadata.namespace`.
     pub(super) namespace: &'t str,
     pub(super) cluster_domain: &'t str,
 }
 
 impl<'a> Endpoints<'_, 'a> {
-    /// Returns the name servers, then the brokers whose addresses are known.
+    /// Returns the endpoints of the name servers, then those of the brokers whose addresses are known.
     pub(super) fn servers(&self) -> Vec<Endpoint> {
         let brokers = self.topology.with_role(Role::Broker).filter(|broker| broker.is_config_known);
         let brokers: Vec<Endpoint> = brokers.filter_map(|broker| self.endpoint(broker, Listener::Main)).collect();
@@ -30,7 +30,7 @@ impl<'a> Endpoints<'_, 'a> {
         [name_servers, brokers].concat()
     }
 
-    /// Returns the controllers, proxies, console and metrics.
+    /// Returns the endpoints of the controllers, the proxies, RocketMQ Dashboard and the metrics.
     pub(super) fn services(&self) -> Vec<Endpoint> {
         let all = [
             self.all(Role::Controller, &[Listener::Controller]),
@@ -84,7 +84,7 @@ impl<'a> Endpoints<'_, 'a> {
             && self.topology.is_rendered(server)
     }
 
-    /// Returns the DNS name below the namespace, and the port.
+    /// Returns the in-cluster host of a server, as `SERVICE` or `POD.SERVICE`, and the port that clients connect to.
     fn internal_address(&self, server: &Server<'a>, port: u16) -> (String, u16) {
         let (workload, route) = (server.workload, self.topology.internal(server, port));
         let name = |service: &Service| service.identity.name.clone();
@@ -114,7 +114,7 @@ impl<'a> Endpoints<'_, 'a> {
             let placeholder = if is_node { ExternalEndpoint::NODE } else { ExternalEndpoint::LOAD_BALANCER };
             ip.clone().or_else(|| dns_name.clone()).unwrap_or_else(|| placeholder.to_owned())
         };
-        // Both ports of a proxy are at one address, unless a different Service exposes each.
+        // A proxy's gRPC and remoting ports share one external address, unless different Services expose them.
         let same_route = |other: Exposed<'a>| {
             other.kind == route.kind
                 && other.service.map(|service| &service.place) == route.service.map(|service| &service.place)
@@ -125,7 +125,7 @@ impl<'a> Endpoints<'_, 'a> {
             }
             role => matches!(role, Role::Broker | Role::Proxy),
         };
-        // `rmq` advertises `POD.DOMAIN` for names that users must make resolve, unless ExternalDNS does it.
+        // `rmq` advertises `POD.DOMAIN`. Users must add DNS records for that name, unless ExternalDNS creates them.
         let is_pod_name = |host: &str| {
             let is_own = server.pod_name().is_some_and(|pod| host.split('.').next() == Some(&pod));
             is_own && self.topology.is_rendered(server) && dns_name.as_deref() != Some(host)
@@ -187,7 +187,7 @@ impl<'a> Endpoints<'_, 'a> {
     }
 }
 
-/// Gives the name servers that `rmq` has rendered the node addresses and the domain that its brokers advertise.
+/// Fills in the external names and node addresses of name servers that `rmq` rendered, from those of the brokers.
 fn complete_name_servers(name_servers: &mut [Endpoint], brokers: &[Endpoint]) {
     let exposed = brokers.iter().filter_map(|broker| Some((broker, broker.outside.as_ref()?)));
     let suffix = exposed.clone().find_map(|(broker, outside)| outside.name.as_ref()?.strip_prefix(&broker.pod));

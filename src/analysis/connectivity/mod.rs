@@ -1,6 +1,6 @@
 //! Derives from manifests how clients connect, and what stops them.
 //!
-//! Values take the same path: they are rendered first, so that values and their manifests get the same answer.
+//! Values are rendered to manifests first, so that values and their manifests get the same answer.
 //!
 //! **Invariant:** a verdict is certain only if every hop was checked. Missing information makes it uncertain.
 
@@ -35,7 +35,7 @@ use topology::Topology;
 
 /// Returns how clients connect; `None` if there is no broker.
 ///
-/// `trees` are the parsed documents, indexed by `Place::document`. `namespace` applies to objects that name none.
+/// `trees` are the parsed documents, indexed by `ObjectPath::document`. `namespace` applies to objects without one.
 pub(crate) fn connectivity(inventory: &Inventory, trees: &[Node], namespace: Option<&str>) -> Option<Connectivity> {
     let topology = Topology::new(inventory, trees);
     let (access, assumptions) = access::build(&topology, namespace)?;
@@ -59,7 +59,7 @@ pub(crate) fn access(inventory: &Inventory, trees: &[Node], namespace: Option<&s
 
 /// Returns how clients connect to a cluster that values declare.
 ///
-/// `rendered` is discovered in its manifests, if they render. `unpatched` is the same without any patches.
+/// `rendered` comes from the cluster's manifests, if they render. `unpatched` comes from the manifests before patches.
 pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpatched: Option<Access>) -> Connectivity {
     let Some(rendered) = rendered else {
         let unknown = || Some(Obstacle { effect: Effect::Unknown, reason: reasons::NOT_RENDERED, objects: Vec::new() });
@@ -67,7 +67,7 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
         return Connectivity { access: declared, obstacles, assumptions: Assumptions::default() };
     };
     let unpatched = unpatched.unwrap_or_else(|| rendered.access.clone());
-    // The locations of the assumptions are in the rendered text, which users do not see.
+    // The assumptions point into the rendered manifests, which users do not see, so their locations are removed.
     let security = rendered.assumptions.security.iter().map(|finding| finding.clone().at(None)).collect();
     let assumptions = Assumptions { security, ..Assumptions::default() };
     Connectivity {

@@ -20,11 +20,11 @@ pub(super) type Check = Option<Obstacle>;
 /// How a connection gets to a Pod.
 enum Hop<'a> {
     Direct,
-    /// By the name of a headless Service, which resolves to all its Pods.
+    /// The client uses the name of a headless Service, which resolves to all its Pods.
     Headless(&'a Service),
     ClusterIp(&'a Service),
     Exposed(Exposed<'a>),
-    /// The Pod is not exposed to this position, which `Access` reports.
+    /// The Pod is not exposed to this network position. The endpoints in `Access` already show that.
     Absent,
 }
 
@@ -141,7 +141,7 @@ impl<'t, 'a> Checks<'t, 'a> {
             Ok(hop) => {
                 all([self.service(server, &hop, position.is_in_cluster()), self.policy(server, port, &hop, position)])
             }
-            // A policy that denies every route decides even if the route is unknown.
+            // The route is unknown or broken, but a NetworkPolicy that denies every route is still reported.
             Err(obstacle) => {
                 let hop = Hop::Exposed(Exposed { kind: Kind::NodePort, service: None, port });
                 all([Some(obstacle), self.policy(server, port, &hop, position)])
@@ -257,7 +257,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         let check = |is_affected: bool, reason| is_affected.then(|| unknown(reason, &service.identity));
         let route_check = match route.map(|route| route.kind) {
             None => check(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_LOCAL),
-            // A pinned broker advertises its own node.
+            // A broker that is pinned to a node advertises that node, so `externalTrafficPolicy` does not matter.
             Some(Kind::NodePort) if server.role() == Role::Broker && server.is_pinned() => None,
             Some(Kind::NodePort) => check(is_local("externalTrafficPolicy"), reasons::EXTERNAL_LOCAL),
             Some(Kind::LoadBalancer) => self.source_ranges(service, is_in_cluster),
@@ -329,7 +329,7 @@ impl<'t, 'a> Checks<'t, 'a> {
     }
 }
 
-/// Returns false for a host at which no other machine can connect.
+/// Returns false for a loopback, unspecified or malformed host, which no other machine can connect to.
 fn is_routable(host: &str) -> bool {
     match host.parse::<IpAddr>() {
         Ok(address) => !address.is_loopback() && !address.is_unspecified(),

@@ -41,7 +41,7 @@ pub(super) enum Kind {
 
 /// The host that a broker registers, or that a proxy returns to remoting clients.
 pub(super) enum AdvertisedHost<'a> {
-    /// The manifests do not contain it.
+    /// The manifests do not show the advertised host.
     Unknown,
     /// The default: the IP of the Pod, which on the host network is that of the node.
     PodIp,

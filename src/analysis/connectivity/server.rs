@@ -17,9 +17,9 @@ pub(super) struct Server<'a> {
     pub(super) ordinal: u32,
     /// The Services that select the Pod; those that select only this Pod come first.
     pub(super) services: Vec<&'a Service>,
-    /// The ports from its configuration or, if that is unknown, the default ports that its container declares.
+    /// The server's ports from its config or, if that is unknown, the default ports that its container declares.
     ports: ListenPorts,
-    /// False if the manifests do not contain its configuration.
+    /// False if the manifests do not contain the server's configuration.
     pub(super) is_config_known: bool,
 }
 
@@ -147,7 +147,7 @@ impl<'a> Server<'a> {
         rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
     }
 
-    /// Returns the ports that [`Inventory::listen_ports`] does not cover.
+    /// Infers the ports of a server for which [`Inventory::listen_ports`] has no result, from config keys and defaults.
     fn inferred_ports(&self) -> ListenPorts {
         let declared =
             || self.component.container.iter().flat_map(|container| &container.ports).map(|(_, port)| **port);

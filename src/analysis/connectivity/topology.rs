@@ -20,7 +20,7 @@ pub(super) struct Topology<'a> {
     pub(super) has_name_servers: bool,
     /// The indexes of the servers that each Service selects.
     backends: BTreeMap<&'a ObjectPath, Vec<usize>>,
-    /// The same for the Pods of StatefulSets, by Pod name.
+    /// The indexes of the servers in StatefulSet Pods, by selecting Service and Pod name.
     pods: BTreeMap<(&'a ObjectPath, String), Vec<usize>>,
     /// Services by name, then by namespace.
     services: BTreeMap<&'a str, BTreeMap<Option<&'a str>, &'a Service>>,
@@ -28,21 +28,21 @@ pub(super) struct Topology<'a> {
 
 /// A host name that belongs to the cluster DNS.
 pub(super) struct ClusterName<'a> {
-    /// The Service in the name, if the manifests contain it.
+    /// The Service that the host name refers to, if the manifests contain it.
     pub(super) service: Option<&'a Service>,
-    /// The Pod in the name, for `POD.SERVICE`.
+    /// The Pod that the host name refers to, if the name has the form `POD.SERVICE`.
     pub(super) pod: Option<String>,
-    /// The namespace in the name; without it, the name resolves only in its own namespace.
+    /// The namespace in the host name. A name without one resolves only in the namespace of its Service.
     pub(super) namespace: Option<String>,
 }
 
 /// Where connections to `host:port` arrive.
 pub(super) enum Resolution {
-    /// At these servers, each with its container port.
+    /// Connections reach these servers, each given as its index and container port.
     Servers(Vec<(usize, u16)>),
-    /// Nowhere: the Service is missing, selects no server, or does not have the port.
+    /// Connections fail: the Service is missing, selects no server, or does not have the port.
     Nowhere,
-    /// The manifests do not determine it.
+    /// The manifests do not show where connections arrive.
     Unknown,
 }
 
@@ -193,7 +193,7 @@ impl<'a> Topology<'a> {
         if servers.is_empty() { Resolution::Nowhere } else { Resolution::Servers(servers) }
     }
 
-    /// Returns false for input without any Service, which says nothing about a missing one.
+    /// Returns true if the input has any Service. If it has none, a missing Service may just not have been passed.
     pub(super) fn has_services(&self) -> bool {
         !self.inventory.services.is_empty()
     }

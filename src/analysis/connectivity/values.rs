@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::cluster::Role;
 use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
 
-/// Merges the access that values declare with that of their manifests before and after the patches.
+/// Merges the endpoints that the values declare with those in the rendered manifests, before and after the patches.
 pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Access {
     let mut external = declared.external;
     let (before, after) = (&unpatched.external, &patched.external);
@@ -52,7 +52,7 @@ fn by_key(endpoints: &[Endpoint]) -> BTreeMap<String, &Endpoint> {
     map
 }
 
-/// Keeps the declared endpoints that no patch changes.
+/// Returns the endpoints after the patches. An external address from the values is kept unless a patch changes it.
 fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[Endpoint]) -> Vec<Endpoint> {
     if unpatched == patched {
         return declared;

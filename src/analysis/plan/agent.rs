@@ -1,4 +1,4 @@
-//! Assesses changes to `rmq`'s agent: its ConfigMap, a new build, and the migration from earlier releases' scripts.
+//! Assesses changes to `rmq`'s Java agent: its ConfigMap, a new build, and the migration from the earlier scripts.
 
 use serde_json::Value;
 
@@ -13,10 +13,10 @@ use crate::k8s::digest;
 
 const SAME_WORK: &str = "the agent does the work of the scripts";
 
-/// The scripts in the ConfigMaps of earlier releases.
+/// The shell scripts that earlier `rmq` releases shipped in ConfigMaps, and that the Java agent replaces.
 const SCRIPTS: [&str; 6] = ["broker.sh", "coordinator.sh", "group.sh", "positions.sh", "proxy.sh", "remoting.sh"];
 
-/// Identifies the script that the last release passed to the init container `join`.
+/// The digest of the script that the last `rmq` release without the agent ran in the init container `join`.
 const JOIN_SCRIPT_DIGEST: &str = "15991987cad89113e4109628629ebca1";
 
 pub(super) fn is_config_map(object: &Value) -> bool {
@@ -26,13 +26,13 @@ pub(super) fn is_config_map(object: &Value) -> bool {
         && object.at("binaryData").field(AGENT_JAR).is_string()
 }
 
-/// Assesses a file that differs between a ConfigMap with scripts and its successor; `None` for any other file.
+/// Assesses a script that leaves or enters a ConfigMap in a switch to or from the agent; `None` for any other file.
 pub(super) fn script(pair: &Pair<'_>, file: &str) -> Option<Verdict> {
     let [old, new] = [&pair.old, &pair.new].map(|view| view.object.identity.name.ends_with(SCRIPTLESS_SUFFIX));
     (pair.is_rendered() && old != new && SCRIPTS.contains(&file)).then_some(Verdict::Harmless(SAME_WORK))
 }
 
-/// Assesses a path below the Pod spec of a server; `None` if the change is not about the agent.
+/// Assesses a changed field in the Pod spec of a server; `None` if the change is not about `rmq`'s Java agent.
 pub(super) fn pod(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
     if !pair.is_rendered() {
         return None;
@@ -64,7 +64,7 @@ fn volume(pair: &Pair<'_>, config_map: &str) -> Option<Verdict> {
     is_config_map(&object.value()).then_some(Verdict::Harmless("the new Pods run this build of the agent"))
 }
 
-/// Assesses the options of the agent that follow from other changes.
+/// Assesses a changed argument of the agent that `rmq` derives from other settings; `None` for any other argument.
 fn option(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
     match path {
         ["args", "--copy-offsets"] => {
@@ -73,7 +73,7 @@ fn option(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict
             (change.is_addition() || is_unneeded)
                 .then_some(Verdict::Harmless("replicas keep getting the consumer offsets"))
         }
-        // This option follows the coordinator's `election` feature, whose change reports the effect.
+        // The agent's JVM option mirrors the coordinator sidecar's `election` feature, which is assessed separately.
         ["args", option] if agent::jvm_option(option).is_some() => {
             let is_broker = |value: &Value| {
                 matches!(
@@ -108,7 +108,7 @@ fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &
             let is_known = |text: &String| text == "join" || digest::hex(text.as_bytes()) == JOIN_SCRIPT_DIGEST;
             change.values().iter().all(|value| value.as_ref().is_some_and(is_known))
         }
-        // A script started the proxy's JVM, so all positional arguments move.
+        // Earlier releases started the proxy's JVM from a script. Without it, every positional argument shifts.
         ["args"] | ["args" | "command", _] if name == "proxy" => {
             let [old, new] = containers.map(|container| {
                 let all = ["command", "args"].into_iter().flat_map(|list| positional(container.items(list)));

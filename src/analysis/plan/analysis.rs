@@ -1,4 +1,4 @@
-//! The results of `lint`, `survives` and `addresses` for one side, reduced to what a comparison needs.
+//! The results of `lint`, `survives` and `addresses` for the old or the new manifests, reduced to what a plan compares.
 
 use std::collections::BTreeMap;
 
@@ -19,23 +19,23 @@ pub(super) struct Analysis {
     pub(super) findings: Vec<Finding>,
     /// What the failure of any one node does; `None` if the manifests do not determine it.
     pub(super) node_failure: Option<Outcome>,
-    /// Whether clients can connect from each position.
+    /// Whether clients can connect from each network position, such as another namespace or outside Kubernetes.
     pub(super) access: Vec<Access>,
     /// The connections between components that NetworkPolicies deny.
     pub(super) blocked: Vec<BlockedConnection>,
     pub(super) groups: Vec<Group>,
-    /// The index in `groups`, by [`pod_key`].
+    /// The index in `groups` of each broker Pod, by [`pod_key`].
     membership: BTreeMap<String, usize>,
-    /// The same by Pod name alone, for lookups across sides: one side may omit its namespace.
+    /// The index in `groups` by Pod name alone, because the old or the new manifests may omit the namespace.
     by_pod: BTreeMap<String, usize>,
-    /// True for the topology, timers and coordinator with which docs/modes.md measured the pauses.
+    /// True if the cluster has the configuration in which docs/modes.md measured the failover pauses.
     pub(super) is_measured: bool,
     /// How many dashboards require no login.
     pub(super) open_dashboards: usize,
     pub(super) counts: Counts,
 }
 
-/// The size of a side, for allocating its lists at once.
+/// The number of objects in a set of manifests, used to preallocate vectors.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Counts {
     pub(super) objects: usize,
@@ -81,7 +81,7 @@ fn pod_key(workload: &Workload, pod: &str) -> String {
 }
 
 impl Analysis {
-    /// `trees` holds one object per element.
+    /// Analyses a set of manifests. Each element of `trees` is one parsed Kubernetes object.
     pub(super) fn new(inventory: &Inventory, sources: &Sources, trees: Vec<Node>) -> Self {
         let mut findings = Collector::default();
         lint::for_each_finding(inventory, sources, &trees, &mut |finding| findings.add(&finding));
@@ -98,7 +98,7 @@ impl Analysis {
             },
             ..Self::default()
         };
-        // The trees are the largest allocation, so they are freed before the model is built.
+        // The parsed objects are the largest allocation, so they are freed before the model is built.
         let starts: Vec<_> =
             trees.into_iter().map(|tree| tree.location.map(|at| (at.source, at.span.range().start))).collect();
         let model = Model::from_manifests(inventory, sources);
@@ -139,7 +139,7 @@ impl Analysis {
         }
     }
 
-    /// Returns the broker group of a Pod whose workload is on the other side.
+    /// Returns the broker group of a Pod. `workload` comes from the other set of manifests in the comparison.
     pub(super) fn counterpart(&self, workload: &Workload, pod: &str) -> Option<&Group> {
         let index = match workload.identity.namespace {
             None => self.by_pod.get(pod),

@@ -1,4 +1,4 @@
-//! Pairs the objects of the two sides.
+//! Pairs the objects of the old manifests with those of the new manifests.
 
 use std::cell::OnceCell;
 
@@ -20,14 +20,14 @@ pub(super) struct Comparison<'a> {
     has_writable_group: OnceCell<bool>,
 }
 
-/// One version of an object.
+/// The old or the new version of a Kubernetes object, parsed as JSON.
 pub(super) struct View<'a> {
     pub(super) side: &'a Side<'a>,
     pub(super) object: &'a Object,
     pub(super) value: Value,
 }
 
-/// Both versions of an object.
+/// The old and the new version of a Kubernetes object.
 pub(super) struct Pair<'a> {
     pub(super) sides: &'a Comparison<'a>,
     pub(super) old: View<'a>,
@@ -61,7 +61,7 @@ impl<'a> Comparison<'a> {
 
     /// Returns true if the live objects were listed without this kind, so that its old state is unknown.
     pub(super) fn is_unlisted(&self, kind: &str) -> bool {
-        // Listing any workload almost always lists the others too, as `kubectl get all` does.
+        // `kubectl get all` includes these kinds and Services, so a Service suggests that these kinds were listed too.
         let is_in_all = matches!(kind, "DaemonSet" | "Deployment" | "Job" | "CronJob" | "HorizontalPodAutoscaler");
         self.old.is_live && !self.old.kinds.contains(kind) && !(is_in_all && self.old.kinds.contains("Service"))
     }
@@ -82,7 +82,7 @@ impl<'a> Comparison<'a> {
         *self.has_writable_group.get_or_init(|| self.new.servers(Role::Broker).any(is_writable))
     }
 
-    /// Returns whether brokers require credentials afterwards, if that changes.
+    /// Returns `Some(true)` if the change enables ACL on the brokers, `Some(false)` if it disables ACL, or else `None`.
     pub(super) fn acl_switch(&self) -> Option<bool> {
         match *self.requires_acl.get_or_init(|| [self.old, self.new].map(requires_acl)) {
             [Some(old), Some(new)] if old != new => Some(new),
@@ -172,7 +172,7 @@ impl<'a> Pair<'a> {
         self.old.component_label().is_some() && self.new.component_label().is_some()
     }
 
-    /// Returns the RocketMQ versions of the first server in the Pods.
+    /// Returns the old and the new RocketMQ version of the first server in the workload's Pods.
     pub(super) fn versions(&self) -> [Option<Version>; 2] {
         [&self.old, &self.new].map(|view| view.components().next()?.image()?.version())
     }

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::json::{Lookup, scalar};
 
-/// Returns true for a key that the user chose. It has no default, and an empty string differs from its absence.
+/// Returns true for an entry of a free-form map, such as a label. It has no default, and `""` differs from absence.
 pub(super) fn is_free_form(path: &[&str]) -> bool {
     matches!(
         path,

@@ -23,7 +23,7 @@ const OPTIONS_WITH_VALUE: [&str; 6] = ["-c", "-classpath", "-cp", "-n", "-pc", "
 pub(super) struct Step<'a> {
     /// A field name, or the key of a list item: its name if it has one, and otherwise its index.
     pub(super) key: String,
-    /// For a list item, its old version.
+    /// The old version of the list item; `None` if this segment is a field name.
     pub(super) item: Option<&'a Value>,
 }
 
@@ -33,11 +33,11 @@ pub(super) struct Change<'a> {
     pub(super) steps: Vec<Step<'a>>,
     pub(super) old: &'a Value,
     pub(super) new: &'a Value,
-    /// The value that applies on the side where the field is absent.
+    /// The API server's default for the field, which applies to the version that omits it.
     default: Option<String>,
     /// True if `old` and `new` are lists whose common items are in a different order.
     pub(super) is_reordered: bool,
-    /// True for a built-in kind. The fields of other kinds can hold anything.
+    /// True if the object is of a built-in Kubernetes kind. The fields of a custom resource can hold anything.
     is_built_in: bool,
 }
 
@@ -119,7 +119,7 @@ impl Change<'_> {
     }
 }
 
-/// Formats a change. Each side is absent (`None`), present but not printable (`Some(None)`), or a value.
+/// Formats a change. `old` and `new` are each absent (`None`), present but not printable (`Some(None)`), or a value.
 #[expect(clippy::option_option, reason = "the three cases are documented")]
 pub(super) fn describe(name: &str, old: Option<Option<&str>>, new: Option<Option<&str>>) -> String {
     let is_secret = name.rsplit('.').next().is_some_and(|key| redact::is_secret_name(key) && key != "secretName");
@@ -279,7 +279,7 @@ fn arguments(items: &[Value]) -> Vec<(String, &Value)> {
     numbered(keyed.into_iter())
 }
 
-/// Returns the arguments that [`changes`] identifies by their position.
+/// Returns the positional arguments of a command line, without the options and their values.
 pub(super) fn positional(items: &[Value]) -> impl Iterator<Item = &str> {
     arguments(items).into_iter().filter(|(key, _)| key.parse::<usize>().is_ok()).filter_map(|(_, item)| item.as_str())
 }
@@ -288,13 +288,13 @@ pub(super) fn positional(items: &[Value]) -> impl Iterator<Item = &str> {
 pub(super) fn option_name(argument: &str) -> Option<&str> {
     let sized = ["-Xms", "-Xmx", "-Xmn", "-Xss", "-Xlog"].into_iter().find(|option| argument.starts_with(option));
     let is_named = ["-D", "-X", "--"].iter().any(|prefix| argument.starts_with(prefix));
-    // The name is printed, so it ends before anything that can be a value.
+    // The option name is printed, so it is cut before any character that can start a value, which may be secret.
     let is_end =
         |ch: char| !ch.is_ascii_alphanumeric() && !".+-_".contains(ch) && (ch != ':' || !argument.starts_with("-XX:"));
     sized.or_else(|| agent::jvm_option(argument)).or_else(|| argument.split(is_end).next().filter(|_| is_named))
 }
 
-/// Makes repeated keys unique.
+/// Makes repeated keys unique by appending `#2`, `#3` and so on.
 fn numbered<'a>(items: impl Iterator<Item = (String, &'a Value)>) -> Vec<(String, &'a Value)> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     let unique = |(key, item): (String, &'a Value)| {

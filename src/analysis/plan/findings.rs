@@ -1,4 +1,4 @@
-//! The lint findings of one side, reduced to what a comparison needs, and the severity of a new one.
+//! The lint findings of the old or the new manifests, and the severity that a newly introduced finding has in a plan.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -13,13 +13,14 @@ use crate::diagnostic::{self, Code, Diagnostic, Message};
 pub(super) struct Finding {
     pub(super) code: Code,
     pub(super) is_error: bool,
-    /// Shared, because large inputs repeat few messages.
+    /// The message. It is reference-counted, because large inputs repeat the same few messages.
     pub(super) message: Arc<Message>,
-    /// The index of the object that contains it.
+    /// The index of the Kubernetes object that the finding points at.
     pub(super) object: Option<usize>,
 }
 
 impl Finding {
+    /// Returns the severity in a plan of a finding that the change introduces.
     /// A warning is a future risk. An error counts as an outage, unless its rule has a more specific severity.
     pub(super) fn severity(&self, is_auxiliary: bool) -> Severity {
         match self.code {
@@ -56,7 +57,7 @@ impl Finding {
     }
 }
 
-/// Reduces each diagnostic as it is reported.
+/// Collects lint diagnostics, and keeps only the fields that a plan compares.
 #[derive(Default)]
 pub(super) struct Collector {
     /// An info diagnostic has no `Finding`, but it can be the root cause of one.
@@ -76,7 +77,7 @@ impl Collector {
         self.reported.push((code, location, message.map(|message| Finding { code, is_error, message, object: None })));
     }
 
-    /// Returns the root causes, each once for its object. `starts` holds the position of each object in its file.
+    /// Returns the findings that are root causes, without duplicates. `starts` holds each object's offset in its file.
     pub(super) fn finish(self, starts: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
         let mut objects = BTreeMap::new();
         objects.extend(starts.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));

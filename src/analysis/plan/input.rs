@@ -1,4 +1,4 @@
-//! Reads the objects of manifests one by one, and removes the differences that have no meaning.
+//! Reads the objects of manifests one by one, and normalizes them for comparison.
 
 use serde_json::Value;
 
@@ -50,7 +50,7 @@ pub(super) fn comparable_json(identity: &Identity, mut object: Value) -> Box<str
     object.to_string().as_str().into()
 }
 
-/// Moves `data` to `stringData`, so that both spellings of a Secret compare equal.
+/// Decodes `data` into `stringData`, so that a Secret compares equal whichever field it uses.
 fn decode_secret(secret: &mut Value) {
     let Some(fields) = secret.as_object_mut() else { return };
     let mut take =

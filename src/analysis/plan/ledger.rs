@@ -1,4 +1,4 @@
-//! Collects verdicts, merges equal effects and ranks them.
+//! Collects the verdicts on all changes of a plan, merges equal effects and sorts them by severity.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,7 +12,7 @@ use crate::diagnostic::{Message, msg};
 pub(super) enum Rank {
     /// The direct consequence of one change.
     Direct,
-    /// A regression that the comparison of both states found, usually a symptom of a direct consequence.
+    /// A regression in the results of `lint`, `survives` or `addresses`; usually a symptom of a direct consequence.
     Regression,
     /// A rolling update of brokers.
     BrokerRollout,
@@ -29,9 +29,9 @@ struct Entry {
 
 #[derive(Default)]
 pub(super) struct Ledger {
-    /// Everything except the effects, which [`Self::finish`] adds.
+    /// The assessment so far. Its effects are added at the end, after they are sorted.
     pub(super) result: Assessment,
-    /// The objects that exist on both sides and differ.
+    /// The changed objects, as `KIND NAME`.
     pub(super) changed: Vec<String>,
     /// How many objects are removed or could not be compared.
     pub(super) other_differences: usize,

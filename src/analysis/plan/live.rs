@@ -105,7 +105,7 @@ pub(super) fn is_generated(kind: &str, object: &Value, is_live: bool) -> bool {
     }
 }
 
-/// Returns true if a live object carries the mark of kubectl, Helm, Argo CD or Flux.
+/// Returns true if the metadata of a live object shows that kubectl, Helm, Argo CD or Flux applied it.
 pub(super) fn was_applied(object: &Value) -> bool {
     let marks = [LAST_APPLIED, "meta.helm.sh/release-name", "argocd.argoproj.io/tracking-id"];
     let is_apply = |entry: &Value| entry.text("operation") == Some("Apply");
@@ -114,7 +114,7 @@ pub(super) fn was_applied(object: &Value) -> bool {
         || !object.at("metadata.labels").field("kustomize.toolkit.fluxcd.io/name").is_null()
 }
 
-/// Removes the differences that are not changes: fields of the API server, and fields of other managers.
+/// Removes the differences that an apply would not change: fields that the API server or another field manager sets.
 pub(super) fn retain_applied(changes: &mut Vec<Change<'_>>, old: &Value, [is_old_live, is_new_live]: [bool; 2]) {
     let kind = old.text("kind").unwrap_or("");
     let owner = Owner::new(old);

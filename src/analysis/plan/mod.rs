@@ -1,11 +1,11 @@
 //! Predicts what a change does to a running cluster, from the manifests before and after it.
 //!
-//! 1. `side` reads each set of manifests, and `comparison` pairs their objects.
+//! 1. `side` reads the old and the new manifests (the two sides), and `comparison` pairs their objects.
 //! 2. `diff` lists the changed fields of each pair, as server-side apply would.
-//! 3. The tables in `objects`, `workload` and `config` give each change a verdict: harmful, harmless or not assessed.
+//! 3. The rules in `objects`, `workload` and `config` give each change a verdict: harmful, harmless or not assessed.
 //! 4. `rollout` and `routing` assess the transition, and `outcome` reports what is worse afterwards.
 //!
-//! **Invariant:** a change is harmless only if a table says so. Every table ends in "not assessed".
+//! **Invariant:** a change is harmless only if a rule says so. A change that no rule matches is "not assessed".
 
 mod agent;
 mod analysis;
@@ -64,15 +64,15 @@ string_enum! {
 /// One consequence of a change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Effect {
-    /// How harmful it is.
+    /// How harmful the effect is.
     pub severity: Severity,
-    /// What happens.
+    /// The description of the effect.
     pub message: Message,
     /// The affected objects.
     pub objects: Vec<String>,
-    /// The changes that cause it.
+    /// The changed fields that cause the effect.
     pub changes: Vec<String>,
-    /// What to do about it.
+    /// Advice on how to avoid or handle the effect.
     pub help: Vec<Message>,
     /// Always empty: procedures are in the guides, whose commands the end-to-end tests run.
     pub commands: Vec<String>,
@@ -86,7 +86,7 @@ pub struct Effect {
 pub struct Plan {
     /// The known effects, worst first.
     pub effects: Vec<Effect>,
-    /// How many changed objects no effect names.
+    /// The number of changed objects that are not listed in any effect.
     pub changed: usize,
     /// How many objects are new.
     pub added: usize,
@@ -96,7 +96,7 @@ pub struct Plan {
     pub unknown: Vec<Message>,
 }
 
-/// A [`Plan`] with the evidence for it.
+/// A [`Plan`] with its details: the harmless and unassessed changes, and the workloads that restart.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -112,9 +112,9 @@ pub struct Assessment {
     pub restarts: Vec<String>,
     /// How many changed, added or removed objects are unrelated to RocketMQ.
     pub unrelated: usize,
-    /// Kinds that the live objects do not include, and whose new state is harmless whatever the old one is.
+    /// The kinds that are missing from the live objects, but whose new objects are harmless whatever the old ones were.
     pub not_compared: Vec<String>,
-    /// The index of an effect that matters more to clients than the routine restart that ranks first.
+    /// If a routine restart is the first effect, the index of a later effect that matters more to clients.
     #[serde(skip)]
     pub(crate) notable: Option<usize>,
 }
@@ -148,7 +148,7 @@ pub fn plan(old: &Side<'_>, new: &Side<'_>) -> Plan {
     assess(old, new).plan
 }
 
-/// As [`plan`], with the evidence for the result.
+/// Like [`plan`], but also returns the harmless and unassessed changes, and the workloads that restart.
 pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     let restricted = old.restricted_to(new);
     let sides = Comparison::new(restricted.as_ref().unwrap_or(old), new);
@@ -157,7 +157,7 @@ pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     routing::assess(&sides, &mut transition, &mut ledger);
     objects::assess(&sides, &mut transition, &mut ledger);
     topics::assess(&sides, &mut ledger);
-    // Live objects and their manifests can be read differently, which is no regression.
+    // Without any change, skip the regression checks: live objects and their manifests can give different findings.
     if ledger.has_differences() {
         outcome::assess(&sides, &transition, &mut ledger);
     }

@@ -1,4 +1,4 @@
-//! Compares the results of `lint`, `survives` and `addresses` on both sides. Whatever gets worse is an effect.
+//! Compares the results of `lint`, `survives` and `addresses` before and after a change, and reports regressions.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ use crate::diagnostic::{Message, msg};
 
 pub(super) fn assess(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
     connections(sides, ledger);
-    // Without these, the old side lacks facts that the new one has, and every difference would look like a regression.
+    // If the live objects omit ConfigMaps or Services, the old state is incomplete and would show false regressions.
     if ["ConfigMap", "Service"].iter().any(|kind| sides.is_unlisted(kind) && sides.new.kinds.contains(*kind)) {
         return;
     }
@@ -79,7 +79,7 @@ fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger
     }
     for finding in &sides.new.analysis.findings {
         let holder = finding.object.and_then(|index| sides.new.objects.get(index));
-        // A new object that repeats a finding of the existing ones is no regression.
+        // A finding in a new object is no regression if the old manifests already had a finding with the same code.
         let is_repeated = codes.contains(&finding.code.number)
             && holder.is_none_or(|holder| sides.old.counterpart(&holder.identity).is_none());
         // Lint cannot attribute config files to a workload without Pods.
@@ -116,7 +116,7 @@ fn clients_at(position: Position) -> Message {
 fn access(sides: &Comparison<'_>, ledger: &mut Ledger) {
     use reach::Verdict::{Fails, Works, WorksWithNames};
     let positions = sides.old.analysis.access.iter().zip(&sides.new.analysis.access);
-    // Clients in other Kubernetes clusters are external clients.
+    // Other Kubernetes clusters are skipped: the result for external clients covers them.
     for (old, new) in positions.filter(|(old, _)| old.position != Position::OtherCluster && old.verdict != Fails) {
         let clients = clients_at(new.position);
         let help = msg!("`rmq addresses --from {}` gives the reason", new.position.as_str());
@@ -173,7 +173,7 @@ fn node_failure(sides: &Comparison<'_>, ledger: &mut Ledger) {
         }
         return;
     };
-    // A component that is new has no clients yet.
+    // Newly added proxies have no clients yet, so their failure is no regression.
     let had_proxies = sides.old.servers(Role::Proxy).next().is_some();
     let is_newly_cut_off = |reason| {
         !old.cut_off.contains(reason) && (had_proxies || !matches!(reason, CutOff::NoProxy | CutOff::AtProxies))

@@ -42,7 +42,7 @@ pub(super) fn is_rejected(pair: &Pair<'_>, change: &Change<'_>) -> bool {
         }
         ("Service", ["spec", "clusterIP"]) => {
             let types = [old, new].map(|service| service.text("spec.type").unwrap_or("ClusterIP"));
-            // An omitted `clusterIP` keeps its value, and `None` is invalid for every other type.
+            // An omitted `clusterIP` keeps its value, but a kept `None` is valid only for the Service type `ClusterIP`.
             !types.contains(&"ExternalName")
                 && (!change.is_removal() || (change.old == "None" && types.last() != Some(&"ClusterIP")))
         }
@@ -68,7 +68,8 @@ pub(super) fn is_rejected(pair: &Pair<'_>, change: &Change<'_>) -> bool {
     }
 }
 
-/// Explains a rejection. It never suggests deleting an object: that can delete messages or strand Pods.
+/// Returns the effect of changing immutable fields.
+/// The help never suggests deleting the object, which can delete messages or orphan Pods.
 pub(super) fn explain(pair: &Pair<'_>, rejected: &[Change<'_>]) -> Effect {
     let rejection =
         |message| Effect::new(Severity::Refused, message).with_changes(rejected.iter().map(Change::text).collect());

@@ -22,22 +22,22 @@ const AMBIENT_KINDS: [&str; 9] = [
     "ValidatingWebhookConfiguration",
 ];
 
-/// What the RocketMQ workloads of one side refer to.
+/// The objects, hosts and labels that the RocketMQ workloads in a set of manifests refer to.
 #[derive(Debug, Default)]
 pub(super) struct References {
-    /// The objects that their Pods need, by [`label`].
+    /// The objects that the RocketMQ Pods need, as `KIND NAME`.
     pub(super) objects: BTreeSet<String>,
     /// The label keys that any selector in the input uses.
     pub(super) selector_keys: BTreeSet<String>,
     /// The names of the workloads, of their Services and of the objects that they need.
     names: BTreeSet<String>,
-    /// The DNS labels in their manifests and config files.
+    /// The dot-separated parts of the host names in the RocketMQ workloads and config files.
     hosts: BTreeSet<String>,
-    /// The names of the PVCs from their templates, without the ordinal.
+    /// The names of the PVCs that `volumeClaimTemplates` create, without the ordinal.
     claim_prefixes: BTreeSet<String>,
     /// The indexes of the workloads, by each `key=value` of their Pods' labels.
     labelled: BTreeMap<String, Vec<usize>>,
-    /// The object indexes of the Services that route to them, by the last `key=value` of the selector.
+    /// The object indexes of the Services that select RocketMQ Pods, by the last `key=value` of the selector.
     services: BTreeMap<String, Vec<usize>>,
     /// True if the RocketMQ operator creates Pods. It mounts ConfigMaps that no manifest refers to.
     has_operator: bool,
@@ -89,7 +89,7 @@ impl References {
         all
     }
 
-    /// Adds the DNS labels of every `HOST:PORT` in a text.
+    /// Adds the dot-separated parts of the host of every `HOST:PORT` in a text.
     fn add_hosts(&mut self, text: &str) {
         let tokens = text.split(|ch: char| !ch.is_ascii_alphanumeric() && !matches!(ch, '-' | '.' | ':'));
         let hosts = tokens.filter_map(|token| token.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()));

@@ -20,9 +20,9 @@ use crate::diagnostic::{Message, msg};
 /// How a workload replaces its Pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Strategy {
-    /// Only when they are deleted.
+    /// Pods are replaced only when they are deleted, as with `OnDelete` or a paused rollout.
     Manual,
-    /// It stops up to `unavailable` Pods at once, and spares the ordinals below `partition`.
+    /// The workload stops up to `unavailable` Pods at once, and does not update the ordinals below `partition`.
     /// With 0 unavailable, a new Pod starts before an old one stops.
     Rolling { partition: u32, unavailable: u32 },
 }
@@ -62,9 +62,9 @@ pub(super) struct Rollout<'a> {
     strategy: Strategy,
     changes: Vec<String>,
     is_upgrade: bool,
-    /// What the new Pods need and the manifests cannot show.
+    /// Warnings about what can stall the rollout, such as an image that cannot be pulled.
     conditions: Vec<Message>,
-    /// True if both versions of the brokers are configured as in the measurement of docs/modes.md.
+    /// True if the old and new brokers have the configuration in which docs/modes.md measured the failover pause.
     is_measured: bool,
 }
 
@@ -137,7 +137,7 @@ struct Outage<'a> {
     down: BTreeMap<usize, u32>,
     /// The broker groups whose master restarts without a failover.
     masterless: BTreeSet<usize>,
-    /// The Pods of each other role that exist, and that are down.
+    /// For each role, the total number of Pods and the number that are down.
     totals: BTreeMap<Role, (u32, u32)>,
     /// The namespaces in which some broker group always accepts messages.
     writable: BTreeSet<Option<&'a String>>,
@@ -162,7 +162,7 @@ impl<'a> Outage<'a> {
                 let (_, total) = outage.totals.entry(component.role).or_default();
                 *total = total.saturating_add(down);
             }
-            // The lowest ordinals include a static master.
+            // In modes without failover the master has the lowest ordinal, so the worst case stops the lowest ones.
             let first = if let Strategy::Rolling { partition, .. } = rollout.strategy { partition } else { 0 };
             for pod in (first..rollout.new.pods())
                 .chain(0..first)
@@ -286,7 +286,8 @@ fn surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity, Message) {
     )
 }
 
-/// Runs last: a pause is quoted only if nothing else can prolong it.
+/// Reports the effect of each rollout on clients.
+/// This runs after all other checks: the measured failover pause is shown only if no other change can prolong it.
 pub(super) fn assess(sides: &Comparison<'_>, rollouts: &[Rollout<'_>], ledger: &mut Ledger) {
     let outage = Outage::new(sides, rollouts);
     let (controllers, controllers_up) = outage.remaining(Role::Controller);

@@ -1,4 +1,4 @@
-//! Follows each connection through its Service. A Service switches at once, while its Pods are replaced one by one.
+//! Finds the connections through Services that break. A Service changes at once, but its Pods are replaced one by one.
 
 use std::collections::BTreeSet;
 
@@ -43,14 +43,14 @@ pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, le
     lost_addresses(sides, transition, ledger);
 }
 
-/// An old Service and one of its backends.
+/// A Service of the old manifests and one server that it selects, before and after the change.
 struct Route<'a> {
     sides: &'a Comparison<'a>,
     service: &'a Service,
     workloads: [&'a Workload; 2],
     components: [&'a DiscoveredComponent; 2],
     ordinal: u32,
-    /// True if the Pods keep their old template.
+    /// True if the API server rejects the new workload, so its Pods keep their old template.
     is_rejected: bool,
 }
 
@@ -101,7 +101,7 @@ impl Route<'_> {
             ),
             _ => return None,
         };
-        // No server or client is known to depend on the Service.
+        // The severity is lower if no server or client is known to depend on the Service.
         Some(if is_used { effect } else { Effect { severity: Severity::Clients, ..effect } })
     }
 
@@ -119,7 +119,7 @@ impl Route<'_> {
         Some(listeners.iter().any(|(listener, listening)| *listener != Listener::Metrics && Some(*listening) == port))
     }
 
-    /// Returns false for a port that only serves metrics, or nothing.
+    /// Returns true if the old server accepts clients on a Service port; false for a metrics port or an unused one.
     fn is_served(&self, port: &ServicePort) -> bool {
         self.listens(0, self.target(0, port)).unwrap_or_else(|| !is_metrics(port))
     }
@@ -135,7 +135,7 @@ impl Route<'_> {
         };
         let is_broker = self.components.iter().all(|server| server.role == Role::Broker);
         let Some(kept) = successor.ports.iter().find(|other| other.port == port.port) else {
-            // `lost_addresses` reports the ports of name servers and proxies.
+            // Removed ports of name servers and proxies are reported separately, as lost addresses.
             return (is_broker
                 && (self.service.is_external()
                     || self.sides.old.references().is_dialled(&self.service.identity.name)))
@@ -160,10 +160,10 @@ impl Route<'_> {
 /// An address that clients are configured with.
 struct Address {
     text: String,
-    /// The address survives if the new side has one with any of these keys. The first key identifies this address.
+    /// Keys for matching this address, primary key first. It keeps working if a new address has any of these keys.
     keys: Vec<String>,
     is_outside: bool,
-    /// The index of its Service; `None` for a name of a headless Service.
+    /// The object index of the Service with this address; `None` for a DNS name of a headless Service.
     service: Option<usize>,
 }
 
@@ -178,7 +178,7 @@ fn addresses(side: &Side<'_>, role: Role) -> Vec<Address> {
     addresses
 }
 
-/// The ports of a headless Service have no effect, so they are no part of the keys.
+/// Returns the DNS names of a headless Service and its Pods. The keys omit the port, which such a Service ignores.
 fn pod_names(service: &Service, workload: &Workload) -> Vec<Address> {
     let name = &service.identity.name;
     let port = service.ports.first().map(|port| format!(":{}", port.port)).unwrap_or_default();
@@ -195,7 +195,7 @@ fn ports(service: &Service) -> Vec<Address> {
         let internal = format!("{}:{}", service.identity.name, port.port);
         let outside = match (service.kind.as_str(), port.node_port.as_deref()) {
             ("LoadBalancer", _) => Some(vec![format!("LoadBalancer {internal}")]),
-            // A manifest that omits the number keeps the node port.
+            // The Service name is a second key: a manifest that omits `nodePort` keeps the assigned node port.
             ("NodePort", number) => Some(
                 number
                     .map(|number| format!("NodePort {number}"))
@@ -223,7 +223,7 @@ fn is_metrics(port: &ServicePort) -> bool {
 
 /// Reports the addresses of name servers and proxies that stop working.
 fn lost_addresses(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut Ledger) {
-    // `scaling` reports a role of which no Pod is left.
+    // The `scaling` module reports a role that has no Pods left.
     let has_pods = |role: &Role| sides.new.servers(*role).any(|(workload, _)| workload.count() > 0);
     for role in [Role::NameServer, Role::Proxy].into_iter().filter(has_pods) {
         let mut kept = BTreeSet::new();

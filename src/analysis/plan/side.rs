@@ -1,4 +1,4 @@
-//! One side of a change: its objects, and the RocketMQ servers among them.
+//! One side of a change, that is, the old or the new manifests: their objects, and the RocketMQ servers among them.
 
 use std::cell::OnceCell;
 use std::cmp::Ordering;
@@ -19,7 +19,7 @@ use crate::k8s::documents::Identity;
 use crate::k8s::schema;
 use crate::yaml::{FieldPath, Node};
 
-/// A cluster, as manifests describe it.
+/// The state of a cluster before or after a change, as manifests describe it.
 pub struct Side<'a> {
     /// The discovered components. Their `document` numbers are indexes into `objects`.
     pub(super) inventory: Inventory,
@@ -43,19 +43,19 @@ pub struct Side<'a> {
 
 type Objects<'a> = Box<dyn DoubleEndedIterator<Item = &'a Object> + 'a>;
 
-/// One object of a side.
+/// One Kubernetes object of the old or the new manifests.
 #[derive(Debug)]
 pub(super) struct Object {
     pub(super) identity: Identity,
     pub(super) place: ObjectPath,
-    /// The object without its status, as compact JSON: a tree takes ten times the memory.
+    /// The object without its status, as compact JSON text. The parsed form takes ten times the memory.
     pub(super) json: Box<str>,
     /// The first way in which the object violates the schema of its kind.
     pub(super) schema_error: Option<Box<Message>>,
 }
 
 impl Object {
-    /// Returns the object as a tree; `null` if it is nested too deeply to be compared.
+    /// Returns the object as parsed JSON; `null` if it is nested too deeply to be compared.
     pub(super) fn value(&self) -> Value {
         serde_json::from_str(&self.json).unwrap_or(Value::Null)
     }
@@ -79,17 +79,18 @@ impl<'a> Side<'a> {
         Self::read_within(sources, files, None, analyse(sources, files, None)?)
     }
 
-    /// Reads the old and the new side of a change, each from its own sources.
+    /// Reads the old and the new manifests of a change, each from its own sources.
     pub(crate) fn read_both(
         old: (&'a Sources, SourceId),
         new: (&'a Sources, SourceId),
     ) -> Result<[Self; 2], Diagnostics> {
-        // Memory peaks during an analysis, so both run before anything else is kept.
+        // Memory use peaks during an analysis, so both analyses run before any objects are stored.
         let (before, after) = (analyse(old.0, &[old.1], None)?, analyse(new.0, &[new.1], None)?);
         Ok([Self::read_within(old.0, &[old.1], None, before)?, Self::read_within(new.0, &[new.1], None, after)?])
     }
 
-    /// Returns a live side without the objects of other applications; `None` for any other side.
+    /// Returns the live objects without those that applying `desired` would not touch.
+    /// Returns `None` unless `self` holds live objects and `desired` holds manifests.
     pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
         if !self.is_live || desired.is_live {
             return None;
@@ -160,7 +161,7 @@ impl<'a> Side<'a> {
         self.objects.last().map(|object| &object.identity)
     }
 
-    /// Returns true if applying this side, with pruning, would update or delete a live object.
+    /// Returns true if applying these manifests, with pruning, would update or delete a live object.
     fn manages(&self, identity: &Identity, live: &Value) -> bool {
         if self.counterpart(identity).is_some() {
             return true;
@@ -170,7 +171,8 @@ impl<'a> Side<'a> {
             .as_ref()
             .is_some_and(|name| !self.namespaces.is_empty() && !self.namespaces.contains(name));
         let is_same_instance = instance(live).map_or(self.instances.is_empty(), |name| self.instances.contains(name));
-        // A PVC inherits the labels of its StatefulSet, and other kinds are often created by hand.
+        // These kinds count as managed only if a tool applied them: a PVC inherits its labels from its StatefulSet,
+        // and the other kinds are often created by hand.
         let needs_mark = identity.kind == "PersistentVolumeClaim"
             || (instance(live).is_none()
                 && matches!(identity.kind.as_str(), "ConfigMap" | "Secret" | "ServiceAccount" | "PersistentVolume"));
@@ -194,14 +196,14 @@ impl<'a> Side<'a> {
         !names(self).is_disjoint(&names(other))
     }
 
-    /// Returns this side's version of an object from the other side. The last duplicate wins, as in an apply.
+    /// Returns the object in these manifests that has the given identity. The last duplicate wins, as in an apply.
     pub(super) fn counterpart(&self, identity: &Identity) -> Option<&Object> {
-        // Kinds have moved out of the group `extensions`.
+        // Kinds such as Deployment have moved out of the API group `extensions`, so that group matches any other.
         let is_same_group = |object: &&Object| {
             let groups = [identity.group(), object.identity.group()];
             groups.contains(&"extensions") || identity.group() == object.identity.group()
         };
-        // An object without a namespace is applied to whichever the user chooses.
+        // An object without a namespace matches any namespace, because the user chooses one when applying it.
         match identity.namespace.as_deref() {
             None => self.named(&identity.kind, &identity.name).rfind(is_same_group),
             namespace => [namespace, None].into_iter().find_map(|namespace| {
@@ -216,7 +218,7 @@ impl<'a> Side<'a> {
         self.range(|other| (other.kind.as_str(), other.name.as_str()).cmp(&(kind, name)))
     }
 
-    /// Returns the objects whose identity compares as equal, by a comparison that agrees with [`sort_key`].
+    /// Returns the objects for which `compare` returns `Equal`, by binary search. It must order as [`sort_key`] does.
     fn range(&self, compare: impl Fn(&Identity) -> Ordering) -> Objects<'_> {
         let order = |index: &usize| self.objects.get(*index).map(|object| compare(&object.identity));
         let [start, end] = [Ordering::Equal, Ordering::Greater]
@@ -258,19 +260,21 @@ impl<'a> Side<'a> {
     }
 }
 
-/// Analyses the objects that [`Side::read_within`] keeps. This needs all their trees at once, so it is a separate pass.
+/// Runs the lint, survival and connectivity analyses on the objects that [`Side::read_within`] keeps.
+/// They need all objects in parsed form at once, so this is a separate pass over the input.
 fn analyse(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Analysis, Diagnostics> {
     let (mut finder, mut trees) = (Finder::with_detail(Detail::Analysis), Vec::new());
     for_each_object(sources, files, &mut |document, mut tree| {
         if is_compared(&Identity::from_object(&tree), &serde_json::to_value(&tree).unwrap_or(Value::Null), desired) {
             remove_status(&mut tree);
             finder.add_document(trees.len(), document, &tree);
-            // A clone has no spare capacity.
+            // Cloning drops the spare capacity of the parsed object, which saves memory.
             trees.push(tree.clone());
         }
     })?;
     let analysis = Analysis::new(&finder.finish(&mut |number| trees.get(number).cloned()), sources, trees);
-    // The original is scattered over the freed trees, and would keep the allocator from reusing them for large lists.
+    // Clone to defragment the heap: the original's allocations lie between the freed objects, and would keep the
+    // allocator from reusing that memory for large vectors.
     Ok(analysis.clone())
 }
 

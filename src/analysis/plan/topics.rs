@@ -18,13 +18,13 @@ use crate::analysis::discovery::agent;
 use crate::diagnostic::{Message, msg};
 use crate::k8s::digest;
 
-/// The [`digest::hex`] of the script that the Job of the last release without the agent runs.
+/// The [`digest::hex`] of the shell script that the topics Job ran before `rmq`'s Java agent replaced it.
 const RELEASED_SCRIPT: &str = "d4b5e08fa61b05042658409314d015dd";
 
-/// The fields after the name in the Job's arguments, by `topic NAME` or `group NAME`.
+/// The settings that the topics Job declares, keyed by `topic NAME` or `group NAME`.
 type Declarations = BTreeMap<String, Vec<String>>;
 
-/// Returns the declarations of the newest topics Job, preferring one that the other side has too.
+/// Returns the topics and groups that the newest topics Job declares. A Job that is also in `other` takes precedence.
 fn declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> {
     let jobs =
         side.objects.iter().filter(|object| object.identity.kind == "Job").map(|object| (object, object.value()));
@@ -47,7 +47,7 @@ fn runs_agent(container: &Value) -> bool {
     agent::arguments(command_line(container)).is_some_and(|mut arguments| arguments.next() == Some("topics"))
 }
 
-/// Returns true if a Job runs the agent's `topics` command or the script before it, and nothing else.
+/// Returns true if a Job runs only the `topics` command of `rmq`'s agent, or the script that earlier releases used.
 pub(super) fn runs_known_script(job: &Value) -> bool {
     let pod = job.pod_spec();
     let [container] = pod.items("containers") else { return false };
@@ -91,7 +91,7 @@ pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut Ledger) {
     }
 }
 
-/// Returns a field as the values spell it.
+/// Converts a setting from the arguments of the topics Job to its spelling in the values, such as `2` to `pub`.
 fn display_value(field: &str, value: &str) -> String {
     match (field, value) {
         ("allow", "2") => "pub",

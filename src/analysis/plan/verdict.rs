@@ -3,20 +3,20 @@
 use super::{Effect, Severity};
 use crate::diagnostic::Message;
 
-/// What a table says about one change.
+/// The assessment of one changed field or object.
 #[derive(Clone, Debug)]
 pub(super) enum Verdict {
-    /// It has no effect, for this reason. A change of a Pod template still restarts the Pods.
+    /// The change has no effect, for the given reason. A change of a Pod template still restarts the Pods.
     Harmless(&'static str),
-    /// It has this effect.
+    /// The change has the given effect.
     Harmful(Box<Effect>),
-    /// A check of the whole workload or cluster reports its effect.
+    /// Another check, of the whole workload or cluster, reports the effect of the change.
     Covered,
-    /// Its effect is unknown. The message says what the effect depends on.
+    /// The effect of the change is unknown. The message says what the effect depends on.
     NotAssessed(Option<Message>),
 }
 
-/// The last row of every table.
+/// The fallback verdict for a change that no rule recognises.
 pub(super) const UNKNOWN: Verdict = Verdict::NotAssessed(None);
 
 pub(super) fn harmful(severity: Severity, message: Message) -> Verdict {
@@ -27,12 +27,12 @@ pub(super) fn unknown(reason: Message) -> Verdict {
     Verdict::NotAssessed(Some(reason))
 }
 
-/// Returns "harmless" if the condition holds, and otherwise "not assessed".
+/// Returns `Harmless` if the condition holds, and otherwise `NotAssessed`.
 pub(super) fn harmless_if(condition: bool, reason: &'static str) -> Verdict {
     if condition { Verdict::Harmless(reason) } else { UNKNOWN }
 }
 
-/// Returns "covered" if the condition holds, and otherwise "not assessed".
+/// Returns `Covered` (another check reports the effect) if the condition holds, and otherwise `NotAssessed`.
 pub(super) fn covered_if(condition: bool) -> Verdict {
     if condition { Verdict::Covered } else { UNKNOWN }
 }

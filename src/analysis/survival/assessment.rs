@@ -5,18 +5,18 @@ use serde::Serialize;
 use super::{Cause, Outcome, pause};
 use crate::diagnostic::Code;
 
-/// The outcome of a failure, and what it is based on.
+/// The outcome of a node or Pod failure, with its causes and the assumptions behind it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assessment {
     pub(crate) outcome: Outcome,
     pub(crate) is_pause_measured: bool,
     /// Why this failure can lose messages.
     pub(crate) causes: Vec<Cause>,
-    /// The findings that report message loss in this cluster, by this failure or otherwise.
+    /// The codes of the lint findings that report message loss in this cluster, from this failure or any other cause.
     pub(crate) risks: Vec<Code>,
     /// The worst nodes to lose. Empty unless the failure names no node and the placement of some Pods is known.
     pub(crate) worst_nodes: Vec<String>,
-    /// The failed Pods that cordoned nodes keep from being scheduled again.
+    /// The failed Pods that stay Pending, because the only nodes that fit them are cordoned.
     pub(crate) pending: Vec<String>,
     pub(crate) assumptions: Vec<Assumption>,
 }
@@ -32,13 +32,13 @@ impl Assessment {
         self.is_pause_measured
     }
 
-    /// Returns the median pause, if it was measured.
+    /// Returns the median pause in sending, in seconds, if it was measured for this configuration.
     pub fn median_pause(&self) -> Option<u32> {
         pause::median(self.outcome.pause).filter(|_| self.is_pause_measured)
     }
 }
 
-/// A premise of an outcome, with the objects that it is about.
+/// An assumption behind the outcome of a failure, with the names that it applies to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub(crate) struct Assumption {
     #[serde(rename = "kind")]
@@ -51,7 +51,7 @@ impl Assumption {
         Self { premise, subjects: Vec::new() }
     }
 
-    /// Returns an assumption about these objects, or `None` if there are none.
+    /// Returns an assumption about the names in `subjects`, or `None` if there are none.
     pub(crate) fn with_subjects<S: Into<String>>(
         premise: Premise,
         subjects: impl IntoIterator<Item = S>,
@@ -61,54 +61,54 @@ impl Assumption {
     }
 }
 
-/// What an outcome is based on.
+/// The kind of an assumption behind an outcome. `Assumption::subjects` holds the names that it applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Premise {
-    /// These names are Pods.
+    /// The listed names in the failure were interpreted as Pods.
     Pod,
-    /// These names are nodes.
+    /// The listed names in the failure were interpreted as nodes.
     Node,
-    /// These nodes are those of a named zone or region.
+    /// The failure names a zone or region, which was expanded to the listed nodes.
     Zone,
-    /// These names are unknown, and each is counted as one node.
+    /// The listed names in the failure match nothing in the input, so each is counted as one node.
     UnknownName,
     /// Replicas are in sync, and volumes outlast the failure.
     InSync,
-    /// Brokers flush after they acknowledge.
+    /// Brokers flush a message to disk after they acknowledge it.
     AsyncFlush,
-    /// Brokers flush before they acknowledge.
+    /// Brokers flush a message to disk before they acknowledge it.
     SyncFlush,
-    /// DLedger flushes after it acknowledges.
+    /// DLedger brokers flush a message to disk after they acknowledge it.
     DledgerFlush,
-    /// The flush mode is unknown, and counted as asynchronous.
+    /// The flush mode of the brokers is unknown, and is assumed to be asynchronous.
     UnknownFlush,
-    /// The scheduler has honoured the preferred anti-affinity of these name servers.
+    /// The scheduler has honoured the preferred anti-affinity of the listed name server workloads.
     NameServersSpread,
-    /// The scheduler has honoured the preferred anti-affinity of these proxies.
+    /// The scheduler has honoured the preferred anti-affinity of the listed proxy workloads.
     ProxiesSpread,
-    /// The name servers are not in the input.
+    /// The name servers are not in the input, and are assumed to survive the failure.
     NameServersElsewhere,
-    /// The controllers are not in the input.
+    /// The controllers are not in the input, and are assumed to keep their quorum.
     ControllersElsewhere,
-    /// External clients do not reach these proxies through a failed node.
+    /// External clients are assumed not to reach the listed proxies through a failed node.
     ProxyAddress,
-    /// The version of these brokers is unknown, and counted as free of defects.
+    /// The RocketMQ version of the listed brokers is unknown, and is assumed to have no bug that loses messages.
     UnknownVersion,
-    /// These lint errors do not affect the result.
+    /// Lint reports errors with the listed codes, and the outcome does not take them into account.
     LintErrors,
-    /// These values were not evaluated.
+    /// The listed fields of the values, such as `patches`, were not evaluated.
     UnreadValues,
-    /// The input has several clusters, and the one with this broker workload is affected most.
+    /// The input has several clusters. The outcome is for the worst affected one, listed by its broker workload.
     WorstCluster,
-    /// Pods run on the nodes that the input reports.
+    /// Pods run on the nodes that the live objects in the input report.
     LivePlacement,
-    /// These Pods are not ready.
+    /// The listed Pods were already not ready before the failure.
     Unready,
-    /// These workloads have unready Pods that the input does not name.
+    /// The status of the listed workloads counts unready Pods, but the input does not show which Pods they are.
     UnreadyUnnamed,
-    /// These Pods cannot be scheduled.
+    /// The listed Pods cannot be scheduled, so they count as down before the failure.
     Unschedulable,
-    /// These nodes are cordoned.
+    /// The listed nodes are cordoned.
     Cordoned,
 }

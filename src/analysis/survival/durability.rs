@@ -17,7 +17,7 @@ pub(crate) enum Cause {
     EphemeralStore,
     /// DLedger truncates its consume queue after an unclean restart (RMQ301).
     DledgerRecovery,
-    /// Replicas of this version delete their topics, or never replicate (RMQ405).
+    /// In this RocketMQ version, replicas delete their topics or never replicate (RMQ405).
     ReplicationDefect,
     /// A config key leaves replicas without some messages (RMQ406).
     IncompleteReplicas,
@@ -28,7 +28,7 @@ pub(crate) enum Cause {
 }
 
 impl Cause {
-    /// Returns the finding that reports it.
+    /// Returns the code of the lint rule that reports this cause of message loss, if there is one.
     pub(crate) fn code(self) -> Option<Code> {
         match self {
             Self::EphemeralStore => Some(rules::storage_ephemeral::CODE),
@@ -43,11 +43,11 @@ impl Cause {
 /// When a broker writes a message to disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Flush {
-    /// Before it acknowledges the message.
+    /// The broker flushes a message before it acknowledges the message.
     Sync,
-    /// After it acknowledges the message.
+    /// The broker flushes a message after it acknowledges the message.
     Async,
-    /// After it acknowledges the message, regardless of `flushDiskType`.
+    /// A DLedger broker flushes a message after it acknowledges the message, regardless of `flushDiskType`.
     Dledger,
     Unknown,
 }
@@ -65,7 +65,7 @@ pub(super) fn flush(brokers: &Brokers) -> Flush {
     }
 }
 
-/// Returns the values that the known config files give a key.
+/// Returns the value of a config key in each known config file of the brokers.
 fn values<'a>(brokers: &'a Brokers, key: &'a str) -> impl Iterator<Item = &'a str> {
     brokers.config.iter().flatten().filter(move |entry| entry.key.value == key).map(|entry| entry.value.trim())
 }
@@ -79,7 +79,7 @@ fn runs_version(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
     brokers.version.as_ref().is_ok_and(|version| is_affected(version.value))
 }
 
-/// Returns the known defects of these brokers; a finding reports each of them.
+/// Returns the settings and RocketMQ bugs that make these brokers lose messages. A lint rule reports each of them.
 pub(super) fn defects(brokers: &Brokers) -> impl Iterator<Item = Cause> + use<> {
     let has_replicas = brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Replicated);
     let has_long_name = brokers.advertised.as_deref() == Ok(&Advertised::Service);

@@ -9,19 +9,20 @@ use crate::cluster::model::{Brokers, Known, Model, PodGroup};
 use crate::cluster::{Advertised, Role};
 use crate::values::Exposure;
 
-/// The outcome of a failure, with what explains it.
+/// The outcome of a node or Pod failure, with the causes of any message loss.
 pub(super) struct Evaluation {
     pub(super) outcome: Outcome,
     pub(super) causes: Vec<Cause>,
-    /// The nodes that the search chose.
+    /// The nodes whose failure has the worst outcome; empty if no sets of nodes were compared.
     pub(super) nodes: Vec<String>,
 }
 
-/// The limit on Pods times node sets. Above it, each Pod group is assumed to lose its own worst nodes, which can only
-/// overstate the effect.
+/// The limit on the search for the worst nodes to lose, as the number of Pods times the number of node sets.
+/// Above the limit, each Pod group is assumed to lose its own worst nodes, which can only overstate the effect.
 const MAX_STEPS: usize = 200_000;
 
-/// Returns the worst outcome of a failure. The Pods of `colocated` share a node despite preferred anti-affinity.
+/// Returns the worst outcome of a failure.
+/// Pods with the role `colocated` are assumed to share a node despite their preferred anti-affinity.
 pub(super) fn worst(model: &Model, status: &Status, failure: &Failure, colocated: Option<Role>) -> Known<Evaluation> {
     let fail = |names: &[String], nodes| evaluate(model, &Scenario::new(model, status, (names, nodes), colocated));
     let nodes = match failure {
@@ -47,7 +48,8 @@ pub(super) fn worst(model: &Model, status: &Status, failure: &Failure, colocated
     worst.map_or_else(|| fail(&[], nodes), Ok)
 }
 
-/// Returns the sets of known nodes to try. Pods without a known node may be on any of them, so no other node is worse.
+/// Returns the sets of one or two nodes whose failure is simulated, from the nodes that are known to run a Pod.
+/// Other nodes cannot be worse, because a Pod with an unknown placement is assumed to run on the failed nodes.
 fn node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
     let mut known = BTreeSet::new();
     known.extend(
@@ -79,7 +81,8 @@ impl Outcome {
 }
 
 impl Evaluation {
-    /// Returns the worse of two. One node can be the worst for producers and another for messages, so both count.
+    /// Returns the worse of two evaluations, with the worst effects of both.
+    /// One node can be the worst to lose for producers, and another for stored messages.
     fn or_worse(self, other: Self) -> Self {
         let (mut worse, milder) =
             if other.outcome.severity_key() > self.outcome.severity_key() { (other, self) } else { (self, other) };
@@ -92,7 +95,7 @@ impl Evaluation {
     }
 }
 
-/// A broker group with its outcome, and the cause of its message loss.
+/// A broker group with its outcome after a failure, and the cause of any message loss.
 type Row<'a> = (Group<'a>, (GroupOutcome, Option<Cause>));
 
 fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
@@ -137,7 +140,8 @@ fn has_same_effect(left: &GroupOutcome, right: &GroupOutcome) -> bool {
     effect(left) == effect(right)
 }
 
-/// Among groups that never share a node, each failed node affects at most one. Only the worst ones keep their outcome.
+/// Where anti-affinity keeps broker groups on separate nodes, a failed node affects at most one of these groups.
+/// Keeps the worst outcomes, one per failed node, and re-evaluates the other groups without the node failure.
 fn limit_to_failed_nodes(rows: &mut [Row<'_>], scenario: &Scenario<'_>) -> Known<()> {
     let mut exclusive_sets: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (index, (group, _)) in rows.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.team))
@@ -152,7 +156,7 @@ fn limit_to_failed_nodes(rows: &mut [Row<'_>], scenario: &Scenario<'_>) -> Known
         for _ in 0..scenario.nodes {
             let severity_key =
                 |index: &usize| rows.get(*index).map(|(_, (outcome, _))| (outcome.messages, outcome.sending));
-            // On a tie, the first group is chosen.
+            // If several groups are equally affected, the first one is chosen.
             let worst = (0..indexes.len()).rev().max_by_key(|position| indexes.get(*position).and_then(severity_key));
             worst.map(|position| indexes.remove(position));
         }
@@ -165,7 +169,8 @@ fn limit_to_failed_nodes(rows: &mut [Row<'_>], scenario: &Scenario<'_>) -> Known
     Ok(())
 }
 
-/// Workloads of one controller each form one Raft group; any larger workload is a Raft group of its own.
+/// Returns true if every Raft group of controllers keeps its quorum.
+/// All single-Pod controller workloads form one Raft group; a larger workload is a Raft group of its own.
 fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
     let (mut singles, mut singles_up) = (0, 0);
     for pod_group in model.controllers.iter().map(|controllers| &controllers.team) {
@@ -199,7 +204,7 @@ fn are_all_down<'a>(pod_groups: impl Iterator<Item = &'a PodGroup>, role: Role, 
         && pod_groups.all(|pod_group| scenario.impact(pod_group, role).lost() == count(pod_group.pods.len()))
 }
 
-/// Returns true when an unpinned broker may advertise the address of a failed node, even if it runs on another node.
+/// Returns true when a broker that is not pinned to a node may advertise the address of a failed node.
 fn is_address_lost(brokers: &Brokers, scenario: &Scenario<'_>) -> bool {
     let advertises_node = matches!(brokers.advertised.as_deref(), Ok(Advertised::Address | Advertised::Name));
     let is_unpinned = brokers.teams.iter().any(|team| team.nodes.is_empty());

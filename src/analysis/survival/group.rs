@@ -7,7 +7,7 @@ use crate::cluster::Advertised;
 use crate::cluster::model::{Brokers, Known, PodGroup, WriteQuorum};
 use crate::values::Mode;
 
-/// A broker group, and what it can still rely on after the failure.
+/// A broker group, and whether its controllers, name servers and advertised address survive a failure.
 #[derive(Clone, Copy)]
 pub(super) struct Group<'a> {
     pub(super) brokers: &'a Brokers,
@@ -59,22 +59,23 @@ impl Group<'_> {
             Mode::Replicated | Mode::Standalone => Reason::MasterLeft,
             Mode::Controller if durability::is_on(self.brokers, "asyncLearner") => Reason::NoHeir,
             Mode::Controller if !self.has_controller_quorum => Reason::NoElection,
-            // Observed on 5.5.0: the elected broker is the only member of the SyncStateSet until others catch up.
+            // Observed on 5.5.0: a new master is the only member of the SyncStateSet until other replicas catch up.
             Mode::Controller if impact.failed > 1 => Reason::HeirGone,
             Mode::Controller | Mode::Dledger if !self.has_name_server => Reason::NoNameServer,
             Mode::Controller | Mode::Dledger => Reason::TakenOver,
         }
     }
 
-    /// `holders` is the number of brokers that have a message when it is acknowledged.
+    /// Returns the effect of a failure on the group's acknowledged messages, and the cause of any loss.
+    /// `holders` is the number of brokers that have stored a message when it is acknowledged.
     fn messages(&self, impact: Impact, mode: Mode, holders: u32, reason: Reason) -> Known<(Messages, Option<Cause>)> {
         let is_elected = matches!(mode, Mode::Controller | Mode::Dledger);
-        // A master that is never replaced has every message itself.
+        // Without failover, the master has every message, so the failure of a replica loses none.
         if reason == Reason::Untouched || (!is_elected && !impact.includes_first_pod) {
             return Ok((Messages::Kept, None));
         }
         let defect = durability::defects(self.brokers).next().filter(|_| impact.failed > 0);
-        // Without failover, a defective replica never becomes master: it only fails to deliver some messages meanwhile.
+        // Without failover, a replica that lacks messages never becomes master, so these messages are only delayed.
         if defect.is_some_and(|defect| is_elected || defect == Cause::EphemeralStore) {
             return Ok((Messages::Lost, defect));
         }
@@ -89,7 +90,7 @@ impl Group<'_> {
         }
         let ready = count(self.team.pods.len()) - impact.down;
         let all_holders_fail = impact.failed > 0 && impact.failed >= holders.min(ready);
-        // The page cache outlasts a process, but the transient store pool does not.
+        // Unflushed messages in the page cache survive a process crash; those in the transient store pool do not.
         let is_memory_lost = impact.is_node_failure || durability::is_on(self.brokers, "transientStorePoolEnable");
         if all_holders_fail && is_memory_lost && durability::flush(self.brokers) != Flush::Sync {
             return Ok((Messages::Lost, Some(Cause::Unflushed)));

@@ -31,7 +31,7 @@ pub enum Failure {
     OneNode,
     /// Any two nodes at once.
     TwoNodes,
-    /// These nodes and Pods.
+    /// The nodes and Pods with the listed names.
     Named(Vec<String>),
 }
 
@@ -54,7 +54,7 @@ string_enum! {
     }
     /// Why some clients cannot connect even if brokers accept messages.
     CutOff {
-        /// An unpinned broker advertises the address of a node that may have failed (RMQ501).
+        /// A broker that is not pinned to a node advertises the address of a node that may have failed (RMQ501).
         AtBrokers = "at-brokers",
         /// External clients reach the proxies through a failed node.
         AtProxies = "at-proxies",
@@ -99,7 +99,7 @@ pub struct GroupOutcome {
     pub pause: u32,
     /// The effect on acknowledged messages.
     pub messages: Messages,
-    /// The reason for this outcome.
+    /// Why the group keeps or stops accepting messages.
     pub reason: Reason,
 }
 
@@ -118,7 +118,7 @@ string_enum! {
         NoHeir = "no-heir",
         /// The controllers have lost their quorum and cannot elect a master.
         NoElection = "no-election",
-        /// The controllers may elect a broker that failed at the same time. No other can be elected until it recovers.
+        /// The controllers may elect a broker that has failed too. The group then has no master until it recovers.
         HeirGone = "heir-gone",
         /// No name server remains, so clients cannot discover the new master.
         NoNameServer = "no-name-server",
@@ -136,7 +136,7 @@ pub fn survive(model: &Model, failure: &Failure) -> Result<Outcome, String> {
     outcome(model, failure).map_err(String::from)
 }
 
-/// As [`survive`], with an error that can be translated.
+/// Returns the worst-case outcome of a failure, like [`survive`], but with a translatable error message.
 pub(crate) fn outcome(model: &Model, failure: &Failure) -> Known<Outcome> {
     Ok(evaluation::worst(model, &Status::default(), failure, None)?.outcome)
 }
@@ -147,7 +147,7 @@ impl Outcome {
         self.sending == Sending::GoesOn && self.messages == Messages::Kept && self.cut_off.is_empty()
     }
 
-    /// Returns the median pause. It was measured only for controller mode as `rmq` renders it.
+    /// Returns the median pause in sending, in seconds. It was measured only for controller mode as `rmq` renders it.
     pub fn median_pause(&self, model: &Model) -> Option<u32> {
         pause::median(self.pause).filter(|_| model.road == ModelSource::Values && pause::is_measured(model))
     }
@@ -165,7 +165,7 @@ impl Model {
         brokers.chain(controllers).chain(&self.registries).chain(self.proxies.iter().map(|proxies| &proxies.team))
     }
 
-    /// Returns true for the name of a node or a Pod.
+    /// Returns true if the cluster has a node or a Pod with this name.
     pub fn has(&self, name: &str) -> bool {
         self.names().any(|known| known == name)
     }

@@ -1,17 +1,17 @@
-//! The failover pauses of docs/modes.md, and the configuration in which they were measured.
+//! How long sending pauses during a failover, as measured in docs/modes.md, and the configuration that was measured.
 
 use crate::cluster::ConfigEntry;
 use crate::cluster::model::{Brokers, Model, ModelSource};
 use crate::rocketmq::{FAILOVER_TIMERS, Version};
 use crate::values::Mode;
 
-/// The longest measured pause after a node lost its power or its network, rounded up.
+/// The longest measured pause in sending after a node lost its power or its network, in seconds, rounded up.
 pub(super) const NODE_FAILURE: u32 = 20;
 
-/// The longest measured pause after a process crashed or was stopped, rounded up.
+/// The longest measured pause in sending after a process crashed or was stopped, in seconds, rounded up.
 pub(super) const POD_FAILURE: u32 = 15;
 
-/// Timers that also affect failover, and had RocketMQ's defaults during the measurement.
+/// Config keys of timers that affect failover. They had RocketMQ's defaults when the pauses were measured.
 const DEFAULT_TIMERS: [&str; 5] = [
     "brokerHeartbeatInterval",
     "brokerNotActiveTimeoutMillis",
@@ -20,7 +20,7 @@ const DEFAULT_TIMERS: [&str; 5] = [
     "syncBrokerMetadataPeriod",
 ];
 
-/// Returns the median that belongs to a longest pause.
+/// Returns the median failover pause, in seconds, of the measurement whose longest pause is `longest`.
 pub(super) fn median(longest: u32) -> Option<u32> {
     match longest {
         NODE_FAILURE => Some(6),
@@ -29,9 +29,10 @@ pub(super) fn median(longest: u32) -> Option<u32> {
     }
 }
 
-/// Returns true for the measured topology: RocketMQ 5.5 with three brokers per group and three separate controllers.
+/// Returns true if a cluster has the topology in which the failover pauses were measured: RocketMQ 5.5 with three
+/// brokers per group and three separate controllers.
 ///
-/// The measurement also had the coordinator, which a [`Model`] does not describe.
+/// The measured brokers also ran `rmq`'s coordinator sidecar, which a [`Model`] does not describe.
 pub(crate) fn is_measured(model: &Model) -> bool {
     let [controllers] = model.controllers.as_slice() else { return false };
     let is_embedded = model.registries.iter().any(|pod_group| pod_group.name == controllers.team.name);
@@ -45,7 +46,8 @@ pub(crate) fn is_measured(model: &Model) -> bool {
     controllers.team.pods.len() == 3 && !is_embedded && model.brokers.iter().all(is_as_measured)
 }
 
-/// Returns true for the failover timers of the measurement. Values list only overridden keys; manifests list all.
+/// Returns true if the failover timers are set as they were when the pauses were measured.
+/// A config from values lists only overridden keys; a config from manifests must list every timer.
 fn has_measured_timers(config: &[ConfigEntry], input_kind: ModelSource) -> bool {
     let is_unchanged = |(key, value): &(&str, &str)| {
         let mut entries = config.iter().filter(|entry| entry.key.value == *key).peekable();

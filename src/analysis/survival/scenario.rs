@@ -6,7 +6,7 @@ use super::Status;
 use crate::cluster::Role;
 use crate::cluster::model::{Model, PodGroup};
 
-/// One failure of nodes and Pods.
+/// A simulated failure of nodes and Pods, applied to the current state of a cluster.
 pub(super) struct Scenario<'a> {
     status: &'a Status,
     /// The failed nodes and Pods whose names are known.
@@ -15,18 +15,18 @@ pub(super) struct Scenario<'a> {
     pub(super) nodes: u32,
     /// The role whose preferred anti-affinity the scheduler is assumed to have ignored.
     colocated: Option<Role>,
-    /// The Pods that were down before.
+    /// The Pods that were already unready or unschedulable before the failure.
     down: BTreeSet<&'a str>,
 }
 
-/// The Pods that a Pod group has lost.
+/// How many Pods of one Pod group are unavailable after a failure.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Impact {
-    /// How many this failure takes down.
+    /// The number of Pods that the failure takes down.
     pub(super) failed: u32,
-    /// How many were down before.
+    /// The number of Pods that were already down before the failure.
     pub(super) down: u32,
-    /// True when the first Pod may have failed or been down.
+    /// True when the first Pod of the group, which is the master in modes without failover, may be unavailable.
     pub(super) includes_first_pod: bool,
     /// True when a node fails, and not only a Pod.
     pub(super) is_node_failure: bool,
@@ -39,7 +39,7 @@ impl Impact {
 }
 
 impl<'a> Scenario<'a> {
-    /// If `names` is empty, each Pod group loses its worst nodes.
+    /// `names` lists the failed nodes and Pods. If it is empty, each Pod group loses the nodes that affect it most.
     pub(super) fn new(
         model: &'a Model,
         status: &'a Status,
@@ -51,7 +51,7 @@ impl<'a> Scenario<'a> {
         if status.shortfalls.is_empty() {
             return scenario;
         }
-        // In the worst case, the unready Pods are the ones that this failure does not affect.
+        // The status counts unready Pods without naming them. Assume the worst: they are not among the failed Pods.
         let mut failed = BTreeSet::new();
         failed.extend(model.pod_groups().flat_map(|pod_group| scenario.named_pods(pod_group)).map(|(pod, _)| pod));
         for shortfall in &status.shortfalls {
@@ -75,7 +75,7 @@ impl<'a> Scenario<'a> {
             && (self.names.is_empty() || pod_placements(pod_group, self.status).all(|(_, node)| node.is_none()))
     }
 
-    /// Returns the Pods that fail by their own name or that of their node.
+    /// Returns the Pods of a group that the failure names, or that run on a node that it names, each with its node.
     pub(super) fn named_pods<'t>(
         &'t self,
         pod_group: &'a PodGroup,
@@ -145,7 +145,7 @@ pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator
     strict.filter(|pod_group| pod_group.is_apart).chain(others.filter(|pod_group| pod_group.circle.is_some()))
 }
 
-/// Returns the Pods that stay Pending: they are restricted to a node on which anti-affinity admits only one of them.
+/// Returns the Pods that stay Pending: they are pinned to the same node as another Pod, which anti-affinity forbids.
 pub(super) fn unschedulable<'a>(model: &'a Model, status: &Status) -> BTreeSet<&'a str> {
     let mut pending = BTreeSet::new();
     for pod_group in groups_with_required_anti_affinity(model)

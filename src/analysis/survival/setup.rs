@@ -1,4 +1,4 @@
-//! A cluster as `rmq survives` sees it, and the assumptions that an outcome needs.
+//! The input of `rmq survives`: a cluster with its live status, and the assumptions behind the outcome of a failure.
 
 use std::collections::BTreeSet;
 
@@ -19,11 +19,11 @@ pub struct Setup {
     /// The independent clusters in `model`, each with the name of a broker workload; empty unless there are several.
     pub(crate) clusters: Vec<(String, Model)>,
     pub(crate) status: Status,
-    /// True when every broker Pod runs the coordinator with all its features.
+    /// True when every broker Pod runs `rmq`'s coordinator sidecar, which shortens failovers, with all its features.
     pub(crate) has_coordinator: bool,
-    /// The findings that report message loss.
+    /// The codes of the lint findings that report message loss.
     risks: Vec<Code>,
-    /// The assumptions that follow from the input alone.
+    /// The assumptions that apply to every failure, because they follow from the input alone.
     pub(crate) assumptions: Vec<Assumption>,
 }
 
@@ -75,7 +75,7 @@ fn push_unique<T: PartialEq>(list: &mut Vec<T>, item: T) {
     }
 }
 
-/// Codes from here on are about access control, which does not affect a failure.
+/// Diagnostic codes from this number on are about access control, which does not affect the outcome of a failure.
 const FIRST_SECURITY_CODE: u16 = 700;
 
 impl Setup {
@@ -84,7 +84,7 @@ impl Setup {
         &self.model
     }
 
-    /// Declares the unknown names to be example nodes of a diagram. Any Pod may run on one of them.
+    /// Adds the names that the cluster does not know as nodes, for the examples in a diagram. Any Pod may run on them.
     #[must_use]
     pub fn with_nodes(mut self, names: &[String]) -> Self {
         for name in names {
@@ -119,7 +119,7 @@ impl Setup {
         self
     }
 
-    /// Records the lint findings that qualify an outcome: those with a code of `message_loss`, and other errors.
+    /// Records the lint findings to report with an outcome: those whose code is in `message_loss`, and other errors.
     pub(crate) fn add_findings(&mut self, findings: &Diagnostics, message_loss: &[Code]) {
         let mut errors = Vec::new();
         for finding in findings.iter() {
@@ -185,14 +185,14 @@ impl Setup {
             assessment.assumptions.extend(Assumption::with_subjects(Premise::WorstCluster, [name]));
             all.push(assessment);
         }
-        // On a tie, the first cluster is reported.
+        // If several clusters are equally affected, the first one is reported.
         let severity_key = |assessment: &Assessment| {
             (!assessment.outcome.is_survived(), assessment.outcome.severity_key(), assessment.assumptions.len())
         };
         all.into_iter().rev().max_by_key(severity_key).ok_or_else(|| "no brokers are described".into())
     }
 
-    /// Assesses a failure whose names are resolved.
+    /// Assesses a failure in a single cluster. Zones in the failure must already be expanded to their nodes.
     fn evaluate(&self, failure: &Failure, mut assumptions: Vec<Assumption>) -> Known<Assessment> {
         let evaluation = worst(&self.model, &self.status, failure, None)?;
         let outcome = evaluation.outcome;
@@ -256,7 +256,7 @@ impl Setup {
         Ok(assumptions)
     }
 
-    /// Returns what the outcome relies on although the input does not describe it.
+    /// Returns the assumptions about name servers, controllers and RocketMQ versions that the input does not describe.
     fn unknowns(&self, outcome: &Outcome) -> impl Iterator<Item = Assumption> + use<> {
         let Model { brokers, controllers, registries, .. } = &self.model;
         let has_failover = outcome.groups.iter().any(|group| group.reason == Reason::TakenOver);
@@ -276,7 +276,7 @@ impl Setup {
         all.into_iter().flatten()
     }
 
-    /// Returns the state of the cluster before the failure.
+    /// Returns the assumptions about the cluster before the failure: unready Pods, cordons, placement and flush mode.
     fn state(&self) -> Vec<Assumption> {
         let status = &self.status;
         let cordoned = status.nodes.iter().filter(|node| node.is_cordoned);
@@ -304,7 +304,7 @@ impl Setup {
         state
     }
 
-    /// Returns the failed Pods that no node accepts again because of a cordon.
+    /// Returns the failed Pods that stay Pending, because the only nodes that fit them are cordoned.
     fn pending(&self, names: &[String]) -> Vec<String> {
         let mut pending = Vec::new();
         let nodes = self.status.nodes.iter().filter(|node| node.is_ready && !names.contains(&node.name));

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The state before a failure; empty for values and for manifests without a status.
+/// The state of Pods and nodes before a failure. It is empty for values, and for manifests without a `status`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Status {
     /// The node of each scheduled Pod.
@@ -14,7 +14,7 @@ pub(crate) struct Status {
     pub(crate) nodes: Vec<NodeStatus>,
 }
 
-/// Unready Pods that the status of a workload counts but does not name.
+/// The number of unready Pods in the status of a workload, when the input does not show which Pods they are.
 #[derive(Clone, Debug)]
 pub(crate) struct Shortfall {
     pub(crate) workload: String,
@@ -27,7 +27,7 @@ pub(crate) struct Shortfall {
 #[derive(Clone, Debug)]
 pub(crate) struct NodeStatus {
     pub(crate) name: String,
-    /// Its zone and its region.
+    /// The zone and the region of the node, from its topology labels.
     pub(crate) domains: Vec<String>,
     pub(crate) is_cordoned: bool,
     pub(crate) is_ready: bool,

@@ -1,4 +1,4 @@
-//! The only access to the entries of a mapping. Every entry that the caller does not take is reported.
+//! Reads a mapping of an imported file. Every entry that the caller does not consume is reported as a warning.
 
 use std::collections::BTreeMap;
 use std::mem;

@@ -1,4 +1,4 @@
-//! Consumer groups.
+//! Imports consumer groups.
 //!
 //! Sources: `SubscriptionGroupConfig` and `SubscriptionGroupManager` of RocketMQ 5.3.3.
 
@@ -28,7 +28,7 @@ const DEFAULTS: [(&str, &str); 8] = [
 pub(super) struct Groups {
     /// `consumeMessageOrderly` of each group, on the first broker that has the group.
     ordered: BTreeMap<String, bool>,
-    /// The groups that some broker bars from consuming. Declaring them would lift the ban.
+    /// The groups that some broker forbids to consume. They are not imported, because the values would lift the ban.
     blocked: BTreeSet<String>,
 }
 

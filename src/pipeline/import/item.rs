@@ -1,4 +1,4 @@
-//! The input as a tree. Unlike `yaml::Node`, it keeps the text of every scalar and every duplicated key.
+//! The parsed form of an imported file. Unlike `yaml::Node`, it keeps every scalar's text and every duplicated key.
 
 use std::fmt;
 use std::rc::Rc;

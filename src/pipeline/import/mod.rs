@@ -5,9 +5,9 @@
 //!
 //! **Invariants:**
 //!
-//! - Every input entry is kept or reported. `fields::Fields` reports each entry that no code has taken.
+//! - Every input entry is imported or reported. `fields::Fields` reports each entry that the importer has not consumed.
 //! - No account gains a permission. Permissions that the values cannot express are reduced and reported.
-//! - A password goes into a Secret, and into no value and no finding.
+//! - Passwords are written only to Secrets, never to the values or to a diagnostic.
 
 mod accounts;
 mod fields;
@@ -34,7 +34,7 @@ use warnings::Warnings;
 
 /// A file must have one of these top-level keys.
 const SECTIONS: [&str; 4] = ["topicConfigTable", "subscriptionGroupTable", "accounts", "globalWhiteRemoteAddresses"];
-/// Top-level keys that configure nothing.
+/// Top-level keys with version counters and timestamps, which the import ignores without a warning.
 const BOOKKEEPING: [&str; 3] = ["dataVersion", "mappingDataVersion", "exportTime"];
 
 /// The result of an import.
@@ -90,7 +90,7 @@ struct Importer<'a> {
     topics: Topics,
     groups: Groups,
     accounts: Accounts,
-    /// The text of each document that has topics.
+    /// The text of each document with topics that was read so far, to detect a file that is passed twice.
     seen: BTreeSet<&'a str>,
 }
 

@@ -1,4 +1,4 @@
-//! Every reason for RMQ045, with its message and help.
+//! Every reason why an entry is not imported exactly (RMQ045), with its message and help.
 
 macro_rules! reasons {
     ($($name:ident: $message:literal, $help:literal;)+) => {

@@ -58,7 +58,7 @@ pub(super) fn is_group(name: &str) -> bool {
 /// Returns the system topics in one topic table.
 ///
 /// A broker also creates topics named after its cluster and itself. The file does not state these names, so they are
-/// inferred from the other system topics. A topic that is in doubt counts as a user topic.
+/// inferred from the other system topics. An ambiguous topic counts as a user topic.
 pub(super) fn topics(table: &BTreeMap<String, Item>) -> BTreeSet<String> {
     let is_fixed = |name: &&String| {
         TOPICS.contains(&name.as_str()) || name.starts_with(REVIVE_PREFIX) || name.starts_with(MEMBER_PREFIX)
@@ -87,7 +87,8 @@ pub(super) fn topics(table: &BTreeMap<String, Item>) -> BTreeSet<String> {
     system
 }
 
-/// Returns the names that are certain. Without any, as in RocketMQ 4, returns a likely name if there is exactly one.
+/// Returns the names that `is_certain` accepts.
+/// If there are none, as in RocketMQ 4, returns the name that `is_likely` accepts, provided that it is the only one.
 fn identify<'a>(
     names: &[&'a str],
     is_certain: impl Fn(&str) -> bool,

@@ -1,4 +1,4 @@
-//! Topics.
+//! Imports topics.
 //!
 //! Sources: `TopicConfig`, `PermName` and `TopicAttributes` of RocketMQ 5.3.3.
 
@@ -147,7 +147,7 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
     }
     let sum = |count: fn(&Topic) -> Option<i64>| brokers.iter().filter_map(count).reduce(i64::saturating_add);
     let (read, write) = (sum(|topic| topic.read_queues.or(topic.write_queues)), sum(|topic| topic.write_queues));
-    // Clients cannot use a direction that has no queues, whatever `perm` says.
+    // A topic without read queues or write queues cannot be consumed or produced to, whatever `perm` says.
     let usable = |queues, bit| if queues == Some(0) { 0 } else { bit };
     let granted = brokers.iter().fold(BOTH, |bits, topic| bits & topic.permission);
     let allow = match granted & (usable(read, READ) | usable(write, WRITE)) {

@@ -51,7 +51,7 @@ fn finding(reason: Reason, entries: &BTreeSet<String>) -> Diagnostic {
         .help(reason.help())
 }
 
-/// Returns text that can neither end a comment nor close a pair of backticks.
+/// Escapes and truncates a text, so that it fits on one line of a YAML comment and between backticks.
 fn one_line(text: &str) -> String {
     let mut line = String::new();
     for ch in text.chars().take(MAX_TEXT_CHARS) {

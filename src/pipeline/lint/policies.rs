@@ -31,7 +31,8 @@ impl Blocked {
     }
 }
 
-/// The findings are warnings: another policy outside the input can allow the traffic.
+/// Returns a finding for each NetworkPolicy that blocks traffic that RocketMQ needs.
+/// The findings are warnings, because another policy outside the input can allow the traffic.
 pub(super) fn findings(inventory: &Inventory, trees: &[Node]) -> Diagnostics {
     let mut policies = BTreeMap::new();
     for object in trees.iter().flat_map(documents::objects) {

@@ -11,11 +11,11 @@ use crate::k8s::documents::{self, Document, Identity};
 use crate::pipeline::{self, expand, rendered};
 use crate::yaml::{FieldPath, Node, write};
 
-/// One port that a Service or a workload claims.
+/// A port that a Service or a workload occupies on nodes: a node port, a host port or a port on the host network.
 pub(super) struct Claim {
     pub(super) port: u16,
     pub(super) placement: Placement,
-    /// The Service or the workload.
+    /// The Service or the workload that occupies the port.
     pub(super) object: Identity,
     /// What a finding names: the object, or the `RocketMQCluster` document that renders it.
     pub(super) owner: Identity,
@@ -29,7 +29,7 @@ pub(super) struct Claim {
 /// The nodes on which a port is claimed.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Placement {
-    /// All nodes, as the node port of a Service.
+    /// Every node, because the port is the node port of a Service.
     Service,
     AnyNode,
     /// The nodes that match these scheduling constraints.
@@ -37,7 +37,7 @@ pub(super) enum Placement {
     Node(String),
 }
 
-/// Returns the claims of the manifests, and then those of the `RocketMQCluster` documents among them.
+/// Returns the ports that the manifests occupy on nodes, followed by those of the `RocketMQCluster` documents.
 pub(super) fn collect(
     sources: &Sources,
     inventory: &Inventory,

@@ -1,4 +1,4 @@
-//! Reports ports on nodes that two clusters claim, or two workloads that are pinned to one node.
+//! Reports conflicts over node ports and host ports: between two clusters, or two workloads pinned to the same node.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity, msg};
 /// A finding lists at most this many ports.
 const MAX_LISTED: usize = 8;
 
-/// A claim is compared with at most this many earlier claims of its port and placement, which keeps the check linear.
+/// Each use of a port is compared with at most this many earlier uses on the same nodes, which keeps the check linear.
 const MAX_COMPARED: usize = 8;
 
 /// Returns one finding for each pair of clusters, unless `existing` already reports the clash.
@@ -21,7 +21,7 @@ pub(super) fn findings(inventory: &Inventory, claims: &[Claim], existing: &Diagn
         let labels = finding.labels.iter().map(|label| Some(label.location));
         reported.extend(labels.chain([finding.location]));
     }
-    // The earlier claims by port and placement. The placement `None` lists all claims of a port.
+    // The earlier uses of each port, by the nodes that they occupy. The placement `None` lists all uses of a port.
     let mut earlier: BTreeMap<(u16, Option<&Placement>), Vec<&Claim>> = BTreeMap::new();
     let mut clashes: BTreeMap<String, (&Claim, &Claim, BTreeSet<u16>)> = BTreeMap::new();
     for claim in claims {

@@ -11,7 +11,8 @@ use crate::render::{self, Rendered};
 use crate::values::Input;
 use crate::yaml::{Node, Value};
 
-/// Returns the findings of values and, as warnings at most, those of their manifests. `tree` is the parsed input.
+/// Returns the findings of values, and those of their rendered manifests with errors lowered to warnings.
+/// `tree` is the parsed input.
 pub(super) fn findings(sources: &Sources, input: Input, tree: Option<&Node>) -> Diagnostics {
     let Report { value, diagnostics: mut findings } =
         pipeline::render(sources, &[input], &RequestedRelease::default(), &[]);
@@ -22,7 +23,7 @@ pub(super) fn findings(sources: &Sources, input: Input, tree: Option<&Node>) -> 
     if let Some(before) = &unpatched {
         let before: BTreeSet<u16> = before.iter().map(|(code, ..)| *code).collect();
         let after: BTreeSet<u16> = patched.findings.iter().map(|finding| finding.code.number).collect();
-        // A patch can fix a finding about the values.
+        // Drop the findings about the values that a patch fixes in the rendered manifests.
         findings.retain(|finding| !before.contains(&finding.code.number) || after.contains(&finding.code.number));
     }
     let codes: BTreeSet<u16> = findings.iter().map(|finding| finding.code.number).collect();
@@ -43,7 +44,7 @@ pub(super) fn findings(sources: &Sources, input: Input, tree: Option<&Node>) -> 
         } else {
             values.field(object.and_then(|object| object.component.role()), text)
         };
-        // Every broker group repeats the findings of the first.
+        // All broker groups are rendered from the same values, so each finding is reported only once.
         let template = finding.said.first().map(|message| message.template().to_owned());
         if added.insert((finding.code.number, origin.location, template)) {
             findings.push(relocate(finding, origin, object));
@@ -98,7 +99,7 @@ struct OriginFinder<'a> {
 }
 
 impl OriginFinder<'_> {
-    /// Returns the last patch of an object; the list of patches if the finding comes from a patch of another object.
+    /// Returns the location of the last patch that targets an object, or of the `patches` section if none does.
     fn patch(&self, object: Option<&Rendered>) -> Origin {
         let mut patches = self.cluster.patches.iter();
         match object.and_then(|object| patches.rfind(|patch| patch::matches_target(object, &patch.target))) {
@@ -115,7 +116,7 @@ impl OriginFinder<'_> {
         Some((Origin { location: entry.key.location, path: Some(entry.key.field.clone()) }, entry.value.location))
     }
 
-    /// Returns the value that was rendered as `text`, or else the section of the component.
+    /// Returns the location of the value that was rendered as `text`, or else of the role's section in the values.
     fn field(&self, role: Option<Role>, text: Option<&str>) -> Origin {
         let Some(role) = role else { return Origin { location: self.tree.and_then(|tree| tree.location), path: None } };
         let text = text.map(|text| text.trim_matches(['"', '\'']));

@@ -13,15 +13,15 @@ use crate::yaml::{FieldPath, Node, write};
 pub struct ChangedObject {
     /// The object.
     pub identity: Identity,
-    /// The source of its document.
+    /// The Helm template that the object's document came from.
     pub origin: Origin,
     /// The changes.
     pub changes: Vec<PlannedChange>,
-    /// The objects that were added after it.
+    /// The objects that the passes added after this object.
     pub added: Vec<AddedObject>,
     /// What the passes skipped, with the reasons.
     pub left: Vec<Skipped>,
-    /// Why its document was reserialized instead of edited in place, if it was.
+    /// Why the object's document was reserialized instead of edited in place; `None` if it was not reserialized.
     pub anew: Option<CannotEdit>,
 }
 
@@ -87,7 +87,7 @@ pub(super) fn change<'a>(
 ///
 /// # Errors
 ///
-/// Those of [`change`].
+/// Fails if the written text would not parse back to the planned YAML.
 pub(super) fn write_changes<'a>(
     document: &Document<'a>,
     node: &Node,

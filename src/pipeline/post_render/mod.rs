@@ -29,7 +29,7 @@ use crate::values::Input;
 ///
 /// # Diagnostics
 ///
-/// `EMPTY_STREAM` unless it is allowed.
+/// Reports `EMPTY_STREAM` for empty input, unless the configuration allows it.
 #[doc(hidden)]
 pub fn try_pass_through(stream: &[u8], config: &Config) -> Option<Report<PostRendered>> {
     let text = documents::searchable(stream);
@@ -51,7 +51,7 @@ pub fn try_pass_through(stream: &[u8], config: &Config) -> Option<Report<PostRen
 /// - `EMPTY_STREAM`, unless it is allowed.
 /// - `INVALID_YAML` for input that Kubernetes cannot split, or a document that it cannot parse. For a document that is
 ///   unrelated to RocketMQ, this is a warning.
-/// - Those of [`render()`](crate::pipeline::render()) for each `RocketMQCluster`.
+/// - The diagnostics of [`render()`](crate::pipeline::render()) for each `RocketMQCluster`.
 /// - `CONTRADICTION` if two clusters use the same object name or node port.
 /// - `WRONG_KIND` for an unknown kind in the API group of `rmq`.
 /// - `NOT_READ_BACK` for a change that cannot be written.
@@ -97,7 +97,7 @@ fn no_object_error(source: SourceId, text: &str) -> Diagnostic {
 ///
 /// # Diagnostics
 ///
-/// Those of [`post_render`], and warnings about unrelated documents that cannot be parsed.
+/// Reports the diagnostics of [`post_render`], and warnings about unrelated documents that cannot be parsed.
 #[doc(hidden)]
 pub fn post_render_in_full(
     sources: &Sources,

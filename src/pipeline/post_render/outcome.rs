@@ -33,7 +33,7 @@ impl PostRendered {
         })
     }
 
-    /// Runs the model checks on the input. They do not block the output.
+    /// Runs the lint rules that need only the cluster model on the input. Their findings do not block the output.
     /// [`lint`](crate::pipeline::lint()) has more rules.
     pub fn lint(&self, sources: &Sources) -> Diagnostics {
         let mut findings = lint::check_model(&Model::from_manifests(&self.found, sources));
@@ -54,12 +54,12 @@ pub(super) enum Piece {
 /// A `RocketMQCluster` document and the objects that it expanded to.
 #[derive(Clone, Debug)]
 pub struct Expansion {
-    /// The document.
+    /// The identity of the `RocketMQCluster` document.
     pub identity: Identity,
     /// The source of the document.
     pub origin: Origin,
     /// The objects, as `KIND/NAME`.
     pub objects: Vec<String>,
-    /// Why the list that contains the objects was reserialized instead of edited in place, if it was.
+    /// Why the `ResourceList` with these objects was reserialized instead of edited in place; `None` if it was not.
     pub anew: Option<CannotEdit>,
 }

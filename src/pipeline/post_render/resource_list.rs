@@ -1,7 +1,7 @@
 //! Post-renders a `ResourceList`, the input that kustomize and kpt pass to a KRM function.
 //!
 //! Its items are treated like documents. A cluster that is marked as local config stays in the list, followed by its
-//! objects. Otherwise the tool would delete the file that the cluster was read from.
+//! objects. Otherwise kustomize or kpt would delete the file that the cluster was read from.
 
 use std::collections::BTreeMap;
 
@@ -23,8 +23,8 @@ use crate::yaml::{self, Entry, FieldPath, Mapping, Node, Value};
 ///
 /// # Diagnostics
 ///
-/// Those of [`config::load`]; `CONTRADICTION` when both are given and differ; `WRONG_KIND` for a `functionConfig` that
-/// is not for `rmq`.
+/// Reports the diagnostics of [`config::load`], `CONTRADICTION` if the file and the `functionConfig` differ, and
+/// `WRONG_KIND` for a `functionConfig` that is not for `rmq`.
 #[doc(hidden)]
 pub fn post_render_config(sources: &Sources, stream: SourceId, file: Option<SourceId>) -> Report<Config> {
     let mut diagnostics = Diagnostics::new();
@@ -79,7 +79,7 @@ fn wrong_config_kind_error(node: &Node, identity: &Identity) -> Diagnostic {
     ))
 }
 
-/// Returns the clusters of a list as inputs.
+/// Returns the `RocketMQCluster` objects of a `ResourceList` as values inputs.
 pub(super) fn clusters(list: &ResourceList<'_>) -> Vec<Input> {
     let all = list.items().iter().chain(list.function_config());
     all.filter(|node| is_cluster(node)).map(|node| input(list, node)).collect()
@@ -94,17 +94,17 @@ fn input(list: &ResourceList<'_>, node: &Node) -> Input {
     Input::Item { source: list.document.source, node: node.clone() }
 }
 
-/// Returns the cluster in the `functionConfig`, as a generator receives it, unless it is also an item.
+/// Returns the `RocketMQCluster` that a kustomize generator receives as its `functionConfig`, unless it is an item too.
 fn function_config<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
     let node = list.function_config().filter(|node| is_cluster(node))?;
     let identity = Identity::from_object(node);
     (!list.items().iter().any(|item| Identity::from_object(item) == identity)).then_some(node)
 }
 
-/// The planned changes to the items.
+/// The planned changes to the items of a `ResourceList`.
 #[derive(Default)]
 struct Items {
-    /// The items that the passes skip, each with the change to the item as a whole.
+    /// The items that are removed, replaced or expanded as a whole, by index. The passes skip these items.
     whole: BTreeMap<usize, Option<Change>>,
     /// The objects to append to the list.
     last: Vec<Node>,
@@ -113,7 +113,7 @@ struct Items {
 }
 
 impl Walk<'_> {
-    /// Post-renders the items of a list.
+    /// Post-renders the items of a `ResourceList`.
     pub(super) fn resource_list(&mut self, documents: &[Document<'_>], list: &ResourceList<'_>) {
         for document in documents {
             if let Ok(node) = document.read() {
@@ -158,9 +158,9 @@ impl Walk<'_> {
         None
     }
 
-    /// Renders a cluster. Its objects replace it, follow it, or go to the end of the list.
+    /// Renders a `RocketMQCluster`. The objects replace its item, follow its item, or go to the end of the list.
     ///
-    /// `index` is its position among the items, or `None` for the `functionConfig`.
+    /// `index` is the cluster's position among the items, or `None` for the `functionConfig`.
     fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut Items) {
         let expanded = expand::expand(self.sources, input(list, node), self.release, false).take(&mut self.diagnostics);
         let expanded = expanded.unwrap_or_default();
@@ -248,7 +248,7 @@ impl Walk<'_> {
     }
 }
 
-/// Updates an object that an earlier run left among the items. Returns false if there is none.
+/// Updates the item that an earlier run of `rmq` rendered for this object. Returns false if there is no such item.
 fn update_existing(list: &ResourceList<'_>, object: &Node, items: &mut Items) -> bool {
     let expected = Identity::from_object(object);
     let is_same_object = |item: &Node| {
@@ -265,7 +265,7 @@ fn update_existing(list: &ResourceList<'_>, object: &Node, items: &mut Items) ->
     true
 }
 
-/// Copies the annotations by which the orchestrator tracks an item: its file, index and ID.
+/// Copies the annotations by which kustomize or kpt tracks an item: its file, index and ID.
 fn with_tool_annotations(object: &Node, item: &Node) -> Node {
     let mut new = object.clone();
     let path = FieldPath::from(["metadata", "annotations"]);

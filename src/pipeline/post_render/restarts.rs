@@ -12,7 +12,8 @@ use crate::render::shell_quote;
 /// A message names at most this many workloads.
 const MAX_NAMES: usize = 6;
 
-/// Raises the effect of changes that restart replicas together, and returns the warnings to read before applying.
+/// Marks changes as `FullRestart` if they restart several workloads of one broker group at the same time.
+/// Returns warnings about these restarts, and about the number of nodes that the added anti-affinity needs.
 pub(super) fn check(inventory: &Inventory, objects: &mut [ChangedObject]) -> Diagnostics {
     let is_restart = |change: &PlannedChange| matches!(change.effect, Effect::RollingRestart | Effect::FullRestart);
     let restarted = objects_with_change(objects, is_restart);
@@ -106,7 +107,7 @@ fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workl
         members.iter().map(|member| member.count()).sum::<u32>()
     };
     let placed = inventory.workloads.iter().filter(|workload| gains_anti_affinity(workload));
-    // On a tie, the first workload wins.
+    // If several workloads need the same number of nodes, the first one is reported.
     let (needed, workload) =
         placed.rev().map(|workload| (count(&workload), workload)).max_by_key(|(needed, _)| *needed)?;
     let members = inventory.group_of(workload).unwrap_or_default();

@@ -20,9 +20,9 @@ use crate::yaml::{Node, Value};
 /// How much of the input is parsed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ParseMode {
-    /// Every document, in full, on every access.
+    /// Parse every document in full, on every access.
     Full,
-    /// Only what can affect the result.
+    /// Parse only the documents and fields that can affect the result.
     Lazy,
 }
 
@@ -43,7 +43,7 @@ pub(super) fn walk(
     })
 }
 
-/// Returns true if a text search shows that the input has nothing of RocketMQ for these passes.
+/// Returns true if a text search finds no RocketMQ content in the input that these passes could act on.
 pub(super) fn is_unrelated(stream: &[u8], passes: &[&'static Pass]) -> bool {
     let is_hardened = passes.iter().any(|pass| pass.extent.is_hardening());
     documents::is_unrelated(stream) && !(is_hardened && documents::may_contain_config_file(stream))
@@ -73,8 +73,8 @@ pub(super) struct Walk<'a> {
     pub(super) diagnostics: Diagnostics,
 }
 
-/// Reports a document that is not an object. With a wrong space after its colons, a whole `RocketMQCluster` parses as
-/// a string. That is an error, because the cluster would be missing from the output.
+/// Reports a document that is not a YAML mapping. A `RocketMQCluster` with non-ASCII spaces after its colons parses
+/// as a string. That case is an error, because the cluster would be missing from the output.
 fn not_a_mapping(document: &Document<'_>, node: &Node, value: &Value) -> Diagnostic {
     let message = msg!("the document is {}, not an object", value.type_name());
     let diagnostic = Diagnostic::warning(code::NOT_A_MAPPING, message).at(node.location).secret();
@@ -186,7 +186,7 @@ impl Walk<'_> {
     fn may_change(&self, document: &Document<'_>) -> bool {
         let text = document.content();
         let has_global_pass = self.passes.iter().any(|pass| !pass.extent.is_hardening());
-        // Text that could conceal RocketMQ from a search, with escapes for example, can conceal a pass's keyword too.
+        // YAML escapes can hide a pass's keyword from a text search, so documents that may hide text are parsed.
         let may_conceal = || has_global_pass && !self.is_unrelated && !documents::is_unrelated(text.as_bytes());
         match self.parse_mode {
             ParseMode::Full => !self.passes.is_empty(),
@@ -288,7 +288,7 @@ impl Walk<'_> {
     }
 
     /// Runs `work` without the hardening passes.
-    /// They are for third-party manifests: rendered objects follow their values.
+    /// Those passes are for third-party manifests; the objects that `rmq` renders are configured through values.
     pub(super) fn without_hardening<T>(&mut self, work: impl FnOnce(&mut Self) -> T) -> T {
         let hardening = self.passes.extract_if(.., |pass| pass.extent.is_hardening()).collect::<Vec<_>>();
         let output = work(self);
@@ -296,7 +296,7 @@ impl Walk<'_> {
         output
     }
 
-    /// Runs the passes on a document from an expansion. Its changes are not recorded as edits of the input.
+    /// Runs the passes on a document rendered from a `RocketMQCluster`. The changes are not recorded as input edits.
     fn change_expanded(&mut self, document: &Document<'_>) -> Result<(), Diagnostics> {
         if let Some(Outcome { written, added, .. }) = self.run_passes(document, &document.read()?) {
             self.append(match written {

@@ -27,7 +27,7 @@ fn named(names: &[&str]) -> Failure {
 struct Brokers {
     name: &'static str,
     replicas: &'static str,
-    /// Its `broker.conf`; `None` if the command names no file.
+    /// The contents of `broker.conf`; `None` if the command names no config file.
     conf: Option<&'static str>,
     /// Extra YAML lines for the container.
     container: &'static str,

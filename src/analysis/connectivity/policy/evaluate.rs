@@ -51,9 +51,9 @@ pub(in crate::analysis::connectivity) enum Peer<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::analysis::connectivity) enum Decision<'a> {
     Allowed,
-    /// Allowed only for these clients.
+    /// The connection is allowed only from the listed sources.
     Restricted(&'a Identity, Vec<AllowedSource>),
-    /// It depends on something that the manifests do not contain.
+    /// The decision depends on something that the manifests do not contain.
     Unknown(&'a Identity),
     Denied(&'a Identity),
 }
@@ -68,7 +68,7 @@ impl<'a> Decision<'a> {
         }
     }
 
-    /// Combines two decisions of which only one applies, depending on the network plugin.
+    /// Combines two alternative decisions, where the network plugin determines which applies. A conflict is `Unknown`.
     pub(in crate::analysis::connectivity) fn either(self, other: &Self) -> Self {
         match (self.policy().or(other.policy()), &self, other) {
             (None, ..) | (_, Self::Denied(_), Self::Denied(_)) => self,
@@ -88,7 +88,7 @@ impl<'a> Decision<'a> {
 enum Match {
     No,
     Maybe,
-    /// For some clients: those that the rule describes.
+    /// The rule matches only some clients: those with the labels or addresses that it specifies.
     Some,
     Yes,
 }
@@ -109,7 +109,7 @@ struct Request<'a> {
 }
 
 impl Policies {
-    /// Decides a TCP connection into a Pod.
+    /// Decides whether the policies allow a TCP connection into a Pod.
     pub(in crate::analysis::connectivity) fn ingress(
         &self,
         to: &Pod<'_>,
@@ -119,7 +119,7 @@ impl Policies {
         self.decide(&Request { subject: to, peer: from, port, is_ingress: true })
     }
 
-    /// Decides a TCP connection out of a Pod.
+    /// Decides whether the policies allow a TCP connection out of a Pod.
     pub(in crate::analysis::connectivity) fn egress(
         &self,
         from: &Pod<'_>,
@@ -129,7 +129,7 @@ impl Policies {
         self.decide(&Request { subject: from, peer: to, port, is_ingress: false })
     }
 
-    /// Decides a DNS query of a Pod.
+    /// Decides whether the policies allow a Pod to query the cluster DNS.
     pub(in crate::analysis::connectivity) fn dns(&self, from: &Pod<'_>) -> Decision<'_> {
         self.egress(from, Peer::Dns, Some(DNS_PORT))
     }
@@ -184,7 +184,7 @@ impl Policies {
         }
     }
 
-    /// Matches a rule, and adds to `sources` the clients that it is restricted to.
+    /// Matches a connection against one policy rule. If the rule allows only some clients, adds them to `sources`.
     fn rule(&self, rule: &Rule, request: &Request<'_>, sources: &mut Vec<AllowedSource>) -> Match {
         if !self.spend(1 + rule.ports.len()) {
             return Match::Maybe;

@@ -33,7 +33,7 @@ struct Policy {
     is_standard: bool,
 }
 
-/// An empty list matches all peers or all ports.
+/// An ingress or egress rule of a NetworkPolicy. An empty list matches all peers or all ports.
 struct Rule {
     peers: Vec<RulePeer>,
     ports: Vec<RulePort>,
@@ -54,7 +54,7 @@ enum PortRange {
     Name(String),
 }
 
-/// Kinds that can allow or deny connections too, by API group.
+/// The policy kinds of network plugins and service meshes, by API group. They can allow or deny connections too.
 const OTHER_KINDS: [(&str, &[&str]); 6] = [
     ("cilium.io", &["CiliumNetworkPolicy", "CiliumClusterwideNetworkPolicy"]),
     ("projectcalico.org", &["NetworkPolicy", "GlobalNetworkPolicy"]),
@@ -65,7 +65,7 @@ const OTHER_KINDS: [(&str, &[&str]); 6] = [
 ];
 
 impl Policies {
-    /// Reads the policies; the budget grows with the number of servers.
+    /// Reads the policies in the manifests. The limit on comparisons grows with the number of servers.
     pub(super) fn new(trees: &[Node], servers: usize) -> Self {
         let (mut policies, mut namespaces) = (BTreeMap::new(), BTreeMap::new());
         for object in trees.iter().flat_map(documents::objects) {
@@ -89,7 +89,7 @@ impl Policies {
         self.all.is_empty()
     }
 
-    /// Charges the budget, and returns false if it is used up.
+    /// Subtracts `cost` from the remaining number of comparisons, and returns false if none are left.
     fn spend(&self, cost: usize) -> bool {
         self.budget.set(self.budget.get().saturating_sub(cost));
         self.budget.get() > 0

@@ -38,7 +38,7 @@ pub(super) fn users(text: &str) -> Option<AclFile> {
 pub(super) fn compare(pair: &Pair<'_>, old: &AclFile, new: &AclFile) -> Vec<(String, Verdict)> {
     // `rmq` imports the file into ACL 2.0, which never changes an existing user. ACL 1.0 reloads it.
     let is_imported = pair.is_rendered();
-    // In ACL 1.0 an access key is half of a credential, so users are identified by their position.
+    // In ACL 1.0 an access key is part of the credentials, so the output identifies users by position instead.
     let name = |(index, key): (usize, &String)| {
         if is_imported { format!("user {key}") } else { format!("user #{}", index + 1) }
     };

@@ -21,7 +21,7 @@ fn is_in_manifests(side: &Side<'_>, address: &str) -> bool {
     host.split('.').take(2).any(|name| side.has("Service", name))
 }
 
-/// Returns the effect of names that move to another cluster domain.
+/// Returns the effect of a changed cluster domain in `.svc` host names; `None` if the domain is unchanged.
 pub(super) fn domain_change(old: &str, new: &str) -> Option<Verdict> {
     let [old, new] = [old, new].map(|names| {
         names.split_once(".svc.")?.1.split([':', ';']).next().map(|domain| domain.trim_end_matches(['.', ' ']))
@@ -59,7 +59,7 @@ pub(in crate::analysis::plan) fn name_servers(sides: &Comparison<'_>, values: &[
         )
         .guide("move.md")
         .into(),
-        // `routing` reports the name servers that disappear.
+        // The `routing` module reports the name server addresses that stop working.
         (false, false) => harmless_if(!old.is_disjoint(&new), "the list still names this cluster's name servers"),
     }
 }

@@ -1,6 +1,6 @@
-//! The table for the keys of broker.conf, namesrv.conf, controller.conf and rmq-proxy.json.
+//! Assesses changed keys in broker.conf, namesrv.conf, controller.conf and rmq-proxy.json.
 //!
-//! Sources are given as classes of RocketMQ 5.5.0.
+//! Comments cite the classes of RocketMQ 5.5.0 that implement each behaviour.
 
 use std::ops::RangeInclusive;
 
@@ -13,7 +13,7 @@ use crate::diagnostic::{Message, msg};
 use crate::rocketmq::timer::Timer;
 use crate::values::Mode;
 
-/// The bits of `brokerPermission`: `PermName`.
+/// The read and write bits of `brokerPermission`, from RocketMQ's `PermName`.
 const READ: u64 = 4;
 pub(in crate::analysis::plan) const WRITE: u64 = 2;
 
@@ -26,7 +26,7 @@ impl Setting<'_> {
         Some([old?, new?])
     }
 
-    /// Java reads every text other than `true` as false.
+    /// Returns true if the new value is `true`. Java reads every other text as false.
     fn is_on(&self) -> bool {
         self.new_value().is_some_and(|value| value.eq_ignore_ascii_case("true"))
     }
@@ -39,7 +39,7 @@ impl Setting<'_> {
         self.numbers().is_some_and(|[old, new]| new > old)
     }
 
-    /// Raising the number is harmless, and lowering it has an effect.
+    /// Assesses a numeric key that is harmless to raise. Lowering it has the given effect.
     fn if_lowered(&self, severity: Severity, message: impl FnOnce(u64, u64) -> Message) -> Verdict {
         match self.numbers() {
             Some([old, new]) if new < old => harmful(severity, message(old, new)),
@@ -47,7 +47,7 @@ impl Setting<'_> {
         }
     }
 
-    /// Switching the feature on is harmless, and switching it off has an effect.
+    /// Assesses a boolean key that is harmless to enable. Disabling it has the given effect.
     fn if_off(&self, severity: Severity, message: Message) -> Verdict {
         if self.is_on() { Verdict::Harmless("it enables a feature") } else { harmful(severity, message) }
     }
@@ -65,7 +65,7 @@ pub(super) fn verdict(context: &Context<'_>, role: Role, setting: &Setting<'_>) 
     role_verdict.or_else(|| network(context, role, setting)).unwrap_or_else(|| tuning(context, setting))
 }
 
-/// Keys that determine how long messages are kept, and in which format.
+/// Assesses the keys that determine message retention and the format of the store; `None` for other keys.
 fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
     Some(match setting.key {
         "storePathRootDir" | "storePathCommitLog" if context.store == Store::Same => {
@@ -74,7 +74,7 @@ fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
         "storePathRootDir" | "storePathCommitLog" | "enableControllerMode" | "enableDLegerCommitLog" => {
             covered_if(matches!(context.store, Store::Moved(_)))
         }
-        // `MappedFileQueue.doLoad` fails on a file of another length.
+        // RocketMQ's `MappedFileQueue.doLoad` fails if an existing file does not have the configured size.
         "mappedFileSizeCommitLog" | "mappedFileSizeConsumeQueue" | "mappedFileSizeTimerLog" => Effect::new(
             Severity::Stop,
             msg!("A restarted broker cannot load its store and exits at startup: the existing files have another size"),
@@ -120,7 +120,7 @@ fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
     })
 }
 
-/// Keys that determine whether timer messages are delivered.
+/// Assesses the keys that determine whether timer (scheduled) messages are delivered; `None` for other keys.
 fn timer_messages(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
     Some(match setting.key {
         "timerWheelEnable" => setting
@@ -132,7 +132,7 @@ fn timer_messages(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdic
             msg!("Timer messages with a delay above {} seconds are rejected", new)
         }),
         "timerPrecisionMs" => unknown(msg!("pending timer messages were scheduled with the old value")),
-        // Each entry of the timer log records whether it must be rolled, so pending messages are not affected.
+        // Each timer log entry records whether its message must be rewritten later, so pending ones are not affected.
         "timerRollWindowSlot" if timer(context).is_some_and(Timer::rolls_in_time) => {
             Verdict::Harmless("timer messages are rewritten before the retention deletes them")
         }
@@ -154,7 +154,7 @@ fn timer(context: &Context<'_>) -> Option<Timer> {
     Some(Timer::new(|key| new.side.inventory.setting(file, key)?.parse().ok()))
 }
 
-/// Keys that determine which group a broker belongs to, and when it acknowledges a message.
+/// Assesses the keys that determine a broker's group and when it acknowledges a message; `None` for other keys.
 fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
     let group = context.pair.new.side.analysis.group(context.new, &context.new.pod_name(0)).map(|(_, group)| group);
     let has_controllers = group.is_some_and(|group| group.mode == Mode::Controller);
@@ -162,7 +162,7 @@ fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> 
         msg!("Durability is weaker: a broker acknowledges messages sooner, so a failure can lose acknowledged messages")
     };
     Some(match (setting.key, setting.values.each_ref().map(Option::as_deref)) {
-        // The effect of a new mode is reported for the store.
+        // These keys change with the replication mode, whose effect the comparison of the stores already reports.
         (
             "brokerId"
             | "brokerRole"
@@ -213,7 +213,7 @@ fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> 
     })
 }
 
-/// Keys that determine what brokers accept from clients.
+/// Assesses the keys that determine which client requests brokers accept; `None` for other keys.
 fn clients(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
     Some(match setting.key {
         "brokerPermission" => match setting.numbers() {
@@ -256,7 +256,7 @@ fn clients(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
 }
 
 fn max_message_size(setting: &Setting<'_>) -> Verdict {
-    /// Each sending thread allocates a direct buffer of this size: `MessageExtEncoder`.
+    /// RocketMQ's `MessageExtEncoder` allocates a direct buffer of `maxMessageSize` for each sending thread.
     const MAX_SAFE_BYTES: u64 = 8 << 20;
     match setting.numbers() {
         Some([old, new]) if new > old.max(MAX_SAFE_BYTES) => {
@@ -277,7 +277,7 @@ fn proxy(setting: &Setting<'_>) -> Option<Verdict> {
     })
 }
 
-/// Keys with addresses and ports.
+/// Assesses the keys that hold addresses and ports; `None` for other keys.
 fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<Verdict> {
     let sides = context.pair.sides;
 
@@ -293,13 +293,13 @@ fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<V
         )
         .help(msg!("The master restarts without a switchover, so sending pauses longer than usual"))
         .into(),
-        // `rmq` derives it from `listenPort`.
+        // `rmq` derives `haListenPort` from `listenPort`, whose change reports the effect.
         ("haListenPort", _) => {
             let [old, new] = [&context.pair.old, &context.pair.new]
                 .map(|view| view.side.inventory.setting(*view.component(role)?.likely_files().first()?, "listenPort"));
             covered_if(context.pair.is_rendered() && old != new)
         }
-        // The clients of a proxy's other port are not affected.
+        // A proxy has a remoting port and a gRPC port, so changing one of them affects only some of its clients.
         ("listenPort" | "remotingListenPort" | "grpcServerPort", _) => harmful(
             if role == Role::Proxy { Severity::Clients } else { Severity::Stop },
             msg!("These servers listen on a different port: clients that use the old one lose them"),
@@ -308,7 +308,7 @@ fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<V
     })
 }
 
-/// Keys that all servers share, by the pattern of their names.
+/// Assesses the authentication, TLS, metrics and performance keys of any server, mostly by name prefix or suffix.
 fn tuning(context: &Context<'_>, setting: &Setting<'_>) -> Verdict {
     let key = setting.key;
     let is_rendered = context.pair.is_rendered();
@@ -317,7 +317,7 @@ fn tuning(context: &Context<'_>, setting: &Setting<'_>) -> Verdict {
     let is_pool_size = |size: &str| size.parse().is_ok_and(|size| POOL_SIZES.contains(&size));
     match key {
         _ if is_auth => covered_if(context.pair.sides.acl_switch().is_some()),
-        // `rmq` sets them together with the JVM's TLS options.
+        // `rmq` sets the `tls*` keys together with the JVM's TLS options, whose change reports the effect.
         _ if key.starts_with("tls") => covered_if(is_rendered && is_tls_switched(context.pair)),
         "metricsExporterType"
         | "metricsPromExporterHost"

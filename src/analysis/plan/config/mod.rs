@@ -25,7 +25,7 @@ use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, KeyType, Table, Table
 pub(super) use addresses::name_servers;
 pub(super) use keys::WRITE;
 
-/// Keys with text values that cannot hold a password.
+/// The string-valued config keys that cannot hold a password, so the plan may print their values.
 const PRINTABLE: [&str; 8] = [
     "brokerClusterName",
     "brokerIP1",
@@ -50,7 +50,7 @@ struct Setting<'a> {
     values: [Option<String>; 2],
 }
 
-/// Pairs the config files of a workload's servers. Returns `None` if a file is unknown on either side.
+/// Pairs the old and new config files of a workload's servers. Returns `None` if any of the files is unknown.
 pub(super) fn file_pairs<'a>(pair: &Pair<'a>, transition: &mut Transition<'_>) -> Option<Vec<FilePair<'a>>> {
     record_renamed(pair, transition);
     let [before, after] = pair.workloads()?;
@@ -142,7 +142,7 @@ pub(super) fn settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(St
             }
         }
         written.retain(|_, [old, new]| old != new);
-        // Keys with nested values, and all keys of a malformed file, are not listed.
+        // Nested JSON values and malformed JSON cannot be compared key by key, so the file is reported as a whole.
         let [old_json, new_json] = [old, new].map(|text| {
             text.filter(|text| text.trim_start().starts_with('{')).map(|text| serde_json::from_str::<Value>(text).ok())
         });
@@ -180,7 +180,7 @@ fn setting(
         })
     };
     let [old, new] = values.each_ref().map(|value| value.as_deref().map(|value| Some(value).filter(is_printable)));
-    // A line without a value may be a part of a password that was wrapped.
+    // An unknown key without a value may be the rest of a line-wrapped password, so its name is masked.
     let has_value = values.iter().flatten().any(|value| !value.trim_matches('=').is_empty());
     let text = describe(if has_value || after.or(before).is_some() { key } else { MASK }, old, new);
     let is_official = components.iter().all(|component| component.image().is_some_and(Image::is_official));
@@ -220,7 +220,7 @@ pub(super) fn file(
         let (map, config_map) = view.side.inventory.config_map_at(&view.object.place)?;
         Some(FileId { map, entry: config_map.entries.iter().position(|entry| entry.key == name)? })
     });
-    // A file whose readers exist on only one side is added or removed with them.
+    // A file is added or removed together with its workloads if they exist only before or only after the change.
     let is_unpaired = |view: &View<'_>, other: &View<'_>, id| {
         let mut readers =
             view.side.inventory.readers(id).filter_map(|component| view.side.inventory.workload(component)).peekable();
@@ -249,17 +249,17 @@ pub(super) fn file(
     vec![(change.text(), verdict)]
 }
 
-/// Returns true for the list of users that `rmq` adds or removes when it switches ACL on or off.
+/// Returns true for `users.yml`, the ACL file that `rmq` adds or removes when ACL is switched on or off.
 fn is_acl_file(pair: &Pair<'_>, name: &str) -> bool {
     pair.is_rendered() && name == "users.yml" && pair.sides.acl_switch().is_some()
 }
 
-/// Only the manifests of earlier releases have these scripts.
+/// Returns true for a script of the coordinator sidecar. Only the manifests of earlier `rmq` releases have them.
 fn is_coordinator_script(pair: &Pair<'_>, name: &str) -> bool {
     pair.is_rendered() && matches!(name, "coordinator.sh" | "positions.sh")
 }
 
-/// Returns true if the new Pods that mount a ConfigMap need a script of the coordinator.
+/// Returns true if the new Pods that mount this ConfigMap still run the given script of the coordinator sidecar.
 fn is_needed(pair: &Pair<'_>, script: &str) -> bool {
     let side = pair.new.side;
     side.inventory.mounting(&pair.new.object.identity).any(|workload| {

@@ -12,12 +12,12 @@ use crate::diagnostic::msg;
 enum Membership {
     /// The same number of peers, with other ids or addresses.
     Replaced,
-    /// The peers that stay keep a quorum of the old list, even while one of them restarts.
+    /// Peers are removed, and the remaining ones keep a quorum of the old list even while one of them restarts.
     ShrunkSafely,
     Shrunk,
-    /// The added peers, which have no data, are a minority.
+    /// Peers are added. The new peers, which have no data, are a minority.
     Grown,
-    /// The added peers can elect a leader among themselves.
+    /// So many peers are added that they can elect a leader among themselves.
     GrownByMajority,
 }
 
@@ -39,7 +39,7 @@ fn replaced(old: &str, new: &str) -> Verdict {
         .unwrap_or_else(|| unknown(msg!("old and new Raft peers may not find each other during the rollout")))
 }
 
-/// Assesses `dLegerPeers`.
+/// Assesses a change of `dLegerPeers`, the Raft peers of a broker group.
 pub(super) fn brokers(old: &str, new: &str) -> Verdict {
     let effect = match membership(old, new) {
         Membership::Replaced => return replaced(old, new),
@@ -63,7 +63,7 @@ pub(super) fn brokers(old: &str, new: &str) -> Verdict {
     effect.guide("move.md").into()
 }
 
-/// Assesses `controllerDLegerPeers`.
+/// Assesses a change of `controllerDLegerPeers`, the Raft peers of the controllers.
 pub(super) fn controllers(old: &str, new: &str) -> Verdict {
     match membership(old, new) {
         Membership::Replaced => replaced(old, new),

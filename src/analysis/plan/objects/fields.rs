@@ -1,4 +1,4 @@
-//! The table for changed fields of objects other than RocketMQ workloads.
+//! Assesses changed fields of objects other than RocketMQ workloads.
 
 use super::{budget, lifecycle, metadata, service};
 use crate::analysis::plan::comparison::Pair;

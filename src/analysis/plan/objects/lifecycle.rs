@@ -1,4 +1,4 @@
-//! The tables for objects that are added or removed.
+//! Assesses objects that are added or removed.
 
 use super::{budget, service};
 use crate::analysis::plan::analysis::Access;
@@ -18,7 +18,7 @@ pub(super) fn is_monitoring(view: &View<'_>) -> bool {
 }
 
 pub(super) fn added(sides: &Comparison<'_>, new: &View<'_>) -> Verdict {
-    // Existing Pods that already need the object found it elsewhere, and may now get different contents.
+    // If the old Pods already refer to this object, it existed outside the manifests, and its contents may change.
     let is_replacing = || sides.old.references().objects.contains(&new.object.label());
     match new.kind() {
         _ if is_monitoring(new) => Verdict::Harmless("it only affects monitoring"),

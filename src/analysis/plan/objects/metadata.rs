@@ -1,4 +1,4 @@
-//! The table for `apiVersion`, labels and annotations.
+//! Assesses changes to `apiVersion`, labels and annotations.
 
 use crate::analysis::plan::comparison::Pair;
 use crate::analysis::plan::related::needed;
@@ -49,12 +49,13 @@ const INERT_METADATA_KINDS: [&str; 10] = [
     "StatefulSet",
 ];
 
-/// Keys without a prefix are private to the user, and Kubernetes components always use a prefix.
+/// Returns true for a label or annotation key that does not affect behaviour.
+/// That includes every key without a prefix, because Kubernetes components always use a prefix.
 fn is_descriptive(key: &str) -> bool {
     !key.contains('/') || DESCRIPTIVE.iter().any(|prefix| key.starts_with(prefix))
 }
 
-/// Assesses a path below the `metadata` of an object.
+/// Assesses a changed field in the `metadata` of an object. `path` is relative to `metadata`.
 pub(in crate::analysis::plan) fn object_verdict(pair: &Pair<'_>, path: &[&str]) -> Verdict {
     let kind = pair.new.kind();
     let is_inert = INERT_METADATA_KINDS.contains(&kind);
@@ -79,7 +80,7 @@ pub(in crate::analysis::plan) fn object_verdict(pair: &Pair<'_>, path: &[&str]) 
     }
 }
 
-/// Assesses a path below the `metadata` of a Pod template.
+/// Assesses a changed field in the `metadata` of a Pod template. `path` is relative to `metadata`.
 pub(in crate::analysis::plan) fn pod_verdict(pair: &Pair<'_>, path: &[&str]) -> Verdict {
     let is_selected =
         |key: &str| [pair.old.side, pair.new.side].iter().any(|side| side.references().selector_keys.contains(key));
@@ -95,7 +96,7 @@ pub(in crate::analysis::plan) fn is_checksum(key: &str) -> bool {
     key.contains("checksum") || key.ends_with("-hash")
 }
 
-/// A checksum is harmless in itself, but it signals a change in a file that the input must show.
+/// Assesses a changed checksum annotation. It is harmless only if the input has the objects that it may be a hash of.
 fn checksum(pair: &Pair<'_>, key: &str) -> Verdict {
     let is_missing = |(kind, name): &(&str, &str)| {
         (*kind == "ConfigMap" || (*kind == "Secret" && key.contains("secret"))) && !(pair.new.side.has(kind, name))

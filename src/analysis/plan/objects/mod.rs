@@ -106,7 +106,7 @@ fn create(
     if let Some(effect) = invalid(None, &view, node_ports) {
         return ledger.add(Rank::Direct, &label, effect);
     }
-    // The workloads that mount the agent's ConfigMap report their own restart.
+    // A new ConfigMap with `rmq`'s agent JAR is harmless: the workloads that mount it report their own restart.
     if agent::is_config_map(&view.value) && !is_unlisted {
         return ledger.record(&label, String::new(), Verdict::Harmless("only new Pods use it"));
     }
@@ -122,7 +122,7 @@ fn create(
     }
     match lifecycle::added(sides, &view) {
         verdict if !is_unlisted => ledger.record(&label, String::new(), verdict),
-        // The new state of these kinds is all that matters.
+        // The live objects omit this kind. A harmless new object needs no old state, except for the kinds below.
         Verdict::Harmless(_)
             if !matches!(
                 view.kind(),
@@ -140,7 +140,7 @@ fn create(
     }
 }
 
-/// Returns a rejection that does not depend on which fields changed.
+/// Returns the API server's rejection of an object that violates its schema or requests a node port that is in use.
 fn invalid(old: Option<&View<'_>>, new: &View<'_>, node_ports: &mut NodePorts) -> Option<Effect> {
     rejection::schema(old, new).or_else(|| (new.kind() == "Service").then(|| node_ports.apply(old, new))?)
 }

@@ -1,4 +1,4 @@
-//! The table for Services. `routing` has already reported the connections that break.
+//! Assesses added and changed Services. The `routing` module has already reported the connections that break.
 
 use crate::analysis::discovery::{Service, ServicePort};
 use crate::analysis::plan::comparison::{Pair, View};
@@ -9,7 +9,7 @@ use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unk
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
-/// Assesses a path below the `spec` of a Service.
+/// Assesses a changed field in the `spec` of a Service. `path` is relative to `spec`.
 pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, transition: &Transition<'_>) -> Verdict {
     let (Some(old), Some(new)) = (service(&pair.old), service(&pair.new)) else { return UNKNOWN };
     let is_rerouted = transition.rerouted.contains(&pair.old.object.place.document);

@@ -1,4 +1,4 @@
-//! The table for the containers in the Pods of a RocketMQ server.
+//! Assesses changes to the containers in the Pods of a RocketMQ server.
 
 use serde_json::Value;
 
@@ -22,15 +22,15 @@ const MAX_NODE_CAPACITY: [(&str, u64); 2] = [("cpu", 256_000), ("memory", (4 << 
 /// Below this CPU limit, in thousandths, a JVM may not start before its probes fail.
 const MIN_CPU_LIMIT: u64 = 250;
 
-/// One container on both sides.
+/// The old and the new version of a container.
 pub(super) struct Container<'a> {
     pub(super) old: &'a Value,
     pub(super) new: &'a Value,
-    /// The new RocketMQ server in it; `None` for a sidecar or init container.
+    /// The RocketMQ server in the new container; `None` for a sidecar or init container.
     pub(super) server: Option<&'a DiscoveredComponent>,
 }
 
-/// Assesses a path below the container `name` in `list`.
+/// Assesses a changed field of the container `name`. `list` is `containers` or `initContainers`.
 pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&str], change: &Change<'_>) -> Verdict {
     let pair = context.pair;
     let server = pair.new.components().find(|component| {
@@ -64,7 +64,7 @@ pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&s
         ["ports", _, rest @ ..] => {
             let binds_node = matches!(rest, ["hostPort" | "hostIP"])
                 || [change.old, change.new].iter().any(|port| !port.at("hostPort").is_null());
-            // `routing` follows the Service ports that refer to a container port by its name.
+            // The `routing` module checks the Service ports that refer to a container port by its name.
             harmless_if(
                 !binds_node && !matches!(rest, ["protocol"]) && !is_probed_by_name(&container),
                 "a container port only documents what the server listens on",
@@ -184,7 +184,7 @@ fn environment(context: &Context<'_>, container: &Container<'_>, name: &str) -> 
             jvm::options(context, container, &values)
         }
         "TLS" if is_rendered => covered_if(jvm::is_tls_switched(context.pair)),
-        // They repeat keys of the proxy's config file.
+        // These variables repeat keys of the proxy's config file, whose change reports the effect.
         "CLUSTER_NAME" | "REMOTING_PORT" if is_rendered => {
             let key = if name == "CLUSTER_NAME" { "rocketMQClusterName" } else { "remotingListenPort" };
             let configured = container

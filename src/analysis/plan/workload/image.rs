@@ -22,7 +22,7 @@ pub(super) fn verdict(context: &Context<'_>, container: &Container<'_>) -> Verdi
     };
     let pair = context.pair;
     let Some(server) = container.server else {
-        // A helper container that runs the server's image follows it.
+        // If a sidecar or init container runs the server's image, the server's container reports the change.
         let is_shared =
             |view: &View<'_>, image: &Image| view.components().any(|component| component.image() == Some(image));
         return covered_if(is_shared(&pair.old, &old) && is_shared(&pair.new, &new));

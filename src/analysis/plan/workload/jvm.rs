@@ -1,4 +1,4 @@
-//! The table for JVM options, including the steps of a switch to or from TLS.
+//! Assesses changed JVM options, including the steps of a switch to or from TLS.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmless_if, 
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
-/// Assesses one option, given as its old and new argument.
+/// Assesses one changed JVM option. `values` holds its old and its new argument.
 pub(super) fn option(
     context: &Context<'_>,
     container: &Container<'_>,
@@ -20,7 +20,7 @@ pub(super) fn option(
 ) -> Verdict {
     let size = |argument: &Option<String>| {
         let argument = argument.as_deref()?.replace('=', "");
-        // The JVM does not start with any other suffix.
+        // The JVM does not start if a size has a unit other than `k`, `m`, `g` or `t`.
         let unit = argument.strip_prefix(name)?.trim_start_matches(|ch: char| ch.is_ascii_digit()).to_ascii_lowercase();
         java_size(&argument, name).filter(|_| ["", "k", "m", "g", "t"].contains(&unit.as_str()))
     };
@@ -62,7 +62,7 @@ pub(super) fn option(
     }
 }
 
-/// Assesses an environment variable that holds options. The worst verdict counts.
+/// Assesses a changed environment variable that holds JVM options, and returns the worst verdict of any option.
 pub(super) fn options(context: &Context<'_>, container: &Container<'_>, values: &[Option<String>; 2]) -> Verdict {
     let mut options: BTreeMap<&str, [Option<String>; 2]> = BTreeMap::new();
     for (side, text) in values.iter().enumerate() {
@@ -91,7 +91,7 @@ struct Tls {
 }
 
 impl Tls {
-    /// Returns `None` for a mode that is not one of RocketMQ's.
+    /// Reads the TLS settings from a workload's JVM options; `None` if `tls.server.mode` has an unknown value.
     fn new(view: &View<'_>) -> Option<Self> {
         let value = |option: &str| {
             view.object.json.rsplit_once(option).and_then(|(_, rest)| rest.split([' ', '"', '\\']).next())

@@ -1,4 +1,4 @@
-//! Assesses the RocketMQ workloads that exist on both sides, together with the config files that they read.
+//! Assesses the RocketMQ workloads that exist before and after a change, with the config files that they read.
 
 mod container;
 mod image;
@@ -21,13 +21,13 @@ use crate::diagnostic::msg;
 pub(super) use jvm::is_tls_switched;
 pub(super) use storage::Store;
 
-/// A workload on both sides, with what is known about it as a whole.
+/// The old and the new version of a workload, with the facts that the checks of its fields share.
 pub(super) struct Context<'a> {
     pub(super) pair: &'a Pair<'a>,
     pub(super) old: &'a Workload,
     pub(super) new: &'a Workload,
     pub(super) store: storage::Store,
-    /// True if the config files of all its servers are known on both sides.
+    /// True if the old and the new config files of all servers in the workload are known.
     pub(super) has_known_config: bool,
 }
 
@@ -91,7 +91,7 @@ fn restart<'a>(
     ledger: &mut Ledger,
 ) -> Option<Rollout<'a>> {
     let label = pair.new.object.label();
-    // The changed keys say more than the checksum of their file.
+    // If config keys changed, list them as the reason for the restart instead of the checksum annotation.
     let is_checksum = |change: &Change<'_>| change.path().last().is_some_and(|key| metadata::is_checksum(key));
     let listed = template.iter().filter(|change| settings.is_empty() || !is_checksum(change));
     let reasons: Vec<String> =
@@ -126,7 +126,7 @@ fn record(label: &str, verdicts: Verdicts, ledger: &mut Ledger) {
     }
 }
 
-/// Marks the effects of config keys that running Pods have not read yet.
+/// Prefixes each effect with "When the Pods next restart", for config keys that running Pods have not read yet.
 fn deferred(mut settings: Verdicts) -> Verdicts {
     for (_, verdict) in &mut settings {
         if let Verdict::Harmful(effect) = verdict {
@@ -136,7 +136,7 @@ fn deferred(mut settings: Verdicts) -> Verdicts {
     settings
 }
 
-/// Adds to a rejection what the rest of the change would do if the object were recreated.
+/// Extends the API server's rejection with the worst effect that the change would have if the object were recreated.
 fn with_workaround(rejection: Effect, verdicts: &Verdicts) -> Effect {
     let effects = verdicts
         .iter()
@@ -155,7 +155,7 @@ fn with_workaround(rejection: Effect, verdicts: &Verdicts) -> Effect {
     }
 }
 
-/// Returns a path relative to the Pod, if changing it replaces Pods.
+/// Returns a field path relative to the Pod template; `None` for a field whose change replaces no Pods.
 fn pod_path<'p, 's>(pair: &Pair<'_>, path: &'p [&'s str]) -> Option<&'p [&'s str]> {
     match path {
         ["spec", "template", rest @ ..] if pair.new.workload()?.operated.is_none() => Some(rest),
@@ -164,7 +164,7 @@ fn pod_path<'p, 's>(pair: &Pair<'_>, path: &'p [&'s str]) -> Option<&'p [&'s str
     }
 }
 
-/// The table for the fields of a workload outside its Pod template.
+/// Assesses a changed field of a workload outside its Pod template.
 fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let pair = context.pair;
     let path = change.path();
@@ -200,7 +200,7 @@ fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     }
 }
 
-/// Assesses a changed update strategy. `rollout` assesses a restart that it governs now.
+/// Assesses what a changed update strategy means for later rollouts. The `rollout` module assesses the current one.
 fn strategy(context: &Context<'_>) -> Verdict {
     let pair = context.pair;
     let [old, new] = [&pair.old, &pair.new].map(|view| Strategy::new(&view.value, context.new.count()));

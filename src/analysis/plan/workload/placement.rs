@@ -1,4 +1,4 @@
-//! The table for scheduling constraints, and the conditions under which a restarted Pod stays Pending.
+//! Assesses changed scheduling constraints, and the conditions under which a restarted Pod stays Pending.
 
 use serde_json::Value;
 

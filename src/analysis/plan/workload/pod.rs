@@ -1,4 +1,4 @@
-//! The table for the Pod template of a RocketMQ server. "Harmless" here means: no effect beyond the restart.
+//! Assesses changes to the Pod template of a RocketMQ server. "Harmless" here means no effect beyond the restart.
 
 use serde_json::Value;
 
@@ -13,7 +13,7 @@ use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harm
 use crate::analysis::plan::{Effect, Severity, agent};
 use crate::diagnostic::msg;
 
-/// The names of the coordinator sidecar. The second is used if a user's container has the first.
+/// The container names of `rmq`'s coordinator sidecar. The second is used if a user's container has the first.
 const COORDINATOR: [&str; 2] = ["coordinator", "rmq-coordinator"];
 
 pub(super) fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
@@ -39,7 +39,7 @@ fn spec(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
             coordinator(context, change)
         }
         ["initContainers", "credentials"] if is_rendered => covered_if(context.pair.sides.acl_switch().is_some()),
-        // `join` only blocks a broker whose name is in use. The change of `namesrvAddr` reports the effect.
+        // The init container `join` only blocks a broker whose name is in use. `namesrvAddr` reports the effect.
         ["initContainers", "join"] | ["initContainers", "join", "env", "JOINED", "value"] if is_rendered => {
             Verdict::Covered
         }
@@ -73,7 +73,7 @@ fn spec(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     }
 }
 
-/// Returns true if `rmq` adds or removes the coordinator. It changes the broker's probes at the same time.
+/// Returns true if `rmq` adds or removes the coordinator sidecar, which also changes the broker's probes.
 pub(super) fn is_coordinator_switched(pair: &Pair<'_>) -> bool {
     let has_coordinator = |view: &View<'_>| {
         view.value
@@ -86,7 +86,7 @@ pub(super) fn is_coordinator_switched(pair: &Pair<'_>) -> bool {
 }
 
 fn coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
-    // The argument lists the features that are switched off.
+    // The coordinator sidecar's argument lists its disabled features, so an empty one means that all are enabled.
     if !change.is_removal() && change.new.as_str().is_none_or(str::is_empty) {
         return Verdict::Harmless("the coordinator only shortens failovers and repairs replication");
     }
@@ -116,7 +116,7 @@ fn volume(context: &Context<'_>, name: &str, path: &[&str], change: &Change<'_>)
         ("certificate", []) if is_rendered => covered_if(jvm::is_tls_switched(pair)),
         ("secrets" | "credentials", []) if is_rendered && pair.sides.acl_switch().is_some() => Verdict::Covered,
         ("secrets", ["projected", "sources", file, rest @ ..]) if is_rendered => credentials(pair, file, rest),
-        // `objects` compares the files of a ConfigMap with those of the one that it replaces.
+        // The `objects` module compares the files of a renamed ConfigMap with those of the old ConfigMap.
         (_, ["configMap", "name"]) => {
             let [Some(old), Some(new)] = change.values() else { return UNKNOWN };
             let (before, after) = (pair.old.side, pair.new.side);
@@ -127,7 +127,7 @@ fn volume(context: &Context<'_>, name: &str, path: &[&str], change: &Change<'_>)
                     && !before.has("ConfigMap", &new),
             )
         }
-        // `rmq` fits the log rotation to the volume.
+        // `rmq` derives the log rotation limits from the size of the `logs` volume, so that volume may also shrink.
         (_, ["emptyDir", "sizeLimit"]) => harmless_if(
             change.is_raised()
                 || change.is_removal()
@@ -161,14 +161,14 @@ fn credentials(pair: &Pair<'_>, file: &str, path: &[&str]) -> Verdict {
             Severity::Behind,
             msg!("The password in the new Secret does not take effect: brokers never change an existing ACL user"),
         ),
-        // The ACL file, whose checksum is among the annotations, lists the same users.
+        // A user is added or removed. The ACL file, whose checksum annotation changes too, reports the effect.
         [] if file.ends_with("/password") && old != new => return Verdict::Covered,
         _ => return unknown_secret(),
     };
     Effect::new(severity, message).guide("renew.md").into()
 }
 
-/// Assesses a path below the `securityContext` of a Pod or container.
+/// Assesses a changed field in the `securityContext` of a Pod or container.
 pub(super) fn security_context(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     let pod = context.pair.new.value.pod_spec();
     let contexts = || pod.items("containers").iter().chain([pod]).map(|owner| owner.at("securityContext"));

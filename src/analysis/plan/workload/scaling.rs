@@ -43,14 +43,14 @@ pub(in crate::analysis::plan) fn added(sides: &Comparison<'_>, view: &View<'_>) 
     view.workload().map_or(UNKNOWN, |workload| grown(sides, view, workload, 0..workload.pods()))
 }
 
-/// Returns `None` if the remaining servers take over, so that the object is merely orphaned.
+/// Assesses a removed workload. Returns `None` if the remaining servers serve its clients.
 pub(in crate::analysis::plan) fn removed(sides: &Comparison<'_>, view: &View<'_>) -> Option<Verdict> {
     let workload = view.workload()?;
     let deletes_claims = view.value.at("spec.persistentVolumeClaimRetentionPolicy.whenDeleted") == "Delete";
     RemovedPods { sides, view, workload, ordinals: 0..workload.pods(), deletes_claims }.verdict()
 }
 
-/// Returns true if a Pod of a side mounts the PVC.
+/// Returns true if a RocketMQ Pod in these manifests mounts the PVC.
 pub(in crate::analysis::plan) fn has_claim(side: &Side<'_>, claim: &str) -> bool {
     let has_pod = |(start, _): (usize, &str)| {
         let (name, ordinal) = claim.get(start + 1..)?.rsplit_once('-')?;
@@ -62,7 +62,7 @@ pub(in crate::analysis::plan) fn has_claim(side: &Side<'_>, claim: &str) -> bool
         || references.is_mounted(claim) && claim.match_indices('-').filter_map(has_pod).any(|has_pod| has_pod)
 }
 
-/// Lists the Pods of a StatefulSet, with their PVCs if `with_claims`, each after `sign`.
+/// Returns one line for each Pod of a StatefulSet, prefixed with `sign`. `with_claims` adds the PVCs of the Pod.
 fn pods(workload: &Workload, ordinals: Range<u32>, sign: char, with_claims: bool) -> Vec<String> {
     let templates = workload.volumes.iter().filter(|volume| with_claims && volume.source == VolumeSource::Claim(None));
     let line = |ordinal| {
@@ -116,7 +116,7 @@ fn grown(sides: &Comparison<'_>, view: &View<'_>, workload: &Workload, ordinals:
         .into()
 }
 
-/// Pods that exist only on the old side.
+/// The Pods of a workload that a change removes.
 struct RemovedPods<'a> {
     sides: &'a Comparison<'a>,
     view: &'a View<'a>,
@@ -165,7 +165,7 @@ impl RemovedPods<'_> {
         if self.view.component(Role::Proxy).is_some() {
             return unknown(msg!("these proxies run a broker in the same process"));
         }
-        // If the list of peers shrinks too, `config` reports the transition.
+        // If the list of Raft peers shrinks too, the `config` module reports the effect during the rollout.
         let new = self.sides.new;
         let mut components =
             self.sides.successor(self.workload).into_iter().flat_map(|workload| new.inventory.components_of(workload));
@@ -196,7 +196,7 @@ impl RemovedPods<'_> {
                     });
                     (survivors, group.depends_on(&pod), kept.map_or(0, |group| group.quorum))
                 }
-                // Without a successor, all brokers of this workload are removed.
+                // The broker group is unknown, but every Pod of the workload is removed, so assume that none remains.
                 None if self.ordinals.start == 0 => (0, false, 0),
                 None => {
                     return unknown(msg!(
@@ -215,7 +215,7 @@ impl RemovedPods<'_> {
         })
     }
 
-    /// `survivors` brokers remain in the group, of which `quorum` must run.
+    /// Returns the effect of removing a broker. `survivors` brokers remain in its group, of which `quorum` must run.
     fn consequence(&self, survivors: usize, is_master: bool, quorum: u32) -> (Severity, Message) {
         match survivors {
             0 if self.deletes_claims => (

@@ -9,14 +9,14 @@ use crate::cluster::Role;
 use crate::diagnostic::msg;
 use crate::values::PersistenceType;
 
-/// What happens to the store of a workload.
+/// What a change does to the data directory (the store) of a workload.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::analysis::plan) enum Store {
-    /// Its servers keep no data.
+    /// The servers of the workload keep no data.
     None,
-    /// Its brokers keep the same directories on the same volumes.
+    /// The brokers keep the same directories on the same volumes.
     Same,
-    /// The manifests do not show where the data is on one side or both.
+    /// The old or the new manifests do not show where the data is stored.
     Unknown,
     Moved(Effect),
 }
@@ -46,7 +46,7 @@ pub(super) fn compare(pair: &Pair<'_>) -> Store {
             );
         }
         (Ok(_), Ok(_)) | (Err(_), Err(_)) => {}
-        // The unknown file may name the same directory as the known one.
+        // Only one of the old and new config files is known, and the other may name the same store directory.
         _ => return Store::Unknown,
     }
     let mut store = Store::Unknown;

@@ -120,7 +120,7 @@ impl Access {
                 *count += 1;
             }
         }
-        // Where a definition has no rule for a resource, its default applies.
+        // If a definition of the account has no rule for a resource, that definition's default permission applies.
         let limited = |(actions, count)| if count == total { actions } else { actions & default };
         Self { default, named: named.into_iter().map(|(name, entry)| (name.to_owned(), limited(entry))).collect() }
     }

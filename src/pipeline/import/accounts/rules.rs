@@ -1,4 +1,4 @@
-//! Converts old permissions to `rules` of the values, where rules add up and none can deny.
+//! Converts ACL 1.0 permissions to the `rules` of the values, which are additive and cannot deny access.
 //!
 //! The rule for `*` therefore gets only the actions that the old cluster allows on every resource. If the default
 //! permission was wider, each imported topic or consumer group gets a rule of its own.
@@ -13,7 +13,7 @@ use crate::yaml::{Value, mapping};
 /// How many bytes the added rules may take in the brokers' ConfigMap, which is limited to 1 MiB. This also keeps the
 /// output from growing with accounts times topics.
 const MAX_ADDED_BYTES: usize = 128 << 10;
-/// The bytes of a rule in that ConfigMap, without the name.
+/// The size of one rule in the brokers' ConfigMap, in bytes, without the resource name.
 const RULE_BYTES: usize = 16;
 
 /// The resource type that a rule applies to: topics or consumer groups.

@@ -1,4 +1,4 @@
-//! Scalars of an ACL file that need care: those that RocketMQ may convert, and those that a message shows.
+//! Detects the ACL file scalars that RocketMQ may convert to another type, and those that are safe to print.
 
 use crate::pipeline::import::item::{Content, Item};
 use crate::yaml;
@@ -40,7 +40,7 @@ fn is_date(text: &str) -> bool {
     consists_of(date, "0123456789-") && matches!(lengths[..], [4, 1 | 2, 1 | 2])
 }
 
-/// Returns an address pattern for a message. Anything else may be a misplaced password, so only its line is returned.
+/// Returns an IP allowlist pattern for a warning. Any other text may be a password, so only its location is returned.
 pub(super) fn address(item: &Item) -> String {
     let is_pattern = |text: &&str| {
         let is_ipv4 = consists_of(text, "0123456789.*,-{}/ ") && text.matches('.').count() >= 3;

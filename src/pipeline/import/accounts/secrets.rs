@@ -14,7 +14,7 @@ pub(super) struct Secrets<'a> {
     release: &'a str,
     manifests: Vec<String>,
     taken: BTreeSet<String>,
-    /// The last number that was appended to each name.
+    /// For each Secret name, the last numeric suffix that was appended to make it unique.
     numbers: BTreeMap<String, usize>,
 }
 

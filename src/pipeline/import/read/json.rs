@@ -2,7 +2,7 @@
 
 use crate::pipeline::import::item::{Content, FileLine, Item};
 
-/// RocketMQ's files are far shallower. Deeper input is left to the YAML reader.
+/// The nesting limit. RocketMQ's files are far shallower, and deeper input is passed to the YAML reader.
 const MAX_DEPTH: usize = 32;
 
 /// Returns the objects in a text, each with its source, or `None` if the text is not a sequence of JSON objects.

@@ -1,4 +1,4 @@
-//! Reads a file into trees, as RocketMQ's own JSON and YAML loaders read it.
+//! Parses an imported file as RocketMQ's own JSON and YAML loaders do.
 
 mod json;
 mod yaml;
@@ -22,7 +22,7 @@ pub(super) fn documents(sources: &Sources, file: SourceId) -> Result<Vec<(Item, 
             all.extend(objects);
             continue;
         }
-        // The shared reader explains syntax errors, and limits nesting and aliases.
+        // Run `rmq`'s regular YAML parser first: it explains syntax errors, and limits nesting and aliases.
         document.read().map_err(|errors| without_passwords(&errors, content))?;
         all.extend(yaml::documents(content, &location).into_iter().map(|item| (item, content)));
     }

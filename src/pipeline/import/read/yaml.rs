@@ -1,6 +1,6 @@
 //! YAML as RocketMQ reads it with `SnakeYAML`.
 //!
-//! The tree of `crate::yaml` follows Kubernetes, which is wrong for `plain_acl.yml` in three ways. It converts
+//! The parser in `crate::yaml` follows Kubernetes, which is wrong for `plain_acl.yml` in three ways. It converts
 //! `01234567` to a number, it drops duplicated keys, and it lets `<<` override the keys before it.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,7 +11,7 @@ use crate::pipeline::import::item::{Content, FileLine, Item};
 
 /// Reads a document that `crate::yaml` has accepted, so its nesting and aliases are bounded.
 ///
-/// That check ends at a `...` line. Any content after it is returned as an opaque item.
+/// `crate::yaml` stops checking at a `...` line, so any content after that line is returned as an opaque item.
 pub(super) fn documents(text: &str, start: &FileLine) -> Vec<Item> {
     let options = granit_parser::options! { emit_comments: false, flow_nesting_limit: 1000, block_nesting_limit: 1000 };
     let mut builder = Builder::default();
@@ -30,7 +30,7 @@ pub(super) fn documents(text: &str, start: &FileLine) -> Vec<Item> {
 
 #[derive(Default)]
 struct Builder {
-    /// The unfinished collections: anchor, place and children. The children of a mapping are keys and values in turn.
+    /// The unfinished collections: anchor, location and children. A mapping's children alternate key and value.
     open: Vec<(usize, FileLine, Vec<Item>)>,
     anchors: BTreeMap<usize, Item>,
     root: Option<Item>,
@@ -87,7 +87,8 @@ fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Content {
     }
 }
 
-/// Pairs keys with values. A key of the mapping itself wins over a merged one, and an earlier merge over a later one.
+/// Builds a mapping from alternating keys and values, and resolves `<<` merge keys.
+/// An explicit key overrides a merged one, and an earlier merge overrides a later one.
 fn mapping(children: Vec<Item>) -> Content {
     let (mut entries, mut merged) = (Vec::new(), Vec::new());
     let mut children = children.into_iter();
