@@ -93,7 +93,7 @@ impl Distribution {
     /// # Diagnostics
     ///
     /// RMQ029 and RMQ030 as in [`super::snippet`]; RMQ040 for an unsupported strategy; RMQ041 to RMQ044 as in
-    /// [`check_names::check_names`].
+    /// [`remarks::check_names`].
     pub fn custom(
         &self,
         cluster: &Access,
