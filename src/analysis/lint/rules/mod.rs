@@ -10,11 +10,11 @@ use super::server::Server;
 use super::settings::Settings;
 use crate::diagnostic::Code;
 
-/// The definition of a rule.
+/// The definition of a lint rule: its code, its checks, and the findings that it suppresses.
 pub(super) struct Rule {
-    /// The permanent number and name.
+    /// The rule's number and name, which never change.
     pub(super) code: Code,
-    /// The check of the cluster model or of the values. `rmq render` runs only these checks.
+    /// The check that runs on the values or on the cluster model derived from the input. `rmq render` runs only these.
     pub(super) model: Option<ModelCheck>,
     /// The checks of manifests and config files.
     pub(super) manifests: &'static [Check],
@@ -22,12 +22,12 @@ pub(super) struct Rule {
     pub(super) suppresses: &'static [Suppression],
 }
 
-/// Hides the findings with a code, because they are only a consequence of another finding.
+/// Hides the findings that have the given code, because they are only a consequence of another finding.
 #[derive(Clone, Copy)]
 pub(super) enum Suppression {
-    /// Hides them anywhere in the file that contains the cause.
+    /// Hides findings with this code anywhere in the file that contains the causing finding.
     InFile(Code),
-    /// Hides them only at the location of the cause.
+    /// Hides findings with this code only at the location of the causing finding.
     AtLocation(Code),
 }
 
@@ -35,7 +35,7 @@ macro_rules! rules {
     ($($name:ident)+) => {
         $(pub(crate) mod $name;)+
 
-        /// Every rule, in the order of the codes. Read it only at compile time: see `lint::tables`.
+        /// Every rule, sorted by code. Use this constant only at compile time: see `lint::tables`.
         pub(super) const ALL: &[Rule] = &[$($name::RULE),+];
     };
 }

@@ -1,13 +1,13 @@
-//! Masters and slaves with static roles.
+//! Helpers for brokers whose master or slave role is fixed by `brokerRole` instead of elected.
 
 use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
 use crate::analysis::lint::settings::Settings;
 use crate::cluster::Role;
 
-/// Returns the configs of all brokers in the namespace of `server`, if `server` has the static `brokerRole` `role`.
+/// Returns the configs of all brokers in the namespace of `server`, if `server` has the fixed `brokerRole` `role`.
 ///
-/// Returns `None` unless every config is complete: an unknown broker could be the missing master or slave.
+/// Returns `None` unless every config is fully known: an unknown broker could be the missing master or slave.
 pub(crate) fn namespace_configs<'s, 'a>(
     context: &'s LintContext<'a>,
     server: &Server<'a>,

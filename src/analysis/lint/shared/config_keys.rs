@@ -1,4 +1,4 @@
-//! Keys that RocketMQ ignores in a third-party config file: which key was intended, and how severe its loss is.
+//! Finds the intended key behind a config key that RocketMQ ignores, and rates the severity of the mistake.
 
 use crate::cluster::ConfigEntry;
 use crate::diagnostic::redact::MASK;
@@ -51,7 +51,8 @@ pub(crate) fn intended_key(table: Table, file: ConfigFile, key: &str) -> Option<
     names.iter().copied().find(|name| is_same_key(name, key)).or_else(|| nearest(key, names))
 }
 
-/// Returns an error only if an essential setting is lost: the value is not the default, and no other line sets the key.
+/// Returns the severity of a config line that RocketMQ ignores. It is an error only if the intended key is essential,
+/// the value is not the default, and no other line sets that key.
 pub(crate) fn ignored_severity(
     file: ConfigFile,
     intended: Option<&str>,

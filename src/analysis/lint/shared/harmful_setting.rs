@@ -10,7 +10,7 @@ use crate::rocketmq::keys::Table;
 pub(crate) struct HarmfulSetting {
     /// `key=value`, or only `key` to match any value.
     pub(crate) line: &'static str,
-    /// The condition on the rest of the config.
+    /// Returns true if the line is harmful, given the rest of the config file.
     pub(crate) applies: fn(&Settings) -> bool,
     pub(crate) severity: Severity,
     pub(crate) code: Code,
@@ -29,7 +29,7 @@ impl HarmfulSetting {
             return None;
         }
         let is_last = !file.is_complete() || file.get(&entry.key).is_some_and(|last| std::ptr::eq(last, entry));
-        // A proxy gets its ACL users from the brokers.
+        // Skip proxy configs: a proxy gets its ACL users from the brokers, and needs no metadata provider.
         let is_read =
             file.role != Role::Proxy && Table::all().any(|table| table.key(file.file_kind(), &entry.key).is_some());
         (is_last && is_read).then(|| entry.value.finding(self.severity, self.code, self.message).help(self.help))
@@ -38,8 +38,8 @@ impl HarmfulSetting {
 
 pub(crate) const V5: Version = Version::new(5, 0, 0);
 
-/// Returns true if the version is at least `minimum`, or unknown: a config that sets a key presumably targets a version
-/// that has it.
+/// Returns true if the RocketMQ version is at least `minimum`, or unknown. A config that sets a key presumably targets
+/// a version that supports the key.
 pub(crate) fn may_be_at_least(file: &Settings, minimum: Version) -> bool {
     file.version.is_none_or(|version| version >= minimum)
 }

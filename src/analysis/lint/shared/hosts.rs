@@ -42,7 +42,7 @@ pub(crate) struct DnsName<'a> {
 }
 
 impl<'a> DnsName<'a> {
-    /// Returns `None` for an IP address, and for a name that may be external.
+    /// Parses `host` as an in-cluster name. Returns `None` for an IP address, and for a name that may be external.
     pub(crate) fn parse(context: &LintContext<'_>, own_namespace: Option<&'a str>, host: &'a str) -> Option<Self> {
         let is_service = |name| context.service(None, name).is_some();
         let is_pod = |pod: &str, namespace, service| {
@@ -101,7 +101,7 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
         Some(namespace) => format!("{pod}.{service}.{namespace}.svc"),
         None => format!("{pod}.{service}"),
     };
-    // If the input has no Services, each Pod may have its own Service elsewhere.
+    // If the input has no Services, a bare Pod name may resolve through a per-Pod Service in another file.
     let is_wrong = name.pod.map_or(!context.inventory.services.is_empty(), |_| name.service != service);
     if ordinal >= workload.count() {
         // Only a warning, because the other addresses in the list can still respond.
@@ -125,7 +125,7 @@ pub(crate) fn service_name_problem(context: &LintContext<'_>, server: &Server<'_
     let own_service = context.inventory.services_of(server.workload).next()?;
     let is_elsewhere =
         name.namespace != server.namespace() && context.service(server.namespace(), name.service).is_none();
-    // `service-name-missing` reports a `serviceName` without a Service.
+    // The `service-name-missing` rule reports a StatefulSet whose `serviceName` has no Service.
     let set = name.pod.and_then(|pod| context.stateful_set(name.namespace, pod.rsplit_once('-')?.0));
     if is_elsewhere || set.is_some() || context.service(name.namespace, name.service).is_some() {
         return None;

@@ -9,7 +9,7 @@ pub(crate) fn limit(resources: &Resources) -> Option<Fact<u64>> {
     resources.limits.get("memory").map(|limit| limit.with(limit.units()))
 }
 
-/// The minimum that a JVM uses in addition to heap and direct memory.
+/// The minimum memory, in bytes, that a JVM uses in addition to heap and direct memory.
 ///
 /// Measured on a name server with a fully touched 128 MiB heap, the serial collector and Java 17: 67 MiB on RocketMQ
 /// 4.9.7, 93 MiB on 5.5.0.
@@ -35,7 +35,7 @@ pub(crate) fn format_size(bytes: u64) -> String {
     if bytes > 0 && bytes.is_multiple_of(1 << 30) { format!("{}Gi", bytes >> 30) } else { format_mebibytes(bytes) }
 }
 
-/// Rounds up to MiB. Less than 1 MiB is shown in bytes, so that the user notices the missing suffix.
+/// Formats bytes in `Mi`, rounded up. Less than 1 MiB is shown in bytes, so that the user notices a missing unit.
 pub(crate) fn format_mebibytes(bytes: u64) -> String {
     if bytes < 1 << 20 { format!("{bytes} B") } else { format!("{}Mi", bytes.div_ceil(1 << 20)) }
 }

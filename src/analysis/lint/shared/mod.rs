@@ -1,4 +1,4 @@
-//! Code that several rules use.
+//! Helpers that several lint rules share.
 
 pub(super) mod acl;
 pub(super) mod brokers;

@@ -14,7 +14,7 @@ pub(crate) struct NameServerList {
     pub(crate) location: Option<Location>,
 }
 
-/// Returns the effective list: a command-line option overrides the config file, which overrides a variable.
+/// Returns the effective name server list. The command line overrides the config file, which overrides the environment.
 pub(crate) fn name_server_list(server: &Server<'_>) -> Option<NameServerList> {
     let new_list = |list: &str, location| Some(NameServerList { list: list.to_owned(), location });
     let from_option = || {
@@ -48,7 +48,7 @@ pub(crate) fn name_server_list(server: &Server<'_>) -> Option<NameServerList> {
         })
     };
     let mut configured = from_option().or_else(from_file).or_else(from_variable).or_else(from_jvm_option)?;
-    // The kubelet or a shell expands a variable reference.
+    // The list may be a reference such as `$(NAME)` or `$NAME`, which the kubelet or a shell expands.
     let name = configured.list.strip_prefix('$').map(|name| name.trim_matches(['{', '}', '(', ')']));
     if let Some(variable) = name.and_then(|name| server.environment.get(name))
         && server.shell_script().is_some()

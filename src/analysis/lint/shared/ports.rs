@@ -8,7 +8,7 @@ use crate::cluster::Role;
 use crate::diagnostic::Message;
 use crate::rocketmq::{Version, ports};
 
-/// Returns `None` if the ports are unknown.
+/// Returns the ports on which `server` listens, or `None` if they are unknown.
 fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec<u16>> {
     // Java agents and debuggers open additional ports.
     if server.environment.mentions(&["-javaagent", "jmxremote", "jdwp", "server.port"]) || server.environment.has_more {

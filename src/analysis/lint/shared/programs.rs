@@ -1,12 +1,13 @@
-//! Finds calls to RocketMQ programs at the wrong path. Official images keep them in one directory, which is not in
-//! `PATH`.
+//! Finds calls to RocketMQ programs at the wrong path. Official images keep the programs in one directory, which is not
+//! in `PATH`.
 
 use crate::analysis::discovery::volume::{self, absolute, is_literal_path};
 use crate::analysis::discovery::{Image, is_shell, shell};
 use crate::analysis::lint::server::Server;
 use crate::yaml::Node;
 
-/// Returns the RocketMQ directory of an official image. If the tag has no version, the working directory decides.
+/// Returns RocketMQ's installation directory in an official image. If the image tag has no version, the directory is
+/// derived from the container's working directory.
 pub(crate) fn rocketmq_home(server: &Server<'_>) -> Option<String> {
     server.home().or_else(|| {
         if !server.image().is_some_and(Image::is_official) || server.container_spec.get("workingDir").is_some() {

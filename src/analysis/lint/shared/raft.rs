@@ -7,7 +7,7 @@ use crate::cluster::{ConfigEntry, Role};
 const PEER_KEYS: [(&str, &str); 2] =
     [("dLegerSelfId", "dLegerPeers"), ("controllerDLegerSelfId", "controllerDLegerPeers")];
 
-/// Returns the key of the server's own ID and its peer list, if the config makes the server a Raft peer.
+/// Returns the name of the self-ID key and the config entry that lists the peers, if the server is a Raft peer.
 pub(crate) fn peer_list(file: &Settings) -> Option<(&'static str, &ConfigEntry)> {
     let [broker_keys, controller_keys] = PEER_KEYS;
     let (id_key, key) = match file.role {

@@ -1,6 +1,6 @@
 //! A `plain_acl.yml` that RocketMQ rejects or misreads.
 //!
-//! This rule parses the file, and passes its entries to `acl-without-effect` and `default-login`.
+//! This rule parses the file, and passes its entries to the rules `acl-without-effect` and `default-login`.
 
 use std::collections::BTreeSet;
 
@@ -21,7 +21,7 @@ pub(super) const RULE: Rule =
 /// RocketMQ requires user names and passwords to be longer than this.
 const MAX_REJECTED_LENGTH: usize = 6;
 
-/// RocketMQ reads any other permission as `DENY`.
+/// The permissions that are valid in an ACL file. RocketMQ reads any other permission as `DENY`.
 const PERMISSIONS: [&str; 5] = ["PUB", "SUB", "PUB|SUB", "SUB|PUB", "DENY"];
 
 fn check_acl_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
@@ -31,7 +31,7 @@ fn check_acl_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
         .filter_map(|server| mounted_acl_file(context, server));
     let unmounted =
         context.unmounted.iter().flat_map(|config_map| &config_map.map.entries).filter(|file| is_acl_file(&file.text));
-    // Many brokers can mount one file.
+    // Check each ACL file only once, even if many brokers mount it.
     let mut seen = BTreeSet::new();
     for file in mounted.chain(unmounted).filter(|file| seen.insert(file.text.location)) {
         findings.extend(check_acl_file(context.sources, file).iter().cloned());

@@ -44,7 +44,7 @@ fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<
     Some(Diagnostic::warning(CODE, message).at(mount.location).help(help))
 }
 
-/// Checks an entry of `globalWhiteRemoteAddresses`. Called by `acl-file-unreadable`, which parses the file.
+/// Reports a wildcard in `globalWhiteRemoteAddresses`. Called by the `acl-file-unreadable` rule, which parses the file.
 pub(super) fn check_global_whitelist(address: &str) -> Option<Diagnostic> {
     ANY_ADDRESS.contains(&address).then(|| {
         let message = msg!("everybody may send and read, without an account: `{}` is every address", address);
@@ -52,7 +52,7 @@ pub(super) fn check_global_whitelist(address: &str) -> Option<Diagnostic> {
     })
 }
 
-/// Checks the `whiteRemoteAddress` of one user, for the same caller.
+/// Reports a wildcard in the `whiteRemoteAddress` of one ACL user. Called by the `acl-file-unreadable` rule.
 pub(super) fn check_user_whitelist(user: &str, address: &str) -> Option<Diagnostic> {
     ANY_ADDRESS.contains(&address).then(|| {
         let message = msg!("nobody needs the password of `{}`: `whiteRemoteAddress` lets every address in", user);

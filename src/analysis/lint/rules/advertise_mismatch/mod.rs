@@ -1,4 +1,4 @@
-//! An advertised address that clients cannot reach with the chosen exposure.
+//! An advertised broker address that does not match how the brokers are exposed, so clients cannot reach it.
 //!
 //! Sources:
 //! - RocketMQ 4.9.3, `namesrv/.../routeinfo/RouteInfoManager.java`: routes hold the address as the broker sent it.
@@ -25,7 +25,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 fn check_brokers(road: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnostics) {
     let Ok(advertise) = &brokers.advertised else { return };
     let (is_exposed, name) = (brokers.exposure.is_exposed(), advertise.as_str());
-    // A load balancer without an address has nothing else to advertise. `load-balancer-unknown` reports that.
+    // Until its load balancer has an address, a broker must advertise its Service name. See `load-balancer-unknown`.
     let is_waiting = brokers.exposure == Exposure::LoadBalancer && advertise.field != "external.advertise";
     let (message, note, help) = match **advertise {
         Advertised::Service if is_exposed && !is_waiting => (
@@ -44,7 +44,7 @@ fn check_brokers(road: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnos
             "a load balancer and a broker in the network of its node go by their addresses",
             "take `external.advertise` out; with `external.domain` each load balancer has a name there".into(),
         ),
-        // In manifests, the Service may be in a file that is not in the input.
+        // Report this only for values: with manifests, the external Service may be in a file that is not in the input.
         Advertised::Address | Advertised::Name if !is_exposed && road == ModelSource::Values => (
             msg!("`external.advertise: {}` needs `external.type`", name),
             "without it, no port of any broker is open outside of the Kubernetes cluster",

@@ -25,14 +25,14 @@ pub(super) const BROKER_IP_HELP: &str =
     "write the address at which clients reach this broker, without a port; without `brokerIP1` it is that of its Pod";
 pub(super) const NODE_ADDRESS_HELP: &str = "set `brokerIP1` to the address of the node";
 
-/// Called by `loopback-address` for a `brokerIP1` line that it does not report itself.
+/// Reports a `brokerIP1` that is a placeholder. The `loopback-address` rule calls this after its own checks pass.
 pub(super) fn check_placeholder(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     let message = "clients cannot connect to the broker: `brokerIP1` is not a host name or an IP address";
     (file.is_complete() && is_placeholder(entry.value.trim()))
         .then(|| entry.value.error(CODE, message).help(BROKER_IP_HELP))
 }
 
-/// Checks only names with `.svc`: clients may have a short name in their hosts files.
+/// Reports a `brokerIP1` that does not resolve. Checks only `.svc` names: clients may have others in their hosts files.
 fn check_dns_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let entry = server.settings.get("brokerIP1").filter(|entry| entry.value.contains(".svc"))?;
     let host = entry.value.trim();
@@ -41,7 +41,7 @@ fn check_dns_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
     Some(entry.value.error(CODE, msg!("no client finds the broker: {}", reason)).help(help))
 }
 
-/// Name servers keep only one broker for each address.
+/// Reports brokers that advertise the same host and port. Name servers keep only one broker for each address.
 fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let address = |server: &Server<'_>| {
         let config = &server.settings;
@@ -59,7 +59,7 @@ fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> O
     (is_certain && is_shared).then(|| Some(server.settings.get("brokerIP1")?.value.error(CODE, message).help(help)))?
 }
 
-/// The host network and `hostPort` serve external clients, which need the node's address in `brokerIP1`.
+/// Reports an unset `brokerIP1` with the host network or a `hostPort`: external clients need the node's address there.
 fn check_missing_node_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     if !server.settings.lacks("brokerIP1") {
         return None;

@@ -9,7 +9,8 @@ pub(crate) const CODE: Code = Code { number: 334, name: "broker-name-changes" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[], suppresses: &[Suppression::InFile(broker_in_deployment::CODE)] };
 
-/// Called by `broker-in-deployment`, whose finding this one replaces.
+/// Reports a broker in a Deployment that has a persistent store but no `brokerName`. The `broker-in-deployment` rule
+/// calls this, and reports the result instead of its own finding.
 pub(super) fn check_broker_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let uses_pod_name = server.settings.lacks("brokerName")
         && server.program().is_some()

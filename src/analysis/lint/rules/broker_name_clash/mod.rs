@@ -1,4 +1,4 @@
-//! Two groups with the same `brokerName`, or two Pods with one config file: they overwrite each other's routes.
+//! Two broker groups with the same `brokerName`, or two Pods with one config file: they overwrite each other's routes.
 //!
 //! Sources:
 //! - RocketMQ 4.9.3, `namesrv/.../routeinfo/RouteInfoManager.java`, line 143.
@@ -62,7 +62,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Applies only to manifests: values give each replica its own ID.
+/// Reports Pods that share a config file, and so a broker name and ID. Occurs only in manifests, never with values.
 fn check_shared_config(group: &Group) -> Option<Diagnostic> {
     let pods = group.repeated.as_ref()?;
     let message =
@@ -76,7 +76,7 @@ fn check_shared_config(group: &Group) -> Option<Diagnostic> {
     Some(finding)
 }
 
-/// A `DaemonSet` starts a broker on each node, and all of them read the same file.
+/// Reports a fixed `brokerName` in a `DaemonSet`: the brokers on all nodes read the same file, and get the same name.
 fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let name = server
         .settings
@@ -91,7 +91,8 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         .then(|| Diagnostic::error(CODE, message).at(location).help(help))
 }
 
-/// Covers configs that come from the image or from a script. `check_model` covers files that are read unmodified.
+/// Reports a duplicate broker name and ID in configs that come from the image or from a script. `check_model` covers
+/// mounted files that are read unmodified.
 fn check_indirect_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let identity = |server: &Server<'a>| {
         let (config, uses_image_config) = (&server.settings, server.part.files().contains(&FileId::SHIPPED));

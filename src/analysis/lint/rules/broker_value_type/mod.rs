@@ -32,7 +32,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Reports a value that RocketMQ does not read as written. If the version is unknown, all versions must misread it.
 ///
-/// For manifests that the model does not cover, `unknown-broker-key` calls this after it has found the key.
+/// The `unknown-broker-key` rule also calls this, for known keys in config files that the cluster model does not cover.
 pub(super) fn check_config_value(key: &Key, value: &Fact<String>, version: Option<Version>) -> Option<Diagnostic> {
     let is_trimmed = key.is_text() && version.is_none_or(Version::trims_text_values);
     let problem = check_value(key, if is_trimmed { value.trim() } else { value }).err()?;
@@ -41,7 +41,7 @@ pub(super) fn check_config_value(key: &Key, value: &Fact<String>, version: Optio
     Some(value.finding(severity, CODE, message).note(consequence(problem)).help(help(problem)))
 }
 
-/// Describes a valid value, as a clause.
+/// Returns an "expected ..." phrase that describes what a valid value looks like.
 pub(crate) fn describe_expected(problem: ValueProblem) -> Message {
     match problem {
         ValueProblem::OuterBlanks => "expected no blank at either end".into(),

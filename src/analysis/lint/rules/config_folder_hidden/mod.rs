@@ -11,7 +11,8 @@ pub(crate) const CODE: Code = Code { number: 321, name: "config-folder-hidden" }
 pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Mount(SERVERS, check_mount)], suppresses: &[] };
 
-/// RocketMQ 4 reads its logging config from `conf`, and a proxy its default config. Both exit if the file is missing.
+/// Reports a mount that hides a file in `conf` that the server needs to start: the logging config of RocketMQ 4, or the
+/// default config of a proxy.
 fn check_mount(context: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     let version = server.settings.version?;
     if mount.sub_path.is_some() {

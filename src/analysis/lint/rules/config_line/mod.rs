@@ -37,7 +37,8 @@ const PLACEHOLDERS: [&str; 2] = ["$", "{{"];
 /// Straight quotes, and what word processors and input methods replace them with.
 const QUOTES: [char; 14] = ['"', '\'', '“', '”', '„', '‘', '’', '‚', '«', '»', '「', '」', '＂', '＇'];
 
-/// Applies only if the version is unknown. Otherwise `broker-value-type` knows whether the space is trimmed.
+/// Reports trailing whitespace in a value if the RocketMQ version is unknown. For a known version, the
+/// `broker-value-type` rule decides whether the whitespace is trimmed.
 fn check_trailing_space(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     let is_name = ["brokerName", "brokerClusterName", "brokerIP1"].contains(&entry.key.as_str())
         || entry.key.starts_with("storePath");
@@ -48,7 +49,8 @@ fn check_trailing_space(settings: &Settings, entry: &ConfigEntry) -> Option<Diag
         })
 }
 
-/// No finding quotes the value, which can be a password.
+/// Reports stray text in a config value, such as a comment, quotes or a second key. The finding never quotes the value,
+/// which can be a password.
 fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (key, value) = (entry.key.as_str(), entry.value.as_str());
     if matches!(file.completeness, Completeness::Scripted(_)) || file.role == Role::Proxy || value.starts_with("{\"") {
@@ -108,14 +110,14 @@ fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> 
     Some(entry.value.finding(severity, CODE, message).help(help))
 }
 
-/// Applies only to a complete config: per-Pod files may set a key to different values.
+/// Reports a key that is set twice. Skips configs that are not fully known: per-Pod files may set different values.
 fn check_duplicate_key(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     let last = file.get(&entry.key).filter(|last| file.is_complete() && last.value.value != entry.value.value)?;
     let finding = last.value.warning(CODE, msg!("`{}` stands twice, and only this line counts", entry.key.value));
     Some(finding.help("take one of them out").label(entry.value.location, "this line does nothing"))
 }
 
-/// The parser of the proxy accepts some invalid JSON, such as comments, but no truncated file.
+/// Reports invalid JSON in a proxy config. Only truncation is an error: the proxy tolerates some faults, like comments.
 fn check_json(file: &Settings) -> Option<Diagnostic> {
     let (location, is_truncated) = file.json_error.filter(|_| file.role == Role::Proxy)?;
     let finding = if is_truncated {

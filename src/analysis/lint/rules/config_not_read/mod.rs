@@ -90,7 +90,7 @@ fn check_command(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagn
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }
 
-/// Returns the mount path of a `broker.conf` whose content is not in the input. Only its name identifies it.
+/// Returns the mount path of a `broker.conf` whose content is not in the input. The file is recognized by name only.
 fn broker_conf_mount_path(server: &Server<'_>) -> Option<String> {
     let is_file = |mount: &&Mount| match server.volume(mount).map(|volume| &volume.source) {
         Some(VolumeSource::ConfigMaps(_) | VolumeSource::Other) => mount.sub_path.is_some(),
@@ -106,7 +106,7 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
     let path = absolute(program.config_path()?, server.container.working_directory(program).as_deref())
         .filter(|path| is_literal_path(path))?;
     let is_missing = match volume::file_at(&server.workload.volumes, &server.container.mounts, &path) {
-        // A script may have created the file.
+        // The path is not on a volume, but the image may contain the file, or a script may create it.
         FileSource::Image => {
             let home = server.home()?;
             let may_be_in_image = path.starts_with(&format!("{home}/")) && !path.starts_with(&format!("{home}/bin/"));
@@ -121,7 +121,7 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
                     })
                 })
         }
-        // Nothing writes to the volume before the server starts.
+        // An `emptyDir` cannot contain the file if no init container or script runs before the server.
         FileSource::Volume(volume) => {
             volume.source == VolumeSource::EmptyDir
                 && !server.has_init_containers()

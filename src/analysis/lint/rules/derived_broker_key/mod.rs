@@ -40,7 +40,8 @@ fn key_problem(key: &str, mode: Mode) -> Option<(Message, &'static str)> {
     if modes.contains(&mode) {
         return Some((derived(), help));
     }
-    // `ineffective-broker-key` reports this key under Raft, and a standalone broker may need it for replicas elsewhere.
+    // In DLedger mode, `ineffective-broker-key` reports `haListenPort`. A standalone broker may need the key for
+    // replicas that run elsewhere.
     if key == "haListenPort" {
         return None;
     }

@@ -31,7 +31,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// The short name, the long name, and whether the option takes a value.
+/// A command-line option: its short name, its long name, and whether it takes a value.
 type CliOption = (&'static str, &'static str, bool);
 
 const COMMON_OPTIONS: [CliOption; 2] = [("-h", "--help", false), ("-n", "--namesrvAddr", true)];
@@ -55,7 +55,8 @@ fn check_sub_path(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Op
     })
 }
 
-/// Lowering only `-Xmx` keeps the script's `-Xms`, which is at least 1 GiB on any node with 2 GiB or more.
+/// Reports `-Xms` above `-Xmx`. Lowering only `-Xmx` keeps the start script's `-Xms`, which is at least 1 GiB on any
+/// node with 2 GiB or more.
 fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let variable = server.environment.get("JAVA_OPT_EXT")?;
     let max_heap = java_size(variable.text(), "-Xmx")?;
@@ -96,7 +97,7 @@ fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }
 
-/// Official images start a server only if an argument or `NODE_ROLE` names it.
+/// Reports a container that starts no server. Official images start one only if an argument or `NODE_ROLE` names it.
 fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (environment, image) = (server.environment, server.image()?);
     let has_role = environment.get("NODE_ROLE").is_some() || environment.has_more;
@@ -125,7 +126,7 @@ fn check_blocked_by_other_server(_: &LintContext<'_>, server: &Server<'_>) -> Op
     Some(finding(message, server.argument_location(&line.text), "give each server a container of its own"))
 }
 
-/// Only `sh -c` splits a string into arguments.
+/// Reports a whole command line in one `command` item. Only `sh -c` splits a string into arguments.
 fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let args = &server.environment.words;
     if server.shell_script().is_some() || !server.container.start.has_command {
@@ -138,7 +139,7 @@ fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     })
 }
 
-/// Returns the options of a role's main class, as `-h` lists them.
+/// Returns the command-line options that are specific to the server with this role, as its `-h` output lists them.
 fn role_options(role: Role) -> &'static [CliOption] {
     const CONFIG: CliOption = ("-c", "--configFile", true);
     match role {

@@ -29,7 +29,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let Some(jvm) = &memory.jvm else { continue };
         let Some(limit) = limit(&memory.resources).filter(|limit| limit.value < expected_usage(jvm)) else { continue };
         let sum = if jvm.direct.is_some() { "heap, direct memory and" } else { "heap and" };
-        // In manifests the location identifies the container, and equal messages are grouped in the report.
+        // Only findings for values name the container. For manifests, the location identifies it, and identical
+        // messages can be grouped in the report.
         let (severity, message) = if *limit < minimum_usage(jvm) {
             let named = msg!("the Java process of `{}` needs more memory than its limit", name);
             (
@@ -56,7 +57,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// `rmq` sizes the heap of the topics Job from its limit, but not below a minimum.
+/// Reports a memory limit that is too low for the Job that creates topics. `rmq` derives the Job's heap size from the
+/// limit, but never goes below a minimum.
 fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagnostic> {
     let required = (JVM_OVERHEAD_MIB + MIN_HEAP_MIB) << 20;
     let limit = limit(&memory.resources).filter(|limit| name == Role::Topics.section() && limit.value < required)?;
@@ -64,7 +66,8 @@ fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagno
     Some(limit.warning(CODE, message).help(msg!("raise `{}` to 128Mi, or remove it", limit.field)))
 }
 
-/// The pool holds `transientStorePoolSize` buffers of the size of a commit log file, in direct memory.
+/// Reports a transient store pool that exceeds the JVM's direct memory. The pool holds `transientStorePoolSize`
+/// buffers, each the size of a commit log file.
 fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let direct = server.container.memory.jvm.as_ref()?.direct.as_ref()?.value;
     let finding = |file: &Settings| {
@@ -94,7 +97,8 @@ fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) ->
     }
 }
 
-/// `isTransientStorePoolEnable` of 4.9.7, 5.0.0 and 5.1.0: a static slave has no pool, nor has 4.x with `SYNC_FLUSH`.
+/// Returns true if the broker allocates an enabled transient store pool. A fixed slave does not, nor does 4.x with
+/// `SYNC_FLUSH`. Source: `isTransientStorePoolEnable` in RocketMQ 4.9.7, 5.0.0 and 5.1.0.
 fn has_pool(file: &Settings) -> bool {
     let is_static_slave = file.value("brokerRole") == Some("SLAVE") && !file.is_on("enableControllerMode");
     !is_static_slave && (may_be_at_least(file, V5) || file.value("flushDiskType") != Some("SYNC_FLUSH"))

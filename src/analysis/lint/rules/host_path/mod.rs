@@ -27,7 +27,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                 )),
         );
     }
-    // In values, one field sets the store of both brokers and controllers, so it is already reported.
+    // In values, one field sets the storage of brokers and controllers, so the broker finding already covers both.
     let stores = model.controllers.iter().filter_map(|controllers| controllers.store.as_ref().ok());
     for store in stores.filter(|store| model.road == ModelSource::Manifests && ***store == PersistenceType::HostPath) {
         let message = "on another node, a controller has forgotten which brokers have every message: a host path does not follow its Pod";

@@ -1,6 +1,6 @@
-//! Two clusters or pinned workloads that use the same port on a node.
+//! Two RocketMQ clusters, or two workloads pinned to one node, that use the same host port.
 //!
-//! The check compares the ports of values with those of manifests, so it runs in `pipeline::lint`.
+//! The check compares ports across values files and manifests, so it runs in `pipeline::lint`.
 
 use super::Rule;
 use crate::diagnostic::Code;

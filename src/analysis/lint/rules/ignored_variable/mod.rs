@@ -22,7 +22,7 @@ const JVM_KEYWORDS: [&str; 6] = ["HEAP", "JAVA_OPT", "JAVA_MEM", "JVM", "XMX", "
 
 const ROCKETMQ_KEYWORDS: [&str; 6] = ["BROKER", "NAMESRV", "NAME_SERVER", "NAMESERVER", "ROCKETMQ", "DLEDGER"];
 
-/// The variables that the scripts of official images read, or the JVM itself.
+/// The environment variables that the JVM or the start scripts of official images read.
 const KNOWN_VARIABLES: &str = "NAMESRV_ADDR JAVA_OPT JAVA_OPT_EXT ROCKETMQ_HOME ROCKETMQ_VERSION JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS";
 
 fn check_server(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
@@ -46,7 +46,7 @@ fn check_server(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> 
     } else {
         return None;
     };
-    // This searches all scripts and variables, so it runs last. A script can also read the entire environment.
+    // Searching all scripts and variables is slow, so it comes last. A script can also read the entire environment.
     let is_read_by_script = server.scripts.mention(&[name, "envsubst", "printenv", "env |", "(env", "${!", "eval "]);
     if is_read_by_script || server.environment.uses(name) {
         return None;

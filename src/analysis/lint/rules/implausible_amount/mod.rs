@@ -16,7 +16,7 @@ pub(super) const RULE: Rule =
 
 const MAX_PLAUSIBLE_CPUS: u64 = 256;
 
-/// No node has more CPUs, so a Pod with a larger request has never run.
+/// No node has more CPUs than this, so a Pod with a larger request can never be scheduled.
 const MAX_SCHEDULABLE_CPUS: u64 = 10_000;
 
 const MIN_PLAUSIBLE_MEMORY: u64 = 1 << 20;

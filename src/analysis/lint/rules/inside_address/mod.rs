@@ -15,13 +15,15 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// Checks a broker without `brokerIP1`. Called by `broker-address` if the broker is not on the host network.
+/// Reports the `hostPort` of a broker that has no `brokerIP1`. The `broker-address` rule calls this for brokers that
+/// are not on the host network.
 pub(super) fn check_host_port(server: &Server<'_>) -> Option<Diagnostic> {
     let message = "no client outside reaches the broker at this port: name servers tell them the address of its Pod";
     Some(Diagnostic::error(CODE, message).at(server.host_port()?.location).help(broker_address::NODE_ADDRESS_HELP))
 }
 
-/// Clients connect to exactly `brokerIP1:listenPort`. If the address is reachable, `node-port-differs` checks the port.
+/// Reports an exposed broker that advertises a cluster-internal address. Clients connect to exactly
+/// `brokerIP1:listenPort`, so if the address is reachable, the `node-port-differs` rule checks the port.
 fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     let exposure = service.external_exposure()?;
     let server = context.backends(service).find(|server| server.is_broker() && !server.workload.is_on_host_network)?;
@@ -41,7 +43,7 @@ fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> 
     node_port_differs::check_exposed_port(context, service, port, listen_port)
 }
 
-/// Exposing only the name servers is not enough: they just return the addresses of the brokers.
+/// Reports exposed name servers whose brokers are not exposed. Name servers only return the addresses of the brokers.
 fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     let exposure = service.external_exposure()?;
     let name_server = context.backends(service).find(|server| server.role == Role::NameServer)?;

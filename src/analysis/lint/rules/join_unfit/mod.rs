@@ -45,7 +45,8 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         .for_each(|finding| diagnostics.push(finding));
 }
 
-/// Also matches short forms of a name, because Pods resolve those through their DNS search path.
+/// Returns true if `address` is a name server of this cluster. Short names match too, because Pods resolve them through
+/// their DNS search path.
 fn is_own_name_server(cluster: &Cluster, address: &str) -> bool {
     let Some((host, port)) = address.rsplit_once(':') else { return false };
     let is_suffix = |rest: &str| rest.is_empty() || rest.starts_with('.');

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::AtLocation(broker_address::CODE)],
 };
 
-/// Passes any other `brokerIP1` to `broker-address`.
+/// Reports a loopback address, or a port in `brokerIP1`. Passes any other `brokerIP1` to the `broker-address` rule.
 fn check_broker_ip(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     if file.role != Role::Broker {
         return None;

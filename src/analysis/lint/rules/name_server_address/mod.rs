@@ -42,7 +42,8 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
     {
         return None;
     }
-    // A broker can also fetch the list from an address server, and the operator configures its own dashboard.
+    // Not every missing list is a fault: a broker can fetch the list from an address server, and the RocketMQ Operator
+    // configures its own dashboard.
     let message = match server.role {
         Role::Broker
             if server.program().is_some()
@@ -194,7 +195,7 @@ fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &st
     }
 }
 
-/// Checks a name whose Service selects name servers.
+/// Returns the problem with a name server address whose Service does select name servers, such as a wrong port.
 fn service_problem(
     context: &LintContext<'_>,
     server: &Server<'_>,
@@ -241,7 +242,8 @@ fn is_joined(server: &Server<'_>, host: &str) -> bool {
     addresses.any(|address| address.rsplit_once(':').is_some_and(|(joined, _)| joined == host))
 }
 
-/// Checks a name that reaches none of the name servers in the input. If the input has none, they may be anywhere.
+/// Returns the problem with an address that reaches none of the name servers in the input. An input without name
+/// servers is not reported, because they may be defined elsewhere.
 fn missing_service_problem<'a>(
     context: &LintContext<'a>,
     server: &Server<'a>,
@@ -276,7 +278,7 @@ fn missing_service_problem<'a>(
             msg!("`{}` leads to no name server of these manifests", host),
             msg!("the Service of the name servers is `{}`", correct.identity),
         )),
-        // The input may have no Services, but a StatefulSet still names its own.
+        // Even if the input has no Services, the `serviceName` of a StatefulSet identifies its headless Service.
         (None, Some(name_server))
             if name_server.workload.service_name.as_ref().is_some_and(|service| service.value == name.service)
                 && name_server.workload.count() > 1

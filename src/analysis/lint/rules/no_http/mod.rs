@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// An Ingress forwards only HTTP, which only proxies and dashboards serve.
+/// Reports an Ingress to a broker or name server. An Ingress forwards HTTP, which only proxies and dashboards serve.
 fn check_ingress(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_only_container =
         context.in_same_pod(server).all(|other| other.role == server.role) && server.pod.containers().len() == 1;

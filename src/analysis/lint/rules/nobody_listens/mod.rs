@@ -40,7 +40,7 @@ pub(super) fn check_probe(
             msg!("{}: nobody listens at port {}", probe_failure_effect(name), number),
             listening_ports_help(context, server),
         ),
-        // Servers use HTTP only for metrics.
+        // Apart from the dashboard, RocketMQ servers serve HTTP only on the metrics port.
         Some(number)
             if probe.get("httpGet").is_some() && server.role != Role::Console && !is_metrics_port(server, number) =>
         {
@@ -66,7 +66,7 @@ fn check_container_ports(context: &LintContext<'_>, server: &Server<'_>) -> Opti
         .then(|| first.warning(CODE, message).help(listening_ports_help(context, server)))
 }
 
-/// Skips headless Services, whose ports are only informational.
+/// Reports a Service port on whose target no process listens. Skips headless Services: their ports are informational.
 fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
     if service.is_headless {
         return None;

@@ -8,7 +8,8 @@ pub(crate) const CODE: Code = Code { number: 512, name: "node-port-differs" };
 
 pub(super) const RULE: Rule = Rule { code: CODE, model: None, manifests: &[], suppresses: &[] };
 
-/// Called by `inside-address` for an exposed Service, unless the advertised address is already unreachable.
+/// Reports a Service whose external port differs from the broker's `listenPort`. The `inside-address` rule calls this
+/// unless the advertised address is already unreachable.
 pub(super) fn check_exposed_port(
     context: &LintContext<'_>,
     service: &Service,

@@ -1,4 +1,4 @@
-//! A node port outside the range of the API server.
+//! A node port outside the API server's `--service-node-port-range`.
 //!
 //! Sources:
 //! - Kubernetes documentation, "Service" (type NodePort); KEP-3668 for the static band.
@@ -40,7 +40,8 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Checks a node port in manifests. Called by `port-clash`, because each Service gets one finding for both rules.
+/// Reports a node port in manifests that is outside Kubernetes' default range. The `port-clash` rule calls this, and
+/// merges the results of both rules into one finding per Service.
 pub(super) fn check_default_range(node_port: &Fact<u16>) -> Option<Diagnostic> {
     let range = DEFAULT_NODE_PORT_RANGE;
     let message = msg!(

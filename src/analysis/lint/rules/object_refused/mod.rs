@@ -115,7 +115,7 @@ fn has_dns_label_syntax(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(is_allowed) && !text.starts_with('-') && !text.ends_with('-')
 }
 
-/// Validates objects against the Kubernetes schema. These findings have the input codes of `diagnostic::code`.
+/// Validates objects against the Kubernetes schema. The findings use the codes in `diagnostic::code`, not this rule's.
 fn check_fields(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let names: BTreeSet<&str> = context.services().map(|service| service.identity.name.as_str()).collect();
     let ingresses = context

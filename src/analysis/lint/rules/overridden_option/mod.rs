@@ -9,7 +9,7 @@ pub(crate) const CODE: Code = Code { number: 324, name: "overridden-option" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Server(SERVERS, check_java_opt)], suppresses: &[] };
 
-/// The scripts append their own heap options to `JAVA_OPT`, and the last option wins.
+/// Reports a heap size in `JAVA_OPT`. RocketMQ's start scripts append their own heap options, and the last option wins.
 fn check_java_opt(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let with_heap = |name| {
         server

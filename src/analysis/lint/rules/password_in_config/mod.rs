@@ -22,7 +22,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// The keys that `acl.enabled` makes unnecessary.
+/// The broker.conf keys that hold ACL credentials. With `acl.enabled`, the credentials come from a Secret instead.
 const ACL_KEYS: [&str; 2] = ["initAuthenticationUser", "innerClientAuthenticationCredentials"];
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {

@@ -32,7 +32,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Returns true if the list names all replicas and more. The manifests of the others may be in another file.
+/// Returns true if `peers` lists all known replicas and more. The additional peers may be defined in another file.
 fn lists_additional_peers(peers: &str, members: &[Member]) -> bool {
     let ids: Vec<&str> = peers.split(';').filter_map(|peer| Some(peer.trim().split_once('-')?.0)).collect();
     ids.len() > members.len() && members.iter().all(|member| ids.contains(&member.id.as_str()))
@@ -66,7 +66,7 @@ fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity,
         && actual_host.strip_prefix(host).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
     match host {
         _ if is_match => None,
-        // A Service with the name of the Pod exposes only the client ports.
+        // The per-Pod Service, which has the name of the Pod, exposes only the client ports and not the Raft port.
         _ if host == pod => Some((Severity::Error, msg!("no Service `{}` opens port {}", host, port))),
         _ => Some((Severity::Warning, msg!("nothing that `rmq` renders leads `{}` to `{}`", host, pod))),
     }

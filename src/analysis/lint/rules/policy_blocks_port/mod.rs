@@ -1,6 +1,6 @@
 //! A `NetworkPolicy` that blocks DNS, a connection between components, or a client port.
 //!
-//! The check needs the connectivity analysis, so it runs in `pipeline::lint`.
+//! The check needs the analysis of which connections the policies allow, so it runs in `pipeline::lint`.
 
 use super::Rule;
 use crate::diagnostic::Code;

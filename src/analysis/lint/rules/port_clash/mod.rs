@@ -48,7 +48,7 @@ fn check_node_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// An embedded controller listens on its own port in the name server's Pod.
+/// Reports a name server port that clashes with the port of the controller embedded in the name server.
 fn check_name_server_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let port = &cluster.name_servers.port;
     if cluster.has_embedded_controllers() && **port == ports::CONTROLLER {
@@ -59,7 +59,7 @@ fn check_name_server_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Proxies and controllers serve metrics in addition to their own ports.
+/// Reports a metrics port that clashes with another port of a proxy or controller.
 fn check_metrics_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let port = &cluster.monitoring.port;
     let proxy_ports = cluster.proxies.iter().flat_map(|proxies| [ports::PROXY_GRPC, *proxies.remoting_port]);
@@ -78,7 +78,7 @@ fn check_metrics_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// A broker also listens on its port minus 2, the VIP channel.
+/// Reports a clash of a broker's ports with other ports of its Pod. A broker also uses its port minus 2 (VIP channel).
 fn check_broker_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let first_port = &cluster.brokers.first_port;
     let members = cluster.groups.iter().flat_map(|group| group.members.iter().map(move |member| (group, member)));
@@ -133,7 +133,7 @@ fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let selecting: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect();
     let is_relevant = |service: &&Service| {
         let has_port = service.ports.iter().any(|port| matches!(port.port, ports::NAME_SERVER | ports::BROKER));
-        // Manifests that `rmq` rendered may need another port range. The checks of their values report that.
+        // Skip Services that `rmq` rendered: their values may set another node port range, and are checked against it.
         let is_rendered = context.object(&service.place).is_some_and(is_rendered);
         !is_rendered && (selecting.contains(&service.place) || (has_port && !context.inventory.parts.is_empty()))
     };
@@ -147,7 +147,7 @@ fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     }
 }
 
-/// `earlier` collects the node ports that precede `port` in its Service.
+/// Reports a node port that is in use or out of range. `earlier` collects the preceding node ports of the same Service.
 fn check_service_port(
     context: &LintContext<'_>,
     service: &Service,

@@ -16,14 +16,15 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// A probe must allow more than this many seconds. Recovery time grows with the store, so both limits are heuristics.
+/// A probe must give a broker more than this many seconds to start. This limit and the one for large stores are
+/// heuristics, because recovery time grows with the store.
 const MIN_SECONDS: u64 = 60;
 
 const MIN_SECONDS_FOR_LARGE_STORE: u64 = 300;
 
 const LARGE_STORE: u64 = 500 << 30;
 
-/// Commands that need an open port, unlike `pgrep` or `test -f`.
+/// Commands that make an `exec` probe depend on an open port, unlike `pgrep` or `test -f`.
 const NETWORK_TOOLS: [&str; 8] = ["mqadmin", "nc", "ncat", "netstat", "ss", "curl", "wget", "telnet"];
 
 fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
@@ -33,7 +34,7 @@ fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Optio
     let probe = |name| Some((name, server.container_spec.get(name).filter(|probe| needs_open_port(probe))?));
     // Liveness checks begin only after the startup probe has succeeded.
     let (name, probe) = probe("startupProbe").or_else(|| probe("livenessProbe"))?;
-    // A probe that can never succeed has its own finding.
+    // Skip a probe that can never succeed: the rules `nobody-listens` and `hook-fails` report it.
     if nobody_listens::check_probe(context, server, name, probe).is_some() {
         return None;
     }
@@ -71,7 +72,7 @@ fn needs_open_port(probe: &Node) -> bool {
 
 /// Returns the seconds from the start of the container to the last failure that a probe tolerates.
 fn deadline(probe: &Node) -> Option<u64> {
-    // Kubernetes replaces 0 by the default.
+    // Kubernetes treats a probe field that is 0 as unset, and uses the default.
     let number = |field, default: u64| match probe.get(field).and_then(Node::scalar_to_string) {
         Some(text) => text.parse().ok().map(|number| if number == 0 { default } else { number }),
         None => Some(default),

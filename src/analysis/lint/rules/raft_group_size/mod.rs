@@ -22,11 +22,11 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// In manifests, the config of each replica must list all peers.
+/// The help text for manifests, where the config of each replica must list all Raft peers.
 const THREE_PEERS_HELP: &str = "give the group three members, each with all three in `dLegerPeers`";
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    // Each controller can have a workload of its own, with one replica.
+    // A one-replica workload is not a single controller if other controller workloads exist.
     let is_one_of_several = |count: &&Fact<u32>| ***count == 1 && model.controllers.len() > 1;
     let counts =
         model.controllers.iter().map(|controllers| &controllers.replicas).filter(|count| !is_one_of_several(count));
@@ -42,7 +42,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// The input may contain only some replicas of a group. An unknown config file may list any number of peers.
+/// Returns true if the Raft group may have more peers than the input has replicas: `dLegerPeers` lists more, or the
+/// config file is unknown.
 fn may_have_more_peers(brokers: &Brokers) -> bool {
     let Ok(config) = &brokers.config else { return true };
     let peers =
@@ -95,7 +96,7 @@ fn check_controller_count(road: ModelSource, count: &Fact<u32>) -> Option<Diagno
     Some(finding.help(help))
 }
 
-/// Counts the peers in config files that no Pod reads. If the input has the Pods, `check_model` counts them.
+/// Reports two-peer Raft groups in config files that no Pod reads. `check_model` covers the files that Pods read.
 fn check_unattached_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut seen = BTreeSet::new();
     let lists = context.unattached_files().filter_map(peer_list);

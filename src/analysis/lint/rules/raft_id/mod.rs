@@ -26,7 +26,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::InFile(broker_address::CODE), Suppression::AtLocation(member_address::CODE)],
 };
 
-/// Skips broker configs that the model checks cover: `peers-mismatch` reports those.
+/// Reports a Raft ID that is not in the peer list. Skips the broker configs that the `peers-mismatch` rule checks.
 fn check_unlisted_id(file: &Settings) -> Option<Diagnostic> {
     if !file.is_complete() || file.is_checked_by_model {
         return None;
@@ -63,7 +63,7 @@ fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
     (listed < count as usize).then(|| peers.value.error(CODE, message).help("list every member, as `n0-HOST:PORT`"))
 }
 
-/// Each peer needs its own ID, but a file that all Pods share can set only one.
+/// Reports a Raft ID in a config file that several Pods share. Each peer needs its own ID.
 fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (file, count) = (&server.settings, server.workload.count());
     let id_key = peer_list(file).map_or("jRaftServerId", |(id_key, _)| id_key);

@@ -41,7 +41,7 @@ fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> 
 fn check_empty_selection(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     for server in context.servers.iter().filter(|server| server.role != Role::NameServer) {
         let workload = server.workload;
-        // `selector-mismatch` reports Pods that do not even match their own workload.
+        // Skip a workload whose selector does not match its own Pod template: `selector-mismatch` reports it.
         let is_selector_valid = workload.selector.as_ref().is_none_or(|selector| selector.matches(&workload.labels));
         let names = workload.service_name.iter().map(|name| &name.value).chain([&workload.identity.name]);
         let mut candidates = names.filter_map(|name| context.service(server.namespace(), name));

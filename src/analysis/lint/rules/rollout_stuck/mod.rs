@@ -13,7 +13,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],
 };
 
-/// A rolling update stops the old Pod only when the new one is ready, but both cannot run on the one allowed node.
+/// Reports a rolling update that deadlocks: the old Pod stops only when the new Pod is ready, but the two cannot run
+/// together on the only allowed node.
 fn check_rollout(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let workload = server.workload;
     let is_pinned = workload.node.is_some()

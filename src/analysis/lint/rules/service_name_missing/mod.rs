@@ -10,7 +10,8 @@ pub(crate) const CODE: Code = Code { number: 122, name: "service-name-missing" }
 pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Server(Role::ALL, check_service_name)], suppresses: &[] };
 
-/// Applies only if the input has other Services for RocketMQ. Otherwise all Services may be in another file.
+/// Reports a `serviceName` without a Service. Applies only if the input has other Services for RocketMQ: otherwise all
+/// Services may be in another file.
 fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let name = server.workload.service_name.as_ref().filter(|name| context.service(None, name).is_none())?;
     let servers = [Role::NameServer, Role::Broker, Role::Controller]
@@ -26,7 +27,7 @@ fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
         servers.iter().any(|other| name_server_list(other).is_some_and(|configured| configured.list.contains(&pod)));
     let headless = context.inventory.services_of(server.workload).find(|service| service.is_headless);
     let severity = match () {
-        // `name-server-address` reports this.
+        // The `name-server-address` rule reports a name server address that uses the missing Service.
         () if is_name_server_address && headless.is_none() => return None,
         () if is_used || headless.is_some() => Severity::Warning,
         () => Severity::Info,

@@ -46,7 +46,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// With too few nodes, required anti-affinity would leave a replica Pending.
+/// Returns the help text for values files. With too few nodes, required anti-affinity would leave a replica Pending.
 fn values_help(has_enough_nodes: bool) -> &'static str {
     if has_enough_nodes {
         "set `broker.antiAffinity: required`"

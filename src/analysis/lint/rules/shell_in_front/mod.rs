@@ -32,7 +32,8 @@ fn check_lingering_shell(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     )
 }
 
-/// A shell that runs as PID 1 ignores SIGTERM, and RocketMQ's scripts do not `exec` the JVM.
+/// Reports a broker whose JVM never receives SIGTERM. A shell that runs as PID 1 ignores the signal, and RocketMQ's
+/// scripts do not `exec` the JVM.
 fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_started_by_script = match (&server.scripts.started, server.program()) {
         (Some(script), _) => script.contains("mqbroker") || script.contains("BrokerStartup"),
@@ -55,7 +56,7 @@ fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Op
     {
         return None;
     }
-    // The effect of a script in a hook is unknown.
+    // A `preStop` hook that runs a custom script may shut the broker down cleanly.
     if pre_stop_command(&server.container_spec).any(|arg| arg.contains(".sh")) {
         return None;
     }

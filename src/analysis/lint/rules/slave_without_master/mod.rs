@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// Limits the work: each slave's file is compared with all other files.
+/// The maximum number of slave config files to check, because each one is compared with all other files.
 const MAX_SLAVE_FILES: usize = 64;
 
 fn check_server<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
@@ -28,7 +28,7 @@ fn check_unattached_files(context: &LintContext<'_>, findings: &mut Vec<Diagnost
     for files in context.unmounted.iter().map(|map| &map.files).chain([&context.standalone_files]) {
         let configs: Vec<&Settings> =
             files.iter().filter(|file| file.role == Role::Broker && !file.is_elected()).collect();
-        // If the input has Pods, the master may read another file.
+        // Check only if the input has no RocketMQ workloads. Otherwise the master may read a config file elsewhere.
         let slaves = configs
             .iter()
             .filter(|file| is_slave(file) && file.get("brokerName").is_some() && context.servers.is_empty());

@@ -64,7 +64,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             )),
         );
     }
-    // In values, one field sets the store of both brokers and controllers, so it is already reported.
+    // In values, one field sets the storage of brokers and controllers, so the broker finding already covers both.
     if model.road == ModelSource::Manifests {
         check_controllers(model, diagnostics);
     }
@@ -83,7 +83,8 @@ fn check_controllers(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Covers configs that a script completes. `check_model` covers files that are read unmodified.
+/// Reports a volume that is not mounted at the store path, if a start script edits the broker config. `check_model`
+/// covers config files that are read unmodified.
 fn check_scripted_store_path(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_scripted = matches!(server.settings.completeness, Completeness::Scripted(Some(_)))
         && context.inventory.store_of(server.part).is_err();

@@ -24,7 +24,7 @@ const DISK_CLASSES: &str =
 #[derive(Default)]
 struct Storage<'a> {
     claims: BTreeMap<(Option<String>, String), &'a Node>,
-    /// Whether each class provisions block devices. The default class also has the empty name.
+    /// Whether each storage class provisions block devices. The default class is also stored under the empty name.
     classes: BTreeMap<String, bool>,
 }
 
@@ -33,7 +33,7 @@ struct Storage<'a> {
 enum Cause {
     HostPath,
     DiskClass,
-    /// The class is not in the input, but it is the default class or its name suggests a block device.
+    /// The storage class is not in the input, but it is the default class or its name suggests a block device.
     LikelyDisk,
 }
 
@@ -74,7 +74,8 @@ fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server
     let (severity, message) = if is_certain {
         (Severity::Error, msg!("the {} exits at startup: its volume belongs to root", server.role.as_str()))
     } else {
-        // `rmq` omits `fsGroup` only where the platform assigns it, and a ready Pod has written to its volume.
+        // Skip workloads that `rmq` rendered: it omits `fsGroup` only where the platform assigns one. Also skip
+        // workloads with a ready Pod, which proves that the volume is writable.
         let ready = server.object.get("status").and_then(|status| status.get("readyReplicas")?.scalar_to_string());
         if server.is_rendered() || ready.is_some_and(|count| count != "0") {
             return None;

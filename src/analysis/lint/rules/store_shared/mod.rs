@@ -18,7 +18,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],
 };
 
-/// All Pods of a workload share the volumes of its template, and a Deployment overlaps Pods during a rolling update.
+/// Reports Pods of one workload that write to the same store: several replicas, or the old and the new Pod during a
+/// Deployment's rolling update.
 fn check_workload_pods(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (workload, (volume, _)) = (server.workload, shared_store(context, server)?);
     let is_host_path = matches!(volume.source, VolumeSource::HostPath(_));

@@ -22,8 +22,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// RocketMQ deletes whole commit log files, and never the current one. The PVC also needs room for one file that
-/// consumers still read, and for the consume queues and the index.
+/// The number of commit log files that a PVC must fit. RocketMQ deletes whole files, and never the current one. The PVC
+/// also needs room for one file that consumers still read, and for the consume queues and the index.
 const MIN_FILES: u64 = 3;
 
 /// The default of `mappedFileSizeCommitLog`.
@@ -63,8 +63,8 @@ fn file_size(config: &[ConfigEntry]) -> u64 {
     entry.and_then(|entry| entry.value.trim().parse().ok()).unwrap_or(DEFAULT_FILE_SIZE)
 }
 
-/// The operator builds broker.conf from the ConfigMap in `spec.volumes`. Without it, the size of commit log files is
-/// unknown.
+/// Checks the PVC size of brokers that the RocketMQ Operator manages. The operator builds broker.conf from the
+/// ConfigMap in `spec.volumes`. Without that ConfigMap, the size of commit log files is unknown.
 fn check_operator_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut files = BTreeMap::new();
     for unmounted in &context.unmounted {

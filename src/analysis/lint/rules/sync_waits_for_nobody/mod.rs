@@ -55,7 +55,8 @@ fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Op
     Some(config.get("brokerRole")?.value.warning(CODE, message).help(help))
 }
 
-/// Skips manifests that `rmq` rendered: there, `broker.acknowledge` makes this an explicit choice.
+/// Reports a controller-mode broker that acknowledges messages before any replica has them. Skips manifests that `rmq`
+/// rendered, because `broker.acknowledge` makes that an explicit choice.
 fn check_controller_acknowledgement(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let file = &server.settings;
     if file.is_on("enableDLegerCommitLog") {

@@ -24,7 +24,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// Limits the work: the search for a similar key compares each unknown key with all known keys.
+/// The maximum number of unknown keys to report per config, because each one is compared with all known keys.
 const MAX_FINDINGS: usize = 1000;
 
 const CONFIG_FILES: [(ConfigFile, &str); 4] = [
@@ -35,7 +35,7 @@ const CONFIG_FILES: [(ConfigFile, &str); 4] = [
 ];
 
 /// The version that renamed `mapedFileSize…` to `mappedFileSize…`. No other key was removed between 4.2.0 and the
-/// oldest key table.
+/// oldest version for which `rmq` has a list of keys.
 const MAPPED_RENAMED_IN: Version = Version::new(4, 5, 2);
 
 const REMOVE_HELP: &str = "remove the key";
@@ -43,7 +43,7 @@ const REMOVE_HELP: &str = "remove the key";
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
         let (Ok(keys), Ok(version), Ok(config)) = (&brokers.keys, &brokers.version, &brokers.config) else { continue };
-        // `rmq` writes derived keys itself, with the names that the version expects.
+        // `rmq` generates some keys from other values, and always uses the names that the RocketMQ version expects.
         let is_derived = |key: &str| model.road == ModelSource::Values && crate::values::is_derived_key(key);
         // 5.3.2 reads this key, but is checked against the key list of 5.3.0.
         let is_newer = |key: &str| key == "timerEnableRetryUntilSuccess" && version.can_retry_timer_messages();
@@ -106,7 +106,7 @@ fn must_not_be_renamed(key: &str) -> bool {
     key.starts_with("mapedFileSize")
 }
 
-/// Returns why a version does not read a key, as a clause without its subject.
+/// Returns a phrase such as "is gone since 5.0.0" that explains why a RocketMQ version does not read a key.
 pub(crate) fn describe_absence(absence: Absence) -> Message {
     match absence {
         Absence::Until(version) => msg!("exists from {} on", version),
@@ -114,7 +114,8 @@ pub(crate) fn describe_absence(absence: Absence) -> Message {
     }
 }
 
-/// Checks a line that the model checks did not cover. The value of a known key goes to `broker-value-type`.
+/// Reports an unknown or renamed key in a config file that `check_model` does not cover. For a known key, the
+/// `broker-value-type` rule checks the value.
 fn check_line(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (file, name) = (settings.file_kind(), entry.key.as_str());
     if settings.is_checked_by_model {
@@ -137,7 +138,7 @@ fn check_line(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
         .or_else(|| broker_value_type::check_config_value(&key, &entry.value, settings.version))
 }
 
-/// Checks mounted files that no server reads, so that fixing the command does not reveal further findings.
+/// Checks the keys in mounted config files that no server reads, so users see these findings before they fix `-c`.
 fn check_unread_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut seen = BTreeSet::new();
     for server in context.servers.iter().filter(|server| !server.part.can_read_mounted) {
@@ -208,7 +209,7 @@ fn check_other_version(settings: &Settings, entry: &ConfigEntry) -> Option<Diagn
         return Some(wrong_case_finding(settings, entry, exact.name));
     }
     let (message, help) = match table.absence(file, key)? {
-        // A key can be older than the first table that has it.
+        // Key lists exist only for some versions, so the key may predate the first list that contains it.
         Absence::Until(first) if first.major == version.major && table.version() != version => return None,
         Absence::Until(first) => (
             msg!("`{}` is ignored: it was added in RocketMQ {}", key, first),

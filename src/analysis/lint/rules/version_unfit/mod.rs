@@ -79,7 +79,7 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
                 )),
         );
     }
-    // Manifests get no such warning: their cluster may run well on a version that we have not tested.
+    // Warn about an untested version only for values: a cluster from existing manifests may already run well on it.
     (is_values && number < Version::new(5, 5, 0)).then(|| {
         version
             .warning(CODE, msg!("{} was never tried on RocketMQ {}", subject, number))

@@ -22,7 +22,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// The model has only the version of the brokers. In values, that is also the version of the name servers.
+/// Reports vulnerable broker versions. With values, the name servers run the same version, so their CVEs apply too.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let role = if model.road == ModelSource::Values { Role::NameServer } else { Role::Broker };
     let versions = model.brokers.iter().filter_map(|brokers| brokers.version.as_ref().ok());
