@@ -11,7 +11,7 @@ const NODES: &str =
     "nodes:\n- {name: a, address: 10.0.0.1}\n- {name: b, address: 10.0.0.2}\n- {name: c, address: 10.0.0.3}\n";
 
 /// Values, with the brokers and name servers that they must render.
-struct Row {
+struct ExposureCase {
     values: &'static str,
     /// Pod, advertised host and main port.
     brokers: &'static [(&'static str, &'static str, i64)],
@@ -23,7 +23,7 @@ struct Row {
     host_aliases: &'static [(&'static str, &'static str)],
 }
 
-const NONE: Row = Row {
+const IN_CLUSTER_CASE: ExposureCase = ExposureCase {
     values: "",
     brokers: &[
         ("rocketmq-broker-0", "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local", 10911),
@@ -35,7 +35,7 @@ const NONE: Row = Row {
     host_aliases: &[],
 };
 
-const NONE_WITH_CUSTOM_PORT_AND_DOMAIN: Row = Row {
+const CUSTOM_PORT_DOMAIN_CASE: ExposureCase = ExposureCase {
     values: "{broker: {port: 12000, groups: 2, replicas: 3}, dns: {clusterDomain: k8s.example}}",
     brokers: &[
         ("rocketmq-broker-0", "rocketmq-broker-0.rocketmq-broker-headless.default.svc.k8s.example", 12000),
@@ -45,10 +45,10 @@ const NONE_WITH_CUSTOM_PORT_AND_DOMAIN: Row = Row {
         ("rocketmq-broker-g1-1", "rocketmq-broker-g1-1.rocketmq-broker-g1-headless.default.svc.k8s.example", 12000),
         ("rocketmq-broker-g1-2", "rocketmq-broker-g1-2.rocketmq-broker-g1-headless.default.svc.k8s.example", 12000),
     ],
-    ..NONE
+    ..IN_CLUSTER_CASE
 };
 
-const BY_ADDRESS: Row = Row {
+const ADVERTISE_ADDRESS_CASE: ExposureCase = ExposureCase {
     values: "external: {type: nodePort}\n",
     brokers: &[
         ("rocketmq-broker-0", "10.0.0.1", 30011),
@@ -60,7 +60,7 @@ const BY_ADDRESS: Row = Row {
     host_aliases: &[],
 };
 
-const BY_ADDRESS_IN_TWO_GROUPS: Row = Row {
+const TWO_GROUPS_CASE: ExposureCase = ExposureCase {
     values: "{external: {type: nodePort, advertise: address}, namesrv: {replicas: 1, nodePort: 30300}, \
              broker: {groups: 2, port: 30100, portStep: 5, groupPortStride: 50}}",
     brokers: &[
@@ -72,11 +72,11 @@ const BY_ADDRESS_IN_TWO_GROUPS: Row = Row {
         ("rocketmq-broker-g1-2", "10.0.0.3", 30160),
     ],
     name_servers: &[("rocketmq-namesrv-0", 30300)],
-    ..BY_ADDRESS
+    ..ADVERTISE_ADDRESS_CASE
 };
 
 /// The smallest possible port step: each broker also listens on its VIP port, two below the main port.
-const BY_ADDRESS_WITHOUT_GAPS: Row = Row {
+const MIN_PORT_STEP_CASE: ExposureCase = ExposureCase {
     values: "{external: {type: nodePort}, namesrv: {replicas: 1, nodePort: 30030}, \
              broker: {groups: 2, port: 30002, portStep: 3, groupPortStride: 9}}",
     brokers: &[
@@ -88,20 +88,20 @@ const BY_ADDRESS_WITHOUT_GAPS: Row = Row {
         ("rocketmq-broker-g1-2", "10.0.0.3", 30017),
     ],
     name_servers: &[("rocketmq-namesrv-0", 30030)],
-    ..BY_ADDRESS
+    ..ADVERTISE_ADDRESS_CASE
 };
 
-const BY_NAME: Row = Row {
+const ADVERTISE_NAME_CASE: ExposureCase = ExposureCase {
     values: "external: {type: nodePort, advertise: name}\n",
     brokers: &[
         ("rocketmq-broker-0", "rocketmq-broker-0", 30011),
         ("rocketmq-broker-1", "rocketmq-broker-1", 30015),
         ("rocketmq-broker-2", "rocketmq-broker-2", 30019),
     ],
-    ..BY_ADDRESS
+    ..ADVERTISE_ADDRESS_CASE
 };
 
-const BY_NAME_WITH_A_DOMAIN: Row = Row {
+const ADVERTISE_DOMAIN_CASE: ExposureCase = ExposureCase {
     values: "external: {type: nodePort, advertise: name, domain: mq.example}\n",
     brokers: &[
         ("rocketmq-broker-0", "rocketmq-broker-0.mq.example", 30011),
@@ -113,24 +113,24 @@ const BY_NAME_WITH_A_DOMAIN: Row = Row {
         ("10.0.0.2", "rocketmq-broker-1.mq.example"),
         ("10.0.0.3", "rocketmq-broker-2.mq.example"),
     ],
-    ..BY_ADDRESS
+    ..ADVERTISE_ADDRESS_CASE
 };
 
 #[test]
 fn in_cluster_clients_reach_brokers_by_fqdn() {
-    for row in [NONE, NONE_WITH_CUSTOM_PORT_AND_DOMAIN] {
-        check(&row, &Objects::render_from(row.values));
+    for row in [IN_CLUSTER_CASE, CUSTOM_PORT_DOMAIN_CASE] {
+        check_exposure(&row, &Objects::render_from(row.values));
     }
 }
 
 #[test]
 fn node_port_brokers_use_one_number_for_container_service_and_node_port() {
-    for row in [BY_ADDRESS, BY_NAME, BY_NAME_WITH_A_DOMAIN] {
-        check(&row, &Objects::render_from(&format!("{NODES}{}", row.values)));
+    for row in [ADVERTISE_ADDRESS_CASE, ADVERTISE_NAME_CASE, ADVERTISE_DOMAIN_CASE] {
+        check_exposure(&row, &Objects::render_from(&format!("{NODES}{}", row.values)));
     }
     let nodes = "[{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
-    for row in [BY_ADDRESS_IN_TWO_GROUPS, BY_ADDRESS_WITHOUT_GAPS] {
-        check(&row, &Objects::render_from(&row.values.replacen('{', &format!("{{nodes: {nodes}, "), 1)));
+    for row in [TWO_GROUPS_CASE, MIN_PORT_STEP_CASE] {
+        check_exposure(&row, &Objects::render_from(&row.values.replacen('{', &format!("{{nodes: {nodes}, "), 1)));
     }
 }
 
@@ -165,22 +165,22 @@ impl Objects {
     }
 
     fn of_kind(&self, kind: &str) -> impl Iterator<Item = &Node> {
-        self.0.iter().filter(move |object| text(object, "kind") == kind)
+        self.0.iter().filter(move |object| str_at(object, "kind") == kind)
     }
 
     fn find_object(&self, kind: &str, name: &str) -> &Node {
-        let found = self.of_kind(kind).find(|object| text(object, "metadata.name") == name);
+        let found = self.of_kind(kind).find(|object| str_at(object, "metadata.name") == name);
         found.unwrap_or_else(|| panic!("no {kind} {name}"))
     }
 
-    fn node_port_services(&self) -> usize {
-        let component = |service: &&Node| text(service, "metadata.labels.app.kubernetes.io/component").to_owned();
+    fn node_port_service_count(&self) -> usize {
+        let component = |service: &&Node| str_at(service, "metadata.labels.app.kubernetes.io/component").to_owned();
         let is_server = |service: &&Node| ["broker", "namesrv"].contains(&component(service).as_str());
-        self.of_kind("Service").filter(is_server).filter(|service| at(service, "spec.type").is_some()).count()
+        self.of_kind("Service").filter(is_server).filter(|service| node_at(service, "spec.type").is_some()).count()
     }
 }
 
-fn check(row: &Row, objects: &Objects) {
+fn check_exposure(row: &ExposureCase, objects: &Objects) {
     for broker in row.brokers {
         check_broker(row, objects, *broker);
     }
@@ -188,15 +188,15 @@ fn check(row: &Row, objects: &Objects) {
         check_service(objects.find_object("Service", pod), pod, &[[9876, *node_port]]);
     }
     let services = row.name_servers.len() + if row.node_ports { row.brokers.len() } else { 0 };
-    assert_eq!(objects.node_port_services(), services, "{}", row.values);
-    let brokers = objects.of_kind("ConfigMap").flat_map(|config| entries(config, "data"));
+    assert_eq!(objects.node_port_service_count(), services, "{}", row.values);
+    let brokers = objects.of_kind("ConfigMap").flat_map(|config| entries_at(config, "data"));
     assert_eq!(brokers.filter(|(file, _)| file.contains("-broker-")).count(), row.brokers.len(), "{}", row.values);
 }
 
-fn check_broker(row: &Row, objects: &Objects, (pod, host, port): (&str, &str, i64)) {
+fn check_broker(row: &ExposureCase, objects: &Objects, (pod, host, port): (&str, &str, i64)) {
     let group = pod.rsplit_once('-').unwrap().0;
     let config = objects.find_object("ConfigMap", &format!("{group}-config-controller-v2"));
-    let file = entries(config, "data").into_iter().find(|(name, _)| *name == format!("{pod}.conf")).unwrap().1;
+    let file = entries_at(config, "data").into_iter().find(|(name, _)| *name == format!("{pod}.conf")).unwrap().1;
     let setting = |key: &str| file.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
     assert_eq!(setting("brokerIP1"), Some(host), "{pod}: {}", row.values);
     assert_eq!(setting("listenPort"), Some(port.to_string().as_str()), "{pod}: {}", row.values);
@@ -204,24 +204,24 @@ fn check_broker(row: &Row, objects: &Objects, (pod, host, port): (&str, &str, i6
     assert!(setting("brokerIP2").is_some_and(|host| host.starts_with(&headless_host)), "{pod}: {}", row.values);
     assert!(setting("namesrvAddr").is_some_and(|list| list.contains("-0.rocketmq-namesrv-headless.default.svc.")));
 
-    let pod_spec = at(objects.find_object("StatefulSet", group), "spec.template.spec").unwrap();
-    let container_ports = items(&items(pod_spec, "containers")[0], "ports");
+    let pod_spec = node_at(objects.find_object("StatefulSet", group), "spec.template.spec").unwrap();
+    let container_ports = items_at(&items_at(pod_spec, "containers")[0], "ports");
     for port in [port, port - 2] {
-        assert!(container_ports.iter().any(|entry| number(entry, "containerPort") == port), "{pod}: {}", row.values);
+        assert!(container_ports.iter().any(|entry| int_at(entry, "containerPort") == port), "{pod}: {}", row.values);
     }
     check_host_aliases(row, pod_spec);
     if row.node_ports {
         return check_service(objects.find_object("Service", pod), pod, &[[port, port], [port - 2, port - 2]]);
     }
     let headless = objects.find_object("Service", &format!("{group}-headless"));
-    let entry = items(headless, "spec.ports").iter().find(|entry| number(entry, "port") == port);
-    assert_eq!(entry.map(|entry| number(entry, "targetPort")), Some(port), "{pod}: {}", row.values);
+    let entry = items_at(headless, "spec.ports").iter().find(|entry| int_at(entry, "port") == port);
+    assert_eq!(entry.map(|entry| int_at(entry, "targetPort")), Some(port), "{pod}: {}", row.values);
 }
 
-fn check_host_aliases(row: &Row, pod_spec: &Node) {
+fn check_host_aliases(row: &ExposureCase, pod_spec: &Node) {
     let aliases = pod_spec.get("hostAliases").and_then(Node::as_sequence).unwrap_or_default();
     let actual: Vec<(&str, &str)> =
-        aliases.iter().map(|alias| (text(alias, "ip"), items(alias, "hostnames")[0].as_str().unwrap())).collect();
+        aliases.iter().map(|alias| (str_at(alias, "ip"), items_at(alias, "hostnames")[0].as_str().unwrap())).collect();
     assert_eq!(actual, row.host_aliases, "{}", row.values);
 }
 
@@ -231,9 +231,9 @@ fn host_aliases_have_one_entry_per_address_with_the_names_that_the_pod_needs() {
         format!("{NODES}external: {{type: nodePort, advertise: name, domain: mq.example}}\nbroker: {{groups: 2}}\n");
     let objects = Objects::render_from(&values);
     let first = |kind, name| {
-        let aliases = items(objects.find_object(kind, name), "spec.template.spec.hostAliases");
+        let aliases = items_at(objects.find_object(kind, name), "spec.template.spec.hostAliases");
         let names =
-            |alias: &Node| items(alias, "hostnames").iter().filter_map(Node::as_str).collect::<Vec<_>>().join(" ");
+            |alias: &Node| items_at(alias, "hostnames").iter().filter_map(Node::as_str).collect::<Vec<_>>().join(" ");
         (aliases.len(), aliases.first().map(names).unwrap_or_default())
     };
     let (group_0, group_1) = ("rocketmq-broker-0.mq.example", "rocketmq-broker-g1-0.mq.example");
@@ -255,41 +255,41 @@ fn external_access_rejects_a_node_without_an_address() {
 
 /// Checks that a NodePort Service selects one Pod and has exactly these `[port, nodePort]` pairs.
 fn check_service(service: &Node, pod: &str, expected: &[[i64; 2]]) {
-    assert_eq!(text(service, "spec.type"), "NodePort");
-    let selector = entries(service, "spec.selector");
+    assert_eq!(str_at(service, "spec.type"), "NodePort");
+    let selector = entries_at(service, "spec.selector");
     assert!(selector.contains(&("statefulset.kubernetes.io/pod-name", pod)), "{selector:?}");
-    let ports = items(service, "spec.ports");
+    let ports = items_at(service, "spec.ports");
     let actual: Vec<_> =
-        ports.iter().map(|port| ["port", "targetPort", "nodePort"].map(|name| number(port, name))).collect();
+        ports.iter().map(|port| ["port", "targetPort", "nodePort"].map(|name| int_at(port, name))).collect();
     let expected: Vec<_> = expected.iter().map(|[port, node_port]| [*port, *port, *node_port]).collect();
     assert_eq!(actual, expected, "{pod}");
 }
 
 /// Returns the node at a dotted path. The last key may contain dots.
-fn at<'a>(node: &'a Node, path: &str) -> Option<&'a Node> {
+fn node_at<'a>(node: &'a Node, path: &str) -> Option<&'a Node> {
     match (node.get(path), path.split_once('.')) {
         (Some(child), _) => Some(child),
-        (None, Some((first, rest))) => at(node.get(first)?, rest),
+        (None, Some((first, rest))) => node_at(node.get(first)?, rest),
         (None, None) => None,
     }
 }
 
-fn text<'a>(node: &'a Node, path: &str) -> &'a str {
-    at(node, path).and_then(Node::as_str).unwrap_or_default()
+fn str_at<'a>(node: &'a Node, path: &str) -> &'a str {
+    node_at(node, path).and_then(Node::as_str).unwrap_or_default()
 }
 
-fn number(node: &Node, path: &str) -> i64 {
-    match at(node, path).map(|node| &node.value) {
+fn int_at(node: &Node, path: &str) -> i64 {
+    match node_at(node, path).map(|node| &node.value) {
         Some(Value::Int(number)) => *number,
         other => panic!("{path} is {other:?}"),
     }
 }
 
-fn items<'a>(node: &'a Node, path: &str) -> &'a [Node] {
-    at(node, path).and_then(Node::as_sequence).unwrap_or_default()
+fn items_at<'a>(node: &'a Node, path: &str) -> &'a [Node] {
+    node_at(node, path).and_then(Node::as_sequence).unwrap_or_default()
 }
 
-fn entries<'a>(node: &'a Node, path: &str) -> Vec<(&'a str, &'a str)> {
-    let mapping = at(node, path).and_then(Node::as_mapping).unwrap_or_else(|| panic!("no mapping at {path}"));
+fn entries_at<'a>(node: &'a Node, path: &str) -> Vec<(&'a str, &'a str)> {
+    let mapping = node_at(node, path).and_then(Node::as_mapping).unwrap_or_else(|| panic!("no mapping at {path}"));
     mapping.into_iter().map(|entry| (entry.key.as_str(), entry.value.as_str().unwrap_or_default())).collect()
 }

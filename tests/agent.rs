@@ -9,36 +9,36 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use support::render::{expect_manifests, parse_object, render, render_only, render_valid};
 
-const ALL_AGENT_USERS: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
-const JOINED: &str = "namesrv: {join: [\"old.example.com:9876\"]}\n";
+const AGENT_EVERYWHERE_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
+const NAMESRV_JOIN_VALUES: &str = "namesrv: {join: [\"old.example.com:9876\"]}\n";
 
-fn file(path: &str) -> Vec<u8> {
+fn read_agent_file(path: &str) -> Vec<u8> {
     std::fs::read(format!("{}/agent/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
 /// Parses an object with `serde_yaml`, independently of rmq's parser.
-fn value(object: &Rendered) -> Value {
+fn to_json(object: &Rendered) -> Value {
     serde_yaml::from_str(&object.text).unwrap()
 }
 
-fn agent(objects: &[Rendered]) -> Option<&Rendered> {
+fn find_agent_config_map(objects: &[Rendered]) -> Option<&Rendered> {
     let mut agents = objects.iter().filter(|object| object.template == "agent.yaml.j2");
     let first = agents.next();
     assert!(agents.next().is_none());
     first
 }
 
-fn pod(objects: &[Rendered], name: &str) -> Value {
+fn pod_spec(objects: &[Rendered], name: &str) -> Value {
     let is_workload = |object: &&Rendered| ["StatefulSet", "Deployment", "Job"].contains(&object.kind);
     let object = objects.iter().filter(is_workload).find(|object| object.name.starts_with(name)).unwrap();
-    value(object)["spec"]["template"]["spec"].clone()
+    to_json(object)["spec"]["template"]["spec"].clone()
 }
 
-fn items<'a>(owner: &'a Value, list: &str) -> impl Iterator<Item = &'a Value> {
+fn list_items<'a>(owner: &'a Value, list: &str) -> impl Iterator<Item = &'a Value> {
     owner[list].as_array().into_iter().flatten()
 }
 
-fn decode(base64: &str) -> Vec<u8> {
+fn decode_base64(base64: &str) -> Vec<u8> {
     let alphabet = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     assert!(base64.len().is_multiple_of(4));
     let digits =
@@ -48,20 +48,22 @@ fn decode(base64: &str) -> Vec<u8> {
 }
 
 /// Checks that every ConfigMap that a Pod mounts is rendered, and that each container mounts the agent files it uses.
-fn assert_startable(objects: &[Rendered]) {
+fn assert_mounts_resolve(objects: &[Rendered]) {
     for object in objects {
-        let pod = &value(object)["spec"]["template"]["spec"];
-        for name in items(pod, "volumes").filter_map(|volume| volume["configMap"]["name"].as_str()) {
+        let pod = &to_json(object)["spec"]["template"]["spec"];
+        for name in list_items(pod, "volumes").filter_map(|volume| volume["configMap"]["name"].as_str()) {
             assert!(objects.iter().any(|other| other.kind == "ConfigMap" && other.name == name), "{name}");
         }
-        for container in items(pod, "initContainers").chain(items(pod, "containers")) {
+        for container in list_items(pod, "initContainers").chain(list_items(pod, "containers")) {
             let text = container.to_string();
             for before in ["/run.sh", "/probe.sh", "/rmq-agent.jar"].iter().filter_map(|file| text.split_once(file)) {
                 let directory = before.0.rsplit(['"', ':']).next().unwrap();
-                let mount = items(container, "volumeMounts").find(|mount| mount["mountPath"] == directory).unwrap();
-                let volumes: Vec<_> = items(pod, "volumes").filter(|volume| volume["name"] == mount["name"]).collect();
+                let mount =
+                    list_items(container, "volumeMounts").find(|mount| mount["mountPath"] == directory).unwrap();
+                let volumes: Vec<_> =
+                    list_items(pod, "volumes").filter(|volume| volume["name"] == mount["name"]).collect();
                 assert_eq!(volumes.len(), 1, "{}", object.name);
-                assert_eq!(volumes[0]["configMap"]["name"], agent(objects).unwrap().name);
+                assert_eq!(volumes[0]["configMap"]["name"], find_agent_config_map(objects).unwrap().name);
             }
         }
     }
@@ -70,22 +72,23 @@ fn assert_startable(objects: &[Rendered]) {
 #[test]
 fn the_config_map_holds_the_committed_files() {
     let objects = render_valid("").objects;
-    let object = agent(&objects).unwrap();
-    let (map, jar) = (value(object), file("rmq-agent.jar"));
+    let object = find_agent_config_map(&objects).unwrap();
+    let (map, jar) = (to_json(object), read_agent_file("rmq-agent.jar"));
     let base64 = map["binaryData"]["rmq-agent.jar"].as_str().unwrap();
-    assert!(decode(base64) == jar);
+    assert!(decode_base64(base64) == jar);
     assert!(
         parse_object(&object.text).at(&FieldPath::from(["binaryData", "rmq-agent.jar"])).and_then(Node::as_str)
             == Some(base64)
     );
     for name in ["run.sh", "probe.sh"] {
-        assert_eq!(map["data"][name].as_str().unwrap().as_bytes(), file(&format!("scripts/{name}")));
+        assert_eq!(map["data"][name].as_str().unwrap().as_bytes(), read_agent_file(&format!("scripts/{name}")));
     }
     let hex =
         |bytes: &[u8]| Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
     assert_eq!(map["metadata"]["annotations"]["rmq.dev/agent-sha256"], hex(&jar));
     assert_eq!(map["immutable"], true);
-    let content = [hex(&jar).into_bytes(), file("scripts/run.sh"), file("scripts/probe.sh")].join(&0);
+    let content =
+        [hex(&jar).into_bytes(), read_agent_file("scripts/run.sh"), read_agent_file("scripts/probe.sh")].join(&0);
     assert_eq!(object.name, format!("rocketmq-agent-{:.10}", hex(&content)));
     assert!(object.text.lines().all(|line| line.len() < 160));
     // `kubectl apply` copies the object into an annotation, and annotations are limited to 256 KiB.
@@ -102,12 +105,12 @@ fn the_config_map_is_rendered_only_if_a_pod_mounts_it() {
         ("mode: standalone\nbroker: {groups: 2}\ntoolbox: {enabled: false}\n", false),
         ("mode: standalone\nproxy: {enabled: true}\n", true),
         ("mode: standalone\ntopics: [{name: orders}]\n", true),
-        (&format!("mode: standalone\ntoolbox: {{enabled: false}}\n{JOINED}"), true),
+        (&format!("mode: standalone\ntoolbox: {{enabled: false}}\n{NAMESRV_JOIN_VALUES}"), true),
     ] {
         let objects = render_valid(values).objects;
-        assert_eq!(agent(&objects).is_some(), is_needed, "{values}");
+        assert_eq!(find_agent_config_map(&objects).is_some(), is_needed, "{values}");
         assert_eq!(objects.iter().any(|object| object.text.contains("/opt/rmq-agent")), is_needed, "{values}");
-        assert_startable(&objects);
+        assert_mounts_resolve(&objects);
     }
 }
 
@@ -119,20 +122,20 @@ fn the_broker_agent_is_told_whether_the_coordinator_runs_elections() {
         ("broker: {coordinator: {enabled: false}}", "broker"),
         ("mode: replicated", "broker"),
     ] {
-        let pod = pod(&render_valid(values).objects, "rocketmq-broker");
+        let pod = pod_spec(&render_valid(values).objects, "rocketmq-broker");
         let option = format!("-javaagent:/opt/rmq-agent/rmq-agent.jar={expected}");
-        assert!(items(&pod["containers"][0], "args").any(|argument| *argument == option), "{values}");
+        assert!(list_items(&pod["containers"][0], "args").any(|argument| *argument == option), "{values}");
     }
 }
 
 #[test]
 fn the_only_flag_adds_the_config_map_to_components_that_mount_it() {
-    let only = |selector: &str| expect_manifests(render_only(ALL_AGENT_USERS, &[selector.to_owned()])).objects;
+    let only = |selector: &str| expect_manifests(render_only(AGENT_EVERYWHERE_VALUES, &[selector.to_owned()])).objects;
     for selector in ["broker", "broker-g1", "proxy", "toolbox", "topics"] {
-        assert_startable(&only(selector));
+        assert_mounts_resolve(&only(selector));
     }
     for selector in ["namesrv", "controller", "smoke-test", "StatefulSet/rocketmq-broker"] {
-        assert!(agent(&only(selector)).is_none(), "{selector}");
+        assert!(find_agent_config_map(&only(selector)).is_none(), "{selector}");
     }
 }
 
@@ -140,18 +143,20 @@ fn the_only_flag_adds_the_config_map_to_components_that_mount_it() {
 fn the_former_names_of_config_maps_still_work() {
     for former in ["rocketmq-broker-g1-config-controller", "rocketmq-proxy-config"] {
         let patch = format!("patches: [{{target: {{name: {former}}}, merge: {{metadata: {{labels: {{a: b}}}}}}}}]\n");
-        let objects =
-            expect_manifests(render_only(&format!("{ALL_AGENT_USERS}{patch}"), &[format!("ConfigMap/{former}")]))
-                .objects;
+        let objects = expect_manifests(render_only(
+            &format!("{AGENT_EVERYWHERE_VALUES}{patch}"),
+            &[format!("ConfigMap/{former}")],
+        ))
+        .objects;
         let [object] = objects.as_slice() else { panic!("{objects:?}") };
         assert_eq!(object.name, format!("{former}-v2"));
-        assert_eq!(value(object)["metadata"]["labels"]["a"], "b");
+        assert_eq!(to_json(object)["metadata"]["labels"]["a"], "b");
 
         let source = json!({"configMap": {"name": former}});
         let volumes =
             json!([{"name": "a", "configMap": source["configMap"]}, {"name": "b", "projected": {"sources": [source]}}]);
-        let objects = render_valid(&format!("{ALL_AGENT_USERS}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
-        assert_eq!(pod(&objects, "rocketmq-toolbox").to_string().matches(&format!("\"{former}-v2\"")).count(), 2);
+        let objects = render_valid(&format!("{AGENT_EVERYWHERE_VALUES}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
+        assert_eq!(pod_spec(&objects, "rocketmq-toolbox").to_string().matches(&format!("\"{former}-v2\"")).count(), 2);
     }
 }
 
@@ -159,23 +164,23 @@ fn the_former_names_of_config_maps_still_work() {
 fn the_agent_avoids_the_users_volume_and_mount_path() {
     let user_volume = "extraVolumes: [{name: rmq-agent, emptyDir: {}}], extraVolumeMounts: [{name: rmq-agent, mountPath: /opt/rmq-agent/}]";
     let values = format!(
-        "broker: {{{user_volume}}}\nproxy: {{enabled: true, {user_volume}}}\ntopics: [{{name: a}}]\ntopicsJob: {{{user_volume}}}\n{JOINED}"
+        "broker: {{{user_volume}}}\nproxy: {{enabled: true, {user_volume}}}\ntopics: [{{name: a}}]\ntopicsJob: {{{user_volume}}}\n{NAMESRV_JOIN_VALUES}"
     );
     let objects = render_valid(&values).objects;
-    assert_startable(&objects);
+    assert_mounts_resolve(&objects);
     let proxy_config = objects.iter().find(|object| object.name == "rocketmq-proxy-config-v2").unwrap();
-    assert_eq!(value(proxy_config)["data"]["proxy.sh"], "exec bash /opt/rmq-agent-2/probe.sh \"$@\"\n");
+    assert_eq!(to_json(proxy_config)["data"]["proxy.sh"], "exec bash /opt/rmq-agent-2/probe.sh \"$@\"\n");
 }
 
 #[test]
 fn a_patch_for_all_config_maps_changes_only_the_metadata_of_the_agent() {
-    let unpatched = value(agent(&render_valid("").objects).unwrap());
+    let unpatched = to_json(find_agent_config_map(&render_valid("").objects).unwrap());
     let values = "patches:
 - {target: {kind: ConfigMap}, merge: {metadata: {labels: {a: b}}, data: {extra: text}}}
 - {target: {kind: ConfigMap}, json: [{op: remove, path: /data/extra}]}
 ";
     let objects = render_valid(values).objects;
-    let mut patched = value(agent(&objects).unwrap());
+    let mut patched = to_json(find_agent_config_map(&objects).unwrap());
     assert_eq!(patched["metadata"]["labels"].as_object_mut().unwrap().remove("a").unwrap(), "b");
     assert!(patched == unpatched);
 }
@@ -194,8 +199,8 @@ patches:
 "
     );
     let objects = render_valid(&values).objects;
-    assert_startable(&objects);
-    let arguments = &pod(&objects, "rocketmq-proxy")["containers"][0]["args"];
+    assert_mounts_resolve(&objects);
+    let arguments = &pod_spec(&objects, "rocketmq-proxy")["containers"][0]["args"];
     assert_eq!(*arguments, json!(["-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy", "Main"]));
 }
 
@@ -213,8 +218,8 @@ fn the_heap_of_the_topics_job_fits_its_limit() {
             report.diagnostics.iter().filter(|diagnostic| diagnostic.code.to_string() == "RMQ306").count(),
             warnings
         );
-        let pod = pod(&expect_manifests(report).objects, "rocketmq-topics");
-        let heaps = items(&pod["containers"][0], "env").filter(|variable| variable["name"] == "RMQ_AGENT_HEAP");
+        let pod = pod_spec(&expect_manifests(report).objects, "rocketmq-topics");
+        let heaps = list_items(&pod["containers"][0], "env").filter(|variable| variable["name"] == "RMQ_AGENT_HEAP");
         assert_eq!(heaps.map(|variable| &variable["value"]).collect::<Vec<_>>(), [heap], "{job}");
     }
 }

@@ -8,12 +8,12 @@ use std::path::Path;
 use rmq::diagnostic::source::Sources;
 use rmq::values;
 
-fn chart() -> std::path::PathBuf {
+fn chart_dir() -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("charts/rocketmq")
 }
 
-fn value(file: &str, key: &str) -> String {
-    let text = std::fs::read_to_string(chart().join(file)).unwrap();
+fn read_top_level_value(file: &str, key: &str) -> String {
+    let text = std::fs::read_to_string(chart_dir().join(file)).unwrap();
     let line = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(": ")).map(str::to_owned);
     line.unwrap_or_default().trim_matches('"').to_owned()
 }
@@ -21,14 +21,14 @@ fn value(file: &str, key: &str) -> String {
 #[test]
 fn chart_versions_match_rmq_and_the_default_rocketmq_version() {
     let default = values::load(&Sources::new(), &[]).value.unwrap().values.version;
-    assert_eq!(value("Chart.yaml", "version"), env!("CARGO_PKG_VERSION"));
-    assert_eq!(value("Chart.yaml", "appVersion"), default);
-    assert_eq!(value("values.yaml", "version"), default);
+    assert_eq!(read_top_level_value("Chart.yaml", "version"), env!("CARGO_PKG_VERSION"));
+    assert_eq!(read_top_level_value("Chart.yaml", "appVersion"), default);
+    assert_eq!(read_top_level_value("values.yaml", "version"), default);
 }
 
 #[test]
 fn the_chart_contains_no_plugin_manifest() {
-    let mut dirs = vec![chart()];
+    let mut dirs = vec![chart_dir()];
     while let Some(dir) = dirs.pop() {
         for entry in std::fs::read_dir(dir).unwrap() {
             let path = entry.unwrap().path();

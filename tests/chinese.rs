@@ -18,22 +18,22 @@ use rmq::i18n::chinese::{code_description, translate, translate_formatted};
 use support::chinese::{is_chinese, is_translated};
 
 /// Returns the template of every `msg!` call in the Rust files under a directory.
-fn templates(directory: &Path) -> Vec<String> {
+fn collect_msg_templates(directory: &Path) -> Vec<String> {
     let mut collected = Vec::new();
     for entry in std::fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path()) {
         if entry.is_dir() {
-            collected.extend(templates(&entry));
+            collected.extend(collect_msg_templates(&entry));
         } else if entry.extension().is_some_and(|end| end == "rs") {
             let code = std::fs::read_to_string(&entry).unwrap();
             let calls = code.split("msg!(").skip(1).filter_map(|call| call.trim_start().strip_prefix('"'));
-            collected.extend(calls.map(literal));
+            collected.extend(calls.map(parse_string_literal));
         }
     }
     collected
 }
 
 /// Parses a string literal. `code` starts after the opening quote.
-fn literal(code: &str) -> String {
+fn parse_string_literal(code: &str) -> String {
     let (mut text, mut chars) = (String::new(), code.chars());
     while let Some(ch) = chars.next().filter(|ch| *ch != '"') {
         let escaped = if ch == '\\' { chars.next() } else { None };
@@ -48,7 +48,7 @@ fn literal(code: &str) -> String {
 
 #[test]
 fn every_template_is_in_the_catalogue() {
-    let all = templates(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    let all = collect_msg_templates(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
     let unknown: Vec<&String> = all.iter().filter(|text| translate(&text.as_str().into()).is_none()).collect();
     assert!(all.len() > 300 && unknown.is_empty(), "add them to sentences.txt:\n{unknown:#?}");
 }
@@ -67,20 +67,20 @@ fn run_rmq(args: &[&str], language: &str) -> String {
 }
 
 /// Returns the help pages of a command and of all its subcommands.
-fn pages(args: &[&str], language: &str) -> String {
+fn help_pages(args: &[&str], language: &str) -> String {
     let page = |language| run_rmq(&[args, &["--help"]].concat(), language);
     let english = page("C");
     let commands = english.split_once("Commands:\n").and_then(|(_, rest)| rest.split_once("\n\n"));
     let names =
         commands.into_iter().flat_map(|(lines, _)| lines.lines()).filter_map(|line| line.split_whitespace().next());
     let inner: String =
-        names.filter(|name| *name != "help").map(|name| pages(&[args, &[name]].concat(), language)).collect();
+        names.filter(|name| *name != "help").map(|name| help_pages(&[args, &[name]].concat(), language)).collect();
     page(language) + &inner
 }
 
 #[test]
 fn help_is_translated() {
-    let (english, chinese) = (pages(&[], "C"), pages(&[], "zh_CN.UTF-8"));
+    let (english, chinese) = (help_pages(&[], "C"), help_pages(&[], "zh_CN.UTF-8"));
     assert_eq!(english.lines().count(), chinese.lines().count());
     let last_columns = chinese.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
     // The last column of a line is prose. A line without columns may be a command.
@@ -107,7 +107,7 @@ fn help_and_usage_errors_are_in_the_catalogue() {
         &["coredns", "zone", "--port", "0"],
         &["coredns", "zone", "--port", "a"],
     ];
-    let text: String = usage_errors.map(|args| run_rmq(args, "C")).into_iter().chain([pages(&[], "C")]).collect();
+    let text: String = usage_errors.map(|args| run_rmq(args, "C")).into_iter().chain([help_pages(&[], "C")]).collect();
     // The last column of a line is prose. A line without columns may be a command.
     let texts = text.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
     let is_command =

@@ -15,7 +15,7 @@ use rmq::output::diagram::{Diagram, SvgOptions, Width, svg};
 use rmq::pipeline;
 use rmq::values::Input;
 
-fn diagram(text: &str) -> Diagram {
+fn diagram_from_values(text: &str) -> Diagram {
     let mut sources = Sources::default();
     let file = sources.add("values.yaml", text);
     let report = pipeline::cluster(&sources, &[Input::File(file)], &RequestedRelease::default());
@@ -28,7 +28,7 @@ fn svg_variants(diagram: &Diagram) -> Vec<String> {
 }
 
 /// Returns the attributes and the content of each `<text>` element.
-fn texts(image: &str) -> Vec<(&str, &str)> {
+fn text_elements(image: &str) -> Vec<(&str, &str)> {
     let elements = image.split("<text ").skip(1).filter_map(|rest| rest.split_once("</text>")?.0.split_once('>'));
     elements.collect()
 }
@@ -39,7 +39,7 @@ fn every_example_has_a_small_well_formed_diagram() {
     for entry in std::fs::read_dir(dir).unwrap() {
         let path = entry.unwrap().path();
         let Ok(text) = std::fs::read_to_string(&path) else { continue };
-        for image in svg_variants(&diagram(&text)) {
+        for image in svg_variants(&diagram_from_values(&text)) {
             let count = |part| image.matches(part).count();
             assert!(image.len() < 12_000, "{}: {} bytes", path.display(), image.len());
             assert_eq!((count("<g "), count("<text "), 1), (count("</g>"), count("</text>"), count("</svg>")));
@@ -50,7 +50,7 @@ fn every_example_has_a_small_well_formed_diagram() {
 #[test]
 fn the_diagram_of_a_large_cluster_stays_small() {
     for values in ["broker: {groups: 100}", "broker: {groups: 1000, replicas: 9}", "namesrv: {replicas: 9}"] {
-        let diagram = diagram(values);
+        let diagram = diagram_from_values(values);
         assert!(svg_variants(&diagram).iter().all(|image| image.len() < 20_000), "{values}");
     }
 }
@@ -66,7 +66,7 @@ fn the_description_states_which_clients_can_connect() {
         (&by_address, "Outside Kubernetes: works;", "In other namespaces: works"),
         ("proxy: {enabled: true, service: NodePort, address: 10.0.0.9}", "Outside Kubernetes: works;", "works"),
     ] {
-        let image = &svg_variants(&diagram(values))[0];
+        let image = &svg_variants(&diagram_from_values(values))[0];
         let (_, description) = image.split_once("<desc ").unwrap();
         let (description, _) = description.split_once("</desc>").unwrap();
         assert!(description.contains(outside) && description.contains(inside), "{values}: {description}");
@@ -82,8 +82,8 @@ fn the_replica_label_states_how_many_brokers_may_fail() {
         ("mode: replicated", "3 message copies, no failover"),
         ("mode: standalone", "one message copy, no broker may fail"),
     ] {
-        let image = &svg_variants(&diagram(values))[0];
-        assert!(texts(image).iter().any(|(_, text)| *text == expected), "{values}: {:?}", texts(image));
+        let image = &svg_variants(&diagram_from_values(values))[0];
+        assert!(text_elements(image).iter().any(|(_, text)| *text == expected), "{values}: {:?}", text_elements(image));
     }
 }
 
@@ -92,8 +92,11 @@ fn a_long_name_is_truncated() {
     let name = "n".repeat(60);
     let node = |digit: u8| format!("{{name: {name}{digit}, address: 10.0.0.{digit}}}");
     let values = format!("nodes: [{}, {}, {}]", node(1), node(2), node(3));
-    for image in svg_variants(&diagram(&values)) {
-        assert!(texts(&image).iter().all(|(_, text)| !text.contains(&name)) && image.contains("nnn…"), "{image}");
+    for image in svg_variants(&diagram_from_values(&values)) {
+        assert!(
+            text_elements(&image).iter().all(|(_, text)| !text.contains(&name)) && image.contains("nnn…"),
+            "{image}"
+        );
     }
 }
 
@@ -106,7 +109,7 @@ fn manifests_svg(manifests: &str) -> String {
 }
 
 /// Returns the distinct values of an attribute, sorted.
-fn values_of<'a>(image: &'a str, attribute: &str) -> Vec<&'a str> {
+fn attribute_values<'a>(image: &'a str, attribute: &str) -> Vec<&'a str> {
     let prefix = format!("{attribute}=\"");
     let mut values: Vec<&str> = image.split(&prefix).skip(1).filter_map(|rest| Some(rest.split_once('"')?.0)).collect();
     values.sort_unstable();
@@ -119,10 +122,11 @@ fn rendered_manifests_and_their_values_show_the_same_pods() {
     for example in ["minimal", "by-address", "laptop", "two-groups", "proxies", "console"] {
         let read = |path: String| std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap();
         let from_manifests = manifests_svg(&read(format!("tests/data/golden/{example}.yaml")));
-        let from_values = svg_variants(&diagram(&read(format!("examples/{example}.yaml")))).swap_remove(0);
+        let from_values = svg_variants(&diagram_from_values(&read(format!("examples/{example}.yaml")))).swap_remove(0);
         // The exporter is a Pod only in some versions, and the toolbox is not part of the cluster.
-        let pods =
-            |image| values_of(image, "data-pod").into_iter().filter(|pod| !pod.contains("toolbox")).map(str::to_owned);
+        let pods = |image| {
+            attribute_values(image, "data-pod").into_iter().filter(|pod| !pod.contains("toolbox")).map(str::to_owned)
+        };
         assert_eq!(pods(&from_manifests).collect::<Vec<_>>(), pods(&from_values).collect::<Vec<_>>(), "{example}");
         assert_eq!(from_manifests.contains("class=\"copies\""), from_values.contains("class=\"copies\""), "{example}");
     }
@@ -131,7 +135,7 @@ fn rendered_manifests_and_their_values_show_the_same_pods() {
 #[test]
 fn a_finding_is_shown_on_the_affected_pods() {
     let image = manifests_svg(include_str!("data/lint/addresses-inside.yaml"));
-    assert_eq!(values_of(&image, "data-pod"), ["broker-a-0", "broker-b-0", "dashboard"]);
+    assert_eq!(attribute_values(&image, "data-pod"), ["broker-a-0", "broker-b-0", "dashboard"]);
     assert!(image.contains("data-finding=\"RMQ510\" data-line=\"14\""), "{image}");
     // The manifests do not show how clients connect, so no client is drawn.
     assert!(!image.contains("data-from"));
@@ -156,7 +160,7 @@ fn a_box_has_one_badge_with_a_count_and_a_sidecar_has_no_box() {
     let [_, badge] = image.split("data-findings=\"").collect::<Vec<_>>()[..] else { panic!("{image}") };
     let count = badge.split_once('"').unwrap().0.split(' ').count();
     assert!(count > 1, "{image}");
-    assert_eq!(texts(badge)[0].1, count.to_string());
+    assert_eq!(text_elements(badge)[0].1, count.to_string());
 }
 
 #[test]
@@ -173,8 +177,8 @@ fn no_client_is_shown_as_working_if_the_manifests_have_errors() {
 
 #[test]
 fn a_failed_node_is_shown_with_all_its_pods_down() {
-    let diagram = diagram("");
-    let (failed, model) = (["node 2".to_owned()], model(""));
+    let diagram = diagram_from_values("");
+    let (failed, model) = (["node 2".to_owned()], model_from_values(""));
     let outcome = survive(&model, &Failure::Named(failed.to_vec())).unwrap();
     let image = svg_variants(&diagram.with_outcome(&failed, &model, Some(&outcome))).swap_remove(0);
     let pods = ["rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"];
@@ -196,13 +200,13 @@ fn the_diagram_quotes_only_a_measured_pause() {
         let failed = ["node 2".to_owned()];
         let assessment = Setup::from(&cluster).with_nodes(&failed).assess(&Failure::Named(failed.to_vec())).unwrap();
         assert!(
-            svg_variants(&diagram(values).with_assessment(&failed, Some(&assessment)))[0].contains(pause),
+            svg_variants(&diagram_from_values(values).with_assessment(&failed, Some(&assessment)))[0].contains(pause),
             "{values}"
         );
     }
 }
 
-fn model(text: &str) -> Model {
+fn model_from_values(text: &str) -> Model {
     let mut sources = Sources::default();
     let file = sources.add("values.yaml", text);
     let report = pipeline::cluster(&sources, &[Input::File(file)], &RequestedRelease::default());
@@ -211,16 +215,16 @@ fn model(text: &str) -> Model {
 
 #[test]
 fn brokers_without_anti_affinity_are_drawn_on_one_node() {
-    let image = &svg_variants(&diagram("broker: {antiAffinity: none}"))[0];
-    assert_eq!(values_of(image, "data-node"), ["node 1"]);
-    assert!(values_of(image, "data-pod").contains(&"rocketmq-broker-2"));
+    let image = &svg_variants(&diagram_from_values("broker: {antiAffinity: none}"))[0];
+    assert_eq!(attribute_values(image, "data-node"), ["node 1"]);
+    assert!(attribute_values(image, "data-pod").contains(&"rocketmq-broker-2"));
 }
 
 #[test]
 fn clients_are_not_shown_as_working_without_evidence() {
     let values = "patches: [{target: {kind: StatefulSet, component: namesrv}, strategic: {spec: {replicas: 0}}}]";
-    assert!(svg_variants(&diagram("{}"))[0].contains(": works"));
-    let unchecked = diagram(values);
+    assert!(svg_variants(&diagram_from_values("{}"))[0].contains(": works"));
+    let unchecked = diagram_from_values(values);
     assert!(svg_variants(&unchecked)[0].contains(": may work") && !svg_variants(&unchecked)[0].contains(": works"));
     let mut sources = Sources::default();
     let input = Input::File(sources.add("values.yaml", values));

@@ -8,9 +8,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 /// The two commands that a newcomer needs. The README shows each in its own code block.
-const TWO_COMMANDS: [&str; 2] = ["cargo run --release -- render -f examples/minimal.yaml", "cargo xtask test"];
+const NEWCOMER_COMMANDS: [&str; 2] = ["cargo run --release -- render -f examples/minimal.yaml", "cargo xtask test"];
 
-fn root() -> &'static Path {
+fn project_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
@@ -19,7 +19,7 @@ fn read(path: &Path) -> String {
 }
 
 fn pages_in(dir: &str) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(root().join(dir)).unwrap().map(|entry| entry.unwrap().path());
+    let entries = std::fs::read_dir(project_root().join(dir)).unwrap().map(|entry| entry.unwrap().path());
     let mut pages: Vec<PathBuf> =
         entries.filter(|path| path.extension().is_some_and(|extension| extension == "md")).collect();
     pages.sort();
@@ -27,17 +27,17 @@ fn pages_in(dir: &str) -> Vec<PathBuf> {
 }
 
 /// Returns the English and the Chinese path of each translated page.
-fn pairs() -> Vec<(PathBuf, PathBuf)> {
-    let readme = (root().join("README.md"), root().join("README.zh-CN.md"));
-    let zh = root().join("docs/zh");
-    let page = |chinese: PathBuf| (root().join("docs").join(chinese.strip_prefix(&zh).unwrap()), chinese);
+fn translated_page_pairs() -> Vec<(PathBuf, PathBuf)> {
+    let readme = (project_root().join("README.md"), project_root().join("README.zh-CN.md"));
+    let zh = project_root().join("docs/zh");
+    let page = |chinese: PathBuf| (project_root().join("docs").join(chinese.strip_prefix(&zh).unwrap()), chinese);
     let chinese = ["docs/zh", "docs/zh/guides", "docs/zh/rules"].map(pages_in).concat();
     std::iter::once(readme).chain(chinese.into_iter().map(page)).collect()
 }
 
 /// The structure of a page, which must be the same in both languages.
 #[derive(Default)]
-struct Page {
+struct PageStructure {
     /// The level of each heading, in order.
     headings: Vec<usize>,
     /// Each code block: its info string, then its lines.
@@ -46,8 +46,8 @@ struct Page {
     tables: Vec<usize>,
 }
 
-fn parse(text: &str) -> Page {
-    let mut page = Page::default();
+fn parse(text: &str) -> PageStructure {
+    let mut page = PageStructure::default();
     let (mut is_code, mut is_table) = (false, false);
     for line in text.lines() {
         let is_row = !is_code && line.starts_with('|');
@@ -88,7 +88,7 @@ fn without_messages(block: &(String, Vec<String>)) -> (String, Vec<String>) {
 
 #[test]
 fn both_languages_have_the_same_headings_and_code() {
-    for (english, chinese) in pairs() {
+    for (english, chinese) in translated_page_pairs() {
         let (first, second) = (parse(&read(&english)), parse(&read(&chinese)));
         let name = english.display();
         assert_eq!(first.headings, second.headings, "{name}: levels of headings");
@@ -103,11 +103,11 @@ fn both_languages_have_the_same_headings_and_code() {
 
 #[test]
 fn both_languages_have_the_same_tables_and_links() {
-    for (english, chinese) in pairs() {
+    for (english, chinese) in translated_page_pairs() {
         let targets = |page: &Path| {
             let target = |link: String| page.parent().unwrap().join(link).canonicalize().unwrap().display().to_string();
             let to_english = |path: String| path.replace("/docs/zh/", "/docs/").replace("README.zh-CN.md", "README.md");
-            let mut targets: Vec<String> = links(&read(page)).into_iter().map(target).map(to_english).collect();
+            let mut targets: Vec<String> = linked_files(&read(page)).into_iter().map(target).map(to_english).collect();
             targets.sort();
             targets
         };
@@ -119,7 +119,7 @@ fn both_languages_have_the_same_tables_and_links() {
 
 #[test]
 fn user_pages_exist_in_both_languages() {
-    let docs = root().join("docs");
+    let docs = project_root().join("docs");
     for page in ["docs", "docs/guides"].map(pages_in).concat() {
         let page = page.strip_prefix(&docs).unwrap();
         let is_for_developers = ["ARCHITECTURE.md", "recipes.md"].iter().any(|name| page.ends_with(name));
@@ -130,8 +130,8 @@ fn user_pages_exist_in_both_languages() {
 #[test]
 fn the_readme_names_the_two_commands() {
     for readme in ["README.md", "README.zh-CN.md"] {
-        let page = parse(&read(&root().join(readme)));
-        for command in TWO_COMMANDS {
+        let page = parse(&read(&project_root().join(readme)));
+        for command in NEWCOMER_COMMANDS {
             assert!(page.blocks.iter().any(|(_, lines)| *lines == [command]), "{readme}: {command}");
         }
     }
@@ -139,11 +139,11 @@ fn the_readme_names_the_two_commands() {
 
 #[test]
 fn github_ci_runs_the_quick_start_of_the_readme() {
-    let page = parse(&read(&root().join("README.md")));
+    let page = parse(&read(&project_root().join("README.md")));
     let first =
         page.blocks.iter().map(|(_, lines)| lines).find(|lines| lines.iter().any(|line| line.contains("smoke-test")));
     let lines: String = first.expect("the quick start").iter().flat_map(|line| ["        ", line, "\n"]).collect();
-    let workflow = read(&root().join(".github/workflows/ci.yml"));
+    let workflow = read(&project_root().join(".github/workflows/ci.yml"));
     assert!(workflow.contains(&format!("      run: |\n{lines}")), "ci.yml does not run\n{lines}");
 }
 
@@ -156,15 +156,15 @@ fn the_readme_names_the_versions_that_tests_run() {
         "xtask/src/tools/nodes/mod.rs",
         "xtask/src/tools/rocketmq.rs",
     ]
-    .map(|file| root().join(file))
+    .map(|file| project_root().join(file))
     .to_vec();
-    for entry in std::fs::read_dir(root().join("templates/clients")).unwrap() {
+    for entry in std::fs::read_dir(project_root().join("templates/clients")).unwrap() {
         let dir = entry.unwrap().path();
         files.extend(std::fs::read_dir(dir).into_iter().flatten().map(|entry| entry.unwrap().path()));
     }
     let sources: String = files.iter().map(|file| read(file)).collect();
     for readme in ["README.md", "README.zh-CN.md"] {
-        let text = read(&root().join(readme));
+        let text = read(&project_root().join(readme));
         let (_, table) = text.split_once("| Kubernetes | ").expect("a table of versions");
         let table = table.split("\n\n").next().unwrap_or_default();
         let is_version = |word: &&str| word.split('.').count() == 3 && word.starts_with(|ch: char| ch.is_ascii_digit());
@@ -178,8 +178,8 @@ fn the_readme_names_the_versions_that_tests_run() {
 
 #[test]
 fn the_readme_lists_every_example() {
-    let readme = read(&root().join("README.md"));
-    for entry in std::fs::read_dir(root().join("examples")).unwrap() {
+    let readme = read(&project_root().join("README.md"));
+    for entry in std::fs::read_dir(project_root().join("examples")).unwrap() {
         let name = entry.unwrap().file_name().into_string().unwrap();
         assert!(readme.contains(&format!("| [examples/{name}](examples/{name}) |")), "{name}");
     }
@@ -188,7 +188,7 @@ fn the_readme_lists_every_example() {
 #[test]
 fn links_to_files_resolve() {
     for page in all_pages() {
-        for link in links(&read(&page)) {
+        for link in linked_files(&read(&page)) {
             let target = page.parent().unwrap().join(&link);
             assert!(target.exists(), "{}: {link}", page.display());
         }
@@ -209,7 +209,7 @@ fn links_to_headings_resolve() {
     };
     for page in all_pages() {
         let text = read(&page);
-        for (file, heading) in local_targets(&text).filter_map(|target| target.split_once('#')) {
+        for (file, heading) in local_link_targets(&text).filter_map(|target| target.split_once('#')) {
             let target = if file.is_empty() { text.clone() } else { read(&page.parent().unwrap().join(file)) };
             let is_there = target.lines().any(|line| line.starts_with('#') && anchor(line) == heading);
             assert!(is_there, "{}: {file}#{heading}", page.display());
@@ -219,22 +219,23 @@ fn links_to_headings_resolve() {
 
 #[test]
 fn the_readme_links_to_every_page() {
-    let linked: Vec<PathBuf> = links(&read(&root().join("README.md"))).iter().map(|link| root().join(link)).collect();
+    let linked: Vec<PathBuf> =
+        linked_files(&read(&project_root().join("README.md"))).iter().map(|link| project_root().join(link)).collect();
     for page in ["docs", "docs/guides"].map(pages_in).concat() {
         assert!(linked.contains(&page), "README.md has no link to {}", page.display());
     }
 }
 
 /// Returns the files of the project that a page links to.
-fn links(text: &str) -> Vec<String> {
-    let files = local_targets(text).filter_map(|target| target.split('#').next());
+fn linked_files(text: &str) -> Vec<String> {
+    let files = local_link_targets(text).filter_map(|target| target.split('#').next());
     files.filter(|file| !file.is_empty()).map(str::to_owned).collect()
 }
 
 /// Returns the targets of links inside the project.
 ///
 /// Skips `../../releases` and `../../issues`, which exist only on GitHub.
-fn local_targets(text: &str) -> impl Iterator<Item = &str> {
+fn local_link_targets(text: &str) -> impl Iterator<Item = &str> {
     let targets = text.split("](").skip(1).filter_map(|rest| rest.split_once(')')).map(|(target, _)| target);
     targets.filter(|target| !target.contains("://") && !["../../releases", "../../issues"].contains(target))
 }
@@ -245,25 +246,25 @@ fn documented_commands_succeed() {
         let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(page.replace(['/', '.'], "-"));
         let _ = std::fs::remove_dir_all(&dir);
         std::fs::create_dir_all(dir.join("examples")).unwrap();
-        for entry in std::fs::read_dir(root().join("examples")).unwrap() {
+        for entry in std::fs::read_dir(project_root().join("examples")).unwrap() {
             let path = entry.unwrap().path();
             std::fs::copy(&path, dir.join("examples").join(path.file_name().unwrap())).unwrap();
         }
         if page != "README.md" {
             // These pages show independent commands. Values with two groups work for all of them.
-            std::fs::copy(root().join("examples/two-groups.yaml"), dir.join("values.yaml")).unwrap();
-            let corefile = root().join("tests/data/coredns/stock/kubeadm.corefile");
+            std::fs::copy(project_root().join("examples/two-groups.yaml"), dir.join("values.yaml")).unwrap();
+            let corefile = project_root().join("tests/data/coredns/stock/kubeadm.corefile");
             std::fs::copy(corefile, dir.join("Corefile")).unwrap();
             for file in ["metadata.json", "plain_acl.yml"] {
-                std::fs::copy(root().join("tests/import").join(file), dir.join(file)).unwrap();
+                std::fs::copy(project_root().join("tests/import").join(file), dir.join(file)).unwrap();
             }
         }
         let shown: Vec<String> =
-            parse(&read(&root().join(page))).blocks.into_iter().flat_map(|(_, lines)| lines).collect();
-        let ours: Vec<&str> = shown.iter().filter_map(|line| arguments(line)).collect();
+            parse(&read(&project_root().join(page))).blocks.into_iter().flat_map(|(_, lines)| lines).collect();
+        let ours: Vec<&str> = shown.iter().filter_map(|line| rmq_arguments(line)).collect();
         assert!(ours.len() >= min_count, "{page} shows {} commands", ours.len());
         for line in ours {
-            run(&dir, line, page != "README.md");
+            run_documented_command(&dir, line, page != "README.md");
         }
     }
 }
@@ -280,12 +281,12 @@ fn every_shell_block_in_a_guide_has_a_marker_comment() {
 }
 
 /// Returns the arguments of `rmq`, if the line runs it.
-fn arguments(line: &str) -> Option<&str> {
+fn rmq_arguments(line: &str) -> Option<&str> {
     line.strip_prefix("rmq ").or(line.strip_prefix("cargo run --release -- "))
 }
 
 /// Runs the first command of a pipeline. With `> FILE`, writes its stdout to that file.
-fn run(dir: &Path, line: &str, has_values: bool) {
+fn run_documented_command(dir: &Path, line: &str, has_values: bool) {
     let call = line.split(" | ").next().unwrap_or_default();
     let (args, file) = call.split_once(" > ").map_or((call, None), |(args, file)| (args, Some(file)));
     let forced = has_values && args.starts_with("init values.yaml");
@@ -307,14 +308,17 @@ fn every_command_has_its_section() {
     let names = list.lines().take_while(|line| !line.is_empty()).filter_map(|line| line.split_whitespace().next());
     for name in names.filter(|name| *name != "help") {
         for page in ["docs/commands.md", "docs/zh/commands.md"] {
-            assert!(read(&root().join(page)).lines().any(|line| line == format!("## rmq {name}")), "{page}: {name}");
+            assert!(
+                read(&project_root().join(page)).lines().any(|line| line == format!("## rmq {name}")),
+                "{page}: {name}"
+            );
         }
     }
 }
 
 #[test]
 fn the_documents_of_the_post_render_page_work() {
-    let blocks = parse(&read(&root().join("docs/post-render.md"))).blocks;
+    let blocks = parse(&read(&project_root().join("docs/post-render.md"))).blocks;
     let yaml: Vec<String> =
         blocks.into_iter().filter(|(language, _)| language == "yaml").map(|(_, lines)| lines.join("\n")).collect();
     let [cluster, config] = &yaml[..] else { panic!("{} YAML blocks", yaml.len()) };
@@ -331,7 +335,7 @@ fn the_documents_of_the_post_render_page_work() {
 }
 
 /// Runs `rmq` in a directory with one input file, and returns stdout. Panics if `rmq` fails or prints a warning.
-fn output_with_file(name: &str, text: &str, args: &[&str]) -> String {
+fn run_with_file(name: &str, text: &str, args: &[&str]) -> String {
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("docs-{name}"));
     std::fs::create_dir_all(&dir).unwrap();
     std::fs::write(dir.join(name), text).unwrap();
@@ -343,14 +347,14 @@ fn output_with_file(name: &str, text: &str, args: &[&str]) -> String {
 
 #[test]
 fn the_first_screen_of_the_readme_shows_real_output() {
-    let blocks = parse(&read(&root().join("README.md"))).blocks;
+    let blocks = parse(&read(&project_root().join("README.md"))).blocks;
     let [(_, values), (_, session), ..] = &blocks[..] else { panic!("too few blocks") };
     let session = session.join("\n");
     assert_eq!(session.matches("$ kubectl rmq ").count(), 2);
     for call in session.split("$ kubectl rmq ").skip(1) {
         let (command, shown) = call.split_once('\n').unwrap();
         let (args, pattern) = command.split_once(" | grep ").unwrap_or((command, ""));
-        let output = output_with_file("values.yaml", &values.join("\n"), &args.split(' ').collect::<Vec<_>>());
+        let output = run_with_file("values.yaml", &values.join("\n"), &args.split(' ').collect::<Vec<_>>());
         let output = output.lines().filter(|line| line.contains(pattern)).collect::<Vec<_>>().join("\n");
         let mut rest = output.as_str();
         for excerpt in shown.split('…').map(str::trim) {
@@ -362,13 +366,14 @@ fn the_first_screen_of_the_readme_shows_real_output() {
 
 #[test]
 fn the_argo_cd_plugin_renders_the_document_of_its_guide() {
-    let blocks = parse(&read(&root().join("docs/guides/gitops.md"))).blocks;
+    let blocks = parse(&read(&project_root().join("docs/guides/gitops.md"))).blocks;
     let (_, document) =
         blocks.iter().find(|(_, lines)| lines.iter().any(|line| line == "kind: RocketMQCluster")).unwrap();
-    let plugin: serde_json::Value = serde_yaml::from_str(&read(&root().join("packaging/argo-cd/plugin.yaml"))).unwrap();
+    let plugin: serde_json::Value =
+        serde_yaml::from_str(&read(&project_root().join("packaging/argo-cd/plugin.yaml"))).unwrap();
     let command = plugin["spec"]["generate"]["command"].as_array().unwrap();
     let args: Vec<&str> = command.iter().skip(1).map(|word| word.as_str().unwrap()).collect();
-    let manifests = output_with_file("rocketmq.yaml", &document.join("\n"), &args);
+    let manifests = run_with_file("rocketmq.yaml", &document.join("\n"), &args);
     assert!(manifests.contains("  name: rocketmq-broker\n  namespace: mq\n"), "{manifests}");
     assert!(!manifests.contains("managed-by: Helm") && !manifests.contains(".default.svc"), "{manifests}");
 }
@@ -387,7 +392,7 @@ fn the_post_render_page_names_every_field_of_the_configuration() {
         })
     }
     for page in ["docs/post-render.md", "docs/zh/post-render.md"] {
-        let text = read(&root().join(page));
+        let text = read(&project_root().join(page));
         for path in paths(rmq::post_render::config::FIELDS, "") {
             assert!(text.contains(&format!("| `{path}` |")), "{page}: {path}");
         }

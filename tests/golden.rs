@@ -13,7 +13,7 @@ use rmq::pipeline::Manifests;
 use rmq::render::Rendered;
 use rmq::render::install_notes::ApplyCommands;
 use rmq::yaml::{self, Node};
-use support::normalize_agent;
+use support::mask_agent_build;
 use support::render::{expect_manifests, parse_object, render_only, render_valid};
 
 /// Everything that is printed for one example.
@@ -25,28 +25,28 @@ struct Example {
 }
 
 impl Example {
-    fn stream(&self) -> String {
+    fn manifests_yaml(&self) -> String {
         manifest::yaml(&self.manifests.objects)
     }
 
-    fn smoke_test(&self) -> String {
+    fn smoke_test_yaml(&self) -> String {
         manifest::yaml(&self.smoke_test.objects)
     }
 }
 
-fn root() -> &'static Path {
+fn project_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-fn files(dir: &Path) -> Vec<PathBuf> {
+fn sorted_paths(dir: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(dir).unwrap_or_else(|error| panic!("{}: {error}", dir.display()));
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
     paths.sort();
     paths
 }
 
-fn examples() -> Vec<Example> {
-    let paths = files(&root().join("examples"));
+fn render_examples() -> Vec<Example> {
+    let paths = sorted_paths(&project_root().join("examples"));
     assert!(!paths.is_empty());
     let example = |path: &PathBuf| {
         let values = std::fs::read_to_string(path).unwrap();
@@ -61,25 +61,25 @@ fn examples() -> Vec<Example> {
 
 #[test]
 fn examples_match_the_golden_files() {
-    let dir = root().join("tests/data/golden");
+    let dir = project_root().join("tests/data/golden");
     let is_blessing = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
     let mut expected_paths = Vec::new();
     let mut changed = Vec::new();
-    let examples = examples();
+    let examples = render_examples();
     let minimal = examples.iter().find(|example| example.name == "minimal").unwrap();
     for example in &examples {
         let typed = ApplyCommands::piped("rmq render …");
         let next_steps = example.manifests.next_steps(&typed, Language::English);
-        let mut outputs = vec![("yaml", example.stream()), ("next-steps.txt", next_steps)];
+        let mut outputs = vec![("yaml", example.manifests_yaml()), ("next-steps.txt", next_steps)];
         // Most examples render the same smoke test as `minimal`, so they need no golden file for it.
-        if example.name == minimal.name || example.smoke_test() != minimal.smoke_test() {
-            outputs.push(("smoke-test.yaml", example.smoke_test()));
+        if example.name == minimal.name || example.smoke_test_yaml() != minimal.smoke_test_yaml() {
+            outputs.push(("smoke-test.yaml", example.smoke_test_yaml()));
         }
         for (extension, text) in outputs {
-            let text = normalize_agent(&text);
+            let text = mask_agent_build(&text);
             let path = dir.join(format!("{}.{extension}", example.name));
             if std::fs::read_to_string(&path).ok().as_ref() != Some(&text) {
-                changed.push(format!("{}: {}", path.display(), difference(&path, &text)));
+                changed.push(format!("{}: {}", path.display(), describe_first_mismatch(&path, &text)));
                 if is_blessing {
                     std::fs::write(&path, &text).unwrap();
                 }
@@ -87,14 +87,14 @@ fn examples_match_the_golden_files() {
             expected_paths.push(path);
         }
     }
-    let stale: Vec<PathBuf> = files(&dir).into_iter().filter(|path| !expected_paths.contains(path)).collect();
+    let stale: Vec<PathBuf> = sorted_paths(&dir).into_iter().filter(|path| !expected_paths.contains(path)).collect();
     let hint = if is_blessing { "updated: review the diff, then run again" } else { "RMQ_BLESS=1 updates" };
     assert!(changed.is_empty(), "{hint}\n{}", changed.join("\n"));
     assert!(stale.is_empty(), "files that no example needs: {stale:?}");
 }
 
 /// Describes the first line in which `text` differs from the golden file.
-fn difference(path: &Path, text: &str) -> String {
+fn describe_first_mismatch(path: &Path, text: &str) -> String {
     let golden = std::fs::read_to_string(path).unwrap_or_default();
     let lines = golden.lines().map(Some).chain(std::iter::repeat(None));
     let mut pairs = text.lines().map(Some).chain([None]).zip(lines).enumerate();
@@ -106,8 +106,8 @@ fn difference(path: &Path, text: &str) -> String {
 
 #[test]
 fn rendering_twice_gives_the_same_bytes() {
-    for (first, second) in examples().iter().zip(examples()) {
-        assert_eq!(first.stream(), second.stream(), "{}", first.name);
+    for (first, second) in render_examples().iter().zip(render_examples()) {
+        assert_eq!(first.manifests_yaml(), second.manifests_yaml(), "{}", first.name);
         assert_eq!(first.smoke_test.objects, second.smoke_test.objects, "{}", first.name);
         assert_eq!(
             first.manifests.next_steps(&ApplyCommands::piped("rmq render …"), Language::English),
@@ -120,8 +120,8 @@ fn rendering_twice_gives_the_same_bytes() {
 
 #[test]
 fn the_stream_parses_back_to_the_rendered_objects() {
-    for example in examples() {
-        let stream = example.stream();
+    for example in render_examples() {
+        let stream = example.manifests_yaml();
         let chunks = yaml::split(&stream).unwrap_or_else(|error| panic!("{}: {error:?}", example.name));
         let documents: Vec<Node> =
             chunks.iter().map(|chunk| parse_object(stream.get(chunk.content.range()).unwrap())).collect();
@@ -139,7 +139,7 @@ fn the_stream_parses_back_to_the_rendered_objects() {
 
 #[test]
 fn no_object_is_duplicated() {
-    for example in examples() {
+    for example in render_examples() {
         let mut identities: Vec<_> =
             example.manifests.objects.iter().map(|object| (object.kind, &object.namespace, &object.name)).collect();
         identities.sort();
@@ -151,7 +151,7 @@ fn no_object_is_duplicated() {
 
 /// Returns an object's Argo CD sync wave. Argo CD starts a wave once the previous one is healthy, so only the last
 /// wave blocks nothing.
-fn wave(object: &Rendered) -> u32 {
+fn sync_wave(object: &Rendered) -> u32 {
     let document = parse_object(&object.text);
     let annotations = document.get("metadata").and_then(|meta| meta.get("annotations"));
     let wave = annotations.and_then(|all| all.get("argocd.argoproj.io/sync-wave")).and_then(Node::as_str);
@@ -161,9 +161,9 @@ fn wave(object: &Rendered) -> u32 {
 #[test]
 fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
     let mut blocking = 0;
-    for example in examples() {
+    for example in render_examples() {
         let objects: Vec<_> = example.manifests.objects.iter().chain(&example.smoke_test.objects).collect();
-        let last = objects.iter().map(|object| wave(object)).max().unwrap();
+        let last = objects.iter().map(|object| sync_wave(object)).max().unwrap();
         assert!(last > 2, "{}", example.name);
         for object in &objects {
             let is_balancer = object.kind == "Service" && object.text.contains("\n  type: LoadBalancer\n");
@@ -174,8 +174,8 @@ fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
                     objects.iter().find(|other| other.kind == "StatefulSet" && other.component == object.component);
                 // A broker may wait for its load balancer, which may in turn wait for a backend Pod.
                 let is_with_broker = object.component.role() == Some(Role::Broker)
-                    && workload.is_some_and(|workload| wave(workload) == wave(object));
-                assert!(wave(object) == last || is_with_broker, "{context} blocks wave {}", wave(object) + 1);
+                    && workload.is_some_and(|workload| sync_wave(workload) == sync_wave(object));
+                assert!(sync_wave(object) == last || is_with_broker, "{context} blocks wave {}", sync_wave(object) + 1);
             }
             for name in ["name", "serviceName", "serviceAccountName", "secretName"] {
                 let named = |other: &&&Rendered| object.text.contains(&format!(" {name}: {}\n", other.name));
@@ -184,7 +184,12 @@ fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
                     needed.contains(&other.kind) || (name == "serviceName" && other.kind == "Service")
                 };
                 for other in objects.iter().filter(is_needed).filter(named).filter(|other| other.name != object.name) {
-                    assert!(wave(other) <= wave(object), "{context} comes before {}/{}", other.kind, other.name);
+                    assert!(
+                        sync_wave(other) <= sync_wave(object),
+                        "{context} comes before {}/{}",
+                        other.kind,
+                        other.name
+                    );
                 }
             }
         }
@@ -194,7 +199,7 @@ fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
 
 #[test]
 fn every_object_matches_its_kubernetes_schema() {
-    for example in examples() {
+    for example in render_examples() {
         assert_eq!(example.smoke_test.objects.len(), 1);
         for object in example.manifests.objects.iter().chain(&example.smoke_test.objects) {
             // The e2e scenario `apply` checks custom resources against a real API server.

@@ -6,7 +6,7 @@
 use std::fs;
 use std::path::Path;
 
-use casebook::faults::{self, expected};
+use casebook::faults::{self, annotated_findings};
 use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
 
@@ -15,7 +15,7 @@ fn data_directory() -> &'static Path {
 }
 
 /// Returns the findings in the format of the annotations: severity, code and source line.
-fn findings(name: &str, text: &str) -> Vec<String> {
+fn lint_findings(name: &str, text: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let file = sources.add(name, text);
     let linted = pipeline::lint(&sources, &[file]);
@@ -34,7 +34,7 @@ fn findings(name: &str, text: &str) -> Vec<String> {
 }
 
 /// Returns the missing and the unexpected findings.
-fn difference(actual: &[String], wanted: &[String]) -> Vec<String> {
+fn describe_mismatches(actual: &[String], wanted: &[String]) -> Vec<String> {
     let missed = wanted.iter().filter(|line| !actual.contains(line)).map(|line| format!("  missed: {line}"));
     let unexpected = actual.iter().filter(|line| !wanted.contains(line)).map(|line| format!("  more:   {line}"));
     missed.chain(unexpected).collect()
@@ -48,7 +48,7 @@ fn files_have_their_annotated_findings() {
         let path = entry.unwrap().path();
         if path.extension().is_some_and(|extension| extension == "yaml") {
             let (name, text) = (path.file_name().unwrap().to_str().unwrap(), fs::read_to_string(&path).unwrap());
-            let lines = difference(&findings(name, &text), &expected(&text));
+            let lines = describe_mismatches(&lint_findings(name, &text), &annotated_findings(&text));
             failures.extend((!lines.is_empty()).then(|| format!("{name}\n{}", lines.join("\n"))));
             count += 1;
         }
@@ -60,8 +60,9 @@ fn files_have_their_annotated_findings() {
 fn each_fault_is_found_and_each_near_miss_is_not() {
     let mut failures = Vec::new();
     for case in faults::read(data_directory()).unwrap() {
-        let lines = difference(&findings(&case.base, &case.text), &case.wanted);
-        failures.extend((!lines.is_empty()).then(|| format!("{}: {}\n{}", case.base, case.about, lines.join("\n"))));
+        let lines = describe_mismatches(&lint_findings(&case.base, &case.text), &case.expected_findings);
+        failures
+            .extend((!lines.is_empty()).then(|| format!("{}: {}\n{}", case.base, case.description, lines.join("\n"))));
     }
     assert!(failures.is_empty(), "{} cases\n{}", failures.len(), failures.join("\n"));
 }

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use support::render::{expect_manifests, parse_object, render, render_only, render_valid};
 
 /// Returns the objects of one kind, including the smoke test.
-fn objects(values: &str, kind: &str) -> Vec<Value> {
+fn render_objects(values: &str, kind: &str) -> Vec<Value> {
     let smoke_test = expect_manifests(render_only(values, &["smoke-test".to_owned()]));
     let all = render_valid(values).objects.into_iter().chain(smoke_test.objects);
     all.filter(|object| object.kind == kind)
@@ -14,20 +14,21 @@ fn objects(values: &str, kind: &str) -> Vec<Value> {
         .collect()
 }
 
-fn component(object: &Value) -> &str {
+fn component_label(object: &Value) -> &str {
     object["metadata"]["labels"]["app.kubernetes.io/component"].as_str().unwrap()
 }
 
 /// Returns the main container of a component.
-fn container(values: &str, name: &str) -> Value {
-    let mut workloads = ["StatefulSet", "Deployment", "Job"].into_iter().flat_map(|kind| objects(values, kind));
-    workloads.find(|object| component(object) == name).unwrap()["spec"]["template"]["spec"]["containers"][0].clone()
+fn main_container(values: &str, name: &str) -> Value {
+    let mut workloads = ["StatefulSet", "Deployment", "Job"].into_iter().flat_map(|kind| render_objects(values, kind));
+    workloads.find(|object| component_label(object) == name).unwrap()["spec"]["template"]["spec"]["containers"][0]
+        .clone()
 }
 
 /// Returns every value that the first broker's config file has for a key.
 fn broker_setting(version: &str, config: &str, key: &str) -> Vec<String> {
     let values = format!("{{mode: standalone, version: {version}, broker: {{config: {{{config}}}}}}}");
-    let maps = objects(&values, "ConfigMap");
+    let maps = render_objects(&values, "ConfigMap");
     let file = maps.iter().find_map(|map| map["data"]["rocketmq-broker-0.conf"].as_str()).unwrap();
     file.lines().filter_map(|line| line.strip_prefix(key)?.strip_prefix('=')).map(str::to_owned).collect()
 }
@@ -84,7 +85,7 @@ fn rocksdb_extracts_its_library_under_a_fixed_name() {
         ("{mode: dledger, version: 4.9.7}", &[]),
         ("broker: {extraEnv: [{name: ROCKSDB_SHAREDLIB_DIR, value: /own}]}", &["/own"]),
     ] {
-        let broker = container(values, "broker");
+        let broker = main_container(values, "broker");
         let variables = broker["env"].as_array().unwrap().iter().filter(|item| item["name"] == "ROCKSDB_SHAREDLIB_DIR");
         assert_eq!(variables.map(|item| item["value"].as_str().unwrap()).collect::<Vec<_>>(), expected, "{values}");
     }
@@ -95,7 +96,7 @@ fn every_container_requests_cpu_and_memory() {
     let exporter = "{mode: dledger, version: 4.9.7, metrics: {exporter: {image: example.com/exporter:1}}}";
     let mut checked = Vec::new();
     for values in ["{topics: [{name: orders}], proxy: {enabled: true}}", exporter] {
-        for workload in ["StatefulSet", "Deployment", "Job"].into_iter().flat_map(|kind| objects(values, kind)) {
+        for workload in ["StatefulSet", "Deployment", "Job"].into_iter().flat_map(|kind| render_objects(values, kind)) {
             for container in workload["spec"]["template"]["spec"]["containers"].as_array().unwrap() {
                 let requests = &container["resources"]["requests"];
                 assert!(requests["cpu"].is_string() && requests["memory"].is_string(), "{}", container["name"]);
@@ -115,7 +116,7 @@ fn a_limit_replaces_the_default_request_of_a_tool() {
     {
         let requests = |resources: &str| {
             let values = format!("{{topics: [{{name: orders}}], {section}: {{resources: {resources}}}}}");
-            container(&values, name)["resources"]["requests"].clone()
+            main_container(&values, name)["resources"]["requests"].clone()
         };
         let limited = requests("{limits: {cpu: 20m}}");
         assert!(limited["cpu"].is_null() && limited["memory"].is_string(), "{name}: {limited}");
@@ -127,7 +128,7 @@ fn a_limit_replaces_the_default_request_of_a_tool() {
 #[test]
 fn a_job_with_other_requests_has_another_name() {
     let names = |more: &str| {
-        let jobs = objects(&format!("{{topics: [{{name: orders}}], {more}}}"), "Job");
+        let jobs = render_objects(&format!("{{topics: [{{name: orders}}], {more}}}"), "Job");
         jobs.iter().map(|job| job["metadata"]["name"].clone()).collect::<Vec<_>>()
     };
     let none = "{resources: {requests: {cpu: null, memory: null}}}";
@@ -149,9 +150,9 @@ fn unready_pods_block_a_drain_only_where_an_eviction_can_lose_data() {
         ("{broker: {persistence: {type: hostPath}}, controller: {placement: namesrv}}", &[]),
         (without_field, &[]),
     ] {
-        let budgets = objects(values, "PodDisruptionBudget");
+        let budgets = render_objects(values, "PodDisruptionBudget");
         let allowing = budgets.iter().filter(|budget| budget["spec"]["unhealthyPodEvictionPolicy"] == "AlwaysAllow");
-        assert_eq!(allowing.map(component).collect::<Vec<_>>(), expected, "{values}");
+        assert_eq!(allowing.map(component_label).collect::<Vec<_>>(), expected, "{values}");
     }
 }
 

@@ -14,7 +14,7 @@ use rmq::render::rationale::{self, Anchor};
 use rmq::values::Input;
 
 /// Returns every object of every example, the smoke test too.
-fn objects() -> Vec<Rendered> {
+fn render_example_objects() -> Vec<Rendered> {
     let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
     let mut objects = Vec::new();
     for entry in std::fs::read_dir(dir).unwrap() {
@@ -30,7 +30,7 @@ fn objects() -> Vec<Rendered> {
 
 #[test]
 fn every_rationale_matches_an_object_of_its_template() {
-    let objects = objects();
+    let objects = render_example_objects();
     let templates: BTreeSet<&str> = objects.iter().map(|object| object.template).collect();
     for template in templates {
         let of_template: Vec<&Rendered> = objects.iter().filter(|object| object.template == template).collect();
@@ -49,7 +49,7 @@ fn every_rationale_matches_an_object_of_its_template() {
 
 #[test]
 fn a_rationale_points_at_its_key() {
-    for object in objects() {
+    for object in render_example_objects() {
         let all = rationale::annotate(&object);
         assert!(all.windows(2).all(|pair| pair[0].range.start <= pair[1].range.start));
         for matched in all {
@@ -62,7 +62,7 @@ fn a_rationale_points_at_its_key() {
 
 #[test]
 fn every_rationale_is_in_both_languages_and_its_rule_exists() {
-    let templates: BTreeSet<&str> = objects().iter().map(|object| object.template).collect();
+    let templates: BTreeSet<&str> = render_example_objects().iter().map(|object| object.template).collect();
     for reason in templates.into_iter().flat_map(rationale::all) {
         assert!(reason.text.ends_with('.') && reason.text_zh.ends_with('。'), "{reason:?}");
         let is_rule = |rule: &str| lint::MODEL_RULES.iter().any(|check| check.code.to_string() == rule);

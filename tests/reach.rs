@@ -14,14 +14,14 @@ use Verdict::{Fails, Works, WorksWithNames};
 const NODES: &str =
     "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]\n";
 
-const SERVICE: &str = "";
-const ADDRESS: &str = "external: {type: nodePort}\n";
-const NAME: &str = "external: {type: nodePort, advertise: name}\n";
-const REWRITTEN: &str =
+const IN_CLUSTER_VALUES: &str = "";
+const ADDRESS_VALUES: &str = "external: {type: nodePort}\n";
+const NAME_VALUES: &str = "external: {type: nodePort, advertise: name}\n";
+const DNS_REWRITE_VALUES: &str =
     "external: {type: nodePort, advertise: name, domain: mq.example.com}\ndns: {strategy: rewrite}\n";
-const DOMAIN: &str = "external: {type: nodePort, advertise: name, domain: mq.example.com}\n";
+const DOMAIN_VALUES: &str = "external: {type: nodePort, advertise: name, domain: mq.example.com}\n";
 
-fn reach(values: &str, position: Position) -> Reach {
+fn analyze_reachability(values: &str, position: Position) -> Reach {
     let mut sources = Sources::new();
     let source = sources.add("values.yaml".to_owned(), format!("{values}{NODES}"));
     let release = RequestedRelease { name: None, namespace: Some("mq".to_owned()), helm_namespace: None };
@@ -29,7 +29,7 @@ fn reach(values: &str, position: Position) -> Reach {
 }
 
 /// Returns the DNS name of broker 1, what it resolves to, and the resolver. `None` if the client needs no name.
-fn broker_name(reach: &Reach) -> Option<(&str, &str, Resolver)> {
+fn broker_dns_name(reach: &Reach) -> Option<(&str, &str, Resolver)> {
     let name = reach.names.iter().find(|name| name.name.starts_with("rocketmq-broker-1"))?;
     Some((&name.name, &name.leads_to, name.by))
 }
@@ -40,42 +40,48 @@ fn broker_host(reach: &Reach) -> Option<(&str, u32)> {
     Some((&broker.host, broker.port))
 }
 
-const FQDN: &str = "rocketmq-broker-1.rocketmq-broker-headless.mq.svc.cluster.local";
+const BROKER_FQDN: &str = "rocketmq-broker-1.rocketmq-broker-headless.mq.svc.cluster.local";
 
 #[test]
 fn every_exposure_has_the_expected_verdict_for_every_client_location() {
-    let pod = |port| Some((FQDN, port));
+    let pod = |port| Some((BROKER_FQDN, port));
     let node = Some(("10.0.0.2", 30015));
-    let fqdn = Some((FQDN, "rocketmq-broker-1", Resolver::ClusterDns));
+    let fqdn = Some((BROKER_FQDN, "rocketmq-broker-1", Resolver::ClusterDns));
     let bare = |leads_to, by| Some(("rocketmq-broker-1", leads_to, by));
     let domain = |by| Some(("rocketmq-broker-1.mq.example.com", "10.0.0.2", by));
     let target = "rocketmq-broker-1.mq.svc.cluster.local";
     let service = Some(("rocketmq-broker-1.mq.example.com", target, Resolver::ToldClusterDns));
     for (values, position, verdict, name, host) in [
-        (SERVICE, SameNamespace, Works, fqdn, pod(10911)),
-        (SERVICE, OtherNamespace, Works, fqdn, pod(10911)),
-        (SERVICE, OtherCluster, Fails, None, None),
-        (SERVICE, Outside, Fails, None, None),
-        (ADDRESS, SameNamespace, Works, None, node),
-        (ADDRESS, OtherNamespace, Works, None, node),
-        (ADDRESS, OtherCluster, Works, None, node),
-        (ADDRESS, Outside, Works, None, node),
-        (NAME, SameNamespace, Works, bare("rocketmq-broker-1.mq.svc.cluster.local", Resolver::ClusterDns), pod(30015)),
-        (NAME, OtherNamespace, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
-        (NAME, OtherCluster, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
-        (NAME, Outside, WorksWithNames, bare("10.0.0.2", Resolver::HostsFile), node),
-        (DOMAIN, SameNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
-        (DOMAIN, OtherNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
-        (DOMAIN, OtherCluster, WorksWithNames, domain(Resolver::ToldClusterDns), node),
-        (DOMAIN, Outside, WorksWithNames, domain(Resolver::HostsFile), node),
-        (REWRITTEN, SameNamespace, WorksWithNames, service, pod(30015)),
-        (REWRITTEN, OtherNamespace, WorksWithNames, service, pod(30015)),
-        (REWRITTEN, OtherCluster, WorksWithNames, domain(Resolver::ToldClusterDns), node),
-        (REWRITTEN, Outside, WorksWithNames, domain(Resolver::HostsFile), node),
+        (IN_CLUSTER_VALUES, SameNamespace, Works, fqdn, pod(10911)),
+        (IN_CLUSTER_VALUES, OtherNamespace, Works, fqdn, pod(10911)),
+        (IN_CLUSTER_VALUES, OtherCluster, Fails, None, None),
+        (IN_CLUSTER_VALUES, Outside, Fails, None, None),
+        (ADDRESS_VALUES, SameNamespace, Works, None, node),
+        (ADDRESS_VALUES, OtherNamespace, Works, None, node),
+        (ADDRESS_VALUES, OtherCluster, Works, None, node),
+        (ADDRESS_VALUES, Outside, Works, None, node),
+        (
+            NAME_VALUES,
+            SameNamespace,
+            Works,
+            bare("rocketmq-broker-1.mq.svc.cluster.local", Resolver::ClusterDns),
+            pod(30015),
+        ),
+        (NAME_VALUES, OtherNamespace, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
+        (NAME_VALUES, OtherCluster, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
+        (NAME_VALUES, Outside, WorksWithNames, bare("10.0.0.2", Resolver::HostsFile), node),
+        (DOMAIN_VALUES, SameNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
+        (DOMAIN_VALUES, OtherNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
+        (DOMAIN_VALUES, OtherCluster, WorksWithNames, domain(Resolver::ToldClusterDns), node),
+        (DOMAIN_VALUES, Outside, WorksWithNames, domain(Resolver::HostsFile), node),
+        (DNS_REWRITE_VALUES, SameNamespace, WorksWithNames, service, pod(30015)),
+        (DNS_REWRITE_VALUES, OtherNamespace, WorksWithNames, service, pod(30015)),
+        (DNS_REWRITE_VALUES, OtherCluster, WorksWithNames, domain(Resolver::ToldClusterDns), node),
+        (DNS_REWRITE_VALUES, Outside, WorksWithNames, domain(Resolver::HostsFile), node),
     ] {
-        let reach = reach(values, position);
+        let reach = analyze_reachability(values, position);
         assert_eq!(reach.verdict, verdict, "{values}{position:?}");
-        assert_eq!(broker_name(&reach), name, "{values}{position:?}");
+        assert_eq!(broker_dns_name(&reach), name, "{values}{position:?}");
         assert_eq!(broker_host(&reach), host, "{values}{position:?}");
         assert_eq!(reach.remedy.is_some(), verdict != Works, "{values}{position:?}");
         assert_eq!(reach.remedy_zh.is_some(), reach.remedy.is_some(), "{values}{position:?}");
@@ -88,16 +94,16 @@ fn every_exposure_has_the_expected_verdict_for_every_client_location() {
 #[test]
 fn name_servers_are_given_by_name_inside_and_by_address_outside() {
     for (values, position, first) in [
-        (SERVICE, OtherNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
-        (NAME, SameNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
-        (NAME, OtherCluster, "10.0.0.1:30001"),
-        (DOMAIN, Outside, "10.0.0.1:30001"),
-        (ADDRESS, Outside, "10.0.0.1:30001"),
+        (IN_CLUSTER_VALUES, OtherNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
+        (NAME_VALUES, SameNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
+        (NAME_VALUES, OtherCluster, "10.0.0.1:30001"),
+        (DOMAIN_VALUES, Outside, "10.0.0.1:30001"),
+        (ADDRESS_VALUES, Outside, "10.0.0.1:30001"),
     ] {
-        let reach = reach(values, position);
+        let reach = analyze_reachability(values, position);
         assert_eq!((reach.name_servers.len(), reach.name_servers[0].as_str()), (3, first), "{values}{position:?}");
     }
-    assert!(reach(SERVICE, Outside).name_servers.is_empty());
+    assert!(analyze_reachability(IN_CLUSTER_VALUES, Outside).name_servers.is_empty());
 }
 
 #[test]

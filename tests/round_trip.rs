@@ -20,14 +20,14 @@ struct Example {
     inventory: Found,
 }
 
-fn examples() -> Vec<Example> {
+fn load_examples() -> Vec<Example> {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
     let mut paths: Vec<_> = std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();
-    paths.iter().map(|path| example(path)).collect()
+    paths.iter().map(|path| load_example(path)).collect()
 }
 
-fn example(path: &Path) -> Example {
+fn load_example(path: &Path) -> Example {
     let mut sources = Sources::new();
     let input = [Input::File(sources.add("values.yaml", std::fs::read_to_string(path).unwrap()))];
     let release = RequestedRelease::default();
@@ -53,12 +53,12 @@ impl Example {
         components.map(|component| (component, self.inventory.workload(component).unwrap())).collect()
     }
 
-    fn brokers(&self, group: &BrokerGroup) -> (&Part, &Workload) {
+    fn broker_workload(&self, group: &BrokerGroup) -> (&Part, &Workload) {
         let mut brokers = self.components(Role::Broker).into_iter();
         brokers.find(|(_, workload)| workload.identity.name == group.stateful_set).unwrap()
     }
 
-    fn setting(&self, component: &Part, member: &Member, key: &str) -> String {
+    fn pod_config_value(&self, component: &Part, member: &Member, key: &str) -> String {
         let value = self.inventory.pod_setting(component, member.ordinal, key);
         value.unwrap_or_else(|| format!("{}: no {key} of {}", self.name, member.pod))
     }
@@ -66,7 +66,7 @@ impl Example {
 
 #[test]
 fn every_component_is_discovered_once() {
-    for example in examples() {
+    for example in load_examples() {
         let (cluster, name) = (&example.cluster, &example.name);
         assert_eq!(example.components(Role::NameServer).len(), 1, "{name}");
         assert_eq!(example.components(Role::Broker).len(), cluster.groups.len(), "{name}");
@@ -86,13 +86,13 @@ fn every_component_is_discovered_once() {
 
 #[test]
 fn replicas_listeners_and_addresses_match_the_cluster() {
-    for example in examples() {
+    for example in load_examples() {
         for group in &example.cluster.groups {
-            let (component, workload) = example.brokers(group);
+            let (component, workload) = example.broker_workload(group);
             assert_eq!(workload.count() as usize, group.members.len());
             assert_eq!(workload.service_name.as_ref().unwrap().value, format!("{}-headless", group.stateful_set));
             for member in &group.members {
-                let get = |key| example.setting(component, member, key);
+                let get = |key| example.pod_config_value(component, member, key);
                 assert_eq!(workload.ordinal(&member.pod), Some(member.ordinal));
                 assert_eq!(get("brokerName"), *group.broker_name);
                 assert_eq!(get("brokerIP1"), member.advertised);
@@ -122,11 +122,11 @@ fn replicas_listeners_and_addresses_match_the_cluster() {
 
 #[test]
 fn services_and_pdbs_are_linked_by_their_selectors() {
-    for example in examples() {
+    for example in load_examples() {
         let exposure = *example.cluster.external.exposure;
         let has_pod_services = matches!(exposure, Exposure::NodePort | Exposure::LoadBalancer);
         for group in &example.cluster.groups {
-            let (_, workload) = example.brokers(group);
+            let (_, workload) = example.broker_workload(group);
             let ordinals: Vec<u32> =
                 example.inventory.services_of(workload).filter_map(|service| service.ordinal(workload)).collect();
             let expected = if has_pod_services { group.members.len() } else { 0 };

@@ -15,9 +15,9 @@ use crate::yaml::{Entry, Mapping, Node, mapping};
 
 /// Parsed input files, and the RocketMQ components in them.
 #[derive(Default)]
-pub(crate) struct Loaded<'a> {
+pub(crate) struct LoadedInput<'a> {
     /// The classified documents and files, in input order.
-    pub(crate) items: Vec<Item>,
+    pub(crate) items: Vec<InputItem>,
     /// The valid documents of all manifest files, indexed by `ObjectPath::document`.
     pub(crate) documents: Vec<Document<'a>>,
     /// The parsed YAML of each document, optionally followed by a ConfigMap generated from `config_files`.
@@ -28,8 +28,8 @@ pub(crate) struct Loaded<'a> {
 }
 
 /// One document of a manifest file, or a whole file of another type.
-pub(crate) enum Item {
-    /// A manifest, by its index in [`Loaded::documents`].
+pub(crate) enum InputItem {
+    /// A manifest, by its index in [`LoadedInput::documents`].
     Manifest(usize),
     /// A kustomize patch. Discovery skips it, because it is an incomplete workload.
     Patch,
@@ -37,7 +37,7 @@ pub(crate) enum Item {
     Invalid(Diagnostics),
     /// Valid YAML without a Kubernetes object, with its documents: values of `rmq` or of another chart.
     Values(SourceId, Vec<Node>),
-    /// A file in [`Loaded::config_files`].
+    /// A file in [`LoadedInput::config_files`].
     ConfigFile,
     /// An ACL file such as `plain_acl.yml`.
     AclFile(Box<ConfigText>),
@@ -46,8 +46,8 @@ pub(crate) enum Item {
 }
 
 /// Loads files of any type. Their manifests are analysed together.
-pub(crate) fn load<'a>(sources: &'a Sources, files: &[SourceId]) -> Loaded<'a> {
-    let mut loaded = Loaded::default();
+pub(crate) fn load<'a>(sources: &'a Sources, files: &[SourceId]) -> LoadedInput<'a> {
+    let mut loaded = LoadedInput::default();
     for file in files {
         loaded.add_file(sources, *file);
     }
@@ -68,17 +68,17 @@ pub(crate) fn discover(sources: &Sources, files: &[SourceId]) -> (Inventory, Vec
     (finder.finish(&mut |index| trees.get(index).cloned()), trees)
 }
 
-impl<'a> Loaded<'a> {
+impl<'a> LoadedInput<'a> {
     /// Returns the result that [`discover`] gives for the same files, or `None` if [`load`] classified any differently.
     pub(crate) fn into_discovered(self) -> Option<(Inventory, Vec<Node>)> {
-        let is_same = self.items.iter().all(|item| matches!(item, Item::Manifest(_) | Item::Invalid(_)));
+        let is_same = self.items.iter().all(|item| matches!(item, InputItem::Manifest(_) | InputItem::Invalid(_)));
         is_same.then_some((self.inventory, self.trees))
     }
 
     /// Removes and returns each workload that a later document of the same file redefines, the last one first.
     ///
     /// `kubectl apply` keeps the last definition too. Items of a `List` are not removed.
-    pub(crate) fn remove_overridden(&mut self) -> Vec<Workload> {
+    pub(crate) fn remove_redefined_workloads(&mut self) -> Vec<Workload> {
         let mut defined = BTreeSet::new();
         let is_overridden = |workload: &&Workload| {
             workload.place.path.steps().is_empty()
@@ -88,7 +88,7 @@ impl<'a> Loaded<'a> {
         if !overridden.is_empty() {
             let mut indexes = BTreeSet::new();
             indexes.extend(overridden.iter().map(|workload| workload.place.document));
-            self.items.retain(|item| !matches!(item, Item::Manifest(index) if indexes.contains(index)));
+            self.items.retain(|item| !matches!(item, InputItem::Manifest(index) if indexes.contains(index)));
             self.run_discovery();
         }
         overridden
@@ -101,7 +101,7 @@ impl<'a> Loaded<'a> {
         }
         let documents = match documents::split(file, text) {
             Ok(documents) => documents,
-            Err(errors) => return self.items.push(Item::Invalid(errors)),
+            Err(errors) => return self.items.push(InputItem::Invalid(errors)),
         };
         let parsed: Vec<Result<Node, Diagnostics>> = documents.iter().map(Document::read).collect();
         let only_tree = if let [Ok(tree)] = parsed.as_slice() { Some(tree) } else { None };
@@ -113,21 +113,25 @@ impl<'a> Loaded<'a> {
         if (is_values || has_errors || may_be_template)
             && let Some(reason) = SkippedFile::classify(text, only_tree)
         {
-            return self.items.push(Item::Skipped(file, reason));
+            return self.items.push(InputItem::Skipped(file, reason));
         }
         if is_values {
-            return self.items.push(Item::Values(file, parsed.into_iter().flatten().collect()));
+            return self.items.push(InputItem::Values(file, parsed.into_iter().flatten().collect()));
         }
         for (document, tree) in documents.into_iter().zip(parsed) {
             match tree {
                 Ok(tree) => {
-                    self.items.push(if lint::is_patch(&tree) { Item::Patch } else { Item::Manifest(self.trees.len()) });
+                    self.items.push(if lint::is_patch(&tree) {
+                        InputItem::Patch
+                    } else {
+                        InputItem::Manifest(self.trees.len())
+                    });
                     self.documents.push(document);
                     self.trees.push(tree);
                 }
                 // An invalid document cannot be redacted, so its errors show no excerpt.
                 Err(errors) => {
-                    self.items.push(Item::Invalid(errors.iter().map(|error| error.clone().secret()).collect()));
+                    self.items.push(InputItem::Invalid(errors.iter().map(|error| error.clone().secret()).collect()));
                 }
             }
         }
@@ -139,11 +143,11 @@ impl<'a> Loaded<'a> {
         let config =
             ConfigText::new(name, Fact { value: text.to_owned(), field: name.to_owned(), location, section: None });
         if lint::is_acl_file(text) {
-            self.items.push(Item::AclFile(Box::new(config)));
+            self.items.push(InputItem::AclFile(Box::new(config)));
             return true;
         }
         let Some(role) = lint::standalone_config_role(&config) else { return false };
-        self.items.push(Item::ConfigFile);
+        self.items.push(InputItem::ConfigFile);
         self.config_files.push((role, config));
         true
     }
@@ -154,7 +158,7 @@ impl<'a> Loaded<'a> {
         self.trees.truncate(self.documents.len());
         let mut finder = Finder::default();
         for item in &self.items {
-            if let Item::Manifest(index) = *item
+            if let InputItem::Manifest(index) = *item
                 && let Some((document, tree)) = self.documents.get(index).zip(self.trees.get(index))
             {
                 finder.add_document(index, document, tree);

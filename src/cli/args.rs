@@ -16,17 +16,17 @@ use crate::cli::commands::{self, Subcommand, flags};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
-const OK: u8 = 0;
-const DENIED: u8 = 1;
-const FAILURE: u8 = 2;
+const EXIT_OK: u8 = 0;
+const EXIT_FINDINGS: u8 = 1;
+const EXIT_FAILURE: u8 = 2;
 
 /// kubectl flags that select a cluster. They are accepted only to explain that `rmq` never contacts a cluster.
 const CLUSTER_FLAGS: [&str; 2] = ["context", "kubeconfig"];
 
 /// A subcommand with its parsed arguments, or a usage error.
-type Parsed = Result<(&'static Subcommand, ArgMatches), clap::Error>;
+type ParsedCommand = Result<(&'static Subcommand, ArgMatches), clap::Error>;
 
-const ROOT: Subcommand = Subcommand {
+const ROOT_COMMAND: Subcommand = Subcommand {
     name: "rmq",
     about: "RocketMQ on Kubernetes: turns a short values file into the manifests of a cluster. rmq never contacts a cluster.",
     examples: "\
@@ -44,39 +44,45 @@ Exit codes: 0 success, possibly with warnings; 1 `lint`, `survives` or `plan` fo
 /// Runs a command line and returns its exit code. The first argument is the program name.
 pub fn run(args: &[OsString], caller: Caller) -> u8 {
     if let [_, arg, rest @ ..] = args
-        && arg == commands::complete::NAME
+        && arg == commands::complete::COMMAND_NAME
     {
-        return exit_code(io::write_stdout(&commands::complete::completions(root(&caller.program), rest)));
+        return exit_code(io::write_stdout(&commands::complete::completions(
+            build_root_command(&caller.program),
+            rest,
+        )));
     }
     match parse(&caller.program, args) {
-        Ok((command, matches)) => execute(caller, command, &matches),
+        Ok((command, matches)) => execute_subcommand(caller, command, &matches),
         Err(error) => print_clap_error(error),
     }
 }
 
 /// Builds the clap definition of all commands, in English.
-pub(crate) fn root(program: &str) -> Command {
-    build(&ROOT, program, program)
+pub(crate) fn build_root_command(program: &str) -> Command {
+    build_clap_command(&ROOT_COMMAND, program, program)
 }
 
 /// Builds the clap definition of a command. `invocation` is the full command name, and `program` that of its parent.
-fn build(command: &Subcommand, program: &str, invocation: &str) -> Command {
+fn build_clap_command(command: &Subcommand, program: &str, invocation: &str) -> Command {
     let is_group = !command.subcommands.is_empty();
     (command.define)(Command::new(command.name))
         .bin_name(invocation)
         .about(command.about)
-        .after_help(examples(command.examples, program))
+        .after_help(expand_examples(command.examples, program))
         .subcommand_required(is_group)
         .arg_required_else_help(is_group)
         .subcommands(
-            command.subcommands.iter().map(|inner| build(inner, invocation, &format!("{invocation} {}", inner.name))),
+            command
+                .subcommands
+                .iter()
+                .map(|inner| build_clap_command(inner, invocation, &format!("{invocation} {}", inner.name))),
         )
 }
 
 /// Fills the program name into the examples of a help page.
 ///
 /// Examples with `{file}` need the program on the PATH. Helm plugins are not on the PATH, so they omit these examples.
-fn examples(examples: &str, program: &str) -> String {
+fn expand_examples(examples: &str, program: &str) -> String {
     let is_usable = |line: &&str| !(line.contains("{file}") && program.starts_with("helm "));
     let examples = examples.split('\n').filter(is_usable).collect::<Vec<_>>().join("\n");
     let examples = examples.replace("{file}", &program.replace(' ', "-")).replace("{program}", program);
@@ -86,8 +92,8 @@ fn examples(examples: &str, program: &str) -> String {
     }
 }
 
-fn parse(program: &str, mut args: &[OsString]) -> Parsed {
-    let (mut command, mut program, mut invocation) = (&ROOT, program.to_owned(), program.to_owned());
+fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
+    let (mut command, mut program, mut invocation) = (&ROOT_COMMAND, program.to_owned(), program.to_owned());
     while let [_, arg, ..] = args
         && let Some(inner) = arg.to_str().and_then(|arg| command.find(arg))
     {
@@ -95,16 +101,17 @@ fn parse(program: &str, mut args: &[OsString]) -> Parsed {
         invocation = format!("{invocation} {}", inner.name);
         (command, args) = (inner, &args[1..]);
     }
-    let mut definition = build(command, &program, &invocation);
-    if command.name != ROOT.name {
+    let mut definition = build_clap_command(command, &program, &invocation);
+    if command.name != ROOT_COMMAND.name {
         definition = definition.args(global_args());
     }
-    let mut definition = language::command(definition);
+    let mut definition = language::translate_help(definition);
     let mut matches = definition.try_get_matches_from_mut(args)?;
     // If a flag precedes the subcommand name, the name lookup above stops early, and clap resolves the subcommand.
     while let Some((name, inner)) = matches.remove_subcommand() {
-        let missing =
-            || definition.error(ErrorKind::MissingSubcommand, language::message(&msg!("a command is missing")));
+        let missing = || {
+            definition.error(ErrorKind::MissingSubcommand, language::translate_message(&msg!("a command is missing")))
+        };
         command = command.find(&name).ok_or_else(missing)?;
         matches = inner;
     }
@@ -112,11 +119,11 @@ fn parse(program: &str, mut args: &[OsString]) -> Parsed {
     if let Some(flag) = cluster_flag {
         let problem = msg!("`--{}` has nothing to act on: rmq never contacts a cluster", flag);
         let tip = msg!("tip: give it to the command that does: {}", format!("kubectl apply --{flag} VALUE -f -"));
-        let message = format!("{}\n\n  {}", language::message(&problem), language::message(&tip));
+        let message = format!("{}\n\n  {}", language::translate_message(&problem), language::translate_message(&tip));
         return Err(definition.error(ErrorKind::ArgumentConflict, message));
     }
     match (command.validate)(&matches) {
-        Some(message) => Err(definition.error(ErrorKind::ArgumentConflict, language::message(&message))),
+        Some(message) => Err(definition.error(ErrorKind::ArgumentConflict, language::translate_message(&message))),
         None => Ok((command, matches)),
     }
 }
@@ -130,15 +137,15 @@ fn global_args() -> [Arg; 4] {
     [format, quiet, context, kubeconfig].map(|arg| arg.global(true))
 }
 
-fn execute(caller: Caller, command: &Subcommand, matches: &ArgMatches) -> u8 {
+fn execute_subcommand(caller: Caller, command: &Subcommand, matches: &ArgMatches) -> u8 {
     let format = matches.get_one::<String>("message-format").and_then(|arg| MessageFormat::parse(arg));
     let mut session = Session::new(caller, format.unwrap_or(MessageFormat::Text), matches.get_flag("quiet"));
     let result = (command.run)(matches, &mut session);
     if let Err(diagnostics) = result {
         session.emit(diagnostics);
-        return FAILURE;
+        return EXIT_FAILURE;
     }
-    if session.is_denied { DENIED } else { OK }
+    if session.is_denied { EXIT_FINDINGS } else { EXIT_OK }
 }
 
 /// Prints clap's help to stdout, or its usage error to stderr, and returns the exit code.
@@ -151,20 +158,20 @@ fn print_clap_error(mut error: clap::Error) -> u8 {
         ContextValue::String(given) => text.replace(given, &hide(given, TextKind::Value)),
         _ => text,
     });
-    let text = language::clap_output(&text);
+    let text = language::translate_clap_output(&text);
     if error.use_stderr() {
         io::write_stderr(&text);
-        return FAILURE;
+        return EXIT_FAILURE;
     }
     exit_code(io::write_stdout(&text))
 }
 
 fn exit_code(written: Result<(), Diagnostics>) -> u8 {
     match written {
-        Ok(()) => OK,
+        Ok(()) => EXIT_OK,
         Err(diagnostics) => {
             Session::new(Caller::default(), MessageFormat::Text, false).emit(diagnostics);
-            FAILURE
+            EXIT_FAILURE
         }
     }
 }

@@ -15,7 +15,7 @@ use crate::cli::Caller;
 use crate::cli::{io, language, pages};
 
 /// The maximum number of diagnostics to print. Only the machine-readable formats of `lint` have no limit.
-const MAX_PRINTED: usize = 200;
+const MAX_PRINTED_DIAGNOSTICS: usize = 200;
 
 /// The state of one invocation: the sources read so far, and the output settings.
 pub(crate) struct Session {
@@ -42,15 +42,19 @@ impl Session {
     }
 
     /// Formats the sorted findings of `lint` for stdout. Text groups them by cause; the other formats list them all.
-    pub(crate) fn lint_report(&self, diagnostics: &Diagnostics) -> String {
+    pub(crate) fn format_lint_report(&self, diagnostics: &Diagnostics) -> String {
         let is_for_terminal = io::stdout_is_terminal();
         if self.format != MessageFormat::Text {
             return self.format(&self.translated(diagnostics.clone()), is_for_terminal);
         }
-        let groups = grouped::groups(diagnostics);
-        let mut merged = grouped::merged(&self.sources, groups.get(..MAX_PRINTED).unwrap_or(&groups), io::language());
-        if groups.len() > MAX_PRINTED {
-            merged.extend(self.translated(not_printed(groups.len() - MAX_PRINTED).into()));
+        let groups = grouped::group_findings(diagnostics);
+        let mut merged = grouped::merge_groups(
+            &self.sources,
+            groups.get(..MAX_PRINTED_DIAGNOSTICS).unwrap_or(&groups),
+            io::language(),
+        );
+        if groups.len() > MAX_PRINTED_DIAGNOSTICS {
+            merged.extend(self.translated(omitted_findings_note(groups.len() - MAX_PRINTED_DIAGNOSTICS).into()));
         }
         self.format(&merged, is_for_terminal)
     }
@@ -69,20 +73,20 @@ impl Session {
             MessageFormat::Text => {
                 let secrets = values::secret_locations(&self.sources, &self.inputs);
                 let context = Context { sources: &self.sources, secrets: &secrets, language };
-                text::blocks(context, diagnostics, colour(is_for_terminal))
+                text::blocks(context, diagnostics, colour_mode(is_for_terminal))
             }
             MessageFormat::Concise => concise::lines(&self.sources, diagnostics),
             MessageFormat::Json => json::lines(&self.sources, diagnostics),
             MessageFormat::Sarif => {
-                sarif::log(&self.sources, diagnostics, |code| pages::summary_and_page(code, language))
+                sarif::sarif_document(&self.sources, diagnostics, |code| pages::summary_and_page(code, language))
             }
-            MessageFormat::Github => github::commands(&self.sources, diagnostics),
+            MessageFormat::Github => github::workflow_commands(&self.sources, diagnostics),
         };
         text.replace(documents::is_byte_placeholder, "\u{fffd}")
     }
 
     /// Prints the diagnostics of a successful report and returns its value. A failed report is returned as `Err`.
-    pub(crate) fn check<T>(&self, report: Report<T>) -> Result<T, Diagnostics> {
+    pub(crate) fn report_to_result<T>(&self, report: Report<T>) -> Result<T, Diagnostics> {
         match report.value {
             Some(value) if !report.diagnostics.has_errors() => {
                 if !report.diagnostics.is_empty() {
@@ -95,70 +99,70 @@ impl Session {
     }
 
     /// Prints already translated text to stderr, unless `--quiet` is set.
-    pub(crate) fn hint(&self, hint: &str) {
+    pub(crate) fn print_hint(&self, hint: &str) {
         if !self.quiet {
             io::write_stderr(hint);
         }
     }
 
     /// Translates and prints a hint of one line, unless `--quiet` is set.
-    pub(crate) fn hint_message(&self, message: &Message) {
-        self.hint(&(language::message(message) + "\n"));
+    pub(crate) fn print_hint_message(&self, message: &Message) {
+        self.print_hint(&(language::translate_message(message) + "\n"));
     }
 
     /// Prints a summary line, unless `--quiet` is set or the message format is machine-readable.
-    pub(crate) fn summary(&self, summary: &Message) {
+    pub(crate) fn print_summary(&self, summary: &Message) {
         if !self.quiet && matches!(self.format, MessageFormat::Text | MessageFormat::Concise) {
-            self.details(&[language::message(summary)]);
+            self.print_details(&[language::translate_message(summary)]);
         }
     }
 
     /// Prints translated lines to stderr, unless `--quiet` is set. Escapes them, because they can quote the input.
-    pub(crate) fn details(&self, lines: &[String]) {
+    pub(crate) fn print_details(&self, lines: &[String]) {
         if !self.quiet {
             io::write_stderr(&lines.iter().map(|line| one_line(line) + "\n").collect::<String>());
         }
     }
 
-    /// Like [`Self::hint`], but only if stderr is a terminal.
+    /// Like [`Self::print_hint`], but only if stderr is a terminal.
     pub(crate) fn hint_on_terminal(&self, hint: &str) {
         if io::stderr_is_terminal() {
-            self.hint(hint);
+            self.print_hint(hint);
         }
     }
 
-    /// Like [`Self::hint_message`], but only if stderr is a terminal.
+    /// Like [`Self::print_hint_message`], but only if stderr is a terminal.
     pub(crate) fn hint_message_on_terminal(&self, message: &Message) {
         if io::stderr_is_terminal() {
-            self.hint_message(message);
+            self.print_hint_message(message);
         }
     }
 
     /// Prints the next steps in the user's language, if stderr is a terminal and `--quiet` is not set.
-    pub(crate) fn next_steps(&self, steps: impl FnOnce(Language) -> String) {
+    pub(crate) fn print_next_steps(&self, steps: impl FnOnce(Language) -> String) {
         if !self.quiet && io::stderr_is_terminal() {
             io::write_stderr(&steps(io::language()));
         }
     }
 }
 
-/// Keeps the `MAX_PRINTED` most severe diagnostics, and appends a note with the number of omitted diagnostics.
+/// Keeps the `MAX_PRINTED_DIAGNOSTICS` most severe diagnostics, and appends a note with the number of omitted diagnostics.
 fn truncate(diagnostics: Diagnostics) -> Diagnostics {
     let total = diagnostics.iter().count();
-    if total <= MAX_PRINTED {
+    if total <= MAX_PRINTED_DIAGNOSTICS {
         return diagnostics;
     }
     let mut kept: Vec<Diagnostic> = diagnostics.iter().cloned().collect();
     kept.sort_by_key(|diagnostic| Reverse(diagnostic.severity));
-    kept.truncate(MAX_PRINTED);
-    kept.into_iter().chain([not_printed(total - MAX_PRINTED)]).collect()
+    kept.truncate(MAX_PRINTED_DIAGNOSTICS);
+    kept.into_iter().chain([omitted_findings_note(total - MAX_PRINTED_DIAGNOSTICS)]).collect()
 }
 
-fn not_printed(count: usize) -> Diagnostic {
+fn omitted_findings_note(count: usize) -> Diagnostic {
     Diagnostic::info(code::TOO_MANY_FINDINGS, msg!("{} more findings are not printed", count))
 }
 
-fn colour(is_for_terminal: bool) -> Colour {
+fn colour_mode(is_for_terminal: bool) -> Colour {
     let forced = io::env_var("CLICOLOR_FORCE").is_some_and(|value| value != "0");
     match io::env_var("NO_COLOR") {
         None if forced || is_for_terminal => Colour::On,

@@ -17,26 +17,26 @@ pub(crate) fn translator() -> Translator {
 }
 
 /// Translates a message; `None` if it stays in English.
-pub(crate) fn try_message(message: &Message) -> Option<String> {
+pub(crate) fn try_translate_message(message: &Message) -> Option<String> {
     if is_chinese() { chinese::translate(message) } else { None }
 }
 
 /// Returns a message in the user's language.
-pub(crate) fn message(message: &Message) -> String {
-    try_message(message).unwrap_or_else(|| message.to_string())
+pub(crate) fn translate_message(message: &Message) -> String {
+    try_translate_message(message).unwrap_or_else(|| message.to_string())
 }
 
 /// Translates static text line by line. Only each line's last column is looked up in the message catalogue.
-pub(crate) fn lines(text: &str) -> String {
+pub(crate) fn translate_lines(text: &str) -> String {
     translate_last_column(text, |english| chinese::lookup(english).map(str::to_owned))
 }
 
 /// Translates our help texts in a command and its subcommands, before clap lays them out.
-pub(crate) fn command(mut definition: Command) -> Command {
+pub(crate) fn translate_help(mut definition: Command) -> Command {
     if !is_chinese() {
         return definition;
     }
-    let translate = |text: &clap::builder::StyledStr| lines(&text.to_string());
+    let translate = |text: &clap::builder::StyledStr| translate_lines(&text.to_string());
     if let Some(about) = definition.get_about().map(translate) {
         definition = definition.about(about);
     }
@@ -47,11 +47,11 @@ pub(crate) fn command(mut definition: Command) -> Command {
         Some(help) => arg.help(help),
         None => arg,
     };
-    definition.mut_args(translate_arg).mut_subcommands(command)
+    definition.mut_args(translate_arg).mut_subcommands(translate_help)
 }
 
 /// Translates the text that clap adds to help and usage errors. clap has no API for that, so this matches patterns.
-pub(crate) fn clap_output(text: &str) -> String {
+pub(crate) fn translate_clap_output(text: &str) -> String {
     translate_last_column(text, chinese::translate_clap)
 }
 

@@ -21,10 +21,10 @@ pub use io::{NoFileAccess, declare_no_file_access};
 pub use crate::compat::cli::*;
 
 /// The name of the Helm plugin in plugin.yaml.
-const HELM_PLUGIN: &str = "rmq";
+const HELM_PLUGIN_NAME: &str = "rmq";
 /// The executable name that implies `post-render`. Helm starts a post-renderer without arguments.
-const POST_RENDERER: &str = "rmq-post-renderer";
-const POST_RENDER: &str = "post-render";
+const POST_RENDERER_EXECUTABLE: &str = "rmq-post-renderer";
+const POST_RENDER_SUBCOMMAND: &str = "post-render";
 
 /// How the program was invoked: directly, or as a kubectl or Helm plugin.
 #[derive(Clone, Debug, Default)]
@@ -46,10 +46,10 @@ impl Caller {
 /// Runs the command given by the arguments of this process.
 pub fn main() -> ExitCode {
     let mut arguments: Vec<OsString> = std::env::args_os().collect();
-    if executable_name(arguments.first()) == Some(POST_RENDERER)
-        && arguments.get(1).is_none_or(|argument| argument != POST_RENDER)
+    if executable_name(arguments.first()) == Some(POST_RENDERER_EXECUTABLE)
+        && arguments.get(1).is_none_or(|argument| argument != POST_RENDER_SUBCOMMAND)
     {
-        arguments.insert(1, POST_RENDER.into());
+        arguments.insert(1, POST_RENDER_SUBCOMMAND.into());
     }
     let caller = detect_caller(arguments.first());
     ExitCode::from(run(&arguments, caller))
@@ -61,8 +61,8 @@ fn executable_name(argument: Option<&OsString>) -> Option<&str> {
 
 /// Detects Helm from the environment, and kubectl from the name of the executable.
 fn detect_caller(argument: Option<&OsString>) -> Caller {
-    if io::env_var("HELM_PLUGIN_NAME").is_some_and(|name| name == HELM_PLUGIN) {
-        return Caller::helm(HELM_PLUGIN);
+    if io::env_var("HELM_PLUGIN_NAME").is_some_and(|name| name == HELM_PLUGIN_NAME) {
+        return Caller::helm(HELM_PLUGIN_NAME);
     }
     let program = match executable_name(argument).and_then(|name| name.strip_prefix("kubectl-")) {
         Some(plugin) => format!("kubectl {}", plugin.replace('_', "-")),

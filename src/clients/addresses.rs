@@ -54,21 +54,21 @@ pub fn addresses(access: &Access) -> Vec<Address> {
 }
 
 /// The source and the purpose of connections to a port.
-type Traffic = (&'static str, &'static str);
+type SourceAndPurpose = (&'static str, &'static str);
 
-const ROUTES: Traffic = ("clients, brokers, console", "tells where brokers are");
-const MESSAGES: Traffic = ("clients, brokers, console", "takes and gives messages");
-const TOPICS: Traffic = ("brokers of the group", "copies topics from the leader");
-const RAFT: Traffic = ("brokers of the group", "Raft: copies messages");
-const REPLICATION: Traffic = ("brokers of the group", "copies messages from the master");
-const CONTROLLER: Traffic = ("brokers, other controllers", "elects masters");
-const GRPC: Traffic = ("clients that speak gRPC", "takes and gives messages");
-const REMOTING: Traffic = ("clients that speak remoting", "takes and gives messages");
-const CONSOLE: Traffic = ("browsers", "web console");
-const METRICS: Traffic = ("Prometheus", "metrics");
+const ROUTE_TRAFFIC: SourceAndPurpose = ("clients, brokers, console", "tells where brokers are");
+const MESSAGE_TRAFFIC: SourceAndPurpose = ("clients, brokers, console", "takes and gives messages");
+const TOPIC_SYNC_TRAFFIC: SourceAndPurpose = ("brokers of the group", "copies topics from the leader");
+const RAFT_TRAFFIC: SourceAndPurpose = ("brokers of the group", "Raft: copies messages");
+const REPLICATION_TRAFFIC: SourceAndPurpose = ("brokers of the group", "copies messages from the master");
+const CONTROLLER_TRAFFIC: SourceAndPurpose = ("brokers, other controllers", "elects masters");
+const GRPC_TRAFFIC: SourceAndPurpose = ("clients that speak gRPC", "takes and gives messages");
+const REMOTING_TRAFFIC: SourceAndPurpose = ("clients that speak remoting", "takes and gives messages");
+const CONSOLE_TRAFFIC: SourceAndPurpose = ("browsers", "web console");
+const METRICS_TRAFFIC: SourceAndPurpose = ("Prometheus", "metrics");
 
 impl Address {
-    fn inside(endpoint: &Endpoint, (source, purpose): Traffic, port: u32) -> Self {
+    fn in_cluster(endpoint: &Endpoint, (source, purpose): SourceAndPurpose, port: u32) -> Self {
         Self {
             component: endpoint.role.label(),
             name: endpoint.pod.clone(),
@@ -77,7 +77,7 @@ impl Address {
             node: None,
             source,
             purpose,
-            test: test_command(&endpoint.fqdn, port),
+            test: port_test_command(&endpoint.fqdn, port),
         }
     }
 
@@ -89,20 +89,20 @@ impl Address {
     ) -> Self {
         Self {
             outside: Some(format!("{host}:{port}")),
-            test: test_command(address, port),
+            test: port_test_command(address, port),
             node: Some(ExternalPort { name: at.clone(), address: address.clone(), port, is_node: *is_node }),
             ..self
         }
     }
 }
 
-fn test_command(host: &str, port: u32) -> String {
+fn port_test_command(host: &str, port: u32) -> String {
     format!("nc -vz -w 3 {} {port}", shell_quote(host))
 }
 
 fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
-    let inside = |traffic: Traffic, port: u32| Address::inside(endpoint, traffic, port);
-    let (outside, main) = (endpoint.outside.as_ref(), inside(main_traffic(endpoint), endpoint.port));
+    let inside = |traffic: SourceAndPurpose, port: u32| Address::in_cluster(endpoint, traffic, port);
+    let (outside, main) = (endpoint.outside.as_ref(), inside(main_port_traffic(endpoint), endpoint.port));
     let mut all = vec![match outside {
         Some(outside) => {
             // Clients reach a name server by its address, but a broker by the host that the broker advertises.
@@ -115,10 +115,10 @@ fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     let is_on_host_network = access.external.is_on_host_network();
     all.extend(endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy).map(|(listener, port)| {
         let (traffic, is_outside) = match listener {
-            Listener::Vip => (TOPICS, access.external.brokers_use_external_addresses()),
-            Listener::Controller => (CONTROLLER, false),
-            Listener::Replication => (REPLICATION, is_on_host_network),
-            _ => (RAFT, is_on_host_network),
+            Listener::Vip => (TOPIC_SYNC_TRAFFIC, access.external.brokers_use_external_addresses()),
+            Listener::Controller => (CONTROLLER_TRAFFIC, false),
+            Listener::Replication => (REPLICATION_TRAFFIC, is_on_host_network),
+            _ => (RAFT_TRAFFIC, is_on_host_network),
         };
         match outside {
             Some(outside) if is_outside => {
@@ -130,14 +130,14 @@ fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     all
 }
 
-fn main_traffic(endpoint: &Endpoint) -> Traffic {
+fn main_port_traffic(endpoint: &Endpoint) -> SourceAndPurpose {
     match endpoint.role {
-        Role::NameServer => ROUTES,
-        Role::Controller => CONTROLLER,
-        Role::Console => CONSOLE,
-        Role::Exporter => METRICS,
-        Role::Proxy if endpoint.is_grpc() => GRPC,
-        Role::Proxy => REMOTING,
-        _ => MESSAGES,
+        Role::NameServer => ROUTE_TRAFFIC,
+        Role::Controller => CONTROLLER_TRAFFIC,
+        Role::Console => CONSOLE_TRAFFIC,
+        Role::Exporter => METRICS_TRAFFIC,
+        Role::Proxy if endpoint.is_grpc() => GRPC_TRAFFIC,
+        Role::Proxy => REMOTING_TRAFFIC,
+        _ => MESSAGE_TRAFFIC,
     }
 }

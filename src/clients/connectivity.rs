@@ -6,11 +6,11 @@ use crate::cluster::reach::{Access, Position, Reach, Verdict};
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Localized;
 
-pub(crate) const POSITIONS: [Position; 4] =
+pub(crate) const CLIENT_POSITIONS: [Position; 4] =
     [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
 
 /// The maximum number of Kubernetes objects that are listed as the cause of a blocked connection.
-const MAX_OBJECTS: usize = 5;
+const MAX_LISTED_OBJECTS: usize = 5;
 
 /// The addresses of a cluster, checked against its Services and NetworkPolicies.
 #[derive(Clone, Debug)]
@@ -18,8 +18,8 @@ const MAX_OBJECTS: usize = 5;
 pub struct Connectivity {
     /// The addresses.
     pub access: Access,
-    /// What blocks or restricts connections from each client position, in the order of [`POSITIONS`].
-    pub(crate) obstacles: [Obstacles; 4],
+    /// What blocks or restricts connections from each client position, in the order of [`CLIENT_POSITIONS`].
+    pub(crate) obstacles: [RouteObstacles; 4],
     pub(crate) assumptions: Assumptions,
 }
 
@@ -74,7 +74,7 @@ pub(crate) enum AllowedSource {
 
 /// The most severe obstacle, such as a NetworkPolicy, on each route from one client position to the cluster.
 #[derive(Clone, Debug)]
-pub(crate) struct Obstacles {
+pub(crate) struct RouteObstacles {
     /// The obstacle to direct connections to name servers and brokers.
     pub(crate) brokers: Option<Obstacle>,
     /// The obstacle to connections to the remoting port of proxies.
@@ -85,13 +85,13 @@ pub(crate) struct Obstacles {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Obstacle {
-    pub(crate) effect: Effect,
-    pub(crate) reason: Reason,
+    pub(crate) effect: ObstacleEffect,
+    pub(crate) reason: ObstacleReason,
     pub(crate) objects: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Effect {
+pub(crate) enum ObstacleEffect {
     OnlyFrom(Vec<AllowedSource>),
     Unknown,
     /// Some Pods of a role are unreachable.
@@ -100,28 +100,28 @@ pub(crate) enum Effect {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Reason {
+pub(crate) struct ObstacleReason {
     pub(crate) text: Localized,
     pub(crate) remedy: Option<Localized>,
 }
 
 impl Obstacle {
     /// Returns the worse of two obstacles on one route, or the first if they are equally bad.
-    pub(crate) fn and(self, other: Self) -> Self {
-        let rank = |effect: &Effect| match effect {
-            Effect::OnlyFrom(_) => 0,
-            Effect::Unknown => 1,
-            Effect::BlocksSome => 2,
-            Effect::Blocks => 3,
+    pub(crate) fn merge_worst(self, other: Self) -> Self {
+        let rank = |effect: &ObstacleEffect| match effect {
+            ObstacleEffect::OnlyFrom(_) => 0,
+            ObstacleEffect::Unknown => 1,
+            ObstacleEffect::BlocksSome => 2,
+            ObstacleEffect::Blocks => 3,
         };
         let (mut worse, lesser) = if rank(&other.effect) > rank(&self.effect) { (other, self) } else { (self, other) };
         let is_same = worse.reason == lesser.reason && rank(&worse.effect) == rank(&lesser.effect);
         // The intersection of two different restrictions is not computed.
-        if matches!(worse.effect, Effect::OnlyFrom(_)) && worse.effect != lesser.effect {
-            worse.effect = Effect::Unknown;
+        if matches!(worse.effect, ObstacleEffect::OnlyFrom(_)) && worse.effect != lesser.effect {
+            worse.effect = ObstacleEffect::Unknown;
         }
         for object in lesser.objects.into_iter().filter(|_| is_same) {
-            if worse.objects.len() < MAX_OBJECTS && !worse.objects.contains(&object) {
+            if worse.objects.len() < MAX_LISTED_OBJECTS && !worse.objects.contains(&object) {
                 worse.objects.push(object);
             }
         }
@@ -132,8 +132,8 @@ impl Obstacle {
 impl Connectivity {
     /// Returns whether a remoting client can connect: directly to brokers, or through proxies if that works better.
     pub fn answer(&self, position: Position) -> Answer {
-        let grpc = self.by_grpc(position).reach.connections.pop();
-        let brokers = self.by_brokers(position);
+        let grpc = self.answer_via_grpc(position).reach.connections.pop();
+        let brokers = self.answer_via_brokers(position);
         let proxy = self.access.reach_by_proxy(position).map(|reach| {
             let context = Localized(reach.reason, reach.reason_zh);
             let answer = Answer::new(reach, self.obstacles_at(position).remoting.as_ref());
@@ -151,15 +151,15 @@ impl Connectivity {
         answer
     }
 
-    pub(crate) fn by_brokers(&self, position: Position) -> Answer {
+    pub(crate) fn answer_via_brokers(&self, position: Position) -> Answer {
         Answer::new(self.access.reach_brokers(position), self.obstacles_at(position).brokers.as_ref())
     }
 
-    pub(crate) fn by_grpc(&self, position: Position) -> Answer {
+    pub(crate) fn answer_via_grpc(&self, position: Position) -> Answer {
         Answer::new(self.access.reach_by_grpc(position), self.obstacles_at(position).grpc.as_ref())
     }
 
-    fn obstacles_at(&self, position: Position) -> &Obstacles {
+    fn obstacles_at(&self, position: Position) -> &RouteObstacles {
         let [same_namespace, other_namespace, other_cluster, outside] = &self.obstacles;
         match position {
             Position::SameNamespace => same_namespace,
@@ -176,7 +176,7 @@ impl Answer {
         let Some(Obstacle { effect, reason, objects }) = obstacle else { return answer };
         let reach = &mut answer.reach;
         match effect {
-            Effect::Blocks => {
+            ObstacleEffect::Blocks => {
                 (reach.verdict, reach.is_unsure, reach.remedy, reach.remedy_zh) = (Verdict::Fails, false, None, None);
                 (reach.name_servers, reach.names, reach.connections) = (Vec::new(), Vec::new(), Vec::new());
             }
@@ -188,10 +188,10 @@ impl Answer {
         if let Some(Localized(english, chinese)) = reason.remedy.or_else(|| answer.context.take()) {
             (reach.remedy, reach.remedy_zh) = (Some(english), Some(chinese));
         }
-        if let Effect::OnlyFrom(sources) = effect {
+        if let ObstacleEffect::OnlyFrom(sources) = effect {
             answer.only_from.clone_from(sources);
             answer.only_from.dedup();
         }
-        Self { objects: objects.clone(), is_partial: *effect == Effect::BlocksSome, ..answer }
+        Self { objects: objects.clone(), is_partial: *effect == ObstacleEffect::BlocksSome, ..answer }
     }
 }

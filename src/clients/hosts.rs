@@ -68,9 +68,9 @@ pub enum Form {
 ///
 /// RMQ029 if there is no name to resolve; RMQ030 if a node's address is a host name.
 pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics> {
-    let mut head = vec![format!("{}, for {}", title(&cluster.release), os.path())];
+    let mut head = vec![format!("{}, for {}", title_comment(&cluster.release), os.path())];
     head.extend(os.flush_command().map(|command| format!("# read at once after: {command}")));
-    head.extend(records_with_addresses(cluster)?.iter().map(entry));
+    head.extend(records_with_addresses(cluster)?.iter().map(format_entry));
     Ok(match form {
         Form::Lines => head.iter().flat_map(|line| [line, os.line_end()]).collect(),
         Form::Block => Markers::new(&cluster.release).around(&head, "", os.line_end()),
@@ -87,15 +87,17 @@ pub fn upsert(cluster: &Access, sources: &Sources, file: SourceId) -> Result<Str
     let records = records_with_addresses(cluster)?;
     let text = validated_text(sources, file)?;
     let markers = Markers::new(&cluster.release);
-    let managed = markers.range(text).map_err(|marker| broken_marker(file, &marker, &markers))?.unwrap_or(0..0);
+    let managed =
+        markers.block_range(text).map_err(|marker| broken_marker_error(file, &marker, &markers))?.unwrap_or(0..0);
     let unmanaged = managed_block::lines(text).filter(|(_, bytes)| !managed.contains(&bytes.start));
     let conflicts: Diagnostics =
         unmanaged.filter_map(|(line, bytes)| find_conflict(&records, line, bytes.start, file)).collect();
     if !conflicts.is_empty() {
         return Err(conflicts);
     }
-    let lines: Vec<String> = [title(&cluster.release)].into_iter().chain(records.iter().map(entry)).collect();
-    markers.upsert(text, &lines).map_err(|marker| broken_marker(file, &marker, &markers))
+    let lines: Vec<String> =
+        [title_comment(&cluster.release)].into_iter().chain(records.iter().map(format_entry)).collect();
+    markers.upsert(text, &lines).map_err(|marker| broken_marker_error(file, &marker, &markers))
 }
 
 /// Returns a hosts file with the cluster's entries removed.
@@ -113,7 +115,8 @@ pub fn remove(cluster: &Access, sources: &Sources, file: SourceId) -> Report<Str
         ManagedBlock::Nowhere => markers.nothing_to_remove().into(),
         _ => Diagnostics::new(),
     };
-    Report::from(markers.remove(text).map_err(|marker| broken_marker(file, &marker, &markers))).prepend(diagnostics)
+    Report::from(markers.remove(text).map_err(|marker| broken_marker_error(file, &marker, &markers)))
+        .prepend(diagnostics)
 }
 
 /// Returns the text of a hosts file. Rejects NUL bytes and bare carriage returns.
@@ -127,11 +130,11 @@ fn validated_text(sources: &Sources, file: SourceId) -> Result<&str, Diagnostics
     Err(Diagnostic::error(code::UNREADABLE_FILE, message).at(location).help("give the hosts file of a machine").into())
 }
 
-fn title(release: &Release) -> String {
+fn title_comment(release: &Release) -> String {
     format!("# rmq: names of the RocketMQ cluster {}/{}", release.namespace, release.name)
 }
 
-fn entry((address, record): &(Ipv4Addr, Record)) -> String {
+fn format_entry((address, record): &(Ipv4Addr, Record)) -> String {
     format!("{address} {}", record.name)
 }
 
@@ -157,7 +160,7 @@ fn conflict_error(record: &Record, address: &str, expected: Ipv4Addr, location: 
         .help("take the name out of this line, or mend `nodes` in the values; lines between the markers of `rmq` are updated by it")
 }
 
-fn broken_marker(file: SourceId, marker: &Range<usize>, markers: &Markers) -> Diagnostics {
+fn broken_marker_error(file: SourceId, marker: &Range<usize>, markers: &Markers) -> Diagnostics {
     let location = Location { source: file, span: Span::new(marker.start, marker.end) };
     let help = msg!(
         "let the lines stand between one `{}` and one `{}`, or remove them with both",

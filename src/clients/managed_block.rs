@@ -63,7 +63,7 @@ impl Markers {
     pub fn upsert(&self, text: &str, lines: &[String]) -> Result<String, Range<usize>> {
         let line_end = line_end(text);
         let block = self.around(lines, "", line_end);
-        let old = self.range(text)?.unwrap_or(text.len()..text.len());
+        let old = self.block_range(text)?.unwrap_or(text.len()..text.len());
         let (before, after) = (text.get(..old.start).unwrap_or(text), text.get(old.end..).unwrap_or(""));
         let needs_line_break = !before.is_empty() && !before.ends_with('\n');
         // Preserve a missing final line break, so that removing the block restores the original text.
@@ -78,11 +78,11 @@ impl Markers {
     ///
     /// The byte range of a misplaced, duplicated or unmatched marker.
     pub fn remove(&self, text: &str) -> Result<String, Range<usize>> {
-        Ok(without(text, self.range(text)?.map(|block| with_line_end(text, block))))
+        Ok(remove_range(text, self.block_range(text)?.map(|block| include_added_line_break(text, block))))
     }
 
     /// Returns the byte range of the block, if there is one. The error is the range of a broken marker.
-    pub(crate) fn range(&self, text: &str) -> Result<Option<Range<usize>>, Range<usize>> {
+    pub(crate) fn block_range(&self, text: &str) -> Result<Option<Range<usize>>, Range<usize>> {
         match self.find(text) {
             ManagedBlock::Broken(marker) => Err(marker),
             ManagedBlock::At(block) => Ok(Some(block)),
@@ -115,7 +115,7 @@ impl Markers {
 }
 
 /// Returns the text with a byte range removed.
-pub(crate) fn without(text: &str, block: Option<Range<usize>>) -> String {
+pub(crate) fn remove_range(text: &str, block: Option<Range<usize>>) -> String {
     let mut rest = text.to_owned();
     rest.replace_range(block.unwrap_or(0..0), "");
     rest
@@ -123,7 +123,7 @@ pub(crate) fn without(text: &str, block: Option<Range<usize>>) -> String {
 
 /// Extends a block's range to the preceding line break, if the block ends a text without a final line break. `rmq`
 /// added that line break too.
-pub(crate) fn with_line_end(text: &str, lines: Range<usize>) -> Range<usize> {
+pub(crate) fn include_added_line_break(text: &str, lines: Range<usize>) -> Range<usize> {
     if lines.end < text.len() || text.ends_with('\n') {
         return lines;
     }

@@ -195,7 +195,7 @@ pub struct Image {
 
 impl Image {
     /// Returns the reference with and without the mirror registry.
-    fn references(&self) -> (String, String) {
+    fn mirrored_and_original(&self) -> (String, String) {
         (self.reference.clone(), self.origin.clone())
     }
 }

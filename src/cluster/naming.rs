@@ -30,7 +30,7 @@ pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";
 /// The name suffix that distinguishes current ConfigMaps from those of earlier releases, which held probe scripts.
 ///
 /// Running Pods of those releases execute the scripts, so an upgrade must not change their ConfigMap in place.
-pub(crate) const SCRIPTLESS_SUFFIX: &str = "-v2";
+pub(crate) const CONFIG_MAP_V2_SUFFIX: &str = "-v2";
 
 /// The length of the content hash in a Job's name.
 pub const CONTENT_HASH_LENGTH: usize = 6;
@@ -96,12 +96,12 @@ pub fn config(stateful_set: &str, kind: &str) -> String {
 }
 
 /// Returns the name of the ConfigMap of a workload whose probes use the agent. `kind` is as for [`config`].
-pub(crate) fn scriptless_config(workload: &str, kind: &str) -> String {
-    config(workload, kind) + SCRIPTLESS_SUFFIX
+pub(crate) fn config_map_v2(workload: &str, kind: &str) -> String {
+    config(workload, kind) + CONFIG_MAP_V2_SUFFIX
 }
 
 /// Returns the name of the agent's ConfigMap. The ConfigMap is immutable, so its name includes a content hash.
-pub(crate) fn agent(release: &str, content_hash: &str) -> String {
+pub(crate) fn agent_config_map(release: &str, content_hash: &str) -> String {
     format!("{release}-agent-{content_hash:.10}")
 }
 

@@ -29,7 +29,7 @@ pub enum MessageArg {
 }
 
 /// The template of [`Message::suggestion`]. `is_suggestion` compares against it, so the wording is free to change.
-const SUGGESTION: &str = "did you mean `{}`?";
+const SUGGESTION_TEMPLATE: &str = "did you mean `{}`?";
 
 impl Message {
     /// Formats a template with its arguments. Secrets between backticks are masked.
@@ -58,11 +58,11 @@ impl Message {
 
     /// Returns the "did you mean" message for a misspelt name.
     pub(crate) fn suggestion(name: &str) -> Self {
-        Self::new(SUGGESTION, vec![MessageArg::Text(name.to_owned())])
+        Self::new(SUGGESTION_TEMPLATE, vec![MessageArg::Text(name.to_owned())])
     }
 
     pub(crate) fn is_suggestion(&self) -> bool {
-        self.template == Some(SUGGESTION)
+        self.template == Some(SUGGESTION_TEMPLATE)
     }
 
     /// Returns the template, with `{}` for each argument.

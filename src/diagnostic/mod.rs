@@ -124,7 +124,7 @@ impl Diagnostic {
     #[must_use]
     pub fn label(mut self, location: impl Into<Option<Location>>, text: impl Into<Message>) -> Self {
         if let Some(location) = location.into() {
-            let text = self.record(text);
+            let text = self.record_for_translation(text);
             self.labels.push(Label { location, text });
         }
         self
@@ -133,7 +133,7 @@ impl Diagnostic {
     /// Adds a note.
     #[must_use]
     pub fn note(mut self, note: impl Into<Message>) -> Self {
-        let note = self.record(note);
+        let note = self.record_for_translation(note);
         self.notes.push(note);
         self
     }
@@ -141,18 +141,18 @@ impl Diagnostic {
     /// Sets the help text.
     #[must_use]
     pub fn help(mut self, help: impl Into<Message>) -> Self {
-        self.help = Some(self.record(help));
+        self.help = Some(self.record_for_translation(help));
         self
     }
 
     /// Replaces the message.
     #[must_use]
     pub fn with_message(mut self, message: impl Into<Message>) -> Self {
-        self.message = self.record(message);
+        self.message = self.record_for_translation(message);
         self
     }
 
-    fn record(&mut self, message: impl Into<Message>) -> String {
+    fn record_for_translation(&mut self, message: impl Into<Message>) -> String {
         let message = message.into();
         let english = message.to_string();
         self.said.push(message);

@@ -72,14 +72,14 @@ fn parse_milli(text: &str) -> Option<u128> {
     if no_digit || fraction.contains('.') || text.len() > 64 {
         return None;
     }
-    let (binary, exponent) = scale(suffix)?;
+    let (binary, exponent) = suffix_scale(suffix)?;
     let digits: u128 = format!("{integer}{fraction}").parse().ok()?;
     let decimals = i32::try_from(fraction.len()).ok()?;
-    Some(shift(digits.saturating_mul(binary), exponent - decimals + 3))
+    Some(scale_by_ten_power(digits.saturating_mul(binary), exponent - decimals + 3))
 }
 
 /// Converts a suffix to a binary factor and a power of ten.
-fn scale(suffix: &str) -> Option<(u128, i32)> {
+fn suffix_scale(suffix: &str) -> Option<(u128, i32)> {
     let binary = |power: u32| Some((1_u128 << (10 * power), 0));
     match suffix {
         "Ki" => binary(1),
@@ -88,11 +88,11 @@ fn scale(suffix: &str) -> Option<(u128, i32)> {
         "Ti" => binary(4),
         "Pi" => binary(5),
         "Ei" => binary(6),
-        _ => Some((1, power_of_ten(suffix)?)),
+        _ => Some((1, decimal_suffix_exponent(suffix)?)),
     }
 }
 
-fn power_of_ten(suffix: &str) -> Option<i32> {
+fn decimal_suffix_exponent(suffix: &str) -> Option<i32> {
     const SUFFIXES: [(&str, i32); 10] =
         [("n", -9), ("u", -6), ("m", -3), ("", 0), ("k", 3), ("M", 6), ("G", 9), ("T", 12), ("P", 15), ("E", 18)];
     if let Some((_, power)) = SUFFIXES.iter().find(|(name, _)| *name == suffix) {
@@ -104,7 +104,7 @@ fn power_of_ten(suffix: &str) -> Option<i32> {
 }
 
 /// Multiplies `digits` by ten to the `power`, rounding up.
-fn shift(digits: u128, power: i32) -> u128 {
+fn scale_by_ten_power(digits: u128, power: i32) -> u128 {
     match 10_u128.checked_pow(power.unsigned_abs()) {
         Some(factor) if power >= 0 => digits.saturating_mul(factor),
         Some(factor) => digits.div_ceil(factor),

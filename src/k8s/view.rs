@@ -9,7 +9,7 @@ use std::ops::Deref;
 use crate::yaml::{FieldPath, Node, Value};
 
 /// The path to the Pod spec in a Deployment, StatefulSet, `DaemonSet`, `ReplicaSet` or Job.
-pub(crate) const POD_SPEC: [&str; 3] = ["spec", "template", "spec"];
+pub(crate) const POD_SPEC_PATH: [&str; 3] = ["spec", "template", "spec"];
 
 /// The built-in kinds that contain a Pod spec.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ impl WorkloadKind {
             | Self::Deployment
             | Self::StatefulSet
             | Self::DaemonSet
-            | Self::Job => &POD_SPEC,
+            | Self::Job => &POD_SPEC_PATH,
         }
     }
 }

@@ -18,17 +18,17 @@ pub fn table(addresses: &[Address], translate: Translate) -> String {
 
 /// Like [`table`], but can also translate messages by their templates.
 pub fn table_in(addresses: &[Address], translator: Translator) -> String {
-    let fixed = |english: &str| translator.fixed(english);
+    let fixed = |english: &str| translator.translate_text(english);
     let suffix = common_domain(addresses);
     let title = translator.message(&msg!("Inside the Kubernetes cluster, where these names end in {}:", suffix));
     let rows = addresses.iter().map(|address| internal_row(address, &suffix, translator));
-    let internal = format!("{title}\n{}", columns(["COMPONENT", "INSIDE", "FROM", "FOR"].map(fixed), rows));
+    let internal = format!("{title}\n{}", format_table(["COMPONENT", "INSIDE", "FROM", "FOR"].map(fixed), rows));
     let rows = addresses.iter().filter_map(|address| external_row(address, translator));
     if rows.clone().next().is_none() {
         return format!("{internal}\n{}\n", fixed("Clients outside of the Kubernetes cluster cannot connect."));
     }
-    let external = columns(["COMPONENT", "OUTSIDE", "AT", "FROM", "FOR"].map(fixed), rows);
-    let tests = test_commands(addresses);
+    let external = format_table(["COMPONENT", "OUTSIDE", "AT", "FROM", "FOR"].map(fixed), rows);
+    let tests = port_test_commands(addresses);
     let heading = fixed("From where the clients run, each of these must succeed:");
     let tests = if tests.is_empty() { tests } else { format!("\n{heading}\n{tests}") };
     format!("{internal}\n{}\n{external}{tests}", fixed("Outside:"))
@@ -37,17 +37,22 @@ pub fn table_in(addresses: &[Address], translator: Translator) -> String {
 fn internal_row(address: &Address, suffix: &str, translator: Translator) -> [String; 4] {
     let (host, port) = address.inside.rsplit_once(':').unwrap_or((&address.inside, ""));
     let short = format!("{}:{port}", host.strip_suffix(suffix).unwrap_or(host));
-    [address.component.to_owned(), short, translator.fixed(address.source), translator.fixed(address.purpose)]
+    [
+        address.component.to_owned(),
+        short,
+        translator.translate_text(address.source),
+        translator.translate_text(address.purpose),
+    ]
 }
 
 fn external_row(address: &Address, translator: Translator) -> Option<[String; 5]> {
     let node = address.node.as_ref()?;
     let external = address.outside.clone().unwrap_or_else(|| EMPTY_CELL.to_owned());
     let at = match node.name.as_str() {
-        ANY_NODE => translator.message(&msg!("any node {}", socket(node))),
-        name => format!("{name} {}", socket(node)),
+        ANY_NODE => translator.message(&msg!("any node {}", host_and_port(node))),
+        name => format!("{name} {}", host_and_port(node)),
     };
-    let (source, purpose) = (translator.fixed(address.source), translator.fixed(address.purpose));
+    let (source, purpose) = (translator.translate_text(address.source), translator.translate_text(address.purpose));
     Some([address.component.to_owned(), external, at, source, purpose])
 }
 
@@ -66,7 +71,7 @@ fn common_domain(addresses: &[Address]) -> String {
 }
 
 /// Formats a table with aligned columns.
-pub(super) fn columns<const N: usize>(titles: [String; N], rows: impl Iterator<Item = [String; N]>) -> String {
+pub(super) fn format_table<const N: usize>(titles: [String; N], rows: impl Iterator<Item = [String; N]>) -> String {
     let rows: Vec<[String; N]> =
         std::iter::once(titles).chain(rows.map(|row| row.map(|cell| one_line(&cell)))).collect();
     let width = |column: usize| rows.iter().filter_map(|row| row.get(column)).map(|cell| display_width(cell)).max();
@@ -87,11 +92,11 @@ fn display_width(text: &str) -> usize {
     text.chars().map(|ch| if ch < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
-fn socket(node: &ExternalPort) -> String {
+fn host_and_port(node: &ExternalPort) -> String {
     format!("{}:{}", node.address, node.port)
 }
 
-fn test_commands(addresses: &[Address]) -> String {
+fn port_test_commands(addresses: &[Address]) -> String {
     let mut tests: Vec<&str> =
         addresses.iter().filter(|address| address.outside.is_some()).map(|address| address.test.as_str()).collect();
     tests.dedup();
@@ -112,7 +117,7 @@ fn csv_record(address: &Address) -> String {
         &address.inside,
         address.outside.as_deref().unwrap_or_default(),
         node.map_or("", |node| &node.name),
-        &node.map(socket).unwrap_or_default(),
+        &node.map(host_and_port).unwrap_or_default(),
         address.source,
         address.purpose,
         &address.test,
@@ -137,7 +142,7 @@ pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
 /// Like [`firewalld`], but can also translate messages by their templates.
 pub fn firewalld_in(addresses: &[Address], translator: Translator) -> String {
     let mut nodes: Vec<(&ExternalPort, Vec<&Address>)> = Vec::new();
-    for (address, node) in addresses.iter().filter_map(at_node) {
+    for (address, node) in addresses.iter().filter_map(with_node_port) {
         match nodes.iter_mut().find(|(known, _)| known.name == node.name) {
             Some((_, addresses)) => addresses.push(address),
             None => nodes.push((node, vec![address])),
@@ -145,17 +150,21 @@ pub fn firewalld_in(addresses: &[Address], translator: Translator) -> String {
     }
     if nodes.is_empty() {
         let comment = "# no node has a port to open: clients outside of the Kubernetes cluster cannot connect";
-        return translator.fixed(comment) + "\n";
+        return translator.translate_text(comment) + "\n";
     }
-    nodes.iter().map(|(node, addresses)| node_commands(node, addresses, translator)).collect::<Vec<_>>().join("\n")
+    nodes
+        .iter()
+        .map(|(node, addresses)| node_firewall_commands(node, addresses, translator))
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 /// Pairs an address with its node port. Returns `None` for load balancers, which do not run firewalld.
-fn at_node(address: &Address) -> Option<(&Address, &ExternalPort)> {
+fn with_node_port(address: &Address) -> Option<(&Address, &ExternalPort)> {
     address.node.as_ref().filter(|node| node.is_node).map(|node| (address, node))
 }
 
-fn node_commands(node: &ExternalPort, addresses: &[&Address], translator: Translator) -> String {
+fn node_firewall_commands(node: &ExternalPort, addresses: &[&Address], translator: Translator) -> String {
     let open_port = |Address { name, purpose, source, node, .. }: &&Address| {
         let comment = translator.message(&msg!("# {}: {}, from {}", name, purpose, source));
         node.as_ref().map(|node| format!("{comment}\nfirewall-cmd --permanent --add-port={}/tcp\n", node.port))

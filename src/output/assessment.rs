@@ -8,19 +8,20 @@ use crate::i18n::chinese;
 use crate::i18n::{Language, Localized};
 
 const UNCHANGED: Localized = Localized("Nothing changes.", "没有任何变化。");
-const UNCHANGED_SO_FAR: Localized =
+const COMPARED_OBJECTS_UNCHANGED: Localized =
     Localized("Nothing changes in the objects that were compared.", "已比较的对象没有任何变化。");
-const HARMLESS: Localized =
+const ALL_CHANGES_HARMLESS: Localized =
     Localized("Nothing restarts, and every change is known to be harmless.", "没有重启，且每项变更都已确认无害。");
-const ONLY_UNRELATED: Localized = Localized("Nothing changes in RocketMQ's objects.", "RocketMQ 的对象没有任何变化。");
-const ONE_UNKNOWN: Localized =
+const ONLY_UNRELATED_CHANGES: Localized =
+    Localized("Nothing changes in RocketMQ's objects.", "RocketMQ 的对象没有任何变化。");
+const ONE_UNASSESSED_CHANGE: Localized =
     Localized("1 change is not assessed: its effect is unknown.", "有 1 项变更未评估，其影响未知。");
-const MANY_UNKNOWN: Localized =
+const MANY_UNASSESSED_CHANGES: Localized =
     Localized("{} changes are not assessed: their effect is unknown.", "有 {} 项变更未评估，其影响未知。");
 const NOT_ASSESSED: Localized = Localized("Not assessed:", "未评估：");
 const HARMLESS_COUNT: Localized =
     Localized("Harmless changes: {} (listed by `-o json`).", "无害的变更：{} 项（可用 `-o json` 列出）。");
-const UNRELATED: Localized = Localized(
+const UNRELATED_COUNT: Localized = Localized(
     "Objects unrelated to RocketMQ that change: {} (not assessed).",
     "与 RocketMQ 无关且有变化的对象：{} 个（未评估）。",
 );
@@ -28,20 +29,20 @@ const NOT_COMPARED: Localized = Localized(
     "Not compared, because the live objects include none: {}. Their new state is harmless.",
     "以下类型在现有对象中没有出现，因此未比较：{}。它们的新状态无害。",
 );
-const GUIDE: Localized = Localized("Guide: docs/guides/{}", "操作指南：docs/zh/guides/{}");
+const GUIDE_LINK: Localized = Localized("Guide: docs/guides/{}", "操作指南：docs/zh/guides/{}");
 
 /// The maximum number of objects or changes under one heading in text and Markdown. JSON lists all of them.
 const MAX_LISTED: usize = 10;
 const MAX_NOT_ASSESSED: usize = 50;
 
-fn translated(message: &Message, language: Language) -> String {
+fn translate_line(message: &Message, language: Language) -> String {
     let text = (language == Language::Chinese).then(|| chinese::translate(message)).flatten();
     one_line(text.as_deref().unwrap_or(message))
 }
 
 /// Translates a message and ends it with a period.
-fn with_period(message: &Message, language: Language) -> String {
-    let text = translated(message, language);
+fn translate_sentence(message: &Message, language: Language) -> String {
+    let text = translate_line(message, language);
     if text.ends_with(['.', '。']) { text } else { text + Localized(".", "。").text(language) }
 }
 
@@ -50,11 +51,11 @@ fn summary(assessment: &Assessment, language: Language) -> String {
     let plan = &assessment.plan;
     let effects = [plan.effects.first(), assessment.notable.and_then(|index| plan.effects.get(index))];
     let mut parts: Vec<String> =
-        effects.into_iter().flatten().map(|effect| with_period(&effect.message, language)).collect();
+        effects.into_iter().flatten().map(|effect| translate_sentence(&effect.message, language)).collect();
     let unknown = match assessment.not_assessed.len() {
         0 => None,
-        1 => Some(ONE_UNKNOWN.text(language).to_owned()),
-        count => Some(MANY_UNKNOWN.format(language, &[&count.to_string()])),
+        1 => Some(ONE_UNASSESSED_CHANGE.text(language).to_owned()),
+        count => Some(MANY_UNASSESSED_CHANGES.format(language, &[&count.to_string()])),
     };
     // An unassessed change can be worse than a restart, so the summary mentions it before a restart.
     let is_severe = plan.effects.first().is_some_and(|effect| effect.severity > Severity::Restart);
@@ -65,9 +66,9 @@ fn summary(assessment: &Assessment, language: Language) -> String {
         return parts.join(Localized(" ", "").text(language));
     }
     let text = match plan.changed + plan.added {
-        differences if differences > assessment.unrelated || !assessment.harmless.is_empty() => HARMLESS,
-        _ if assessment.unrelated > 0 => ONLY_UNRELATED,
-        _ if !assessment.not_compared.is_empty() => UNCHANGED_SO_FAR,
+        differences if differences > assessment.unrelated || !assessment.harmless.is_empty() => ALL_CHANGES_HARMLESS,
+        _ if assessment.unrelated > 0 => ONLY_UNRELATED_CHANGES,
+        _ if !assessment.not_compared.is_empty() => COMPARED_OBJECTS_UNCHANGED,
         _ => UNCHANGED,
     };
     text.text(language).to_owned()
@@ -82,18 +83,21 @@ struct Section {
 fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
     let effects = assessment.plan.effects.iter();
     let mut sections: Vec<Section> = effects
-        .map(|effect| Section { heading: with_period(&effect.message, language), lines: details(effect, language) })
+        .map(|effect| Section {
+            heading: translate_sentence(&effect.message, language),
+            lines: effect_detail_lines(effect, language),
+        })
         .collect();
     if !assessment.not_assessed.is_empty() {
         sections.push(Section {
             heading: NOT_ASSESSED.text(language).to_owned(),
-            lines: not_assessed(&assessment.not_assessed, language),
+            lines: not_assessed_lines(&assessment.not_assessed, language),
         });
     }
     sections
 }
 
-fn details(effect: &Effect, language: Language) -> Vec<String> {
+fn effect_detail_lines(effect: &Effect, language: Language) -> Vec<String> {
     let more = |count: usize| count.checked_sub(MAX_LISTED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}"));
     let objects =
         effect.objects.iter().take(MAX_LISTED).map(|object| one_line(object)).chain(more(effect.objects.len()));
@@ -102,13 +106,13 @@ fn details(effect: &Effect, language: Language) -> Vec<String> {
     let mut lines = vec![objects.collect::<Vec<_>>().join(", ")];
     lines.retain(|line| !line.is_empty());
     lines.extend(changes.map(|change| format!("  {change}")));
-    lines.extend(effect.help.iter().map(|help| with_period(help, language)));
+    lines.extend(effect.help.iter().map(|help| translate_sentence(help, language)));
     lines.extend(effect.commands.iter().map(|command| format!("  {}", one_line(command))));
-    lines.extend(effect.guide.map(|guide| GUIDE.format(language, &[guide])));
+    lines.extend(effect.guide.map(|guide| GUIDE_LINK.format(language, &[guide])));
     lines
 }
 
-fn not_assessed(notes: &[ChangeNote], language: Language) -> Vec<String> {
+fn not_assessed_lines(notes: &[ChangeNote], language: Language) -> Vec<String> {
     let (mut lines, mut object) = (Vec::new(), "");
     for note in notes.iter().take(MAX_NOT_ASSESSED) {
         if note.object != object && !note.object.is_empty() {
@@ -116,7 +120,7 @@ fn not_assessed(notes: &[ChangeNote], language: Language) -> Vec<String> {
         }
         object = &note.object;
         let indent = if object.is_empty() { "" } else { "  " };
-        match (one_line(&note.change), note.reason.as_ref().map(|reason| translated(reason, language))) {
+        match (one_line(&note.change), note.reason.as_ref().map(|reason| translate_line(reason, language))) {
             (change, None) if change.is_empty() => {}
             (change, Some(reason)) if change.is_empty() => lines.push(format!("{indent}{reason}")),
             (change, None) => lines.push(format!("{indent}{change}")),
@@ -127,8 +131,8 @@ fn not_assessed(notes: &[ChangeNote], language: Language) -> Vec<String> {
     lines
 }
 
-fn counts(assessment: &Assessment, language: Language) -> Vec<String> {
-    let counts = [(assessment.harmless.len(), HARMLESS_COUNT), (assessment.unrelated, UNRELATED)];
+fn count_lines(assessment: &Assessment, language: Language) -> Vec<String> {
+    let counts = [(assessment.harmless.len(), HARMLESS_COUNT), (assessment.unrelated, UNRELATED_COUNT)];
     let mut lines: Vec<String> = counts
         .iter()
         .filter(|(count, _)| *count > 0)
@@ -150,7 +154,7 @@ pub fn text(assessment: &Assessment, language: Language) -> String {
     for Section { heading, lines } in sections {
         paragraphs.push(lines.iter().fold(heading, |text, line| text + "\n  " + line));
     }
-    paragraphs.push(counts(assessment, language).join("\n"));
+    paragraphs.push(count_lines(assessment, language).join("\n"));
     paragraphs.retain(|paragraph| !paragraph.is_empty());
     paragraphs.join("\n\n") + "\n"
 }
@@ -170,7 +174,7 @@ pub fn markdown(assessment: &Assessment, language: Language) -> String {
         let fence = "`".repeat(longest.max(2) + 1);
         paragraphs.push(format!("- {}\n  {fence}text\n  {}\n  {fence}", markdown_line(&heading), lines.join("\n  ")));
     }
-    paragraphs.extend(counts(assessment, language).iter().map(|line| markdown_line(line)));
+    paragraphs.extend(count_lines(assessment, language).iter().map(|line| markdown_line(line)));
     paragraphs.join("\n\n") + "\n"
 }
 

@@ -8,11 +8,11 @@ use crate::diagnostic::{Diagnostic, Diagnostics};
 /// Returns one line per diagnostic. A diagnostic without a location starts with `rmq`.
 pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
     let positions = Positions::new(sources, diagnostics);
-    diagnostics.iter().map(|diagnostic| line(&positions, diagnostic, &diagnostic.message)).collect()
+    diagnostics.iter().map(|diagnostic| format_line(&positions, diagnostic, &diagnostic.message)).collect()
 }
 
 /// Formats one diagnostic with `message`, which may be a translation.
-pub(super) fn line(positions: &Positions<'_>, diagnostic: &Diagnostic, message: &str) -> String {
+pub(super) fn format_line(positions: &Positions<'_>, diagnostic: &Diagnostic, message: &str) -> String {
     let location = positions.get(diagnostic.location);
     let location =
         location.map_or("rmq".to_owned(), |(name, at)| format!("{}:{}:{}", one_line(name), at.line, at.column));

@@ -31,15 +31,16 @@ pub(super) fn markdown(text: &str) -> String {
     let text = one_line(text);
     let has_spans = text.matches('`').count().is_multiple_of(2) && !text.contains("``");
     if !has_spans {
-        return prose(&text);
+        return escape_markdown_text(&text);
     }
-    let piece = |(index, piece): (usize, &str)| if index % 2 == 0 { prose(piece) } else { piece.to_owned() };
+    let piece =
+        |(index, piece): (usize, &str)| if index % 2 == 0 { escape_markdown_text(piece) } else { piece.to_owned() };
     text.split('`').enumerate().map(piece).collect::<Vec<_>>().join("`")
 }
 
 /// Escapes Markdown outside code spans.
 #[cfg(feature = "chinese")]
-fn prose(text: &str) -> String {
+fn escape_markdown_text(text: &str) -> String {
     let mut escaped = String::new();
     for (index, character) in text.char_indices() {
         let (before, after) = text.split_at(index);

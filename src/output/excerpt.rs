@@ -39,7 +39,7 @@ struct LocatedSpan {
 }
 
 /// Returns true if two spans of one source fit into one excerpt.
-pub(super) fn fit_together(source: &Source, first: Span, second: Span) -> bool {
+pub(super) fn fit_in_one_excerpt(source: &Source, first: Span, second: Span) -> bool {
     source.position(first.start).line.abs_diff(source.position(second.start).line) <= MAX_LINE_DISTANCE
 }
 
@@ -47,7 +47,7 @@ pub(super) fn fit_together(source: &Source, first: Span, second: Span) -> bool {
 ///
 /// Returns `None` if the lines are blank, or if one of them is too long.
 pub(super) fn extract(source: &Source, spans: &[Span], secrets: &[Span], find_masks: FindMasks<'_>) -> Option<Excerpt> {
-    let marks: Vec<LocatedSpan> = spans.iter().map(|span| locate(source, *span)).collect();
+    let marks: Vec<LocatedSpan> = spans.iter().map(|span| locate_span(source, *span)).collect();
     let first = marks.iter().min_by_key(|mark| mark.number)?;
     let last = marks.iter().max_by_key(|mark| mark.number)?;
     let mut excerpt = Excerpt { first_line: first.number, text: String::new(), ranges: vec![0..0; marks.len()] };
@@ -59,12 +59,12 @@ pub(super) fn extract(source: &Source, spans: &[Span], secrets: &[Span], find_ma
             *range = excerpt.text.len() + span.start..excerpt.text.len() + span.end;
         }
         excerpt.text.extend([&masked.text, "\n"]);
-        start = next_line(&source.text, start);
+        start = next_line_start(&source.text, start);
     }
     (!excerpt.text.trim().is_empty()).then_some(excerpt)
 }
 
-fn locate(source: &Source, span: Span) -> LocatedSpan {
+fn locate_span(source: &Source, span: Span) -> LocatedSpan {
     let text = &source.text;
     let offset = (span.start as usize).min(text.len());
     let before = text.get(..offset).unwrap_or_default();
@@ -72,7 +72,7 @@ fn locate(source: &Source, span: Span) -> LocatedSpan {
     LocatedSpan { number: source.position(span.start).line, line_start, span }
 }
 
-fn next_line(text: &str, start: usize) -> usize {
+fn next_line_start(text: &str, start: usize) -> usize {
     let rest = text.get(start..).unwrap_or_default();
     rest.find('\n').map_or(text.len(), |newline| start + newline + 1)
 }

@@ -32,7 +32,7 @@ pub fn files(objects: &[Rendered]) -> Vec<ManifestFile> {
         _ => long_name(object, short),
     });
     let mut reserved = BTreeSet::new();
-    let files = objects.iter().zip(names.map(|name| unique(name, &mut reserved)));
+    let files = objects.iter().zip(names.map(|name| reserve_unique_name(name, &mut reserved)));
     files.map(|(object, name)| ManifestFile { name, text: manifest::document(object) }).collect()
 }
 
@@ -45,7 +45,7 @@ fn long_name(object: &Rendered, short: &str) -> String {
     sanitize(&format!("{short}_{}_{group}", object.namespace.as_deref().unwrap_or_default()))
 }
 
-fn unique(name: String, reserved: &mut BTreeSet<String>) -> String {
+fn reserve_unique_name(name: String, reserved: &mut BTreeSet<String>) -> String {
     let numbered = (2..).map(|number| format!("{name}_{number}"));
     let free = std::iter::once(name.clone()).chain(numbered).find(|name| reserved.insert(name.to_ascii_lowercase()));
     free.unwrap_or(name) + ".yaml"

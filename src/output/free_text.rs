@@ -5,57 +5,63 @@
 use std::ops::Range;
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::redact::words::{WordFilter, word_texts, words, yaml_key};
-use crate::diagnostic::redact::{is_free_text, is_secret_name};
+use crate::diagnostic::redact::words::{FreeTextMasker, parse_yaml_key, word_ranges, word_texts};
+use crate::diagnostic::redact::{is_free_text_field, is_secret_name};
 use crate::rocketmq::keys::{ConfigFile, versions_with};
 
-/// Keys that hold free text in values or manifests, besides those of [`is_free_text`].
-const MORE_FREE_TEXT: [&str; 5] = ["config", "configUnchecked", "env", "extraEnv", "options"];
+/// Keys that hold free text in values or manifests, besides those of [`is_free_text_field`].
+const EXTRA_FREE_TEXT_KEYS: [&str; 5] = ["config", "configUnchecked", "env", "extraEnv", "options"];
 
 /// The diagnostic codes for Corefiles and hosts files. These files are not secret, and would be unreadable if masked.
-const DNS_CODES: std::ops::RangeInclusive<u16> = 29..=44;
+const DNS_DIAGNOSTIC_CODES: std::ops::RangeInclusive<u16> = 29..=44;
 
 /// The diagnostic codes that always point into a RocketMQ config file, so the whole line is treated as free text.
-const CONFIG_CODES: [u16; 5] = [302, 303, 305, 325, 706];
+const CONFIG_DIAGNOSTIC_CODES: [u16; 5] = [302, 303, 305, 325, 706];
 
 /// Masks possible secrets in scripts, arguments and config files in the source excerpts of one finding.
-pub(super) struct FreeText<'a> {
+pub(super) struct ExcerptMasker<'a> {
     code: u16,
-    words: WordFilter<'a>,
+    words: FreeTextMasker<'a>,
 }
 
-impl<'a> FreeText<'a> {
+impl<'a> ExcerptMasker<'a> {
     /// Creates the masker for a finding. Words that the finding's message or notes quote are not masked.
     pub(super) fn new(finding: &'a Diagnostic) -> Self {
         let texts = std::iter::once(&finding.message).chain(&finding.notes);
         let quoted = texts.flat_map(|text| text.split('`').skip(1).step_by(2)).flat_map(word_texts);
-        Self { code: finding.code.number, words: WordFilter { public: quoted.collect(), is_setting: is_config_key } }
+        Self {
+            code: finding.code.number,
+            words: FreeTextMasker { public: quoted.collect(), is_setting: is_config_key },
+        }
     }
 
     /// Returns the ranges to mask in a line, in order. `before` is the text above it.
-    pub(super) fn hidden(&self, before: &str, line: &str) -> Vec<Range<usize>> {
-        let is_config = CONFIG_CODES.contains(&self.code) || keys(line).any(|(key, _)| is_config_key(key));
+    pub(super) fn ranges_to_mask(&self, before: &str, line: &str) -> Vec<Range<usize>> {
+        let is_config =
+            CONFIG_DIAGNOSTIC_CODES.contains(&self.code) || keys_in_line(line).any(|(key, _)| is_config_key(key));
         let start = match () {
-            () if DNS_CODES.contains(&self.code) => None,
+            () if DNS_DIAGNOSTIC_CODES.contains(&self.code) => None,
             () if is_config || is_below_free_text(before, line) => Some(0),
             () => free_text_start(line),
         };
-        start.map(|start| self.words.hidden(line, start)).unwrap_or_default()
+        start.map(|start| self.words.ranges_to_mask(line, start)).unwrap_or_default()
     }
 }
 
 /// Returns the YAML, JSON and properties keys of a line, each with the offset after it.
-fn keys(line: &str) -> impl Iterator<Item = (&str, usize)> {
-    words(line).into_iter().filter_map(move |range| {
+fn keys_in_line(line: &str) -> impl Iterator<Item = (&str, usize)> {
+    word_ranges(line).into_iter().filter_map(move |range| {
         let (word, rest) = (line.get(range.clone())?, line.get(range.end..)?);
         let property =
             || word.split_once('=').map(|(key, _)| key).or(rest.trim_start().starts_with('=').then_some(word));
-        Some((yaml_key(word, rest).or_else(property)?, range.end))
+        Some((parse_yaml_key(word, rest).or_else(property)?, range.end))
     })
 }
 
 fn free_text_start(line: &str) -> Option<usize> {
-    keys(line).find(|(key, _)| is_free_text(key) || MORE_FREE_TEXT.contains(key)).map(|(_, end)| end)
+    keys_in_line(line)
+        .find(|(key, _)| is_free_text_field(key) || EXTRA_FREE_TEXT_KEYS.contains(key))
+        .map(|(_, end)| end)
 }
 
 /// Returns true if a line is nested, by its indentation, below a key that holds free text.
@@ -97,7 +103,7 @@ mod tests {
         let finding = Diagnostic::error(code::INVALID_VALUE, message);
         let (before, line) = text.split_at(text.rfind('\n').map_or(0, |newline| newline + 1));
         let mut masked = line.to_owned();
-        for range in FreeText::new(&finding).hidden(before, line).into_iter().rev() {
+        for range in ExcerptMasker::new(&finding).ranges_to_mask(before, line).into_iter().rev() {
             masked.replace_range(range, "*");
         }
         masked

@@ -13,8 +13,8 @@ use crate::i18n::{Language, Localized};
 const MAX_LISTED: usize = 10;
 
 const ALSO_AT: Localized = Localized("also at {}", "同样出现在 {}");
-const ALSO_AT_WITH: Localized = Localized("also at {} ({})", "同样出现在 {}（{}）");
-const MORE: Localized = Localized(
+const ALSO_AT_WITH_DETAILS: Localized = Localized("also at {} ({})", "同样出现在 {}（{}）");
+const MORE_LOCATIONS: Localized = Localized(
     "and at {} more: `--message-format concise` lists every location",
     "另有 {} 处：`--message-format concise` 会列出全部位置",
 );
@@ -26,7 +26,7 @@ pub(crate) struct Group<'a> {
 }
 
 /// Groups sorted findings. Within one severity, storage (`RMQ6xx`) and security (`RMQ7xx`) findings come first.
-pub(crate) fn groups(findings: &Diagnostics) -> Vec<Group<'_>> {
+pub(crate) fn group_findings(findings: &Diagnostics) -> Vec<Group<'_>> {
     let (mut groups, mut index) = (Vec::<Group<'_>>::new(), BTreeMap::new());
     for finding in findings.iter() {
         // Findings without a location are never grouped, because there is no location to list.
@@ -43,7 +43,7 @@ pub(crate) fn groups(findings: &Diagnostics) -> Vec<Group<'_>> {
 }
 
 /// Returns one translated finding per group, with a note for each additional location.
-pub(crate) fn merged(sources: &Sources, groups: &[Group<'_>], language: Language) -> Diagnostics {
+pub(crate) fn merge_groups(sources: &Sources, groups: &[Group<'_>], language: Language) -> Diagnostics {
     let listed = groups.iter().flat_map(|group| [&group.first].into_iter().chain(group.others.iter().take(MAX_LISTED)));
     let listed: Diagnostics = listed.map(|finding| (*finding).clone()).collect();
     let listed = if language == Language::Chinese { chinese::translate_diagnostics(&listed) } else { listed };
@@ -59,13 +59,13 @@ pub(crate) fn merged(sources: &Sources, groups: &[Group<'_>], language: Language
             let notes = other.notes.iter().filter(|note| !first.notes.contains(note));
             let distinct: Vec<&str> =
                 notes.chain(other.help.iter().filter(|_| other.help != first.help)).map(String::as_str).collect();
-            let template = if distinct.is_empty() { ALSO_AT } else { ALSO_AT_WITH };
+            let template = if distinct.is_empty() { ALSO_AT } else { ALSO_AT_WITH_DETAILS };
             combined
                 .notes
                 .push(template.format(language, &[&location, &distinct.join(Localized("; ", "；").text(language))]));
         }
         let rest = group.others.len().checked_sub(MAX_LISTED).filter(|rest| *rest > 0);
-        combined.notes.extend(rest.map(|rest| MORE.format(language, &[&rest.to_string()])));
+        combined.notes.extend(rest.map(|rest| MORE_LOCATIONS.format(language, &[&rest.to_string()])));
         Some(combined)
     };
     groups.iter().filter_map(merge).collect()

@@ -1,6 +1,6 @@
 //! Formats the images of a cluster as a table, or as commands that mirror them to a private registry.
 
-use super::addresses::columns;
+use super::addresses::format_table;
 use super::translator::{Translate, Translator};
 use crate::cluster::image_reference::{Reference, mirrored};
 use crate::macros::string_enum;
@@ -22,13 +22,13 @@ string_enum! {
 
 /// Returns a table of image references, whether each is a tag or a digest, and the components that use it.
 pub fn table(images: &[ImageUse], translate: Translate) -> String {
-    let fixed = |english: &str| Translator::from_text(translate).fixed(english);
+    let fixed = |english: &str| Translator::from_text(translate).translate_text(english);
     let row = |image: &ImageUse| {
         let kind = fixed(if is_pinned(&image.reference) { "digest" } else { "tag" });
         // The column is as wide as `digest`, even if there are only tags.
         [image.reference.clone(), format!("{kind:6}"), image.used_by.join(", ")]
     };
-    columns(["IMAGE", "BY", "USED BY"].map(fixed), images.iter().map(row))
+    format_table(["IMAGE", "BY", "USED BY"].map(fixed), images.iter().map(row))
 }
 
 /// Returns a hint on how to pin a mutable tag; `None` if all images are pinned by digest.
@@ -59,7 +59,7 @@ fn copy_commands(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Op
     };
     let (from, to) = ((pull_reference(&from), push_reference(&from)), push_reference(&to));
     (from.1 != to).then(|| match tool {
-        CopyTool::Skopeo => skopeo(&from.0, &to),
+        CopyTool::Skopeo => skopeo_command(&from.0, &to),
         CopyTool::Nerdctl => pull_tag_push("nerdctl", "pull --all-platforms", "push --all-platforms", &from.0, &to),
         CopyTool::Ctr => pull_tag_push("ctr", "images pull --all-platforms", "images push", &from.0, &to),
     })
@@ -67,7 +67,7 @@ fn copy_commands(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Op
 
 /// Returns the `skopeo copy` command. skopeo rejects a reference with both a tag and a digest. `--preserve-digests`
 /// makes it fail instead of changing the image.
-fn skopeo(from: &str, to: &str) -> String {
+fn skopeo_command(from: &str, to: &str) -> String {
     let source = shell_quote(&format!("docker://{from}"));
     let target = shell_quote(&format!("docker://{to}"));
     format!("skopeo copy --all --preserve-digests {source} {target}\n")

@@ -93,7 +93,7 @@ pub fn document(data: &impl Serialize) -> String {
 /// Converts diagnostics to their serialisable form, in order.
 pub fn findings<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {
     let positions = Positions::new(sources, diagnostics);
-    diagnostics.iter().map(|diagnostic| finding(&positions, diagnostic)).collect()
+    diagnostics.iter().map(|diagnostic| to_finding(&positions, diagnostic)).collect()
 }
 
 /// Returns one JSON object per diagnostic, each on its own line.
@@ -105,7 +105,7 @@ pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
         .collect()
 }
 
-fn finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding<'a> {
+fn to_finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding<'a> {
     Finding {
         code: diagnostic.code.to_string(),
         name: diagnostic.code.name,
@@ -113,7 +113,7 @@ fn finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding
         message: &diagnostic.message,
         place: diagnostic.location.and_then(|location| file_location(positions, location)),
         path: diagnostic.path.as_deref(),
-        labels: diagnostic.labels.iter().filter_map(|label| note(positions, label)).collect(),
+        labels: diagnostic.labels.iter().filter_map(|label| label_to_note(positions, label)).collect(),
         notes: &diagnostic.notes,
         help: diagnostic.help.as_deref(),
         edit: diagnostic.edit(),
@@ -137,7 +137,7 @@ fn arg_entry(arg: &MessageArg) -> ArgEntry<'_> {
     }
 }
 
-fn note<'a>(positions: &Positions<'a>, label: &'a Label) -> Option<Note<'a>> {
+fn label_to_note<'a>(positions: &Positions<'a>, label: &'a Label) -> Option<Note<'a>> {
     Some(Note { place: file_location(positions, label.location)?, text: &label.text })
 }
 

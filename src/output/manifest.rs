@@ -41,10 +41,10 @@ pub fn json(objects: &[Rendered]) -> Result<String, Diagnostics> {
 
 /// Returns one line `kind.group/name` for each object, as `kubectl -o name` prints it.
 pub fn names(objects: &[Rendered]) -> String {
-    objects.iter().map(|object| name(object) + "\n").collect()
+    objects.iter().map(|object| kubectl_name(object) + "\n").collect()
 }
 
-fn name(object: &Rendered) -> String {
+fn kubectl_name(object: &Rendered) -> String {
     let kind = object.kind.to_ascii_lowercase();
     match object.api_version.split_once('/') {
         Some((group, _)) => format!("{kind}.{group}/{}", object.name),

@@ -42,7 +42,7 @@ use crate::macros::string_enum;
 pub(crate) use escape::one_line;
 
 #[cfg(feature = "cli")]
-fn with_help(diagnostic: &crate::diagnostic::Diagnostic) -> Vec<&str> {
+fn message_and_help(diagnostic: &crate::diagnostic::Diagnostic) -> Vec<&str> {
     std::iter::once(&diagnostic.message).chain(&diagnostic.help).map(String::as_str).collect()
 }
 

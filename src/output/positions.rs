@@ -20,7 +20,7 @@ impl<'a> Positions<'a> {
             .collect();
         let mut resolved: Vec<(Location, Position)> = Vec::with_capacity(all.len());
         for location in
-            sorted_indexes(all.iter().map(|location| key(*location))).into_iter().filter_map(|at| all.get(at))
+            sorted_indexes(all.iter().map(|location| sort_key(*location))).into_iter().filter_map(|at| all.get(at))
         {
             let text = sources.text(location.source);
             let offset = |location: &Location| text.floor_char_boundary(location.span.range().start);
@@ -42,13 +42,14 @@ impl<'a> Positions<'a> {
     /// Returns the file name and position of a location, which must belong to one of the diagnostics.
     pub(super) fn get(&self, location: Option<Location>) -> Option<(&'a str, Position)> {
         let location = location?;
-        let (_, position) =
-            self.resolved.get(self.resolved.partition_point(|(resolved, _)| key(*resolved) < key(location)))?;
+        let (_, position) = self
+            .resolved
+            .get(self.resolved.partition_point(|(resolved, _)| sort_key(*resolved) < sort_key(location)))?;
         Some((&self.sources.get(location.source)?.name, *position))
     }
 }
 
-fn key(location: Location) -> [usize; 3] {
+fn sort_key(location: Location) -> [usize; 3] {
     [location.source.index(), location.span.range().start, 0]
 }
 

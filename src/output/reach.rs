@@ -7,7 +7,7 @@ use crate::i18n::{Language, Localized};
 
 /// Returns the verdict and the requirements for one client position as text.
 pub fn text(reach: &Reach, language: Language) -> String {
-    verdict_lines(reach, None, language) + &requirements(reach, language)
+    verdict_lines(reach, None, language) + &format_requirements(reach, language)
 }
 
 /// Like [`text`], and adds the allowed traffic sources and the objects that the reason refers to.
@@ -17,7 +17,7 @@ pub fn answer_text(answer: &Answer, language: Language) -> String {
     let only = Localized("works only from {}", "仅以下来源可以连接：{}")
         .format(language, &[&one_line(&sources.join(separator))]);
     let mut text = verdict_lines(&answer.reach, Some(only.as_str()).filter(|_| !sources.is_empty()), language);
-    text.extend(answer.context.map(|context| SENTENCE.format(language, &[context.text(language)])));
+    text.extend(answer.context.map(|context| SENTENCE_TEMPLATE.format(language, &[context.text(language)])));
     if !answer.objects.is_empty() {
         let line = if answer.is_partial {
             Localized("  Only some Pods are affected. See {}.\n", "  只影响部分 Pod。相关对象：{}。\n")
@@ -26,7 +26,7 @@ pub fn answer_text(answer: &Answer, language: Language) -> String {
         };
         text += &line.format(language, &[&one_line(&answer.objects.join(separator))]);
     }
-    text + &requirements(&answer.reach, language)
+    text + &format_requirements(&answer.reach, language)
 }
 
 fn source_label(source: &AllowedSource, language: Language) -> String {
@@ -55,26 +55,27 @@ fn verdict_lines(reach: &Reach, restriction: Option<&str>, language: Language) -
     let verdict = restriction.unwrap_or(verdict.text(language));
     let mut text =
         Localized("{}: {}\n", "{}：{}\n").format(language, &[position_label(reach.position).text(language), verdict]);
-    text += &SENTENCE.format(language, &[Localized(reach.reason, reach.reason_zh).text(language)]);
+    text += &SENTENCE_TEMPLATE.format(language, &[Localized(reach.reason, reach.reason_zh).text(language)]);
     let remedy = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Localized(english, chinese).text(language));
-    text.extend(remedy.map(|remedy| SENTENCE.format(language, &[remedy])));
+    text.extend(remedy.map(|remedy| SENTENCE_TEMPLATE.format(language, &[remedy])));
     text
 }
 
-fn requirements(reach: &Reach, language: Language) -> String {
+fn format_requirements(reach: &Reach, language: Language) -> String {
     let servers = Some(reach.name_servers.join(";")).filter(|servers| !servers.is_empty());
-    let (names, connections) = (reach.names.iter(), reach.connections.iter().map(connection));
-    let mut text = section(SERVERS.text(language), servers.into_iter());
-    text += &section(NAMES.text(language), names.map(|name| name_line(name, language)));
-    text += &section(CONNECTIONS.text(language), connections);
-    text + &section(GRPC.text(language), reach.grpc.iter().map(connection))
+    let (names, connections) = (reach.names.iter(), reach.connections.iter().map(format_connection));
+    let mut text = format_section(NAME_SERVERS_HEADING.text(language), servers.into_iter());
+    text += &format_section(DNS_NAMES_HEADING.text(language), names.map(|name| dns_name_line(name, language)));
+    text += &format_section(CONNECTIONS_HEADING.text(language), connections);
+    text + &format_section(GRPC_HEADING.text(language), reach.grpc.iter().map(format_connection))
 }
 
-const SENTENCE: Localized = Localized("  {}.\n", "  {}。\n");
-const SERVERS: Localized = Localized("Name servers to give to the client:", "提供给客户端的 NameServer 地址：");
-const NAMES: Localized = Localized("Names that must resolve there:", "客户端须能解析的名称：");
-const CONNECTIONS: Localized = Localized("TCP connections that must be let through:", "需要放行的 TCP 连接：");
-const GRPC: Localized = Localized("Clients that speak gRPC connect to:", "使用 gRPC 的客户端连接：");
+const SENTENCE_TEMPLATE: Localized = Localized("  {}.\n", "  {}。\n");
+const NAME_SERVERS_HEADING: Localized =
+    Localized("Name servers to give to the client:", "提供给客户端的 NameServer 地址：");
+const DNS_NAMES_HEADING: Localized = Localized("Names that must resolve there:", "客户端须能解析的名称：");
+const CONNECTIONS_HEADING: Localized = Localized("TCP connections that must be let through:", "需要放行的 TCP 连接：");
+const GRPC_HEADING: Localized = Localized("Clients that speak gRPC connect to:", "使用 gRPC 的客户端连接：");
 
 fn position_label(position: Position) -> Localized {
     match position {
@@ -93,12 +94,12 @@ fn verdict_label(verdict: Verdict) -> Localized {
     }
 }
 
-fn section(title: &str, lines: impl Iterator<Item = String>) -> String {
+fn format_section(title: &str, lines: impl Iterator<Item = String>) -> String {
     let lines: String = lines.flat_map(|line| ["  ".to_owned(), one_line(&line), "\n".to_owned()]).collect();
     if lines.is_empty() { lines } else { format!("\n{title}\n{lines}") }
 }
 
-fn name_line(name: &Name, language: Language) -> String {
+fn dns_name_line(name: &Name, language: Language) -> String {
     let by = match name.by {
         Resolver::ClusterDns => {
             Localized("{} -> {}, by the cluster DNS, as it is", "{} -> {}，由集群 DNS 解析，无需配置")
@@ -115,7 +116,7 @@ fn name_line(name: &Name, language: Language) -> String {
     by.format(language, &[&name.name, &name.leads_to])
 }
 
-fn connection(connection: &Connection) -> String {
+fn format_connection(connection: &Connection) -> String {
     format!("{}:{} ({})", connection.host, connection.port, connection.pod)
 }
 

@@ -74,7 +74,7 @@ fn diagnostic_entry(nodes: &[&Node], diagnostic: &Diagnostic) -> Entry {
     {
         Some(node) => entry
             .with_resource(&Identity::from_object(node), Some(node))
-            .field(diagnostic.path.as_deref().map(object_path)),
+            .with_field(diagnostic.path.as_deref().map(object_path)),
         None => entry,
     }
 }
@@ -83,18 +83,18 @@ fn expansion_entry(nodes: &[&Node], expansion: &Expansion) -> Entry {
     let objects = &expansion.objects;
     let rewrite_note = expansion.anew.map(report::rewrite_note).unwrap_or_default();
     let message = format!("expanded: {} objects: {}{rewrite_note}", objects.len(), objects.join(", "));
-    info(nodes, message, &expansion.identity)
+    info_entry(nodes, message, &expansion.identity)
 }
 
 fn change_entries(nodes: &[&Node], object: &ChangedObject) -> Vec<Entry> {
-    let info = |message| info(nodes, message, &object.identity);
+    let info = |message| info_entry(nodes, message, &object.identity);
     let rewrite_note = object.anew.map(report::rewrite_note).unwrap_or_default();
     let changes = object.changes.iter().map(|change| {
         let before = report::display_value(change.before.as_deref());
         let after = report::display_value(change.after.as_deref());
         let effect = report::describe_effect(change.effect);
         let message = format!("changed by the pass {}: {before} -> {after}; {effect}{rewrite_note}", change.pass);
-        info(message).field(Some(one_line(&change.path)))
+        info(message).with_field(Some(one_line(&change.path)))
     });
     let added = object.added.iter().map(|added| {
         let new = one_line(&added.identity.to_string());
@@ -109,7 +109,7 @@ fn change_entries(nodes: &[&Node], object: &ChangedObject) -> Vec<Entry> {
 }
 
 /// Returns an entry of severity `info` that refers to an object.
-fn info(nodes: &[&Node], message: String, identity: &Identity) -> Entry {
+fn info_entry(nodes: &[&Node], message: String, identity: &Identity) -> Entry {
     let item = nodes.iter().copied().find(|node| Identity::from_object(node) == *identity);
     Entry { message, severity: "info", ..Entry::default() }.with_resource(identity, item)
 }
@@ -130,7 +130,7 @@ impl Entry {
     }
 
     /// Sets the field path. The specification allows it only together with `resourceRef`.
-    fn field(mut self, path: Option<String>) -> Self {
+    fn with_field(mut self, path: Option<String>) -> Self {
         if self.resource_ref.is_some() {
             self.field = path.map(|path| Field { path });
         }

@@ -6,36 +6,40 @@ use serde_json::{Value, json};
 
 use super::json::document;
 use super::positions::Positions;
-use super::{escape, with_help};
+use super::{escape, message_and_help};
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
 
-const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
+const SCHEMA_URL: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
 /// Returns the SARIF document. `about` returns the summary and the Markdown page of a code; GitHub requires both.
-pub(crate) fn log(sources: &Sources, diagnostics: &Diagnostics, about: impl Fn(&str) -> [String; 2]) -> String {
+pub(crate) fn sarif_document(
+    sources: &Sources,
+    diagnostics: &Diagnostics,
+    about: impl Fn(&str) -> [String; 2],
+) -> String {
     let rules: BTreeMap<String, &str> =
         diagnostics.iter().map(|diagnostic| (diagnostic.code.to_string(), diagnostic.code.name)).collect();
-    let rules: Vec<Value> = rules.iter().map(|(id, name)| rule(id, name, about(id))).collect();
+    let rules: Vec<Value> = rules.iter().map(|(id, name)| sarif_rule(id, name, about(id))).collect();
     let positions = Positions::new(sources, diagnostics);
-    let results: Vec<Value> = diagnostics.iter().map(|diagnostic| result(&positions, diagnostic)).collect();
+    let results: Vec<Value> = diagnostics.iter().map(|diagnostic| sarif_result(&positions, diagnostic)).collect();
     let driver = json!({"name": "rmq", "version": env!("CARGO_PKG_VERSION"), "rules": rules});
     let run = json!({"tool": {"driver": driver}, "columnKind": "unicodeCodePoints", "results": results});
-    document(&json!({"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}))
+    document(&json!({"$schema": SCHEMA_URL, "version": "2.1.0", "runs": [run]}))
 }
 
-fn rule(id: &str, name: &str, [summary, page]: [String; 2]) -> Value {
+fn sarif_rule(id: &str, name: &str, [summary, page]: [String; 2]) -> Value {
     let (summary, help) = (json!({"text": summary}), json!({"text": page, "markdown": page}));
     json!({"id": id, "name": name, "shortDescription": summary, "fullDescription": summary, "help": help})
 }
 
-fn result(positions: &Positions<'_>, diagnostic: &Diagnostic) -> Value {
+fn sarif_result(positions: &Positions<'_>, diagnostic: &Diagnostic) -> Value {
     let level = match diagnostic.severity {
         Severity::Info => "note",
         Severity::Warning => "warning",
         Severity::Error => "error",
     };
-    let text = escape::sarif_message(&with_help(diagnostic));
+    let text = escape::sarif_message(&message_and_help(diagnostic));
     let location = positions.get(diagnostic.location).map(|(name, start)| {
         let region = json!({"startLine": start.line, "startColumn": start.column});
         json!({"physicalLocation": {"artifactLocation": {"uri": escape::uri(name)}, "region": region}})

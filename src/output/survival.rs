@@ -10,56 +10,58 @@ use crate::analysis::survival::{
 };
 use crate::i18n::{Language, Localized};
 
-const ONE_NODE: Localized = Localized("If any one node fails", "任意一个节点故障时");
-const TWO_NODES: Localized = Localized("If any two nodes fail", "任意两个节点同时故障时");
-const ONE_NAMED: Localized = Localized("If {} fails", "{} 故障时");
-const NAMED: Localized = Localized("If {} fail", "{} 故障时");
+const IF_ONE_NODE_FAILS: Localized = Localized("If any one node fails", "任意一个节点故障时");
+const IF_TWO_NODES_FAIL: Localized = Localized("If any two nodes fail", "任意两个节点同时故障时");
+const IF_NAMED_FAILS: Localized = Localized("If {} fails", "{} 故障时");
+const IF_SEVERAL_NAMED_FAIL: Localized = Localized("If {} fail", "{} 故障时");
 
-const CONTINUE: Localized = Localized("producers continue", "写入不中断");
-const RESUME_WITHIN: Localized = Localized("producers resume within {} s", "写入最多中断 {} 秒");
-const RESUME: Localized = Localized("producers resume after a pause", "写入中断一段时间后恢复");
-const STOP: Localized = Localized("producers cannot send until recovery", "恢复之前无法写入");
+const PRODUCERS_CONTINUE: Localized = Localized("producers continue", "写入不中断");
+const PRODUCERS_RESUME_WITHIN: Localized = Localized("producers resume within {} s", "写入最多中断 {} 秒");
+const PRODUCERS_RESUME: Localized = Localized("producers resume after a pause", "写入中断一段时间后恢复");
+const PRODUCERS_STOP: Localized = Localized("producers cannot send until recovery", "恢复之前无法写入");
 
 const NO_BROKER_FAILS: Localized = Localized("no broker fails", "没有 Broker 故障");
 const NO_LOSS: Localized = Localized("no acknowledged message is lost", "已确认的消息不丢失");
-const AT_RISK: Localized = Localized("message loss cannot be ruled out ({})", "无法排除消息丢失（{}）");
-const UNAVAILABLE: Localized = Localized("some messages are unavailable meanwhile", "部分消息在恢复之前无法读取");
+const MESSAGES_AT_RISK: Localized = Localized("message loss cannot be ruled out ({})", "无法排除消息丢失（{}）");
+const MESSAGES_UNAVAILABLE: Localized =
+    Localized("some messages are unavailable meanwhile", "部分消息在恢复之前无法读取");
 const UNAVAILABLE_OR_LOST: Localized =
     Localized("some messages are unavailable or lost ({})", "部分消息无法读取或会丢失（{}）");
-const LOST: Localized = Localized("acknowledged messages can be lost", "可能丢失已确认的消息");
+const MESSAGES_LOST: Localized = Localized("acknowledged messages can be lost", "可能丢失已确认的消息");
 
-const VERDICT: Localized = Localized("{}: {}, and {}.", "{}：{}，{}。");
-const BUT_CUT_OFF: Localized = Localized(" But some clients may be disconnected.", "但部分客户端可能断开。");
-const ONLY_IF: Localized = Localized(" This holds only if {}.", "前提是：{}。");
-const ASSUMES: Localized = Localized(" This assumes that {}.", "此结论假定：{}。");
+const VERDICT_TEMPLATE: Localized = Localized("{}: {}, and {}.", "{}：{}，{}。");
+const DISCONNECT_CAVEAT: Localized = Localized(" But some clients may be disconnected.", "但部分客户端可能断开。");
+const CONDITION_TEMPLATE: Localized = Localized(" This holds only if {}.", "前提是：{}。");
+const ASSUMPTION_TEMPLATE: Localized = Localized(" This assumes that {}.", "此结论假定：{}。");
 
-const GROUP: Localized = Localized("{}: {} of {} brokers remain. {}.", "{}：剩 {} / {} 个 Broker。{}。");
+const GROUP_OUTCOME_TEMPLATE: Localized =
+    Localized("{}: {} of {} brokers remain. {}.", "{}：剩 {} / {} 个 Broker。{}。");
 const OTHER_GROUPS: Localized = Localized("{} and {} other groups", "{} 等 {} 组");
 const ONE_OTHER_GROUP: Localized = Localized("{} and {} other group", "{} 等 {} 组");
 const WORST_NODES: Localized = Localized("The worst case is the failure of {}.", "最坏的情况是 {} 故障。");
-const PENDING: Localized = Localized(
+const PENDING_PODS: Localized = Localized(
     "These Pods stay Pending until a node is uncordoned: {}.",
     "解除节点封锁之前，这些 Pod 将一直处于 Pending：{}。",
 );
 /// RocketMQ clients refresh their routes every 30 s by default, and no server setting can shorten that.
-const MEASURED: Localized = Localized(
+const PAUSE_MEASURED: Localized = Localized(
     "The pause was measured with the recommended client settings. Without `setPollNameServerInterval(1000)`, add up to 30 s.",
     "中断时长在推荐的客户端设置下测得。未设置 `setPollNameServerInterval(1000)` 时，最多再加 30 秒。",
 );
-const NOT_MEASURED: Localized =
+const PAUSE_NOT_MEASURED: Localized =
     Localized("The pause was not measured for this configuration.", "此配置下的中断时长未经测量。");
-const ASSUMPTIONS: Localized = Localized("\nAssumptions:\n", "\n假设：\n");
+const ASSUMPTIONS_HEADING: Localized = Localized("\nAssumptions:\n", "\n假设：\n");
 
 /// Returns the outcome of each simulated failure, followed by all assumptions. The first line is a verdict.
 pub fn report(answers: &[(&Failure, &Assessment)], language: Language) -> String {
     let texts: Vec<String> =
         answers.iter().map(|(loss, assessment)| assessment_text(loss, assessment, language)).collect();
-    let mut text = texts.join("\n") + ASSUMPTIONS.text(language);
+    let mut text = texts.join("\n") + ASSUMPTIONS_HEADING.text(language);
     let mut listed: Vec<&Assumption> = Vec::new();
     for assumption in answers.iter().flat_map(|(_, assessment)| &assessment.assumptions) {
         if !listed.contains(&assumption) {
             listed.push(assumption);
-            text.extend(["  - ", &assumptions::sentence(assumption, language), "\n"]);
+            text.extend(["  - ", &assumptions::describe(assumption, language), "\n"]);
         }
     }
     text
@@ -67,9 +69,9 @@ pub fn report(answers: &[(&Failure, &Assessment)], language: Language) -> String
 
 /// Returns the outcome of one failure. Unlike [`report`], it omits the assumptions and the length of the pause.
 pub fn text(loss: &Failure, outcome: &Outcome, language: Language) -> String {
-    [verdict(loss, outcome, None, language)]
+    [format_verdict(loss, outcome, None, language)]
         .into_iter()
-        .chain(details(outcome, language))
+        .chain(detail_lines(outcome, language))
         .fold(String::new(), append_line)
 }
 
@@ -82,11 +84,14 @@ fn append_line(mut text: String, line: impl AsRef<str>) -> String {
 
 fn assessment_text(loss: &Failure, assessment: &Assessment, language: Language) -> String {
     let outcome = assessment.outcome();
-    let mut first = verdict(loss, outcome, Some(assessment), language);
-    let conditions: Vec<String> =
-        assessment.assumptions.iter().filter_map(|assumption| assumptions::condition(assumption, language)).collect();
+    let mut first = format_verdict(loss, outcome, Some(assessment), language);
+    let conditions: Vec<String> = assessment
+        .assumptions
+        .iter()
+        .filter_map(|assumption| assumptions::condition_clause(assumption, language))
+        .collect();
     if !conditions.is_empty() {
-        let template = if outcome.is_survived() { ONLY_IF } else { ASSUMES };
+        let template = if outcome.is_survived() { CONDITION_TEMPLATE } else { ASSUMPTION_TEMPLATE };
         first += &template.format(language, &[&join_clauses(&conditions, language)]);
     }
     let with_names = |template: Localized, names: &[String]| {
@@ -94,11 +99,13 @@ fn assessment_text(loss: &Failure, assessment: &Assessment, language: Language) 
     };
     let mut lines = vec![first];
     lines.extend(with_names(WORST_NODES, &assessment.worst_nodes));
-    lines.extend(details(outcome, language));
-    lines.extend(assessment.causes.iter().map(|why| cause(*why).text(language).to_owned()));
-    lines.extend(with_names(PENDING, &assessment.pending));
+    lines.extend(detail_lines(outcome, language));
+    lines.extend(assessment.causes.iter().map(|why| describe_loss_cause(*why).text(language).to_owned()));
+    lines.extend(with_names(PENDING_PODS, &assessment.pending));
     if outcome.sending == Sending::GoesOn && outcome.pause > 0 {
-        lines.push(if assessment.is_pause_measured { MEASURED } else { NOT_MEASURED }.text(language).to_owned());
+        lines.push(
+            if assessment.is_pause_measured { PAUSE_MEASURED } else { PAUSE_NOT_MEASURED }.text(language).to_owned(),
+        );
     }
     lines.into_iter().fold(String::new(), append_line)
 }
@@ -110,46 +117,45 @@ fn join_clauses(clauses: &[String], language: Language) -> String {
     }
 }
 
-fn verdict(loss: &Failure, outcome: &Outcome, assessment: Option<&Assessment>, language: Language) -> String {
+fn format_verdict(loss: &Failure, outcome: &Outcome, assessment: Option<&Assessment>, language: Language) -> String {
     let sending = match outcome.sending {
-        Sending::Stops => STOP,
-        Sending::GoesOn if outcome.pause == 0 => CONTINUE,
-        Sending::GoesOn if assessment.is_some_and(Assessment::is_pause_measured) => RESUME_WITHIN,
-        Sending::GoesOn => RESUME,
+        Sending::Stops => PRODUCERS_STOP,
+        Sending::GoesOn if outcome.pause == 0 => PRODUCERS_CONTINUE,
+        Sending::GoesOn if assessment.is_some_and(Assessment::is_pause_measured) => PRODUCERS_RESUME_WITHIN,
+        Sending::GoesOn => PRODUCERS_RESUME,
     };
-    let risks = assessment.map_or_else(Vec::new, risks);
+    let risks = assessment.map_or_else(Vec::new, risk_codes);
     let messages = match (outcome.messages, risks.is_empty()) {
         (Messages::Kept, true) => NO_LOSS,
-        (Messages::Kept, false) if outcome.spares_brokers() => NO_BROKER_FAILS,
-        (Messages::Kept, false) => AT_RISK,
-        (Messages::Wait, true) => UNAVAILABLE,
+        (Messages::Kept, false) if outcome.affects_no_broker() => NO_BROKER_FAILS,
+        (Messages::Kept, false) => MESSAGES_AT_RISK,
+        (Messages::Wait, true) => MESSAGES_UNAVAILABLE,
         (Messages::Wait, false) => UNAVAILABLE_OR_LOST,
-        (Messages::Lost, _) => LOST,
+        (Messages::Lost, _) => MESSAGES_LOST,
     };
     let failure = match loss {
-        Failure::OneNode => ONE_NODE.format(language, &[]),
-        Failure::TwoNodes => TWO_NODES.format(language, &[]),
-        Failure::Named(names) => {
-            (if names.len() == 1 { ONE_NAMED } else { NAMED }).format(language, &[&join_names(names, language)])
-        }
+        Failure::OneNode => IF_ONE_NODE_FAILS.format(language, &[]),
+        Failure::TwoNodes => IF_TWO_NODES_FAIL.format(language, &[]),
+        Failure::Named(names) => (if names.len() == 1 { IF_NAMED_FAILS } else { IF_SEVERAL_NAMED_FAIL })
+            .format(language, &[&join_names(names, language)]),
     };
     let sending = sending.format(language, &[&outcome.pause.to_string()]);
-    let verdict =
-        VERDICT.format(language, &[&failure, &sending, &messages.format(language, &[&join_names(&risks, language)])]);
+    let verdict = VERDICT_TEMPLATE
+        .format(language, &[&failure, &sending, &messages.format(language, &[&join_names(&risks, language)])]);
     let is_cut_off = !outcome.cut_off.is_empty() && outcome.sending == Sending::GoesOn;
-    verdict + if is_cut_off { BUT_CUT_OFF.text(language) } else { "" }
+    verdict + if is_cut_off { DISCONNECT_CAVEAT.text(language) } else { "" }
 }
 
-fn risks(assessment: &Assessment) -> Vec<String> {
+fn risk_codes(assessment: &Assessment) -> Vec<String> {
     assessment.risks.iter().map(ToString::to_string).collect()
 }
 
-fn details(outcome: &Outcome, language: Language) -> impl Iterator<Item = String> {
-    let groups = outcome.groups.iter().map(move |outcome| group(outcome, language));
-    groups.chain(outcome.cut_off.iter().map(move |why| cut_off(*why).text(language).to_owned()))
+fn detail_lines(outcome: &Outcome, language: Language) -> impl Iterator<Item = String> {
+    let groups = outcome.groups.iter().map(move |outcome| format_group_outcome(outcome, language));
+    groups.chain(outcome.cut_off.iter().map(move |why| describe_disconnect(*why).text(language).to_owned()))
 }
 
-fn group(outcome: &GroupOutcome, language: Language) -> String {
+fn format_group_outcome(outcome: &GroupOutcome, language: Language) -> String {
     let (remaining, brokers) = (outcome.left.to_string(), outcome.brokers.to_string());
     // The English text counts the other groups, and the Chinese text counts all of them.
     let others =
@@ -160,7 +166,8 @@ fn group(outcome: &GroupOutcome, language: Language) -> String {
         2 => ONE_OTHER_GROUP.format(language, &[&first, &others]),
         _ => OTHER_GROUPS.format(language, &[&first, &others]),
     };
-    GROUP.format(language, &[&name, &remaining, &brokers, reason(outcome.reason).text(language)])
+    GROUP_OUTCOME_TEMPLATE
+        .format(language, &[&name, &remaining, &brokers, describe_reason(outcome.reason).text(language)])
 }
 
 /// The maximum number of names in one list.
@@ -182,7 +189,7 @@ fn join_names(names: &[String], language: Language) -> String {
     text
 }
 
-fn reason(reason: Reason) -> Localized {
+fn describe_reason(reason: Reason) -> Localized {
     match reason {
         Reason::Untouched => Localized("This failure does not affect them", "不受此故障影响"),
         Reason::TakenOver => Localized("A replica becomes master", "一个副本成为新的主 Broker"),
@@ -207,7 +214,7 @@ fn reason(reason: Reason) -> Localized {
     }
 }
 
-fn cause(cause: Cause) -> Localized {
+fn describe_loss_cause(cause: Cause) -> Localized {
     match cause {
         Cause::EphemeralStore => {
             Localized("The message store is deleted with its Pod (RMQ601).", "消息存储会随 Pod 一起删除（RMQ601）。")
@@ -235,7 +242,7 @@ fn cause(cause: Cause) -> Localized {
     }
 }
 
-fn cut_off(why: CutOff) -> Localized {
+fn describe_disconnect(why: CutOff) -> Localized {
     match why {
         CutOff::AtBrokers => Localized(
             "External clients reach each broker at the address of one node, but it can run on another (RMQ501).",
@@ -298,8 +305,8 @@ pub fn report_json(assessment: &Assessment) -> String {
     }
     let entry = |assumption| Entry {
         assumption,
-        condition: assumptions::condition(assumption, Language::English).is_some(),
-        text: assumptions::sentence(assumption, Language::English),
+        condition: assumptions::condition_clause(assumption, Language::English).is_some(),
+        text: assumptions::describe(assumption, Language::English),
     };
     let entries: Vec<Entry<'_>> = assessment.assumptions.iter().map(entry).collect();
     json::document(&Report {
@@ -307,7 +314,7 @@ pub fn report_json(assessment: &Assessment) -> String {
         conditional: entries.iter().any(|entry| entry.condition),
         pause_measured: assessment.is_pause_measured,
         loss_causes: &assessment.causes,
-        loss_findings: risks(assessment),
+        loss_findings: risk_codes(assessment),
         worst_nodes: &assessment.worst_nodes,
         pending_pods: &assessment.pending,
         assumptions: entries,

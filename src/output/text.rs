@@ -4,14 +4,14 @@ use std::ops::Range;
 
 use annotate_snippets::{Annotation, AnnotationKind, Element, Group, Level, Origin, Renderer, Snippet};
 
-use super::free_text::FreeText;
+use super::free_text::ExcerptMasker;
 use super::{excerpt, one_line};
 use crate::diagnostic::redact;
 use crate::diagnostic::source::{Location, Source, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
 use crate::i18n::{Language, Localized};
 
-const WIDTH: usize = 120;
+const TERMINAL_WIDTH: usize = 120;
 
 /// Whether the output is coloured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,14 +33,14 @@ pub struct Context<'a> {
     pub language: Language,
 }
 
-const FIELD: Localized = Localized("the field is `{}`", "字段为 `{}`");
+const FIELD_PATH_NOTE: Localized = Localized("the field is `{}`", "字段为 `{}`");
 
 /// Returns the diagnostics in order, each followed by an empty line.
 pub fn blocks(context: Context<'_>, diagnostics: &Diagnostics, colour: Colour) -> String {
     let mut secrets = context.secrets.to_vec();
     secrets.extend(detect_secrets(context.sources, diagnostics));
     let context = Context { secrets: &secrets, ..context };
-    diagnostics.iter().map(|diagnostic| block(context, diagnostic, colour)).collect()
+    diagnostics.iter().map(|diagnostic| render_diagnostic(context, diagnostic, colour)).collect()
 }
 
 /// Finds secrets in the sources that excerpts will show. The search is textual, because a source may not parse.
@@ -62,26 +62,28 @@ fn detect_secrets(sources: &Sources, diagnostics: &Diagnostics) -> Vec<Location>
     excerpted.into_iter().flat_map(secrets).collect()
 }
 
-fn block(context: Context<'_>, diagnostic: &Diagnostic, colour: Colour) -> String {
+fn render_diagnostic(context: Context<'_>, diagnostic: &Diagnostic, colour: Colour) -> String {
     let renderer = match colour {
         Colour::Off => Renderer::plain(),
         Colour::On => Renderer::styled(),
     };
-    renderer.term_width(WIDTH).render(&[group(context, diagnostic)]) + "\n\n"
+    renderer.term_width(TERMINAL_WIDTH).render(&[diagnostic_group(context, diagnostic)]) + "\n\n"
 }
 
-fn group<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Group<'a> {
+fn diagnostic_group<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Group<'a> {
     let title = level(diagnostic.severity).primary_title(one_line(&diagnostic.message)).id(diagnostic.code.to_string());
-    let field = diagnostic.path.iter().filter(|path| !is_named(&diagnostic.message, path));
+    let field = diagnostic.path.iter().filter(|path| !mentions_field(&diagnostic.message, path));
     Group::with_title(title)
         .elements(location_elements(context, diagnostic))
-        .elements(field.map(|path| Level::NOTE.message(FIELD.format(context.language, &[one_line(path).as_ref()]))))
+        .elements(
+            field.map(|path| Level::NOTE.message(FIELD_PATH_NOTE.format(context.language, &[one_line(path).as_ref()]))),
+        )
         .elements(diagnostic.notes.iter().map(|note| Level::NOTE.message(one_line(note))))
         .elements(diagnostic.help.iter().map(|help| Level::HELP.message(one_line(help))))
 }
 
 /// Returns true if the message contains the field path, or its last segment in backticks.
-fn is_named(message: &str, path: &str) -> bool {
+fn mentions_field(message: &str, path: &str) -> bool {
     let last = path.rsplit('.').next().unwrap_or_default();
     message.contains(path) || message.contains(&format!("`{last}`"))
 }
@@ -98,7 +100,7 @@ fn level(severity: Severity) -> Level<'static> {
 fn location_elements<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Vec<Element<'a>> {
     let main = diagnostic.location.map(|location| (location, None));
     let labels = diagnostic.labels.iter().map(|label| (label.location, Some(label.text.as_str())));
-    let mut excerpts: Vec<Vec<Mark<'a>>> = Vec::new();
+    let mut excerpts: Vec<Vec<LabelledLocation<'a>>> = Vec::new();
     for mark in main.into_iter().chain(labels) {
         match excerpts.first_mut().filter(|excerpt| is_near(context.sources, excerpt[0].0, mark.0)) {
             Some(first) => first.push(mark),
@@ -109,28 +111,32 @@ fn location_elements<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Ve
 }
 
 /// A location with its label text. The primary location has no text.
-type Mark<'a> = (Location, Option<&'a str>);
+type LabelledLocation<'a> = (Location, Option<&'a str>);
 
 fn is_near(sources: &Sources, main: Location, other: Location) -> bool {
     main.source == other.source
-        && sources.get(main.source).is_some_and(|source| excerpt::fit_together(source, main.span, other.span))
+        && sources.get(main.source).is_some_and(|source| excerpt::fit_in_one_excerpt(source, main.span, other.span))
 }
 
 /// Renders marks in one source as an excerpt, or as bare positions if the lines are secret or cannot be shown.
-fn excerpt_elements<'a>(context: Context<'a>, marks: &[Mark<'a>], diagnostic: &Diagnostic) -> Vec<Element<'a>> {
+fn excerpt_elements<'a>(
+    context: Context<'a>,
+    marks: &[LabelledLocation<'a>],
+    diagnostic: &Diagnostic,
+) -> Vec<Element<'a>> {
     let source = marks.first().and_then(|(location, _)| Some((location.source, context.sources.get(location.source)?)));
     let Some((id, source)) = source else { return Vec::new() };
     let secrets = context.secrets.iter().filter(|secret| secret.source == id);
     let secrets: Vec<Span> = secrets.map(|secret| secret.span).collect();
     let spans: Vec<Span> = marks.iter().map(|(location, _)| location.span).collect();
-    let free_text = FreeText::new(diagnostic);
-    match excerpt::extract(source, &spans, &secrets, &|before, line| free_text.hidden(before, line)) {
+    let free_text = ExcerptMasker::new(diagnostic);
+    match excerpt::extract(source, &spans, &secrets, &|before, line| free_text.ranges_to_mask(before, line)) {
         Some(excerpt) if !diagnostic.secret => {
             let annotations = marks.iter().zip(excerpt.ranges).map(|((_, text), range)| annotation(*text, range));
             let snippet = Snippet::source(excerpt.text).line_start(excerpt.first_line).annotations(annotations);
             vec![snippet.path(one_line(&source.name)).into()]
         }
-        _ => marks.iter().flat_map(|mark| position(source, mark)).collect(),
+        _ => marks.iter().flat_map(|mark| position_elements(source, mark)).collect(),
     }
 }
 
@@ -141,7 +147,7 @@ fn annotation(text: Option<&str>, range: Range<usize>) -> Annotation<'_> {
     }
 }
 
-fn position<'a>(source: &'a Source, (location, text): &Mark<'a>) -> Vec<Element<'a>> {
+fn position_elements<'a>(source: &'a Source, (location, text): &LabelledLocation<'a>) -> Vec<Element<'a>> {
     let position = source.position(location.span.start);
     let origin = Origin::path(one_line(&source.name)).line(position.line).char_column(position.column);
     let text = text.map(|text| Level::NOTE.message(one_line(text)).into());

@@ -38,13 +38,13 @@ impl Translator {
     }
 
     /// Translates a fixed text, and escapes it for a terminal or a shell comment.
-    pub(super) fn fixed(self, english: &str) -> String {
+    pub(super) fn translate_text(self, english: &str) -> String {
         one_line((self.text)(english).as_deref().unwrap_or(english))
     }
 
     /// Translates a message, and escapes it for a terminal or a shell comment.
     pub(super) fn message(self, message: &Message) -> String {
-        (self.sentence)(message).map_or_else(|| self.fixed(message), |text| one_line(&text))
+        (self.sentence)(message).map_or_else(|| self.translate_text(message), |text| one_line(&text))
     }
 
     /// Translates a template, and inserts its arguments verbatim.
@@ -52,7 +52,7 @@ impl Translator {
     /// Use it for unquoted user input. In a message, an argument that equals a catalogue entry would be translated.
     pub(super) fn format(self, template: &'static str, args: &[&str]) -> String {
         let mut text = String::new();
-        for (index, piece) in self.fixed(template).split("{}").enumerate() {
+        for (index, piece) in self.translate_text(template).split("{}").enumerate() {
             text += piece;
             text += args.get(index).copied().unwrap_or_default();
         }
@@ -60,8 +60,8 @@ impl Translator {
     }
 
     /// Formats the old or new value of a change. Only placeholders such as "nothing" are translated, never user input.
-    pub(super) fn value(self, value: Option<&str>) -> String {
-        let Some(value) = value else { return self.fixed("nothing") };
+    pub(super) fn format_change_value(self, value: Option<&str>) -> String {
+        let Some(value) = value else { return self.translate_text("nothing") };
         // `PlannedChange` summarizes a multi-line value as "a text of N lines", so match that string to translate it.
         match value.strip_prefix("a text of ").and_then(|rest| rest.strip_suffix(" lines")) {
             Some(count) => self.format("a text of {} lines", &[&one_line(count)]),

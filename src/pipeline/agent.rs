@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::discovery::agent;
-use crate::cluster::naming::{AGENT_VOLUME, SCRIPTLESS_SUFFIX};
-use crate::k8s::view::POD_SPEC;
+use crate::cluster::naming::{AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
+use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
 
 /// The first arguments of a proxy in earlier releases, whose command was `bash`.
-const PROXY_WRAPPER: [&str; 3] = ["/etc/rocketmq/proxy.sh", "start", "java"];
+const LEGACY_PROXY_ARGS: [&str; 3] = ["/etc/rocketmq/proxy.sh", "start", "java"];
 
 /// Applies only the metadata of a patched version to the agent's ConfigMap, whose name is a hash of its content.
 pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node {
@@ -21,8 +21,8 @@ pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node
 }
 
 /// Restores the agent's volume, mounts and JVM option where a patch has replaced their whole list.
-pub(super) fn restore(before: &Node, after: &mut Node) {
-    let path = FieldPath::from(POD_SPEC);
+pub(super) fn restore_in_pod_spec(before: &Node, after: &mut Node) {
+    let path = FieldPath::from(POD_SPEC_PATH);
     let Some((before, after)) = before.at(&path).zip(after.at_mut(&path)) else { return };
     let is_agent = |item: &&Node| name(item).is_some_and(|name| name.starts_with(AGENT_VOLUME));
     // The agent's volume is the last one.
@@ -34,20 +34,20 @@ pub(super) fn restore(before: &Node, after: &mut Node) {
             if let Some(mount) = old.items("volumeMounts").iter().find(|mount| name(mount) == name(volume)) {
                 append_if_missing(container, "volumeMounts", mount);
             }
-            restore_option(old, container);
+            restore_jvm_option(old, container);
         }
     }
 }
 
-fn restore_option(before: &Node, after: &mut Node) {
+fn restore_jvm_option(before: &Node, after: &mut Node) {
     let is_option = |argument: &&Node| argument.as_str().and_then(agent::jvm_option).is_some();
     let Some(option) = before.items("args").iter().find(is_option) else { return };
     if !after.items("command").iter().map(Node::as_str).eq([Some("java")]) {
         return;
     }
     let Some(arguments) = items_mut(after, "args") else { return };
-    if arguments.iter().take(PROXY_WRAPPER.len()).map(Node::as_str).eq(PROXY_WRAPPER.map(Some)) {
-        arguments.drain(..PROXY_WRAPPER.len());
+    if arguments.iter().take(LEGACY_PROXY_ARGS.len()).map(Node::as_str).eq(LEGACY_PROXY_ARGS.map(Some)) {
+        arguments.drain(..LEGACY_PROXY_ARGS.len());
     }
     if !arguments.iter().any(|argument| is_option(&argument)) {
         arguments.insert(0, option.clone());
@@ -55,7 +55,7 @@ fn restore_option(before: &Node, after: &mut Node) {
 }
 
 /// Returns true if a volume refers to a ConfigMap by a name that it had in earlier `rmq` releases.
-pub(super) fn needs_rename(volumes: &[Node], former_names: &BTreeSet<String>) -> bool {
+pub(super) fn uses_former_name(volumes: &[Node], former_names: &BTreeSet<String>) -> bool {
     let projected =
         volumes.iter().filter_map(|volume| volume.get("projected")).flat_map(|projected| projected.items("sources"));
     volumes
@@ -66,13 +66,13 @@ pub(super) fn needs_rename(volumes: &[Node], former_names: &BTreeSet<String>) ->
 }
 
 /// Updates the volumes of a workload that refer to a ConfigMap by a name that it had in earlier `rmq` releases.
-pub(super) fn follow_renames(workload: &mut Node, former_names: &BTreeSet<String>) {
-    let volumes = workload.at_mut(&FieldPath::from(POD_SPEC)).and_then(|pod| items_mut(pod, "volumes"));
+pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeSet<String>) {
+    let volumes = workload.at_mut(&FieldPath::from(POD_SPEC_PATH)).and_then(|pod| items_mut(pod, "volumes"));
     let rename = |source: &mut Node| {
         if let Some(Node { value: Value::String(name), .. }) = source.at_mut(&FieldPath::from(["configMap", "name"]))
             && former_names.contains(name)
         {
-            name.push_str(SCRIPTLESS_SUFFIX);
+            name.push_str(CONFIG_MAP_V2_SUFFIX);
         }
     };
     for volume in volumes.into_iter().flatten() {

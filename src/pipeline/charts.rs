@@ -11,12 +11,12 @@ use crate::yaml::{Node, Value};
 /// If `templates` has that file, the note also names the values used.
 #[doc(hidden)]
 pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &[SourceId]) -> Diagnostics {
-    let origins = origins(sources, findings);
+    let origins = templates_by_offset(sources, findings);
     let note = |location: Location| {
         let ((source, _), template) = origins.range(..=(location.source, location.span.range().start)).next_back()?;
         let template = template.as_deref().filter(|_| *source == location.source)?;
         let name = template.escape_debug();
-        Some(match templates.iter().find_map(|file| source_values(sources, *file, template, location)) {
+        Some(match templates.iter().find_map(|file| find_source_values(sources, *file, template, location)) {
             Some(values) => msg!("the line comes from {} in {}", values, name),
             None => msg!("{} comes from {}", msg!("the object"), name),
         })
@@ -28,7 +28,7 @@ pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &
 }
 
 /// Returns the source template of each document in the files with findings, keyed by the document's start offset.
-fn origins(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usize), Option<String>> {
+fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usize), Option<String>> {
     let files: BTreeSet<SourceId> = findings.iter().filter_map(|finding| Some(finding.location?.source)).collect();
     let mut origins = BTreeMap::new();
     for file in files.into_iter().filter(|file| sources.text(*file).contains("# Source: ")) {
@@ -43,7 +43,7 @@ fn origins(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usi
 }
 
 /// Returns the Helm values that produce the line at a location, if `file` is `template` and the match is unambiguous.
-fn source_values(sources: &Sources, file: SourceId, template: &str, location: Location) -> Option<String> {
+fn find_source_values(sources: &Sources, file: SourceId, template: &str, location: Location) -> Option<String> {
     let (source, (_, below_chart)) = (sources.get(file)?, template.rsplit_once("/templates/")?);
     source.name.replace('\\', "/").strip_suffix(below_chart)?.strip_suffix("templates/")?;
     let stream = sources.text(location.source);

@@ -13,11 +13,11 @@ use crate::yaml::write;
 /// The kind of the placeholder that makes a chart fail without the post-renderer. The name serves as the error message.
 pub const SENTINEL: &str = "InstallWithRmqPostRenderer";
 /// The annotation that makes an object a Helm hook. With the value `test`, Helm runs the object only on `helm test`.
-const HOOK: &str = "helm.sh/hook";
+const HELM_HOOK_ANNOTATION: &str = "helm.sh/hook";
 /// The annotations that make the smoke test a Helm test hook, as in the `rmq` chart. Helm deletes the Job after it
 /// succeeds, or before the next run.
 const TEST_HOOK_ANNOTATIONS: [(&str, &str); 2] =
-    [(HOOK, "test"), ("helm.sh/hook-delete-policy", "before-hook-creation,hook-succeeded")];
+    [(HELM_HOOK_ANNOTATION, "test"), ("helm.sh/hook-delete-policy", "before-hook-creation,hook-succeeded")];
 
 /// A resource in the API group of `rmq`.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -124,12 +124,13 @@ pub(super) fn to_documents(document: &Document<'_>, origin: &Origin, objects: &[
 /// Returns true for an object that `helm test` runs.
 fn is_test_hook(object: &Object<'_>) -> bool {
     let annotations = object.node.get("metadata").and_then(|metadata| metadata.get("annotations"));
-    let hooks = annotations.and_then(|annotations| annotations.get(HOOK)).and_then(|hook| hook.as_str());
+    let hooks =
+        annotations.and_then(|annotations| annotations.get(HELM_HOOK_ANNOTATION)).and_then(|hook| hook.as_str());
     hooks.is_some_and(|hooks| hooks.split(',').any(|hook| hook.trim() == "test"))
 }
 
 /// Returns the objects as `KIND/NAME`, for the report.
-pub(super) fn names(rendered: &[Rendered]) -> Vec<String> {
+pub(super) fn qualified_names(rendered: &[Rendered]) -> Vec<String> {
     rendered.iter().map(|object| format!("{}/{}", object.kind, object.name)).collect()
 }
 

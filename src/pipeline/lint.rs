@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use super::expand::{self, RmqResource};
 use crate::analysis::connectivity;
 use crate::analysis::lint::{self, SkippedFile, rules};
-use crate::analysis::load::{Item, Loaded, load};
+use crate::analysis::load::{InputItem, LoadedInput, load};
 use crate::analysis::survival::Setup;
 use crate::cluster::model::Model;
 use crate::diagnostic::source::{SourceId, Sources};
@@ -20,7 +20,7 @@ use crate::values::Input;
 use crate::yaml::Node;
 
 /// The API group of `KubeBlocks`, whose operator generates the RocketMQ Pods.
-const KUBEBLOCKS: &str = "apps.kubeblocks.io";
+const KUBEBLOCKS_API_GROUP: &str = "apps.kubeblocks.io";
 
 /// A values file with this many unknown keys that are not typos belongs to another chart.
 const MIN_UNRELATED_KEYS: usize = 3;
@@ -75,11 +75,11 @@ pub(crate) fn lint_unless_duplicates(sources: &Sources, files: &[SourceId]) -> O
 }
 
 /// As [`lint`], for files that are already loaded. Overridden workloads are reported and removed from `loaded`.
-pub(super) fn lint_loaded(sources: &Sources, loaded: &mut Loaded<'_>) -> LintReport {
-    let overridden = loaded.remove_overridden();
+pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> LintReport {
+    let overridden = loaded.remove_redefined_workloads();
     let mut result = check_items(sources, loaded);
     result.findings.extend(overridden.iter().map(lint::duplicate_workload_finding).collect());
-    let Loaded { inventory, documents, trees, config_files, .. } = &*loaded;
+    let LoadedInput { inventory, documents, trees, config_files, .. } = &*loaded;
     let definitions = inventory.workloads.iter();
     let definitions: BTreeSet<(String, SourceId)> =
         definitions.filter_map(|workload| Some((workload.identity.key(), workload.location?.source))).collect();
@@ -94,9 +94,9 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut Loaded<'_>) -> LintRep
     result.findings.extend(lint::check_model(&Model::from_manifests(inventory, sources)));
     let checked = lint::check_manifests(inventory, sources, trees, config_files);
     result.findings.extend(checked.findings);
-    result.findings.extend(policies::findings(inventory, trees));
+    result.findings.extend(policies::report_blocking_policies(inventory, trees));
     let claims = port_claims::collect(sources, inventory, documents, trees);
-    result.findings.extend(port_clashes::findings(inventory, &claims, &result.findings));
+    result.findings.extend(port_clashes::report_clashes(inventory, &claims, &result.findings));
     result.seen += checked.unmounted;
     result.unseen_said.extend(checked.unseen);
     result.unseen = result.unseen_said.iter().map(Message::to_string).collect();
@@ -106,7 +106,7 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut Loaded<'_>) -> LintRep
 }
 
 /// Returns the errors in the input, and the lint findings about addresses as warnings.
-pub(super) fn address_findings(sources: &Sources, loaded: &Loaded<'_>) -> Diagnostics {
+pub(super) fn address_findings(sources: &Sources, loaded: &LoadedInput<'_>) -> Diagnostics {
     let mut findings = check_items(sources, loaded).findings;
     let mut about_addresses =
         lint::root_causes(&lint::check_manifests(&loaded.inventory, sources, &loaded.trees, &[]).findings);
@@ -129,36 +129,36 @@ pub(super) fn cap_at_warning(findings: &Diagnostics) -> Diagnostics {
 ///
 /// # Diagnostics
 /// Reports `INVALID_YAML` for a file that cannot be parsed.
-pub(super) fn setup(sources: &Sources, files: &[SourceId]) -> Report<Setup> {
+pub(super) fn load_survival_setup(sources: &Sources, files: &[SourceId]) -> Report<Setup> {
     let loaded = load(sources, files);
-    let Loaded { inventory, trees, config_files, .. } = &loaded;
+    let LoadedInput { inventory, trees, config_files, .. } = &loaded;
     let mut setup = Setup::from_manifests(inventory, sources, &connectivity::clusters(inventory, trees));
     let mut findings = lint::check_model(setup.model());
     findings.extend(lint::check_manifests(inventory, sources, trees, config_files).findings);
-    setup.add_findings(&lint::root_causes(&findings), &lint::MESSAGE_LOSS);
+    setup.add_findings(&lint::root_causes(&findings), &lint::MESSAGE_LOSS_CODES);
     Report::ok(setup).prepend(check_items(sources, &loaded).findings).fail_on_errors()
 }
 
 /// Runs the checks that need only one file or document, in input order.
-fn check_items(sources: &Sources, loaded: &Loaded<'_>) -> LintReport {
+fn check_items(sources: &Sources, loaded: &LoadedInput<'_>) -> LintReport {
     let mut result = LintReport { seen: loaded.inventory.parts.len(), ..LintReport::default() };
     let mut missing_versions = Diagnostics::new();
     for item in &loaded.items {
         match item {
-            Item::Manifest(index) => {
+            InputItem::Manifest(index) => {
                 if let Some((document, tree)) = loaded.documents.get(*index).zip(loaded.trees.get(*index)) {
                     check_document(sources, document, tree, &mut result, &mut missing_versions);
                 }
             }
-            Item::Patch => {}
-            Item::Invalid(errors) => result.findings.extend(errors.clone()),
-            Item::Values(file, trees) => check_values(sources, *file, trees, &mut result),
-            Item::ConfigFile => result.seen += 1,
-            Item::AclFile(file) => {
+            InputItem::Patch => {}
+            InputItem::Invalid(errors) => result.findings.extend(errors.clone()),
+            InputItem::Values(file, trees) => check_values(sources, *file, trees, &mut result),
+            InputItem::ConfigFile => result.seen += 1,
+            InputItem::AclFile(file) => {
                 result.seen += 1;
                 result.findings.extend(lint::check_acl_file(sources, file));
             }
-            Item::Skipped(file, reason) => result.left.push((*file, *reason)),
+            InputItem::Skipped(file, reason) => result.left.push((*file, *reason)),
         }
     }
     // A missing `apiVersion` is reported only if the input contains RocketMQ.
@@ -170,8 +170,8 @@ fn check_items(sources: &Sources, loaded: &Loaded<'_>) -> LintReport {
 
 fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut LintReport) {
     let only_tree = if let [tree] = trees { Some(tree) } else { None };
-    let findings = values::findings(sources, Input::File(file), only_tree);
-    let is_rmq_values = trees.iter().filter_map(Node::as_mapping).any(lint::has_signature);
+    let findings = values::lint_values(sources, Input::File(file), only_tree);
+    let is_rmq_values = trees.iter().filter_map(Node::as_mapping).any(lint::has_rmq_specific_key);
     let is_unrelated_key =
         |finding: &&Diagnostic| finding.code == code::UNKNOWN_KEY && !finding.said.iter().any(Message::is_suggestion);
     if !is_rmq_values && findings.iter().filter(is_unrelated_key).count() >= MIN_UNRELATED_KEYS {
@@ -190,14 +190,14 @@ fn check_document(
 ) {
     for object in documents::objects(tree) {
         missing_versions.extend(lint::check_missing_api_version(&object).into_iter().collect());
-        if object.identity.group() == KUBEBLOCKS && document.content().contains("rocketmq") {
+        if object.identity.group() == KUBEBLOCKS_API_GROUP && document.content().contains("rocketmq") {
             result.unseen_said.push(msg!("{}: {}", object.identity, msg!("KubeBlocks makes its Pods")));
         }
         match expand::classify(&object) {
             Ok(Some(RmqResource::Cluster)) => {
                 result.seen += 1;
                 let input = expand::document_input(document);
-                result.findings.extend(values::findings(sources, input, object.node.get("spec")));
+                result.findings.extend(values::lint_values(sources, input, object.node.get("spec")));
             }
             Ok(_) => {}
             Err(errors) => result.findings.extend(errors),

@@ -209,21 +209,21 @@ fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
 fn image_uses(cluster: &Cluster, patched: impl Iterator<Item = (String, String)>) -> Vec<ImageUse> {
     let mut uses = Vec::new();
     for process in cluster.processes() {
-        add_use(&mut uses, &process.image, &process.origin, process.role.label());
+        record_image_use(&mut uses, &process.image, &process.origin, process.role.label());
     }
     for process in cluster.processes() {
         let containers = process.workload.init_containers.iter().chain(&process.workload.sidecars);
         for image in containers.filter_map(|container| container.get("image")?.as_str()) {
-            add_use(&mut uses, image, image, process.role.label());
+            record_image_use(&mut uses, image, image, process.role.label());
         }
     }
     for (component, image) in patched {
-        add_use(&mut uses, &image, &image, &component);
+        record_image_use(&mut uses, &image, &image, &component);
     }
     uses
 }
 
-fn add_use(images: &mut Vec<ImageUse>, reference: &str, origin: &str, component: &str) {
+fn record_image_use(images: &mut Vec<ImageUse>, reference: &str, origin: &str, component: &str) {
     let (reference, source_reference, component) = (reference.to_owned(), origin.to_owned(), component.to_owned());
     match images.iter_mut().find(|existing| existing.reference == reference) {
         Some(existing) if existing.used_by.contains(&component) => {}

@@ -7,31 +7,33 @@ use crate::render::Rendered;
 use crate::yaml::{Node, Value};
 
 /// The default of etcd's `--max-request-bytes`.
-const ETCD_LIMIT: usize = 3 << 19;
+const ETCD_LIMIT_BYTES: usize = 3 << 19;
 
 /// The API server's limit for the data of one ConfigMap.
-const CONFIG_MAP_LIMIT: usize = 1 << 20;
+const CONFIG_MAP_LIMIT_BYTES: usize = 1 << 20;
 
 /// Checks the size of the rendered objects, after the user's patches are applied.
 ///
 /// # Diagnostics
 /// RMQ023: an error for an object that is certainly too large, and a warning for one that is too large only as YAML.
 pub(super) fn check(objects: &[Rendered]) -> Diagnostics {
-    objects.iter().filter(|object| object.text.len() > CONFIG_MAP_LIMIT).filter_map(finding).collect()
+    objects.iter().filter(|object| object.text.len() > CONFIG_MAP_LIMIT_BYTES).filter_map(check_object_size).collect()
 }
 
-fn finding(object: &Rendered) -> Option<Diagnostic> {
-    let (tree, name) = (patch::read(&object.text)?, format!("{}/{}", object.kind, object.name));
+fn check_object_size(object: &Rendered) -> Option<Diagnostic> {
+    let (tree, name) = (patch::parse_without_locations(&object.text)?, format!("{}/{}", object.kind, object.name));
     let data = tree.get("data").and_then(Node::as_mapping).filter(|_| object.kind == "ConfigMap");
     let (size, limit) = match data {
-        Some(data) => (data.iter().filter_map(|entry| entry.value.as_str()).map(str::len).sum(), CONFIG_MAP_LIMIT),
-        None => (stored_size(&tree), ETCD_LIMIT),
+        Some(data) => {
+            (data.iter().filter_map(|entry| entry.value.as_str()).map(str::len).sum(), CONFIG_MAP_LIMIT_BYTES)
+        }
+        None => (stored_size(&tree), ETCD_LIMIT_BYTES),
     };
     let diagnostic = if size > limit {
         let message =
             msg!("`{}` is too large to be stored: it has at least {} bytes, and the limit is {}", name, size, limit);
         Diagnostic::error(code::CONFIG_TOO_LARGE, message)
-    } else if object.text.len() > ETCD_LIMIT {
+    } else if object.text.len() > ETCD_LIMIT_BYTES {
         let message = msg!(
             "`{}` is close to the limit of etcd: it has at least {} bytes, and the limit is {}",
             name,

@@ -26,7 +26,7 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
         for (object, tree) in objects.iter().zip(&mut trees).filter(|(object, _)| matches_target(object, &patch.target))
         {
             was_used = true;
-            let first = || read(&object.text).map(|node| (node.clone(), node));
+            let first = || parse_without_locations(&object.text).map(|node| (node.clone(), node));
             let Some((before, current)) = tree.take().or_else(first) else { continue };
             let report = patch.apply(&current, &format!("{}/{}", object.kind, object.name));
             if object.is_agent() && patch.target.name.is_none() {
@@ -42,14 +42,14 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
     }
     let former_names: BTreeSet<String> = objects.iter().filter_map(Rendered::former_name).map(str::to_owned).collect();
     let stale =
-        cluster.processes().filter(|process| agent::needs_rename(&process.workload.extra_volumes, &former_names));
+        cluster.processes().filter(|process| agent::uses_former_name(&process.workload.extra_volumes, &former_names));
     let stale_roles: Vec<_> = stale.map(|process| Some(process.role)).collect();
     for (object, tree) in objects.iter_mut().zip(trees) {
         let is_stale = stale_roles.contains(&object.component.role()) && object.text.contains("\n      volumes:\n");
-        let unpatched = || read(is_stale.then_some(&object.text)?).map(|node| (node.clone(), node));
+        let unpatched = || parse_without_locations(is_stale.then_some(&object.text)?).map(|node| (node.clone(), node));
         let Some((before, mut after)) = tree.or_else(unpatched) else { continue };
-        agent::restore(&before, &mut after);
-        agent::follow_renames(&mut after, &former_names);
+        agent::restore_in_pod_spec(&before, &mut after);
+        agent::update_config_map_names(&mut after, &former_names);
         diagnostics.extend(check_schema(&after));
         object.text = patched_text(&object.text, &before, &after);
         object.rename_job();
@@ -68,7 +68,7 @@ pub(super) fn matches_target(object: &Rendered, target: &Target) -> bool {
 }
 
 /// Parses a rendered object without locations, which would be mistaken for locations in the values.
-pub(super) fn read(text: &str) -> Option<Node> {
+pub(super) fn parse_without_locations(text: &str) -> Option<Node> {
     let source = Sources::new().add("", "");
     let mut node = yaml::parse(source, text, Span::new(0, text.len()), Duplicates::Refuse).ok()?;
     clear_locations(&mut node);
@@ -139,7 +139,7 @@ fn did_you_mean(target: &Target, objects: &[Rendered]) -> Option<Message> {
 /// Returns the images of the containers in an object, each with the name of its component.
 pub(super) fn images(object: &Rendered) -> Vec<(String, String)> {
     let mut images = Vec::new();
-    let mut pending: Vec<Node> = read(&object.text).into_iter().collect();
+    let mut pending: Vec<Node> = parse_without_locations(&object.text).into_iter().collect();
     while let Some(node) = pending.pop() {
         let references = PodSpec::new(&node).all_containers().filter_map(Container::image);
         images.extend(references.map(|image| (object.component.label().to_owned(), image.to_owned())));

@@ -8,19 +8,19 @@ use crate::yaml::Node;
 
 /// Returns the inventory of rendered objects, with the parsed documents.
 pub(super) fn discover(objects: &[Rendered]) -> (Inventory, Vec<Node>) {
-    let Stream { sources, file, .. } = Stream::new(objects);
+    let MultiDocumentYaml { sources, file, .. } = MultiDocumentYaml::new(objects);
     load::discover(&sources, &[file])
 }
 
 /// Rendered objects, joined into one multi-document YAML file. Locations in it do not refer to the user's files.
-pub(super) struct Stream {
+pub(super) struct MultiDocumentYaml {
     pub(super) sources: Sources,
     pub(super) file: SourceId,
     /// The offset at which each object ends.
     ends: Vec<usize>,
 }
 
-impl Stream {
+impl MultiDocumentYaml {
     pub(super) fn new(objects: &[Rendered]) -> Self {
         let (mut text, mut ends) = (String::new(), Vec::new());
         for object in objects {

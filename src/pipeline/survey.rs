@@ -3,7 +3,7 @@
 use super::lint::lint_loaded;
 use crate::analysis::connectivity;
 use crate::analysis::discovery::{ConfigText, FileId, Inventory, ObjectPath, Workload};
-use crate::analysis::load::{Loaded, load};
+use crate::analysis::load::{LoadedInput, load};
 use crate::cluster::Role;
 use crate::cluster::model::{Model, WorkloadFinding};
 use crate::cluster::reach::Access;
@@ -50,7 +50,7 @@ fn line_number(sources: &Sources, location: Location) -> usize {
 }
 
 /// Returns the endpoints for clients; `None` unless the input has the Services and the config of every broker.
-fn client_access(Loaded { inventory, trees, .. }: &Loaded<'_>, model: &Model) -> Option<Access> {
+fn client_access(LoadedInput { inventory, trees, .. }: &LoadedInput<'_>, model: &Model) -> Option<Access> {
     let is_known = model.brokers.iter().all(|brokers| brokers.config.is_ok()) && !inventory.services.is_empty();
     if !is_known {
         return None;
@@ -60,7 +60,7 @@ fn client_access(Loaded { inventory, trees, .. }: &Loaded<'_>, model: &Model) ->
 }
 
 /// Returns the names of the workloads that a finding at this location affects.
-fn affected_workloads(loaded: &Loaded<'_>, location: Location) -> Vec<String> {
+fn affected_workloads(loaded: &LoadedInput<'_>, location: Location) -> Vec<String> {
     let offset = location.span.range().start;
     let in_document =
         |document: &Document<'_>| document.source == location.source && document.span().range().contains(&offset);

@@ -2,7 +2,7 @@
 
 use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
 use super::lint;
-use super::rendered::Stream;
+use super::rendered::MultiDocumentYaml;
 use crate::analysis::survival::{Assessment, Failure, Outcome, Setup};
 use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
@@ -27,7 +27,7 @@ pub fn survival(
 /// Returns the outcome of each failure, with its assumptions.
 ///
 /// # Diagnostics
-/// Reports the diagnostics of [`setup`], RMQ062 for an unknown node or Pod, and RMQ063 if the manifests do not
+/// Reports the diagnostics of [`load_survival_setup`], RMQ062 for an unknown node or Pod, and RMQ063 if the manifests do not
 /// determine the outcome.
 ///
 /// # Examples
@@ -47,7 +47,7 @@ pub fn assessments(
     release: &RequestedRelease,
     losses: &[Failure],
 ) -> Report<Vec<Assessment>> {
-    worst_setup(sources, inputs, release, losses.first())
+    load_worst_affected_cluster(sources, inputs, release, losses.first())
         .try_map(|setup| losses.iter().map(|loss| assess(&setup, loss)).collect())
 }
 
@@ -58,11 +58,11 @@ pub fn assessments(
 /// For manifests, reports `INVALID_YAML`.
 #[doc(hidden)]
 pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Setup> {
-    worst_setup(sources, inputs, release, Some(&Failure::OneNode))
+    load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode))
 }
 
-/// As [`setup`]. Of several `RocketMQCluster` objects, it returns the first that does not survive the failure.
-fn worst_setup(
+/// As [`load_survival_setup`]. Of several `RocketMQCluster` objects, it returns the first that does not survive the failure.
+fn load_worst_affected_cluster(
     sources: &Sources,
     inputs: &[Input],
     release: &RequestedRelease,
@@ -74,7 +74,7 @@ fn worst_setup(
     let clusters = match classify_inputs(sources, inputs, release) {
         Ok(InputKind::Values(values)) => return for_values(&values),
         Ok(InputKind::Clusters(clusters)) => clusters,
-        Ok(InputKind::Manifests(files)) => return lint::setup(sources, &files),
+        Ok(InputKind::Manifests(files)) => return lint::load_survival_setup(sources, &files),
         Err(error) => return Report::failed(error),
     };
     // Invalid values rank first, and a cluster that has no node or Pod of the given names ranks last.
@@ -82,7 +82,7 @@ fn worst_setup(
         (None, _) => 0,
         (Some(setup), Some(loss)) if clusters.len() > 1 => match (assess(setup, loss), loss) {
             (Err(_), _) => 5,
-            (Ok(assessment), Failure::Named(names)) if !names.iter().any(|name| setup.knows(name)) => {
+            (Ok(assessment), Failure::Named(names)) if !names.iter().any(|name| setup.is_known_name(name)) => {
                 3 + u8::from(assessment.outcome().is_survived())
             }
             (Ok(assessment), _) => 1 + u8::from(assessment.outcome().is_survived()),
@@ -97,15 +97,15 @@ fn worst_setup(
 
 fn setup_from_rendered(cluster: &Cluster) -> Report<Setup> {
     super::render_patched(cluster, &[]).map(|objects| {
-        let stream = Stream::new(&objects);
-        let setup = lint::setup(&stream.sources, &[stream.file]).value;
+        let stream = MultiDocumentYaml::new(&objects);
+        let setup = lint::load_survival_setup(&stream.sources, &[stream.file]).value;
         setup.map_or_else(|| Setup::from(cluster), |setup| setup.with_values(cluster))
     })
 }
 
 fn assess(setup: &Setup, loss: &Failure) -> Result<Assessment, Diagnostics> {
     if let Failure::Named(names) = loss
-        && let Some(name) = names.iter().find(|name| !may_exist(setup, name))
+        && let Some(name) = names.iter().find(|name| !may_be_node_or_pod(setup, name))
     {
         return Err(unknown_name_error(setup, name).into());
     }
@@ -116,13 +116,13 @@ fn assess(setup: &Setup, loss: &Failure) -> Result<Assessment, Diagnostics> {
 
 /// Returns true if a name can be a node or Pod of the cluster.
 /// If the cluster lists no nodes, any name may be a node, unless it is a workload's Pod with an ordinal out of range.
-fn may_exist(setup: &Setup, name: &str) -> bool {
+fn may_be_node_or_pod(setup: &Setup, name: &str) -> bool {
     let model = setup.model();
     let workload =
         name.rsplit_once('-').filter(|(_, number)| number.parse::<u32>().is_ok()).map(|(workload, _)| workload);
     let is_workload =
         |workload| model.names().any(|pod| pod.rsplit_once('-').is_some_and(|(other, _)| other == workload));
-    setup.knows(name) || model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_workload)
+    setup.is_known_name(name) || model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_workload)
 }
 
 fn unknown_name_error(setup: &Setup, name: &str) -> Diagnostic {

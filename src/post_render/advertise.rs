@@ -18,7 +18,7 @@ pub(super) const PASS: Pass = Pass {
     run,
 };
 
-const KEYS: [&str; 2] = ["brokerIP1", "brokerIP2"];
+const BROKER_ADDRESS_KEYS: [&str; 2] = ["brokerIP1", "brokerIP2"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let place = ObjectPath { document: context.document, path: object.path.clone() };
@@ -47,7 +47,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 
 fn missing_keys(text: &str) -> Vec<&'static str> {
     let entries = properties::read(text);
-    KEYS.into_iter().filter(|key| !entries.iter().any(|entry| entry.key == *key)).collect()
+    BROKER_ADDRESS_KEYS.into_iter().filter(|key| !entries.iter().any(|entry| entry.key == *key)).collect()
 }
 
 /// Appends the keys to the config file.
@@ -68,7 +68,7 @@ fn pod_dns_name(context: &Context<'_>, file: FileId, component: &DiscoveredCompo
     if inventory.readers(file).count() > 1 {
         return Err("several workloads read it".into());
     }
-    let ordinal = only_ordinal(component, workload, file)?;
+    let ordinal = sole_reader_ordinal(component, workload, file)?;
     if workload.is_on_host_network {
         return Err("its Pods have the addresses of their nodes".into());
     }
@@ -87,7 +87,7 @@ fn pod_dns_name(context: &Context<'_>, file: FileId, component: &DiscoveredCompo
     Ok(format!("{}.{service}.{namespace}.svc", workload.pod_name(ordinal)))
 }
 
-fn only_ordinal(component: &DiscoveredComponent, workload: &Workload, file: FileId) -> Result<u32, Message> {
+fn sole_reader_ordinal(component: &DiscoveredComponent, workload: &Workload, file: FileId) -> Result<u32, Message> {
     if !workload.is_stateful() {
         return Err(msg!("Pods of a {} have no names that stay", workload.identity.kind));
     }

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::subject::Subject;
+use super::subject::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
 use crate::analysis::discovery::volume::{self, Mount, Volume};
 use crate::analysis::discovery::{ConfigMap, ObjectPath, Variables, Workload};
@@ -22,17 +22,17 @@ pub(super) const PASS: Pass = Pass {
 };
 
 /// The annotation that carries the hash.
-const ANNOTATION: &str = "rmq.dev/mounted-config-checksum";
+const CHECKSUM_ANNOTATION: &str = "rmq.dev/mounted-config-checksum";
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = Subject::new(context, object) else { return };
+    let Some(subject) = TargetWorkload::new(context, object) else { return };
     let workload = subject.workload;
     if workload.kind() == Some(WorkloadKind::Pod) {
         return;
     }
     let mounts = mounts(&subject);
     let (mut maps, mut missing) = (Vec::new(), Vec::new());
-    for (name, keys) in mounted(workload, &mounts) {
+    for (name, keys) in mounted_config_maps(workload, &mounts) {
         match context.found.config_map(workload, name) {
             Some(map) => maps.push((map, keys)),
             None => missing.push(name),
@@ -48,16 +48,16 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let mut path = subject.path.clone();
     path.pop();
     let annotations = path.key("metadata").key("annotations");
-    let existing = object.node.at(&annotations).and_then(|all| all.get(ANNOTATION));
-    let is_restarted = workload.is_reloaded || has_hash(object.node, &annotations);
+    let existing = object.node.at(&annotations).and_then(|all| all.get(CHECKSUM_ANNOTATION));
+    let is_restarted = workload.is_reloaded || has_checksum_annotation(object.node, &annotations);
     if existing.is_none() && !is_changed && is_restarted {
         return;
     }
-    steps.set(annotations.key(ANNOTATION), hash, subject.effect);
+    steps.set(annotations.key(CHECKSUM_ANNOTATION), hash, subject.effect);
 }
 
 /// The mounted keys of a `ConfigMap`; `None` for all keys.
-type Keys = Option<BTreeSet<String>>;
+type MountedKeySet = Option<BTreeSet<String>>;
 
 /// The hash of some `ConfigMaps` after the previous passes, and whether those passes changed them.
 #[derive(Clone, Debug)]
@@ -70,17 +70,18 @@ struct Checksum {
 #[derive(Debug, Default)]
 pub struct Checksums {
     files: RefCell<BTreeMap<ObjectPath, Rc<Files>>>,
-    hashes: RefCell<BTreeMap<Vec<(ObjectPath, Keys)>, Checksum>>,
+    hashes: RefCell<BTreeMap<Vec<(ObjectPath, MountedKeySet)>, Checksum>>,
 }
 
-fn checksum(context: &Context<'_>, maps: Vec<(&ConfigMap, Keys)>) -> Checksum {
+fn checksum(context: &Context<'_>, maps: Vec<(&ConfigMap, MountedKeySet)>) -> Checksum {
     let files: Vec<Rc<Files>> = maps.iter().map(|(map, _)| Files::cached(context, map)).collect();
-    let mounted: Vec<(ObjectPath, Keys)> = maps.into_iter().map(|(map, keys)| (map.place.clone(), keys)).collect();
+    let mounted: Vec<(ObjectPath, MountedKeySet)> =
+        maps.into_iter().map(|(map, keys)| (map.place.clone(), keys)).collect();
     if let Some(cached) = context.checksums.hashes.borrow().get(&mounted) {
         return cached.clone();
     }
     let selected =
-        files.iter().zip(&mounted).map(|(files, (_, keys))| (files.name.as_str(), files.selected(keys.as_ref())));
+        files.iter().zip(&mounted).map(|(files, (_, keys))| (files.name.as_str(), files.files_for_keys(keys.as_ref())));
     let selected: Vec<(&str, Vec<&File>)> = selected.collect();
     let is_changed = selected.iter().flat_map(|(_, files)| files).any(|file| file.is_changed);
     let checksum = Checksum { hash: hash(&selected), is_changed };
@@ -89,7 +90,7 @@ fn checksum(context: &Context<'_>, maps: Vec<(&ConfigMap, Keys)>) -> Checksum {
 }
 
 /// Returns the mounts of all containers in the Pod.
-fn mounts(subject: &Subject<'_>) -> Vec<Mount> {
+fn mounts(subject: &TargetWorkload<'_>) -> Vec<Mount> {
     let mounts_of = |(_, container): (FieldPath, Container<'_>)| {
         let variables = Variables::from_container(&container);
         volume::mounts(&container, |text| variables.expanded(text))
@@ -98,8 +99,8 @@ fn mounts(subject: &Subject<'_>) -> Vec<Mount> {
 }
 
 /// Returns the `ConfigMaps` that the Pods mount, by name, with their keys.
-fn mounted<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap<&'a str, Keys> {
-    let mut names: BTreeMap<&str, Keys> = BTreeMap::new();
+fn mounted_config_maps<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap<&'a str, MountedKeySet> {
+    let mut names: BTreeMap<&str, MountedKeySet> = BTreeMap::new();
     for mount in mounts {
         for source in workload.volume(mount).into_iter().flat_map(Volume::config_maps) {
             let keys = names.entry(&source.name).or_insert_with(|| Some(BTreeSet::new()));
@@ -113,7 +114,7 @@ fn mounted<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap<&'a str, Ke
 }
 
 /// Returns true if the chart has its own checksum annotation, which already restarts the Pods.
-fn has_hash(object: &Node, annotations: &FieldPath) -> bool {
+fn has_checksum_annotation(object: &Node, annotations: &FieldPath) -> bool {
     let entries = object.at(annotations).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
     entries.into_iter().any(|entry| entry.key.contains("checksum"))
 }
@@ -172,7 +173,7 @@ impl Files {
     }
 
     /// Returns the files of these keys.
-    fn selected(&self, keys: Option<&BTreeSet<String>>) -> Vec<&File> {
+    fn files_for_keys(&self, keys: Option<&BTreeSet<String>>) -> Vec<&File> {
         let Some(keys) = keys else { return self.files.iter().collect() };
         let file = |key: &String| self.files.get(self.files.binary_search_by(|file| file.key.cmp(key)).ok()?);
         keys.iter().filter_map(file).collect()

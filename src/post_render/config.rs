@@ -66,19 +66,19 @@ pub const FIELDS: Fields = &[&[
     ),
     Field::new(
         "passes",
-        Kind::Texts(&PASS_NAME),
+        Kind::Texts(&PASS_NAME_FORMAT),
         "The hardening passes that run, by name, when `harden` is off.",
         "`harden` 关闭时要执行的加固步骤名称。",
     ),
     Field::new(
         "images",
-        Kind::Section(&[IMAGES]),
+        Kind::Section(&[IMAGE_FIELDS]),
         "The images of all workloads in the stream, not only of RocketMQ.",
         "流中所有工作负载（不限于 RocketMQ）的镜像。",
     ),
 ]];
 
-const IMAGES: &[Field] = &[
+const IMAGE_FIELDS: &[Field] = &[
     Field::new(
         "registry",
         Kind::optional_text(&format::REGISTRY),
@@ -93,14 +93,14 @@ const IMAGES: &[Field] = &[
     ),
     Field::new(
         "digests",
-        Kind::TextMap { key: &format::IMAGE, value: &DIGEST },
+        Kind::TextMap { key: &format::IMAGE, value: &DIGEST_FORMAT },
         "The digest of an image by its reference, with or without the mirror registry: \
          `apache/rocketmq:4.9.7: sha256:…`.",
         "按镜像引用（可含或不含镜像仓库）给出摘要：`apache/rocketmq:4.9.7: sha256:…`。",
     ),
 ];
 
-const PASS_NAME: Format = Format {
+const PASS_NAME_FORMAT: Format = Format {
     expected: "the name of a hardening pass",
     help: "take one of `placement`, `disruption-budget`, `graceful-stop`, `security`, `advertise`, `ports`, `config-keys` \
            and `checksum`",
@@ -111,7 +111,7 @@ const PASS_NAME: Format = Format {
     },
 };
 
-const DIGEST: Format = Format {
+const DIGEST_FORMAT: Format = Format {
     expected: "a digest",
     help: "write `sha256:` with 64 hexadecimal digits",
     pattern: Some("^sha256:[a-f0-9]{64}$"),
@@ -128,14 +128,16 @@ const DIGEST: Format = Format {
 /// YAML errors, errors in individual fields, and `WRONG_KIND` for an object of another kind.
 pub fn load(sources: &Sources, source: SourceId) -> Report<Config> {
     let text = sources.text(source);
-    Report::from(document(source, text)).and_then(|node| schema::read(FIELDS, &node, sources))
+    Report::from(parse_config_fields(source, text)).and_then(|node| schema::read(FIELDS, &node, sources))
 }
 
-fn document(source: SourceId, text: &str) -> Result<Node, Diagnostics> {
+fn parse_config_fields(source: SourceId, text: &str) -> Result<Node, Diagnostics> {
     let node = yaml::parse(source, text, Span::new(0, text.len()), Duplicates::Refuse)?;
     match &node.value {
         Value::Null => Ok(Node::generated(yaml::Mapping::new())),
-        Value::Mapping(mapping) if mapping.get("kind").is_some() || mapping.get("apiVersion").is_some() => spec(&node),
+        Value::Mapping(mapping) if mapping.get("kind").is_some() || mapping.get("apiVersion").is_some() => {
+            extract_spec(&node)
+        }
         Value::Mapping(_) => Ok(node),
         other => {
             let message = msg!("the configuration is {}, but a mapping is expected", other.type_name());
@@ -153,11 +155,11 @@ fn document(source: SourceId, text: &str) -> Result<Node, Diagnostics> {
 ///
 /// Reports the same diagnostics as [`load`].
 pub fn read(object: &Node, sources: &Sources) -> Report<Config> {
-    Report::from(spec(object)).and_then(|node| schema::read(FIELDS, &node, sources))
+    Report::from(extract_spec(object)).and_then(|node| schema::read(FIELDS, &node, sources))
 }
 
 /// Returns the `spec` of a configuration object. Its other fields are for other tools.
-fn spec(node: &Node) -> Result<Node, Diagnostics> {
+fn extract_spec(node: &Node) -> Result<Node, Diagnostics> {
     let has = |key: &str, expected: &str| node.get(key).and_then(Node::as_str) == Some(expected);
     if has("apiVersion", API_VERSION) && has("kind", KIND) {
         return Ok(node.get("spec").cloned().unwrap_or_else(|| Node::generated(yaml::Mapping::new())));
@@ -181,6 +183,6 @@ mod tests {
             .map(|pass| format!("`{}`", pass.name))
             .collect();
         let (last, first) = names.split_last().expect("a pass");
-        assert_eq!(PASS_NAME.help, format!("take one of {} and {last}", first.join(", ")));
+        assert_eq!(PASS_NAME_FORMAT.help, format!("take one of {} and {last}", first.join(", ")));
     }
 }

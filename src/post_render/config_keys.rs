@@ -59,11 +59,11 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         let Some(key) = context.found.file(file).map(|file| file.key.clone()) else { continue };
         let path = FieldPath::from(["data"]).key(key.as_str());
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
-        match reader(context.found, file) {
+        match identify_reader(context.found, file) {
             Reader::None => {}
             Reader::Unknown(why) => steps.skip(msg!("`{}` stays as it is: {}", key, why)),
             Reader::Known(kind, version) => {
-                let Some(corrected) = correct(text, kind, version) else {
+                let Some(corrected) = correct_file(text, kind, version) else {
                     steps.skip(msg!("`{}`, all of it: rmq does not know the keys of {}", key, version));
                     continue;
                 };
@@ -72,7 +72,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
                 }
                 if corrected.text != text {
                     let effect = if is_immutable { Effect::Immutable } else { corrected.effect };
-                    let why = corrected.why();
+                    let why = corrected.describe_corrections();
                     steps.set_because(path, corrected.text, effect, why);
                 }
             }
@@ -90,9 +90,9 @@ enum Reader {
     Known(ConfigFile, Version),
 }
 
-fn reader(inventory: &Inventory, file: FileId) -> Reader {
+fn identify_reader(inventory: &Inventory, file: FileId) -> Reader {
     let mut readers = inventory.readers(file);
-    let Some(first) = readers.next() else { return without_reader(inventory, file) };
+    let Some(first) = readers.next() else { return classify_unread_file(inventory, file) };
     let kind = match first.role {
         Role::Broker => ConfigFile::Broker,
         Role::NameServer => ConfigFile::NameServer,
@@ -111,7 +111,7 @@ fn reader(inventory: &Inventory, file: FileId) -> Reader {
 }
 
 /// Classifies a file that no server is known to read. A start script may still generate the real config from it.
-fn without_reader(inventory: &Inventory, file: FileId) -> Reader {
+fn classify_unread_file(inventory: &Inventory, file: FileId) -> Reader {
     match inventory.first_mounting_component(file).map(|component| (component.role, &component.config)) {
         Some((role, Config::Unknown(why))) => {
             Reader::Unknown(msg!("it may be another file that the {} reads, because {}", role.as_str(), why))
@@ -130,7 +130,7 @@ fn official_version(component: &DiscoveredComponent) -> Result<Version, Message>
 }
 
 /// A corrected config file.
-struct Corrected {
+struct CorrectedFile {
     text: String,
     /// The corrections by line number, last line first.
     notes: Vec<(usize, Message)>,
@@ -139,8 +139,8 @@ struct Corrected {
     effect: Effect,
 }
 
-impl Corrected {
-    fn why(&self) -> Message {
+impl CorrectedFile {
+    fn describe_corrections(&self) -> Message {
         let mut notes = self.notes.iter().rev();
         let first = notes.next().map(|(line, why)| msg!("line {}: {}", line, why)).unwrap_or_default();
         notes.fold(first, |all, (line, why)| msg!("{}, line {}: {}", all, line, why))
@@ -160,8 +160,8 @@ enum Action {
 }
 
 /// Corrects a config file. Returns `None` if the keys of the version are unknown.
-fn correct(text: &str, kind: ConfigFile, version: Version) -> Option<Corrected> {
-    let mut out = Corrected { text: text.to_owned(), notes: Vec::new(), skipped: Vec::new(), effect: Effect::None };
+fn correct_file(text: &str, kind: ConfigFile, version: Version) -> Option<CorrectedFile> {
+    let mut out = CorrectedFile { text: text.to_owned(), notes: Vec::new(), skipped: Vec::new(), effect: Effect::None };
     let matched = keys::for_version(version);
     let table = matched.table()?;
     let is_exact = matches!(matched, TableMatch::Exact(_));
@@ -231,7 +231,7 @@ fn correct_value(key: &Key, value: &str, version: Version, problem: ValueProblem
 fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> Action {
     let name = key.name;
     let is_text = matches!(key.kind, KeyType::String);
-    if key.is_text() && version.trims_text_values() {
+    if key.is_string_or_enum() && version.trims_text_values() {
         return Action::Replace(trimmed.to_owned(), msg!("blanks behind `{}`", name), Effect::None);
     }
     if IDENTITY_KEYS.contains(&name) || is_text && name.starts_with("storePath") {

@@ -1,8 +1,8 @@
 //! `disruption-budget`: adds a PodDisruptionBudget, so that a node drain evicts one replica at a time.
 
-use super::placement::{ROLES, pod_selector};
-use super::selector::selector;
-use super::subject::Subject;
+use super::placement::{ANTI_AFFINITY_ROLES, pod_selector};
+use super::selector::selector_to_yaml;
+use super::subject::TargetWorkload;
 use super::{Context, Effect, Pass, Steps, Trigger};
 use crate::analysis::discovery::{Inventory, Selector, Workload};
 use crate::diagnostic::{Message, msg};
@@ -18,19 +18,23 @@ pub(super) const PASS: Pass = Pass {
 };
 
 /// Returns true for the kinds whose replica count Kubernetes knows, which `maxUnavailable` needs.
-fn has_scale(kind: WorkloadKind) -> bool {
+fn has_scale_subresource(kind: WorkloadKind) -> bool {
     use WorkloadKind::{Deployment, ReplicaSet, ReplicationController, StatefulSet};
     matches!(kind, Deployment | StatefulSet | ReplicaSet | ReplicationController)
 }
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = Subject::new(context, object).filter(|subject| subject.runs(&ROLES)) else { return };
+    let Some(subject) =
+        TargetWorkload::new(context, object).filter(|subject| subject.runs_any_role(&ANTI_AFFINITY_ROLES))
+    else {
+        return;
+    };
     let workload = subject.workload;
     if context.found.has_budget(workload) {
         return;
     }
     match budget_selector(context.found, workload) {
-        Ok(Some(selector)) => steps.add(budget(object, selector), Effect::None),
+        Ok(Some(selector)) => steps.add(build_pdb(object, selector), Effect::None),
         Ok(None) => {}
         Err(why) => steps.skip(why),
     }
@@ -38,7 +42,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 
 /// Returns the selector for a new PodDisruptionBudget; `None` if an earlier workload with that selector gets it.
 fn budget_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<Option<&'a Selector>, Message> {
-    if !workload.kind().is_some_and(has_scale) {
+    if !workload.kind().is_some_and(has_scale_subresource) {
         return Err(msg!("a budget cannot count the Pods of a {}", workload.identity.kind));
     }
     let selector = pod_selector(workload)?;
@@ -57,13 +61,13 @@ fn budget_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Resu
     Ok(is_first.then_some(selector))
 }
 
-fn budget(object: &Object<'_>, pods: &Selector) -> Node {
+fn build_pdb(object: &Object<'_>, pods: &Selector) -> Node {
     let field = |name: &str| object.node.at(&FieldPath::from(["metadata", name])).map(|node| node.value.clone());
     let metadata = ["name", "namespace", "labels"].into_iter().filter_map(|name| Some((name, field(name)?)));
     Node::generated(mapping([
         ("apiVersion", "policy/v1".into()),
         ("kind", "PodDisruptionBudget".into()),
         ("metadata", mapping(metadata)),
-        ("spec", mapping([("maxUnavailable", Value::Int(1)), ("selector", selector(pods))])),
+        ("spec", mapping([("maxUnavailable", Value::Int(1)), ("selector", selector_to_yaml(pods))])),
     ]))
 }

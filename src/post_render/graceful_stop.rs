@@ -3,7 +3,7 @@
 //! RocketMQ's start scripts remain the parent of the JVM, and a shell that is PID 1 ignores SIGTERM. Every stop then
 //! ends with SIGKILL, and every start runs crash recovery.
 
-use super::subject::Subject;
+use super::subject::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
 use crate::analysis::discovery::{
     Container, DiscoveredComponent, LaunchMethod, Program, ShellLine, StartCommand, Variables, has_shutdown_hook,
@@ -27,11 +27,11 @@ pub(super) const PASS: Pass = Pass {
 const SCRIPT_VARIABLES: [&str; 4] = ["BASE_DIR", "CLASSPATH", "JAVA", "JAVA_HOME"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = Subject::new(context, object) else { return };
+    let Some(subject) = TargetWorkload::new(context, object) else { return };
     let mut longest: Option<GracePeriod> = None;
     for (component, container, node) in subject.containers(object) {
         let Some(grace) = GracePeriod::for_role(component.role) else { continue };
-        match command_change(&subject, component, container, node) {
+        match plan_command_change(&subject, component, container, node) {
             Ok(change) => {
                 if let Some(change) = change {
                     change.apply(&container.path, node, &subject, steps);
@@ -66,7 +66,7 @@ impl GracePeriod {
         }
     }
 
-    fn apply(self, subject: &Subject<'_>, steps: &mut Steps) {
+    fn apply(self, subject: &TargetWorkload<'_>, steps: &mut Steps) {
         const FIELD: &str = "terminationGracePeriodSeconds";
         let current = match subject.spec.get(FIELD).map(|current| &current.value) {
             Some(Value::Int(seconds)) => *seconds,
@@ -80,15 +80,15 @@ impl GracePeriod {
 }
 
 /// A replacement for the command of a container.
-enum Change {
+enum CommandChange {
     /// A new `sh -c` script, at this path in the container.
     Line(FieldPath, String),
     /// A script that `exec`s the JVM, and replaces `command` and `args`.
     Command(String),
 }
 
-impl Change {
-    fn apply(self, container: &FieldPath, node: view::Container<'_>, subject: &Subject<'_>, steps: &mut Steps) {
+impl CommandChange {
+    fn apply(self, container: &FieldPath, node: view::Container<'_>, subject: &TargetWorkload<'_>, steps: &mut Steps) {
         let why = "its shell becomes Java, which then gets SIGTERM";
         match self {
             Self::Line(field, text) => {
@@ -106,12 +106,12 @@ impl Change {
 }
 
 /// Returns the change that makes SIGTERM reach the JVM; `None` if no change is needed.
-fn command_change(
-    subject: &Subject<'_>,
+fn plan_command_change(
+    subject: &TargetWorkload<'_>,
     component: &DiscoveredComponent,
     container: &Container,
     node: view::Container<'_>,
-) -> Result<Option<Change>, Message> {
+) -> Result<Option<CommandChange>, Message> {
     if has_shutdown_hook(&node) {
         return Ok(None);
     }
@@ -134,21 +134,21 @@ fn command_change(
             let java = java_command(container, node, program)?;
             let variables = Variables::from_container(&node);
             if !program.arguments.iter().all(|word| is_one_word(&variables.expanded(word))) {
-                return Err(ARGUMENT_IS_SPLIT.into());
+                return Err(SPLIT_ARGUMENT_SKIP_REASON.into());
             }
             let words = [java].into_iter().chain(program.arguments.iter().map(|word| shell_quote(word)));
-            Ok(Some(Change::Command(words.collect::<Vec<String>>().join(" "))))
+            Ok(Some(CommandChange::Command(words.collect::<Vec<String>>().join(" "))))
         }
-        Some(line) => script_change(line, program, container, node),
+        Some(line) => plan_script_change(line, program, container, node),
     }
 }
 
-fn script_change(
+fn plan_script_change(
     line: &ShellLine,
     program: &Program,
     container: &Container,
     node: view::Container<'_>,
-) -> Result<Option<Change>, Message> {
+) -> Result<Option<CommandChange>, Message> {
     if program.call == LaunchMethod::Java && program.is_exec {
         return Ok(None);
     }
@@ -170,17 +170,17 @@ fn script_change(
         _ => {
             let java = java_command(container, node, program)?;
             let arguments = slice(program.behind..program.range.end);
-            if !keeps_words(arguments, node) {
-                return Err(ARGUMENT_IS_SPLIT.into());
+            if !survives_word_splitting(arguments, node) {
+                return Err(SPLIT_ARGUMENT_SKIP_REASON.into());
             }
             java + arguments
         }
     };
-    Ok(Some(Change::Line(line.field.clone(), format!("{before}{command}{after}"))))
+    Ok(Some(CommandChange::Line(line.field.clone(), format!("{before}{command}{after}"))))
 }
 
 /// Why the start script is kept when it would split or expand an argument.
-const ARGUMENT_IS_SPLIT: &str =
+const SPLIT_ARGUMENT_SKIP_REASON: &str =
     "the script of the image splits one of its arguments at blanks, or takes it for a pattern";
 
 /// Returns true for an argument that an unquoted `$@` leaves unchanged.
@@ -189,7 +189,7 @@ fn is_one_word(argument: &str) -> bool {
 }
 
 /// Returns true if the start script would pass these shell arguments on unchanged.
-fn keeps_words(arguments: &str, node: view::Container<'_>) -> bool {
+fn survives_word_splitting(arguments: &str, node: view::Container<'_>) -> bool {
     let variables = Variables::from_container(&node);
     let arguments = variables.expanded(arguments);
     let commands = shell::read(&arguments).commands;

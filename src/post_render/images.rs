@@ -15,7 +15,7 @@ pub(super) const PASS: Pass = Pass {
 };
 
 /// The placeholder image that Istio's injector replaces.
-const INJECTED: &str = "auto";
+const ISTIO_PLACEHOLDER_IMAGE: &str = "auto";
 
 fn is_enabled(config: &Config) -> bool {
     let images = &config.images;
@@ -25,8 +25,8 @@ fn is_enabled(config: &Config) -> bool {
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some((path, spec)) = PodSpec::find(object.node) else { return };
     let kind = WorkloadKind::from_name(&object.identity.kind);
-    let effect = effect(kind);
-    for (path, image) in references(&path, spec) {
+    let effect = image_change_effect(kind);
+    for (path, image) in image_references(&path, spec) {
         match rewrite(context.config, image) {
             Ok(rewritten) if rewritten != image => steps.set(path, rewritten, effect),
             Ok(_) => {}
@@ -39,7 +39,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 }
 
 /// Returns the image references of all containers and image volumes, each with its path.
-fn references<'a>(path: &FieldPath, spec: PodSpec<'a>) -> Vec<(FieldPath, &'a str)> {
+fn image_references<'a>(path: &FieldPath, spec: PodSpec<'a>) -> Vec<(FieldPath, &'a str)> {
     let containers = spec.containers_with_paths(path).into_iter();
     let containers = containers.filter_map(|(path, container)| Some((path.key("image"), container.image()?)));
     let volumes = spec.volumes().iter().enumerate().filter_map(|(index, volume)| {
@@ -50,7 +50,7 @@ fn references<'a>(path: &FieldPath, spec: PodSpec<'a>) -> Vec<(FieldPath, &'a st
 }
 
 /// Returns the effect of a new image. A Job's template is immutable, and a `ReplicaSet` does not replace running Pods.
-fn effect(kind: Option<WorkloadKind>) -> Effect {
+fn image_change_effect(kind: Option<WorkloadKind>) -> Effect {
     use WorkloadKind::{CronJob, Job, PodTemplate, ReplicaSet, ReplicationController};
     match kind {
         Some(Job) => Effect::Immutable,
@@ -62,7 +62,7 @@ fn effect(kind: Option<WorkloadKind>) -> Effect {
 /// Returns the rewritten image reference. Rewriting it again changes nothing.
 fn rewrite(config: &Config, image: &str) -> Result<String, &'static str> {
     let registry = config.images.registry.trim_end_matches('/');
-    if !registry.is_empty() && (image == INJECTED || Reference::parse(image).is_none()) {
+    if !registry.is_empty() && (image == ISTIO_PLACEHOLDER_IMAGE || Reference::parse(image).is_none()) {
         return Err("it is a placeholder; what fills it in has to name the mirror");
     }
     let (name, pinned) = image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));

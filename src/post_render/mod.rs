@@ -25,7 +25,7 @@ mod subject;
 use crate::diagnostic::{Message, msg};
 use memchr::memmem;
 
-use crate::analysis::discovery::{DiscoveredComponent, Inventory, ObjectPath, Workload, is_rendered};
+use crate::analysis::discovery::{DiscoveredComponent, Inventory, ObjectPath, Workload, is_rendered_by_rmq};
 use crate::k8s::documents::{self, Object};
 
 pub use checksum::Checksums;
@@ -76,8 +76,8 @@ impl<'a> Context<'a> {
     }
 
     /// Returns true for a `ConfigMap` that Reloader watches, so that any change restarts Pods.
-    fn is_watched(&self, object: &Object<'_>) -> bool {
-        self.readers(object).any(|reader| reader.is_reloaded)
+    fn is_watched_by_reloader(&self, object: &Object<'_>) -> bool {
+        self.mounting_workloads(object).any(|reader| reader.is_reloaded)
     }
 
     /// Returns why the Pods of a workload, or those that mount a `ConfigMap`, must not restart, as a clause.
@@ -85,12 +85,12 @@ impl<'a> Context<'a> {
         if let Some(component) = self.components(object).next() {
             return self.found.workload(component)?.loss.clone();
         }
-        self.readers(object)
+        self.mounting_workloads(object)
             .find_map(|reader| Some(msg!("{} mounts it, and {}", reader.identity, reader.loss.as_ref()?)))
     }
 
     /// Returns the workloads whose Pods mount an object.
-    fn readers(&self, object: &Object<'_>) -> impl Iterator<Item = &'a Workload> {
+    fn mounting_workloads(&self, object: &Object<'_>) -> impl Iterator<Item = &'a Workload> {
         let map = object.identity.is_kind("", "ConfigMap").then_some(&object.identity);
         let inventory = self.found;
         map.into_iter().flat_map(move |map| inventory.mounting(map))
@@ -130,14 +130,14 @@ pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
 /// Plans all changes of these passes to an object.
 pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>) -> ObjectPlan {
     let mut plan = ObjectPlan::default();
-    let is_from_rmq = is_rendered(object.node);
+    let is_from_rmq = is_rendered_by_rmq(object.node);
     for pass in passes.iter().filter(|pass| !(is_from_rmq && pass.extent.is_hardening())) {
         plan.run(pass.name, object, |object, steps| {
             (pass.run)(context, object, steps);
             if pass.extent.is_hardening() {
-                steps.restart_if(|| context.is_watched(object));
+                steps.mark_restart_if(|| context.is_watched_by_reloader(object));
                 steps.skip_risky_restart(object.node, || context.restart_risk(object));
-                strategy::protect_store(context, object, steps);
+                strategy::prevent_concurrent_store_use(context, object, steps);
             }
         });
     }

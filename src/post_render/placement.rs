@@ -1,8 +1,8 @@
 //! `placement`: adds required Pod anti-affinity between the replicas of a broker group, name servers and controllers.
 
-use super::selector::selector;
-use super::strategy::{FirstStep, stop_first};
-use super::subject::Subject;
+use super::selector::selector_to_yaml;
+use super::strategy::{FirstRolloutStep, disable_surge};
+use super::subject::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger, pinning};
 use crate::analysis::discovery::{Selector, Workload, required_anti_affinity};
 use crate::cluster::Role;
@@ -19,18 +19,22 @@ pub(super) const PASS: Pass = Pass {
 };
 
 /// The roles whose replicas must survive a node failure.
-pub(super) const ROLES: [Role; 3] = [Role::NameServer, Role::Broker, Role::Controller];
+pub(super) const ANTI_AFFINITY_ROLES: [Role; 3] = [Role::NameServer, Role::Broker, Role::Controller];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = Subject::new(context, object).filter(|subject| subject.runs(&ROLES)) else { return };
+    let Some(subject) =
+        TargetWorkload::new(context, object).filter(|subject| subject.runs_any_role(&ANTI_AFFINITY_ROLES))
+    else {
+        return;
+    };
     if subject.workload.kind() == Some(WorkloadKind::DaemonSet) {
         return;
     }
     match missing_selectors(context, &subject) {
         Ok(missing) if missing.is_empty() => {}
-        Ok(_) if defers_to_chart(context, subject.workload) => steps.skip(HAS_BUDGET),
+        Ok(_) if keeps_chart_placement(context, subject.workload) => steps.skip(HAS_PDB_SKIP_REASON),
         Ok(missing) => {
-            if let Some(why) = pinning::conflict(context.found, &subject, is_requested(context)) {
+            if let Some(why) = pinning::find_anti_affinity_conflict(context.found, &subject, is_requested(context)) {
                 return steps.skip(why);
             }
             if let Err(why) = avoid_surge(object, subject.workload, steps) {
@@ -48,12 +52,12 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 }
 
 /// Why a workload with a PodDisruptionBudget is skipped.
-const HAS_BUDGET: &str = "its chart brings a disruption budget, so somebody has thought of its nodes; name the pass under \
+const HAS_PDB_SKIP_REASON: &str = "its chart brings a disruption budget, so somebody has thought of its nodes; name the pass under \
                       `passes` of the configuration to keep its Pods apart all the same";
 
 /// Returns true if the chart has its own PodDisruptionBudget and the user has not requested this pass by name.
 /// The chart's placement is then kept, because required anti-affinity leaves Pods Pending on a single node.
-fn defers_to_chart(context: &Context<'_>, workload: &Workload) -> bool {
+fn keeps_chart_placement(context: &Context<'_>, workload: &Workload) -> bool {
     !is_requested(context) && context.found.has_budget(workload)
 }
 
@@ -63,7 +67,7 @@ fn is_requested(context: &Context<'_>) -> bool {
 }
 
 /// Returns the selectors of the workloads in the same group for which this workload has no anti-affinity rule yet.
-fn missing_selectors<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result<Vec<&'a Selector>, Message> {
+fn missing_selectors<'a>(context: &Context<'a>, subject: &TargetWorkload<'a>) -> Result<Vec<&'a Selector>, Message> {
     if let Some(large_group) = context.found.large_group(subject.workload) {
         let selector = large_group.selector.as_ref().ok_or_else(|| {
             let count = large_group.workloads;
@@ -98,17 +102,17 @@ pub(super) fn pod_selector(workload: &Workload) -> Result<&Selector, Message> {
 }
 
 fn anti_affinity_term(pods: &Selector) -> Value {
-    mapping([("labelSelector", selector(pods)), ("topologyKey", pinning::HOSTNAME.into())])
+    mapping([("labelSelector", selector_to_yaml(pods)), ("topologyKey", pinning::HOSTNAME_LABEL.into())])
 }
 
 /// Makes a Deployment stop a Pod first. With one node per Pod, a surge Pod would have no node to run on.
 fn avoid_surge(object: &Object<'_>, workload: &Workload, steps: &mut Steps) -> Result<(), String> {
-    match FirstStep::from_workload(object, workload) {
-        FirstStep::Stop => {}
-        FirstStep::Start => {
-            stop_first(steps, "with a node for each Pod, none is left for one that starts before another stops");
+    match FirstRolloutStep::from_workload(object, workload) {
+        FirstRolloutStep::Stop => {}
+        FirstRolloutStep::Start => {
+            disable_surge(steps, "with a node for each Pod, none is left for one that starts before another stops");
         }
-        FirstStep::ExplicitStart => {
+        FirstRolloutStep::ExplicitStart => {
             return Err("its strategy starts a new Pod before it stops an old one, and no node would be left for it; \
                         set spec.strategy.rollingUpdate.maxUnavailable to 1"
                 .to_owned());

@@ -3,7 +3,7 @@
 use crate::diagnostic::{Message, msg};
 use serde::Serialize;
 
-use crate::diagnostic::redact::words::{WordFilter, word_texts};
+use crate::diagnostic::redact::words::{FreeTextMasker, word_texts};
 use crate::diagnostic::redact::{MASK, is_secret_name};
 use crate::k8s::documents::{Identity, Object};
 use crate::macros::string_enum;
@@ -113,14 +113,14 @@ impl Steps {
     }
 
     /// Marks every change as at least a rolling restart if `is_watched` returns true, that is, Reloader restarts Pods.
-    pub(super) fn restart_if(&mut self, is_watched: impl FnOnce() -> bool) {
+    pub(super) fn mark_restart_if(&mut self, is_watched: impl FnOnce() -> bool) {
         if !self.changes.is_empty() && is_watched() {
             self.changes.iter_mut().for_each(|(_, effect, _)| *effect = (*effect).max(Effect::RollingRestart));
         }
     }
 
     /// Returns true if a change both alters the object and restarts Pods.
-    pub(super) fn restarts(&self, object: &Node) -> bool {
+    pub(super) fn restarts_pods(&self, object: &Node) -> bool {
         let is_new = |change: &Change| match change {
             Change::Set(path, value) => !object.at(path).is_some_and(|current| current.is_same(value)),
             _ => true,
@@ -132,7 +132,7 @@ impl Steps {
     ///
     /// The changes without a restart are dropped too, because they may depend on the others.
     pub(super) fn skip_risky_restart(&mut self, object: &Node, risk: impl FnOnce() -> Option<Message>) {
-        if !self.restarts(object) {
+        if !self.restarts_pods(object) {
             return;
         }
         if let Some(why) = risk() {
@@ -179,7 +179,8 @@ impl ObjectPlan {
             (before, after) => before.is_none() && after.is_none(),
         };
         if !is_same {
-            let display = |node: Option<&Node>| node.map(|node| display(&path, node, before.as_ref()).into());
+            let display =
+                |node: Option<&Node>| node.map(|node| format_masked_value(&path, node, before.as_ref()).into());
             let (before, after) = (display(before.as_ref()), display(after.as_ref()));
             self.planned.push(PlannedChange { pass, path: path.to_string().into(), before, after, why, effect });
             self.changes.push(change);
@@ -219,7 +220,7 @@ impl ObjectPlan {
 const MAX_VALUE_CHARS: usize = 200;
 
 /// Formats a value on one line, with its secrets masked. `original` is the user's previous value of the field.
-fn display(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
+fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
     let names = || path.steps().iter().filter_map(|step| if let Step::Key(name) = step { Some(&**name) } else { None });
     if names().any(is_secret_name) {
         return MASK.to_owned();
@@ -234,7 +235,7 @@ fn display(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
     {
         let original = write::flow(original);
         let public = word_texts(&text).filter(|word| !original.contains(word) && !word.contains(MASK)).collect();
-        text = WordFilter { public, is_setting: |_| false }.hide(&text);
+        text = FreeTextMasker { public, is_setting: |_| false }.mask_text(&text);
     }
     match text.char_indices().nth(MAX_VALUE_CHARS) {
         Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),

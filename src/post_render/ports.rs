@@ -1,6 +1,6 @@
 //! `ports`: aligns node ports with the ports that brokers advertise, and removes internal or unused ports.
 
-use super::subject::Subject;
+use super::subject::TargetWorkload;
 use super::{Context, Effect, Pass, Steps, Trigger};
 use crate::analysis::discovery::{
     Config, DiscoveredComponent, Inventory, ListenPorts, Listener, ObjectPath, Service, ServicePort, TargetPort,
@@ -27,7 +27,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let place = ObjectPath { document: context.document, path: object.path.clone() };
     if let Some(service) = context.found.service_at(&place) {
         correct_service(context.found, service, object, steps);
-    } else if let Some(subject) = Subject::new(context, object) {
+    } else if let Some(subject) = TargetWorkload::new(context, object) {
         remove_stale_container_ports(context.found, &subject, object, steps);
     }
 }
@@ -56,10 +56,10 @@ fn correct_service(inventory: &Inventory, service: &Service, object: &Object<'_>
 impl ExternalService<'_> {
     /// Corrects a port. Returns its listener if the port is internal and should be removed.
     fn correct_port(&self, port: &ServicePort, steps: &mut Steps) -> Option<Listener> {
-        let number = self.target(port)?;
+        let number = self.target_port(port)?;
         let label = port.name.as_ref().map_or_else(|| port.port.to_string(), |name| format!("{} ({name})", port.port));
-        match self.listener(number) {
-            Ok(Some(listener)) if listener.is_internal() => match self.may_close(listener) {
+        match self.listener_on_port(number) {
+            Ok(Some(listener)) if listener.is_internal() => match self.check_port_removable(listener) {
                 Ok(()) => return Some(listener),
                 Err(why) => steps.skip(msg!("port {} stays open outside: {}", label, why)),
             },
@@ -78,14 +78,14 @@ impl ExternalService<'_> {
     }
 
     /// Returns the container port that a Service port targets.
-    fn target(&self, port: &ServicePort) -> Option<u16> {
+    fn target_port(&self, port: &ServicePort) -> Option<u16> {
         self.inventory
             .components_of(self.workload)
             .find_map(|component| component.container.as_ref()?.target_port(port))
     }
 
     /// Returns which broker listener uses a port, if it is the same in all selected Pods; `None` otherwise.
-    fn listener(&self, number: u16) -> Result<Option<Listener>, Message> {
+    fn listener_on_port(&self, number: u16) -> Result<Option<Listener>, Message> {
         let pods = self.service.ordinal(self.workload).map_or_else(|| ordinals(self.workload), |ordinal| vec![ordinal]);
         let listens: Option<Vec<ListenPorts>> =
             pods.into_iter().map(|ordinal| self.inventory.listen_ports(self.broker, ordinal)).collect();
@@ -99,7 +99,7 @@ impl ExternalService<'_> {
 
     /// Checks that a replication or Raft port can be removed from the Service.
     /// The port must stay if the brokers' config names this Service, because replicas then connect through it.
-    fn may_close(&self, listener: Listener) -> Result<(), Message> {
+    fn check_port_removable(&self, listener: Listener) -> Result<(), Message> {
         let key = if listener == Listener::Raft { "dLegerPeers" } else { "brokerIP2" };
         let Config::Files(files) = &self.broker.config else { return Err("its config file is not known".into()) };
         let host = |peer: &str| {
@@ -188,18 +188,23 @@ fn remove_service_ports(service: &Service, object: &Object<'_>, closed: Vec<(usi
 }
 
 /// Removes container ports that nothing listens on.
-fn remove_stale_container_ports(inventory: &Inventory, subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
+fn remove_stale_container_ports(
+    inventory: &Inventory,
+    subject: &TargetWorkload<'_>,
+    object: &Object<'_>,
+    steps: &mut Steps,
+) {
     let containers = subject.containers(object);
     for (component, container, node) in &containers {
         let is_shared = containers.iter().filter(|(_, other, _)| other.path == container.path).count() > 1;
         let listens = ordinals(subject.workload).into_iter().map(|ordinal| inventory.listen_ports(component, ordinal));
         let Some(listens) = listens.collect::<Option<Vec<ListenPorts>>>().filter(|_| !is_shared) else { continue };
-        let stale = stale_ports(*node, &listens);
+        let stale = ports_without_listener(*node, &listens);
         match port_opening_option(node) {
             Some(option) if !stale.is_empty() => {
                 steps.skip(msg!("ports of container {} stay: `{}` can open some", container.name, option));
             }
-            _ => remove_unused(inventory, subject, *node, &container.path, stale, steps),
+            _ => remove_unreferenced_ports(inventory, subject, *node, &container.path, stale, steps),
         }
     }
 }
@@ -208,7 +213,7 @@ fn remove_stale_container_ports(inventory: &Inventory, subject: &Subject<'_>, ob
 type DeclaredPort<'a> = (usize, Option<&'a str>, u16);
 
 /// Returns the declared ports on which no Pod listens, the last one first.
-fn stale_ports<'a>(node: Container<'a>, listens: &[ListenPorts]) -> Vec<DeclaredPort<'a>> {
+fn ports_without_listener<'a>(node: Container<'a>, listens: &[ListenPorts]) -> Vec<DeclaredPort<'a>> {
     let ports = node.ports();
     let port = |(index, port): (usize, &'a Node)| {
         let Value::Int(number) = port.get("containerPort")?.value else { return None };
@@ -218,9 +223,9 @@ fn stale_ports<'a>(node: Container<'a>, listens: &[ListenPorts]) -> Vec<Declared
     ports.iter().enumerate().rev().filter_map(port).filter(|(_, _, number)| !is_open(*number)).collect()
 }
 
-fn remove_unused(
+fn remove_unreferenced_ports(
     inventory: &Inventory,
-    subject: &Subject<'_>,
+    subject: &TargetWorkload<'_>,
     node: Container<'_>,
     container: &FieldPath,
     stale: Vec<DeclaredPort<'_>>,

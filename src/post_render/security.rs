@@ -2,7 +2,7 @@
 //!
 //! Existing files belong to the user that wrote them, so a server that already runs as another user keeps that user.
 
-use super::subject::Subject;
+use super::subject::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
 use crate::analysis::discovery::volume::{self, Mount, VolumeSource};
 use crate::analysis::discovery::{Config, Container, DiscoveredComponent, Image, Inventory};
@@ -20,11 +20,11 @@ pub(super) const PASS: Pass = Pass {
 };
 
 /// The UID and GID of the official image's user.
-const USER: i64 = 3000;
-const HOME: &str = "/home/rocketmq";
+const IMAGE_UID: i64 = 3000;
+const IMAGE_HOME_DIR: &str = "/home/rocketmq";
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = Subject::new(context, object) else { return };
+    let Some(subject) = TargetWorkload::new(context, object) else { return };
     let mut seen: Vec<&FieldPath> = Vec::new();
     let mut runs_as_image_user = false;
     for (component, container, node) in subject.containers(object) {
@@ -32,7 +32,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
             continue;
         }
         seen.push(&container.path);
-        let target = Target { subject: &subject, container, node };
+        let target = TargetContainer { subject: &subject, container, node };
         target.set_seccomp_profile(steps);
         match target.user() {
             Ok(user) => {
@@ -63,20 +63,20 @@ enum User {
 }
 
 /// The container that is being hardened.
-struct Target<'a> {
-    subject: &'a Subject<'a>,
+struct TargetContainer<'a> {
+    subject: &'a TargetWorkload<'a>,
     container: &'a Container,
     node: view::Container<'a>,
 }
 
-impl Target<'_> {
+impl TargetContainer<'_> {
     /// Returns a `securityContext` field of the container, or else of its Pod.
-    fn effective(&self, field: &str) -> Option<&Value> {
+    fn effective_security_field(&self, field: &str) -> Option<&Value> {
         let node = self.node.security_context(field).or_else(|| self.subject.spec.security_context(field));
         node.map(|node| &node.value).filter(|value| **value != Value::Null)
     }
 
-    fn set(&self, field: &[&str], value: impl Into<Value>, steps: &mut Steps) {
+    fn set_security_field(&self, field: &[&str], value: impl Into<Value>, steps: &mut Steps) {
         let path = field.iter().fold(self.container.path.clone().key("securityContext"), |path, name| path.key(*name));
         steps.set(path, value, self.subject.effect);
     }
@@ -85,11 +85,13 @@ impl Target<'_> {
         if self.node.security_context("privileged").is_some_and(|flag| flag.value == Value::Bool(true)) {
             return Err("it is privileged".into());
         }
-        match self.effective("runAsUser") {
-            Some(Value::Int(USER)) => Ok(User::Explicit),
+        match self.effective_security_field("runAsUser") {
+            Some(Value::Int(IMAGE_UID)) => Ok(User::Explicit),
             Some(Value::Int(0)) => {
                 let why = "it runs as root, and what root wrote another user cannot open";
-                Err(self.store().map_or_else(|| why.into(), |path| msg!("{}: {}", Message::from(why), path)))
+                Err(self
+                    .persistent_mount_path()
+                    .map_or_else(|| why.into(), |path| msg!("{}: {}", Message::from(why), path)))
             }
             Some(_) => Ok(User::Other),
             None => match self.container.image.as_deref() {
@@ -101,7 +103,7 @@ impl Target<'_> {
     }
 
     /// Returns the path of a mount whose files outlive the Pod.
-    fn store(&self) -> Option<&str> {
+    fn persistent_mount_path(&self) -> Option<&str> {
         let is_persistent =
             |mount: &&Mount| self.subject.workload.volume(mount).is_some_and(|volume| volume.source.is_persistent());
         self.container.mounts.iter().find(is_persistent).map(|mount| mount.path.as_str())
@@ -109,19 +111,19 @@ impl Target<'_> {
 
     fn set_user(&self, user: User, steps: &mut Steps) {
         if user == User::Image {
-            self.set(&["runAsUser"], USER, steps);
-            if self.effective("runAsGroup").is_none() {
-                self.set(&["runAsGroup"], USER, steps);
+            self.set_security_field(&["runAsUser"], IMAGE_UID, steps);
+            if self.effective_security_field("runAsGroup").is_none() {
+                self.set_security_field(&["runAsGroup"], IMAGE_UID, steps);
             }
         }
-        if self.effective("runAsNonRoot") != Some(&Value::Bool(true)) {
-            self.set(&["runAsNonRoot"], true, steps);
+        if self.effective_security_field("runAsNonRoot") != Some(&Value::Bool(true)) {
+            self.set_security_field(&["runAsNonRoot"], true, steps);
         }
     }
 
     fn drop_privileges(&self, steps: &mut Steps) {
         if self.node.security_context("allowPrivilegeEscalation").is_none() {
-            self.set(&["allowPrivilegeEscalation"], false, steps);
+            self.set_security_field(&["allowPrivilegeEscalation"], false, steps);
         }
         let lists = |field: &str| {
             let list =
@@ -132,13 +134,13 @@ impl Target<'_> {
             return steps.skip(msg!("container {} keeps its capabilities: it asks for some", self.container.name));
         }
         if !lists("drop").contains(&"ALL".to_owned()) {
-            self.set(&["capabilities", "drop"], list(["ALL".into()]), steps);
+            self.set_security_field(&["capabilities", "drop"], list(["ALL".into()]), steps);
         }
     }
 
     fn set_seccomp_profile(&self, steps: &mut Steps) {
-        if self.effective("seccompProfile").is_none() {
-            self.set(&["seccompProfile"], mapping([("type", "RuntimeDefault".into())]), steps);
+        if self.effective_security_field("seccompProfile").is_none() {
+            self.set_security_field(&["seccompProfile"], mapping([("type", "RuntimeDefault".into())]), steps);
         }
     }
 
@@ -146,8 +148,8 @@ impl Target<'_> {
         if self.node.security_context("readOnlyRootFilesystem").is_some() {
             return;
         }
-        match self.needs_writable_root(inventory, component) {
-            None => self.set(&["readOnlyRootFilesystem"], true, steps),
+        match self.writable_root_reason(inventory, component) {
+            None => self.set_security_field(&["readOnlyRootFilesystem"], true, steps),
             Some(why) => {
                 let name = &self.container.name;
                 steps.skip(msg!("the root file system of container {} stays writable: {}", name, why));
@@ -157,11 +159,11 @@ impl Target<'_> {
 
     /// Returns why the root file system cannot be read-only: a directory that the server writes to has no volume, or is
     /// unknown.
-    fn needs_writable_root(&self, inventory: &Inventory, component: &DiscoveredComponent) -> Option<Message> {
-        let mut directories = vec!["/tmp".to_owned(), format!("{HOME}/logs")];
+    fn writable_root_reason(&self, inventory: &Inventory, component: &DiscoveredComponent) -> Option<Message> {
+        let mut directories = vec!["/tmp".to_owned(), format!("{IMAGE_HOME_DIR}/logs")];
         match (component.role, &component.config) {
             (_, Config::Unknown(why)) => return Some(msg!("what it writes is not known: {}", why)),
-            (Role::NameServer, _) => directories.push(format!("{HOME}/namesrv")),
+            (Role::NameServer, _) => directories.push(format!("{IMAGE_HOME_DIR}/namesrv")),
             (Role::Broker, Config::Files(files)) => {
                 directories
                     .extend(files.iter().flat_map(|file| store_directories(|key| inventory.setting(*file, key))));
@@ -191,13 +193,13 @@ impl Target<'_> {
 
 /// Returns the directories of a broker's store.
 fn store_directories(setting: impl Fn(&str) -> Option<String>) -> Vec<String> {
-    let root = setting("storePathRootDir").unwrap_or_else(|| format!("{HOME}/store"));
+    let root = setting("storePathRootDir").unwrap_or_else(|| format!("{IMAGE_HOME_DIR}/store"));
     let more = ["storePathCommitLog", "storePathDLedgerCommitLog", "storePathEpochFile", "storePathBrokerIdentity"];
     [root].into_iter().chain(more.into_iter().filter_map(setting)).map(|path| path.trim().to_owned()).collect()
 }
 
 /// Sets `fsGroup` to the image's group, unless another container uses the same PVCs.
-fn set_fs_group(subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
+fn set_fs_group(subject: &TargetWorkload<'_>, object: &Object<'_>, steps: &mut Steps) {
     if subject.spec.security_context("fsGroup").is_some() {
         return;
     }
@@ -221,7 +223,7 @@ fn set_fs_group(subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
         return steps.skip("fsGroup stays open: another container uses the same claim");
     }
     let path = subject.path.clone().key("securityContext");
-    steps.set(path.clone().key("fsGroup"), USER, subject.effect);
+    steps.set(path.clone().key("fsGroup"), IMAGE_UID, subject.effect);
     if subject.spec.security_context("fsGroupChangePolicy").is_none() {
         steps.set(path.key("fsGroupChangePolicy"), "OnRootMismatch", subject.effect);
     }

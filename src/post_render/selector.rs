@@ -4,15 +4,15 @@ use crate::analysis::discovery::{Expression, Selector};
 use crate::yaml::{Value, list, mapping};
 
 /// Returns a selector as a Kubernetes `LabelSelector`.
-pub(super) fn selector(selector: &Selector) -> Value {
+pub(super) fn selector_to_yaml(selector: &Selector) -> Value {
     let labels = selector.labels.iter().map(|(name, label)| (name, Value::from(label.as_str())));
-    let expressions = selector.expressions.iter().map(expression);
+    let expressions = selector.expressions.iter().map(expression_to_yaml);
     let labels = (!selector.labels.is_empty()).then(|| ("matchLabels", mapping(labels)));
     let expressions = (!selector.expressions.is_empty()).then(|| ("matchExpressions", list(expressions)));
     mapping(labels.into_iter().chain(expressions))
 }
 
-fn expression(expression: &Expression) -> Value {
+fn expression_to_yaml(expression: &Expression) -> Value {
     let values = list(expression.values.iter().map(|text| Value::from(text.as_str())));
     let values = (!expression.values.is_empty()).then_some(("values", values));
     let head = [("key", expression.key.as_str().into()), ("operator", expression.operator.as_str().into())];

@@ -11,7 +11,7 @@ use crate::yaml::{FieldPath, Node, Value, mapping};
 
 /// The first step of a rollout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum FirstStep {
+pub(super) enum FirstRolloutStep {
     /// An old Pod stops.
     Stop,
     /// A new Pod starts, by default.
@@ -20,7 +20,7 @@ pub(super) enum FirstStep {
     ExplicitStart,
 }
 
-impl FirstStep {
+impl FirstRolloutStep {
     pub(super) fn from_workload(object: &Object<'_>, workload: &Workload) -> Self {
         let strategy = object.node.at(&FieldPath::from(["spec", "strategy"]));
         let field = |name: &str| strategy.and_then(|strategy| strategy.get(name));
@@ -50,27 +50,27 @@ fn allows_unavailable(rolling: &Node, count: u32) -> bool {
 }
 
 /// Makes a Deployment stop a Pod before it starts another.
-pub(super) fn stop_first(steps: &mut Steps, why: &str) {
+pub(super) fn disable_surge(steps: &mut Steps, why: &str) {
     let one_by_one = mapping([("maxSurge", Value::Int(0)), ("maxUnavailable", Value::Int(1))]);
     steps.set_because(FieldPath::from(["spec", "strategy", "rollingUpdate"]), one_by_one, Effect::None, why);
 }
 
 /// Makes a single-Pod broker or controller Deployment stop its old Pod before the new one needs the same store.
 /// If the manifest explicitly starts the new Pod first, the changes that would restart it are skipped instead.
-pub(super) fn protect_store(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+pub(super) fn prevent_concurrent_store_use(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let stateful = context.components(object).find(|component| context.found.needs_persistent_store(component));
     let workload =
         stateful.and_then(|component| context.found.workload(component)).filter(|workload| workload.count() == 1);
     let Some(workload) = workload else { return };
-    if !steps.restarts(object.node) {
+    if !steps.restarts_pods(object.node) {
         return;
     }
-    match FirstStep::from_workload(object, workload) {
-        FirstStep::Stop => {}
-        FirstStep::Start => {
-            stop_first(steps, "the new Pod needs the store of the old one, and could wait for it for ever");
+    match FirstRolloutStep::from_workload(object, workload) {
+        FirstRolloutStep::Stop => {}
+        FirstRolloutStep::Start => {
+            disable_surge(steps, "the new Pod needs the store of the old one, and could wait for it for ever");
         }
-        FirstStep::ExplicitStart => steps.skip_risky_restart(object.node, || {
+        FirstRolloutStep::ExplicitStart => steps.skip_risky_restart(object.node, || {
             Some(
                 "its strategy starts the new Pod before it stops the old one, and both need one store; set \
                  spec.strategy.type to Recreate"

@@ -8,7 +8,7 @@ use crate::k8s::view::{self, PodSpec, WorkloadKind};
 use crate::yaml::{FieldPath, Node};
 
 /// A workload that runs RocketMQ components.
-pub(super) struct Subject<'a> {
+pub(super) struct TargetWorkload<'a> {
     /// The workload as discovered, before any pass.
     pub(super) workload: &'a Workload,
     /// The RocketMQ components in the workload's Pods.
@@ -21,14 +21,14 @@ pub(super) struct Subject<'a> {
     pub(super) effect: Effect,
 }
 
-impl<'a> Subject<'a> {
+impl<'a> TargetWorkload<'a> {
     /// Returns the object as a subject if its Pods run RocketMQ components.
     pub(super) fn new(context: &Context<'a>, object: &'a Object<'_>) -> Option<Self> {
         let components: Vec<&DiscoveredComponent> =
             context.components(object).filter(|component| component.container.is_some()).collect();
         let workload = context.found.workload(components.first()?)?;
         let (path, spec) = PodSpec::find(object.node)?;
-        Some(Self { workload, components, path, spec, effect: effect(object) })
+        Some(Self { workload, components, path, spec, effect: template_change_effect(object) })
     }
 
     /// Returns each component with its container, both as discovered and with the changes of the previous passes.
@@ -44,13 +44,13 @@ impl<'a> Subject<'a> {
     }
 
     /// Returns true if the workload's Pods run one of these roles.
-    pub(super) fn runs(&self, roles: &[Role]) -> bool {
+    pub(super) fn runs_any_role(&self, roles: &[Role]) -> bool {
         self.components.iter().any(|component| roles.contains(&component.role))
     }
 }
 
 /// Returns the effect of changing the Pod template.
-fn effect(object: &Object<'_>) -> Effect {
+fn template_change_effect(object: &Object<'_>) -> Effect {
     let strategy = object.node.get("spec").and_then(|spec| spec.get("updateStrategy"));
     let is_recreate =
         object.node.at(&FieldPath::from(["spec", "strategy", "type"])).and_then(Node::as_str) == Some("Recreate");

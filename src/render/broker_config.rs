@@ -7,7 +7,7 @@ use crate::cluster::model::WriteQuorum;
 use crate::cluster::{BrokerGroup, Cluster, Member, Replication};
 use crate::rocketmq::FAILOVER_TIMERS;
 use crate::rocketmq::properties;
-use crate::rocketmq::timer::Timer;
+use crate::rocketmq::timer::TimerConfig;
 use crate::values::Mode;
 
 /// Returns the file: first the keys that `rmq` derives, then all other keys in alphabetical order.
@@ -60,7 +60,7 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
         Replication::Standalone => derived.extend([("brokerId", "0"), ("brokerRole", "ASYNC_MASTER")]),
     }
     derived.push(("storePathRootDir", &group.store_path));
-    let settings = settings(cluster, group);
+    let settings = non_derived_settings(cluster, group);
     properties::write(derived.into_iter().chain(settings.iter().map(|(key, value)| (key.as_str(), value.as_str()))))
 }
 
@@ -70,7 +70,7 @@ pub(super) fn config_number(cluster: &Cluster, key: &str) -> Option<u32> {
     config.rfind(|entry| entry.key.value == key)?.value.parse().ok()
 }
 
-fn settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> {
+fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> {
     let mut settings = BTreeMap::new();
     let mode_keys: &[_] = match *cluster.mode {
         Mode::Controller => &FAILOVER_TIMERS,
@@ -78,16 +78,16 @@ fn settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> 
         Mode::Standalone | Mode::Dledger => &[],
     };
     let flush_keys: &[_] = if *cluster.mode == Mode::Dledger { &[] } else { &FLUSH_SETTINGS };
-    let idle_keys: &[_] = if cluster.version.has_high_idle_cpu() { &IDLE_SETTINGS } else { &[] };
-    let pool_keys: &[_] = if cluster.version.is_v5() { &THREAD_POOLS } else { &[] };
+    let idle_keys: &[_] = if cluster.version.has_high_idle_cpu() { &IDLE_CPU_SETTINGS } else { &[] };
+    let pool_keys: &[_] = if cluster.version.is_v5() { &THREAD_POOL_SIZES } else { &[] };
     let acl_keys: &[_] = if cluster.acl.is_some() { &ACL_SETTINGS } else { &[] };
-    let timer_keys: &[_] = if cluster.version.can_retry_timer_messages() { &TIMER_RETRY } else { &[] };
+    let timer_keys: &[_] = if cluster.version.can_retry_timer_messages() { &TIMER_RETRY_SETTINGS } else { &[] };
     let defaults = [&COMMON_SETTINGS, mode_keys, flush_keys, idle_keys, pool_keys, acl_keys, timer_keys]
         .into_iter()
         .flatten()
         .copied();
     settings.extend(defaults.map(|(key, value)| (key.to_owned(), value.to_owned())));
-    settings.extend(roll_window(cluster).map(|slots| ("timerRollWindowSlot".to_owned(), slots.to_string())));
+    settings.extend(timer_roll_window(cluster).map(|slots| ("timerRollWindowSlot".to_owned(), slots.to_string())));
 
     settings.extend(BuiltinMetrics::for_group(cluster, group).settings().map(|(key, value)| (key.to_owned(), value)));
     for entry in cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked) {
@@ -97,9 +97,9 @@ fn settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> 
 }
 
 /// Returns a shorter `timerRollWindowSlot` if timer messages would otherwise expire before they are due.
-fn roll_window(cluster: &Cluster) -> Option<u64> {
-    let timer = Timer::new(|key| config_number(cluster, key));
-    timer.safe_slots().filter(|_| cluster.version.is_v5() && !timer.rolls_in_time())
+fn timer_roll_window(cluster: &Cluster) -> Option<u64> {
+    let timer = TimerConfig::new(|key| config_number(cluster, key));
+    timer.safe_roll_window_slots().filter(|_| cluster.version.is_v5() && !timer.rolls_within_retention())
 }
 
 /// Keeps a due timer message until the broker can write it.
@@ -107,7 +107,7 @@ fn roll_window(cluster: &Cluster) -> Option<u64> {
 /// By default, a broker discards the message after one second of a full or stalled disk. Retries of gRPC consumers are
 /// timer messages too. The cost is duplicates: a demoted master keeps retrying, and writes the message if it is elected
 /// again.
-const TIMER_RETRY: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess", "true")];
+const TIMER_RETRY_SETTINGS: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess", "true")];
 
 /// The broker.conf keys that every broker gets, because the default is harmful or the value should be visible.
 ///
@@ -137,7 +137,7 @@ const REPLICATED_SETTINGS: [(&str, &str); 2] = [("slaveReadEnable", "true"), ("s
 ///
 /// By default RocketMQ adds two threads per core, and from 5.0 each holds 4 MiB of direct memory permanently. On a
 /// 64-core node, direct memory ran out: the broker kept running, but gRPC clients received nothing.
-const THREAD_POOLS: [(&str, &str); 3] = [
+const THREAD_POOL_SIZES: [(&str, &str); 3] = [
     ("endTransactionThreadPoolNums", "24"),
     ("processReplyMessageThreadPoolNums", "24"),
     ("pullMessageThreadPoolNums", "32"),
@@ -146,7 +146,8 @@ const THREAD_POOLS: [(&str, &str); 3] = [
 /// Longer flush intervals, which save an idle broker 0.05 cores, and a full core for ten seconds after startup.
 ///
 /// After a crash, delayed messages from the last seconds may be redelivered, as they may be with the defaults.
-const IDLE_SETTINGS: [(&str, &str); 2] = [("timerFlushIntervalMs", "5000"), ("transactionMetricFlushInterval", "3000")];
+const IDLE_CPU_SETTINGS: [(&str, &str); 2] =
+    [("timerFlushIntervalMs", "5000"), ("transactionMetricFlushInterval", "3000")];
 
 /// Allows all ACL users to query a queue's offset by timestamp, its maximum offset and its minimum offset.
 ///

@@ -10,7 +10,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::yaml;
 
 /// The instruction limit: enough for a ConfigMap with thousands of entries, but stops an infinite loop.
-const FUEL: u64 = 10_000_000;
+const MAX_TEMPLATE_INSTRUCTIONS: u64 = 10_000_000;
 
 macro_rules! templates {
     ($($name:literal),+ $(,)?) => {
@@ -64,14 +64,14 @@ impl Templates {
     pub(super) fn new() -> Result<Self, Diagnostics> {
         let mut environment = Environment::empty();
         environment.set_undefined_behavior(UndefinedBehavior::Strict);
-        environment.set_fuel(Some(FUEL));
+        environment.set_fuel(Some(MAX_TEMPLATE_INSTRUCTIONS));
         environment.set_syntax(syntax_config().map_err(|error| render_error(&error))?);
-        environment.set_formatter(format);
-        environment.add_filter("block", filters::block);
-        environment.add_filter("present", filters::present);
-        environment.add_filter("items", filters::items);
-        environment.add_filter("literal", filters::literal);
-        environment.add_filter("wrapped", filters::wrapped);
+        environment.set_formatter(write_escaped_scalar);
+        environment.add_filter("block", filters::write_unless_empty);
+        environment.add_filter("present", filters::write_unless_null);
+        environment.add_filter("items", filters::write_items);
+        environment.add_filter("literal", filters::write_block_scalar);
+        environment.add_filter("wrapped", filters::write_wrapped_base64);
         Ok(Self { environment, compiled: BTreeSet::new() })
     }
 
@@ -85,8 +85,8 @@ impl Templates {
         if !self.compiled.insert(name) {
             return Ok(());
         }
-        let text = source_of(name)?;
-        for partial in partials(text) {
+        let text = template_source(name)?;
+        for partial in included_templates(text) {
             self.compile(partial)?;
         }
         self.environment.add_template(name, text)
@@ -98,24 +98,24 @@ fn syntax_config() -> Result<SyntaxConfig, Error> {
     SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true).build()
 }
 
-fn source_of(name: &str) -> Result<&'static str, Error> {
+fn template_source(name: &str) -> Result<&'static str, Error> {
     let source = TEMPLATES.iter().find(|(known, _)| *known == name).map(|(_, text)| *text);
     source.ok_or_else(|| Error::new(ErrorKind::TemplateNotFound, "no such template"))
 }
 
 /// Returns the `apiVersion` and `kind` of a template. An unknown template fails later, when it is rendered.
-pub(super) fn type_of(name: &str) -> [&'static str; 2] {
-    let text = source_of(name).unwrap_or_default();
+pub(super) fn api_version_and_kind(name: &str) -> [&'static str; 2] {
+    let text = template_source(name).unwrap_or_default();
     ["apiVersion: ", "kind: "].map(|key| text.lines().find_map(|line| line.strip_prefix(key)).unwrap_or_default())
 }
 
 /// Returns the names of the templates that a template includes.
-fn partials(text: &str) -> impl Iterator<Item = &str> {
+fn included_templates(text: &str) -> impl Iterator<Item = &str> {
     text.split("{% include \"").skip(1).filter_map(|rest| rest.split('"').next())
 }
 
 /// Writes a scalar so that every YAML parser reads the same value. Rejects anything but strings and numbers.
-fn format(output: &mut Output<'_>, state: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
+fn write_escaped_scalar(output: &mut Output<'_>, state: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
     if value.is_safe() {
         return output.write_str(value.as_str().unwrap_or_default()).map_err(Error::from);
     }

@@ -11,27 +11,27 @@ use crate::yaml::{self, Node};
 const INITIAL_CAPACITY: usize = 512;
 
 /// Writes `key: value` at this indentation, or nothing for an empty value.
-pub(super) fn block(value: &Value, key: &str, indent: usize) -> Result<Value, Error> {
-    let node = node(value)?;
-    let is_empty = node.value == yaml::Value::Null || node.as_str() == Some("") || length(node) == Some(0);
-    Ok(if is_empty { empty() } else { entry(key, node, indent) })
+pub(super) fn write_unless_empty(value: &Value, key: &str, indent: usize) -> Result<Value, Error> {
+    let node = subtree_node(value)?;
+    let is_empty = node.value == yaml::Value::Null || node.as_str() == Some("") || item_count(node) == Some(0);
+    Ok(if is_empty { empty_output() } else { write_entry(key, node, indent) })
 }
 
-/// Writes `key: value` at this indentation, or nothing for null. Unlike [`block`], it writes empty values.
-pub(super) fn present(value: &Value, key: &str, indent: usize) -> Result<Value, Error> {
-    let node = node(value)?;
-    Ok(if node.value == yaml::Value::Null { empty() } else { entry(key, node, indent) })
+/// Writes `key: value` at this indentation, or nothing for null. Unlike [`write_unless_empty`], it writes empty values.
+pub(super) fn write_unless_null(value: &Value, key: &str, indent: usize) -> Result<Value, Error> {
+    let node = subtree_node(value)?;
+    Ok(if node.value == yaml::Value::Null { empty_output() } else { write_entry(key, node, indent) })
 }
 
 /// Writes the items of a list or mapping at this indentation, without a key.
-pub(super) fn items(value: &Value, indent: usize) -> Result<Value, Error> {
-    let node = node(value)?;
-    let is_empty = length(node).is_none_or(|length| length == 0);
-    Ok(if is_empty { empty() } else { lines(|text| yaml::write::push_block(text, node, indent)) })
+pub(super) fn write_items(value: &Value, indent: usize) -> Result<Value, Error> {
+    let node = subtree_node(value)?;
+    let is_empty = item_count(node).is_none_or(|length| length == 0);
+    Ok(if is_empty { empty_output() } else { write_on_new_line(|text| yaml::write::push_block(text, node, indent)) })
 }
 
 /// Writes `key: |` and a block scalar, or a quoted string if a block scalar would not round-trip.
-pub(super) fn literal(text: &str, key: &str, indent: usize) -> Value {
+pub(super) fn write_block_scalar(text: &str, key: &str, indent: usize) -> Value {
     let (margin, key) = (" ".repeat(indent), yaml::write::scalar(key));
     Value::from_safe_string(format!("\n{margin}{key}: {}", yaml::write::literal(text, indent + 2)))
 }
@@ -40,9 +40,9 @@ pub(super) fn literal(text: &str, key: &str, indent: usize) -> Value {
 ///
 /// Unlike a block scalar, the value has no line breaks. The API server would remove those, and Argo CD would report a
 /// diff.
-pub(super) fn wrapped(text: &str, key: &str, indent: usize) -> Value {
+pub(super) fn write_wrapped_base64(text: &str, key: &str, indent: usize) -> Value {
     const WIDTH: usize = 112;
-    lines(|out| {
+    write_on_new_line(|out| {
         let margin = " ".repeat(indent);
         out.extend([&margin, &*yaml::write::scalar(key), ": \""]);
         for line in text.as_bytes().chunks(WIDTH) {
@@ -53,26 +53,26 @@ pub(super) fn wrapped(text: &str, key: &str, indent: usize) -> Value {
 }
 
 /// Returns the number of items in a list or mapping.
-fn length(node: &Node) -> Option<usize> {
+fn item_count(node: &Node) -> Option<usize> {
     node.as_sequence().map(<[Node]>::len).or_else(|| node.as_mapping().map(yaml::Mapping::len))
 }
 
-fn entry(key: &str, node: &Node, indent: usize) -> Value {
-    lines(|text| yaml::write::push_block_entry(text, key, node, indent))
+fn write_entry(key: &str, node: &Node, indent: usize) -> Value {
+    write_on_new_line(|text| yaml::write::push_block_entry(text, key, node, indent))
 }
 
-fn lines(write: impl FnOnce(&mut String)) -> Value {
+fn write_on_new_line(write: impl FnOnce(&mut String)) -> Value {
     let mut text = String::with_capacity(INITIAL_CAPACITY);
     text.push('\n');
     write(&mut text);
     Value::from_safe_string(text)
 }
 
-fn empty() -> Value {
+fn empty_output() -> Value {
     Value::from_safe_string(String::new())
 }
 
-fn node(value: &Value) -> Result<&Node, Error> {
+fn subtree_node(value: &Value) -> Result<&Node, Error> {
     match value.downcast_object_ref::<Subtree>() {
         Some(subtree) => Ok(&subtree.0),
         None => Err(Error::new(ErrorKind::InvalidOperation, format!("a {} is no subtree", value.kind()))),

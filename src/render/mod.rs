@@ -111,7 +111,7 @@ impl Rendered {
 
     /// Returns the name that earlier releases gave this ConfigMap, if it differs.
     pub(crate) fn former_name(&self) -> Option<&str> {
-        self.name.strip_suffix(naming::SCRIPTLESS_SUFFIX).filter(|_| self.kind == "ConfigMap")
+        self.name.strip_suffix(naming::CONFIG_MAP_V2_SUFFIX).filter(|_| self.kind == "ConfigMap")
     }
 
     /// Returns true for the ConfigMap with the agent.
@@ -140,7 +140,7 @@ impl Rendered {
 /// # Diagnostics
 /// RMQ090 if a template fails, which no input should be able to cause.
 pub fn render(cluster: &Cluster, selectors: &[String]) -> Result<Vec<Rendered>, Diagnostics> {
-    let mut sink = Sink { templates: Templates::new()?, rendered: Vec::new() };
+    let mut sink = ObjectRenderer { templates: Templates::new()?, rendered: Vec::new() };
     objects::render_all(cluster, &mut sink)?;
     let is_smoke_test = |selector: &String| {
         Component::Part(Role::SmokeTest).matches(selector) || selector.to_ascii_lowercase().starts_with("job/")
@@ -152,12 +152,12 @@ pub fn render(cluster: &Cluster, selectors: &[String]) -> Result<Vec<Rendered>, 
 }
 
 /// Renders each object immediately and keeps only its text, so that few contexts are in memory at a time.
-struct Sink {
+struct ObjectRenderer {
     templates: Templates,
     rendered: Vec<Rendered>,
 }
 
-impl Sink {
+impl ObjectRenderer {
     fn put(&mut self, object: Object) -> Result<(), Diagnostics> {
         let mut text = self.templates.render(object.head.template, object.context)?;
         text.shrink_to_fit();

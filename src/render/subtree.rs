@@ -29,13 +29,13 @@ pub(super) fn text_or_null(text: &str) -> yaml::Value {
 
 /// How [`merge`] combines two lists.
 #[derive(Clone, Copy)]
-pub(super) enum Lists {
+pub(super) enum ListMerge {
     Replace,
     Join,
 }
 
 /// Merges `over` into `base`. Mappings are merged recursively, and scalars replace the old value.
-pub(super) fn merge(base: yaml::Value, over: &yaml::Value, lists: Lists) -> yaml::Value {
+pub(super) fn merge(base: yaml::Value, over: &yaml::Value, lists: ListMerge) -> yaml::Value {
     match (base, over) {
         (base, yaml::Value::Null) => base,
         (yaml::Value::Mapping(mut base), yaml::Value::Mapping(over)) => {
@@ -46,7 +46,7 @@ pub(super) fn merge(base: yaml::Value, over: &yaml::Value, lists: Lists) -> yaml
             }
             base.into()
         }
-        (yaml::Value::Sequence(mut base), yaml::Value::Sequence(items)) if matches!(lists, Lists::Join) => {
+        (yaml::Value::Sequence(mut base), yaml::Value::Sequence(items)) if matches!(lists, ListMerge::Join) => {
             base.extend(items.iter().cloned());
             base.into()
         }
@@ -61,8 +61,8 @@ mod tests {
     #[test]
     fn lists_are_replaced_or_joined() {
         let list = |item: &str| mapping([("a", mapping([("b", sequence([item.into()]))]))]);
-        assert_eq!(merge(list("x"), &list("y"), Lists::Replace), list("y"));
+        assert_eq!(merge(list("x"), &list("y"), ListMerge::Replace), list("y"));
         let joined = mapping([("a", mapping([("b", sequence(["x".into(), "y".into()]))]))]);
-        assert_eq!(merge(list("x"), &list("y"), Lists::Join), joined);
+        assert_eq!(merge(list("x"), &list("y"), ListMerge::Join), joined);
     }
 }

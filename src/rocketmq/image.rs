@@ -17,7 +17,7 @@ pub struct Image {
 const OFFICIAL_REPOSITORIES: [&str; 2] = ["apache/rocketmq", "apacherocketmq/rocketmq"];
 
 /// Tag suffixes that denote a variant of the same RocketMQ version.
-const VARIANTS: [&str; 4] = ["alpine", "centos", "jdk", "ubuntu"];
+const TAG_VARIANT_SUFFIXES: [&str; 4] = ["alpine", "centos", "jdk", "ubuntu"];
 
 impl Image {
     /// Parses an image reference.
@@ -42,7 +42,7 @@ impl Image {
     pub fn version(&self) -> Option<Version> {
         let tag = self.tag.as_deref()?;
         let (version, variant) = tag.split_once('-').map_or((tag, None), |(version, rest)| (version, Some(rest)));
-        let is_known = |variant: &str| VARIANTS.iter().any(|known| variant.starts_with(known));
+        let is_known = |variant: &str| TAG_VARIANT_SUFFIXES.iter().any(|known| variant.starts_with(known));
         let version = version.strip_prefix('v').unwrap_or(version);
         variant.is_none_or(is_known).then(|| Version::parse(version)).flatten()
     }

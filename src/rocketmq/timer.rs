@@ -5,7 +5,7 @@
 
 /// The config keys that decide whether a timer message is rolled before it expires.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Timer {
+pub(crate) struct TimerConfig {
     /// `timerRollWindowSlot`: the number of slots after which a pending message is appended to the commit log again.
     slots: u32,
     /// `timerPrecisionMs`, the length of a slot.
@@ -14,7 +14,7 @@ pub(crate) struct Timer {
     retention_hours: u32,
 }
 
-impl Timer {
+impl TimerConfig {
     /// Reads the settings with the lookup function `number`, using RocketMQ's default where it returns `None`.
     pub(crate) fn new(number: impl Fn(&str) -> Option<u32>) -> Self {
         Self {
@@ -26,12 +26,12 @@ impl Timer {
 
     /// Returns true if the roll window is shorter than the retention. RocketMQ treats fewer than two slots as the
     /// maximum.
-    pub(crate) fn rolls_in_time(self) -> bool {
+    pub(crate) fn rolls_within_retention(self) -> bool {
         self.slots >= 2 && u64::from(self.slots) * u64::from(self.slot_ms) < self.retention_ms()
     }
 
     /// Returns a `timerRollWindowSlot` that spans half of the retention. The other half allows for broker downtime.
-    pub(crate) fn safe_slots(self) -> Option<u64> {
+    pub(crate) fn safe_roll_window_slots(self) -> Option<u64> {
         (self.retention_ms() / 2).checked_div(self.slot_ms.into()).filter(|slots| *slots >= 2)
     }
 

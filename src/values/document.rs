@@ -53,7 +53,7 @@ pub(super) fn read_input(input: &Input, text: &str) -> Report<ParsedValues> {
             parsed.and_then(|node| unwrap_document(node, text))
         }
         Input::Item { node, .. } => unwrap_document(node.clone(), text),
-        _ => match single_document(input.source(), text) {
+        _ => match parse_single_document(input.source(), text) {
             Ok(Some(node)) => unwrap_document(node, text),
             Ok(None) => Report::failed(Diagnostics::new()),
             Err(error) => Report::failed(error),
@@ -61,7 +61,7 @@ pub(super) fn read_input(input: &Input, text: &str) -> Report<ParsedValues> {
     }
 }
 
-fn single_document(source: SourceId, text: &str) -> Result<Option<Node>, Diagnostics> {
+fn parse_single_document(source: SourceId, text: &str) -> Result<Option<Node>, Diagnostics> {
     let chunks = yaml::split(text).map_err(|error| yaml::split_diagnostic(source, error))?;
     let mut document: Option<Node> = None;
     for Chunk { content, .. } in chunks {
@@ -89,7 +89,7 @@ fn unwrap_document(node: Node, text: &str) -> Report<ParsedValues> {
     let is_wrapped = node.get("kind").is_some() || node.get("apiVersion").is_some();
     match node.value {
         Value::Mapping(ref document) if is_wrapped => {
-            wrong_kind(&node).map_or_else(|| read_resource(document), Report::failed)
+            wrong_kind_error(&node).map_or_else(|| read_wrapped_document(document), Report::failed)
         }
         Value::Mapping(values) => Report::ok(ParsedValues { values, location: node.location, ..Default::default() }),
         _ => Report::failed(root_type_error(&node, text)),
@@ -103,7 +103,7 @@ fn root_type_error(node: &Node, text: &str) -> Diagnostic {
     node.as_str().and_then(|_| typo::as_lookalike_diagnostic(&diagnostic, text)).unwrap_or(diagnostic)
 }
 
-fn wrong_kind(document: &Node) -> Option<Diagnostic> {
+fn wrong_kind_error(document: &Node) -> Option<Diagnostic> {
     let text = |key: &str| document.get(key).and_then(Node::as_str);
     let required = [("apiVersion", API_VERSION), ("kind", KIND)];
     let (key, expected) = required.into_iter().find(|(key, expected)| text(key) != Some(expected))?;
@@ -116,7 +116,7 @@ fn wrong_kind(document: &Node) -> Option<Diagnostic> {
     Some(Diagnostic::error(code::WRONG_KIND, message).at(location).path(key).help(help))
 }
 
-fn read_resource(document: &Mapping) -> Report<ParsedValues> {
+fn read_wrapped_document(document: &Mapping) -> Report<ParsedValues> {
     let mut diagnostics = Diagnostics::new();
     let mut parsed = ParsedValues::default();
     for entry in document {
@@ -130,13 +130,13 @@ fn read_resource(document: &Mapping) -> Report<ParsedValues> {
                 parsed.namespace = read_string(metadata, "namespace", &mut diagnostics);
                 parsed.labels = read_string_map(metadata, "labels", &mut diagnostics);
                 parsed.annotations = read_string_map(metadata, "annotations", &mut diagnostics);
-                diagnostics.extend(unused_metadata(metadata));
+                diagnostics.extend(unused_metadata_diagnostics(metadata));
             }
             ("spec" | "metadata", _) => {
                 let help = "write one `key: value` per line, indented below the key";
-                diagnostics.push(not_a_mapping(&entry.key, &entry.value).help(help));
+                diagnostics.push(not_a_mapping_error(&entry.key, &entry.value).help(help));
             }
-            ("status", _) => diagnostics.push(ignored(entry, "status")),
+            ("status", _) => diagnostics.push(ignored_key_info(entry, "status")),
             (key, _) => diagnostics.push(unknown_key_error(entry, key)),
         }
     }
@@ -149,7 +149,7 @@ fn read_string(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> 
         Value::Null => None,
         Value::String(text) => Some(Located { text: text.clone(), location: entry.value.location }),
         _ => {
-            diagnostics.push(not_a_string(&format!("metadata.{key}"), &entry.value));
+            diagnostics.push(not_a_string_error(&format!("metadata.{key}"), &entry.value));
             None
         }
     }
@@ -167,37 +167,37 @@ fn read_string_map(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics)
                 match &pair.value.value {
                     Value::String(text) => drop(pairs.insert(pair.key.clone(), text.clone())),
                     Value::Null => drop(pairs.insert(pair.key.clone(), String::new())),
-                    _ => diagnostics.push(not_a_string(&format!("{path}[{}]", clip(&pair.key)), &pair.value)),
+                    _ => diagnostics.push(not_a_string_error(&format!("{path}[{}]", clip(&pair.key)), &pair.value)),
                 }
             }
         }
         _ => {
             let help = "write one `name: \"text\"` per line, indented below the key";
-            diagnostics.push(not_a_mapping(&path, &entry.value).help(help));
+            diagnostics.push(not_a_mapping_error(&path, &entry.value).help(help));
         }
     }
     pairs
 }
 
-fn not_a_string(path: &str, node: &Node) -> Diagnostic {
+fn not_a_string_error(path: &str, node: &Node) -> Diagnostic {
     let message = msg!("`{}` is {}, but a string is expected", path, node.value.type_name());
     Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path).help("put it in quotes")
 }
 
-fn unused_metadata(metadata: &Mapping) -> Diagnostics {
+fn unused_metadata_diagnostics(metadata: &Mapping) -> Diagnostics {
     let is_used = |entry: &&Entry| matches!(entry.key.as_str(), "name" | "namespace" | "labels" | "annotations");
     let unused = metadata.iter().filter(|entry| !is_used(entry));
-    unused.map(|entry| ignored(entry, &format!("metadata.{}", entry.key))).collect()
+    unused.map(|entry| ignored_key_info(entry, &format!("metadata.{}", entry.key))).collect()
 }
 
-fn ignored(entry: &Entry, path: &str) -> Diagnostic {
+fn ignored_key_info(entry: &Entry, path: &str) -> Diagnostic {
     Diagnostic::info(code::IGNORED_KEY, msg!("`{}` is not used", clip(path)))
         .at(entry.key_location.or(entry.value.location))
         .path(clip(path))
         .help("set `labels` and `annotations` of a component to put them on its objects")
 }
 
-fn not_a_mapping(path: &str, node: &Node) -> Diagnostic {
+fn not_a_mapping_error(path: &str, node: &Node) -> Diagnostic {
     let message = msg!("`{}` is {}, but a mapping is expected", path, node.value.type_name());
     Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path)
 }

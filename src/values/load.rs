@@ -161,7 +161,7 @@ pub fn load(sources: &Sources, inputs: &[Input]) -> Report<Loaded> {
 
 /// Returns the values with every unset field filled in with its default for the selected mode.
 pub(super) fn with_defaults(user: &Node) -> Node {
-    let mut values = defaults::section(ROOT, Some(user));
+    let mut values = defaults::section_with_defaults(ROOT, Some(user));
     let specified = |key: &str| user.get(key).and_then(Node::as_str);
     let mode = super::mode_of(specified("mode"), specified("version"));
     let mode_defaults =

@@ -12,7 +12,7 @@ pub fn show(loaded: &Loaded, sources: &Sources) -> String {
     let mut tree = with_defaults(&loaded.tree);
     secret::mask(ROOT, &mut tree);
     let mut printer = Printer { sources, out: String::new() };
-    printer.node(&tree, 0);
+    printer.write_node(&tree, 0);
     printer.out
 }
 
@@ -21,10 +21,10 @@ pub fn show(loaded: &Loaded, sources: &Sources) -> String {
 /// An unparsable file yields no locations. In an unparsable expression, everything after the first `=` counts as
 /// secret.
 pub fn secret_locations(sources: &Sources, inputs: &[Input]) -> Vec<Location> {
-    inputs.iter().flat_map(|input| input_secrets(sources, input)).collect()
+    inputs.iter().flat_map(|input| input_secret_locations(sources, input)).collect()
 }
 
-fn input_secrets(sources: &Sources, input: &Input) -> Vec<Location> {
+fn input_secret_locations(sources: &Sources, input: &Input) -> Vec<Location> {
     let Some(source) = sources.get(input.source()) else { return Vec::new() };
     let mut values = Mapping::new();
     match input.syntax() {
@@ -48,37 +48,37 @@ struct Printer<'a> {
 
 impl Printer<'_> {
     /// Writes a value at the current position. Lines after the first are indented by `indent` spaces.
-    fn node(&mut self, node: &Node, indent: usize) {
+    fn write_node(&mut self, node: &Node, indent: usize) {
         if is_leaf(node) {
-            return self.leaf(node);
+            return self.write_leaf(node);
         }
         for (index, entry) in node.as_mapping().into_iter().flatten().enumerate() {
-            self.indent(if index > 0 { indent } else { 0 });
+            self.write_indent(if index > 0 { indent } else { 0 });
             self.out.extend([&write::scalar(&entry.key), ":"]);
             let child_indent = if entry.value.as_sequence().is_some() { indent } else { indent + 2 };
             self.out.push(if is_leaf(&entry.value) { ' ' } else { '\n' });
-            self.indent(if is_leaf(&entry.value) { 0 } else { child_indent });
-            self.node(&entry.value, child_indent);
+            self.write_indent(if is_leaf(&entry.value) { 0 } else { child_indent });
+            self.write_node(&entry.value, child_indent);
         }
         for (index, item) in node.as_sequence().into_iter().flatten().enumerate() {
-            self.indent(if index > 0 { indent } else { 0 });
+            self.write_indent(if index > 0 { indent } else { 0 });
             let is_list = item.as_sequence().is_some_and(|items| !items.is_empty());
             self.out.push_str(if is_list { "-\n" } else { "- " });
-            self.indent(if is_list { indent + 2 } else { 0 });
-            self.node(item, indent + 2);
+            self.write_indent(if is_list { indent + 2 } else { 0 });
+            self.write_node(item, indent + 2);
         }
     }
 
-    fn leaf(&mut self, node: &Node) {
+    fn write_leaf(&mut self, node: &Node) {
         let value = match &node.value {
             Value::String(text) if text.contains('\n') => write::quoted(text),
             _ => write::block(node, 0),
         };
-        let origin = self.origin(node.location);
+        let origin = self.describe_origin(node.location);
         self.out.extend([&value, "  # ", &origin, "\n"]);
     }
 
-    fn origin(&self, location: Option<Location>) -> String {
+    fn describe_origin(&self, location: Option<Location>) -> String {
         let located = location.and_then(|at| Some((self.sources.get(at.source)?, at)));
         let Some((source, at)) = located else { return "default".to_owned() };
         let name = display::clip(&source.name);
@@ -89,7 +89,7 @@ impl Printer<'_> {
         format!("{name}:{}:{}", position.line, position.column)
     }
 
-    fn indent(&mut self, indent: usize) {
+    fn write_indent(&mut self, indent: usize) {
         self.out.extend(std::iter::repeat_n(' ', indent));
     }
 }

@@ -56,36 +56,36 @@ pub enum Storage {
 
 /// Generates the values file.
 pub fn starter(starter: &Starter) -> String {
-    let mut writer = StarterWriter { language: starter.language, mode: starter.mode, out: header(starter) };
-    writer.text("mode", starter.mode.as_str());
-    writer.default("version");
-    writer.default("timezone");
-    writer.nodes(starter);
-    writer.section("image");
-    writer.text("image.registry", &starter.registry);
-    writer.section("broker");
-    writer.default("broker.groups");
-    writer.default("broker.replicas");
+    let mut writer = StarterWriter { language: starter.language, mode: starter.mode, out: header_comment(starter) };
+    writer.write_string("mode", starter.mode.as_str());
+    writer.write_default("version");
+    writer.write_default("timezone");
+    writer.write_nodes(starter);
+    writer.write_section("image");
+    writer.write_string("image.registry", &starter.registry);
+    writer.write_section("broker");
+    writer.write_default("broker.groups");
+    writer.write_default("broker.replicas");
     if matches!(starter.mode, Mode::Controller | Mode::Replicated) {
-        writer.default("broker.acknowledge");
+        writer.write_default("broker.acknowledge");
     }
-    writer.field("# ", "broker.config", "{fileReservedTime: 72}");
-    writer.section("broker.jvm");
-    writer.default("broker.jvm.heap");
-    writer.default("broker.jvm.direct");
-    writer.section("broker.persistence");
-    writer.storage(&starter.storage);
-    writer.default("broker.persistence.size");
-    writer.section("external");
-    writer.text("external.type", starter.external.as_str());
-    writer.section("console");
-    writer.default("console.enabled");
+    writer.write_field("# ", "broker.config", "{fileReservedTime: 72}");
+    writer.write_section("broker.jvm");
+    writer.write_default("broker.jvm.heap");
+    writer.write_default("broker.jvm.direct");
+    writer.write_section("broker.persistence");
+    writer.write_storage(&starter.storage);
+    writer.write_default("broker.persistence.size");
+    writer.write_section("external");
+    writer.write_string("external.type", starter.external.as_str());
+    writer.write_section("console");
+    writer.write_default("console.enabled");
     writer.out.push('\n');
-    writer.field("# ", "topics", "[{name: orders}]");
+    writer.write_field("# ", "topics", "[{name: orders}]");
     writer.out
 }
 
-fn header(starter: &Starter) -> String {
+fn header_comment(starter: &Starter) -> String {
     let mut header = String::new();
     if let Some(schema) = &starter.schema {
         header.extend(["# yaml-language-server: $schema=", &clip(schema), "\n"]);
@@ -133,64 +133,65 @@ struct StarterWriter {
 
 impl StarterWriter {
     /// Starts a section with its description. A top-level section is preceded by a blank line.
-    fn section(&mut self, path: &str) {
+    fn write_section(&mut self, path: &str) {
         let indent = indent_of(path);
         if indent == 0 {
             self.out.push('\n');
         }
-        self.explain(path);
-        self.line(indent, &format!("{}:", key_of(path)));
+        self.write_description(path);
+        self.write_line(indent, &format!("{}:", last_path_segment(path)));
     }
 
-    fn text(&mut self, path: &str, text: &str) {
-        self.field("", path, &write::scalar(text));
+    fn write_string(&mut self, path: &str, text: &str) {
+        self.write_field("", path, &write::scalar(text));
     }
 
-    fn default(&mut self, path: &str) {
+    fn write_default(&mut self, path: &str) {
         let default = default_at(self.mode, path).unwrap_or(Value::Null);
-        self.field("", path, &write::block(&Node::generated(default), 0));
+        self.write_field("", path, &write::block(&Node::generated(default), 0));
     }
 
     /// Writes a field below its description. `prefix` is `# ` to comment out an example, and otherwise empty.
-    fn field(&mut self, prefix: &str, path: &str, value: &str) {
-        self.explain(path);
-        self.line(indent_of(path), &format!("{prefix}{}: {value}", key_of(path)));
+    fn write_field(&mut self, prefix: &str, path: &str, value: &str) {
+        self.write_description(path);
+        self.write_line(indent_of(path), &format!("{prefix}{}: {value}", last_path_segment(path)));
     }
 
-    fn nodes(&mut self, starter: &Starter) {
+    fn write_nodes(&mut self, starter: &Starter) {
         self.out.push('\n');
-        self.explain("nodes");
+        self.write_description("nodes");
         let is_used = starter.external != Exposure::Inside || matches!(starter.storage, Storage::Local(_));
         let prefix = if is_used && !starter.nodes.is_empty() { "" } else { "# " };
         let sample = [("node1".to_owned(), "192.168.1.176".to_owned())];
         let nodes = if starter.nodes.is_empty() { &sample[..] } else { &starter.nodes };
-        self.line(0, &format!("{prefix}nodes:"));
+        self.write_line(0, &format!("{prefix}nodes:"));
         for (name, address) in nodes {
-            let line = format!("{prefix}- {{name: {}, address: {}}}", flow(name), flow(address));
-            self.line(0, &line);
+            let line =
+                format!("{prefix}- {{name: {}, address: {}}}", quote_flow_scalar(name), quote_flow_scalar(address));
+            self.write_line(0, &line);
         }
     }
 
-    fn storage(&mut self, storage: &Storage) {
+    fn write_storage(&mut self, storage: &Storage) {
         match storage {
             Storage::Claim(class) => {
-                self.text("broker.persistence.type", "claim");
-                self.text("broker.persistence.storageClass", class);
+                self.write_string("broker.persistence.type", "claim");
+                self.write_string("broker.persistence.storageClass", class);
             }
             Storage::Local(path) => {
-                self.text("broker.persistence.type", "local");
-                self.text("broker.persistence.path", path);
+                self.write_string("broker.persistence.type", "local");
+                self.write_string("broker.persistence.path", path);
             }
         }
     }
 
-    fn explain(&mut self, path: &str) {
+    fn write_description(&mut self, path: &str) {
         let steps: Vec<&str> = path.split('.').collect();
         let doc = find_path(ROOT, &steps).map_or("", |field| self.language.doc(field));
         write_comment(&mut self.out, indent_of(path), doc);
     }
 
-    fn line(&mut self, indent: usize, line: &str) {
+    fn write_line(&mut self, indent: usize, line: &str) {
         self.out.extend([&" ".repeat(indent), line, "\n"]);
     }
 }
@@ -201,7 +202,7 @@ fn write_comment(out: &mut String, indent: usize, text: &str) {
     let mut line = String::new();
     // Lines may break after a space or Chinese punctuation.
     for piece in text.split_inclusive([' ', '，', '。', '；', '：', '、']) {
-        if width(&line) + width(piece.trim_end()) + indent > 98 {
+        if display_width(&line) + display_width(piece.trim_end()) + indent > 98 {
             out.extend([&prefix, line.trim_end(), "\n"]);
             line.clear();
         }
@@ -210,7 +211,7 @@ fn write_comment(out: &mut String, indent: usize, text: &str) {
     out.extend([&prefix, line.trim_end(), "\n"]);
 }
 
-fn width(text: &str) -> usize {
+fn display_width(text: &str) -> usize {
     text.chars().map(|character| if character.is_ascii() { 1 } else { 2 }).sum()
 }
 
@@ -218,11 +219,11 @@ fn indent_of(path: &str) -> usize {
     path.matches('.').count() * 2
 }
 
-fn key_of(path: &str) -> &str {
+fn last_path_segment(path: &str) -> &str {
     path.rsplit_once('.').map_or(path, |(_, key)| key)
 }
 
-fn flow(text: &str) -> String {
+fn quote_flow_scalar(text: &str) -> String {
     write::flow(&Node::generated(text))
 }
 
@@ -232,7 +233,7 @@ mod tests {
     use crate::diagnostic::source::Sources;
     use crate::values::{Input, PersistenceType, load};
 
-    fn sample(language: Language) -> Starter {
+    fn sample_starter(language: Language) -> Starter {
         Starter {
             language,
             name: "rocketmq".into(),
@@ -250,7 +251,7 @@ mod tests {
     #[test]
     fn the_file_loads_cleanly_and_reflects_the_options() {
         for language in [Language::English, Language::Chinese] {
-            let text = starter(&sample(language));
+            let text = starter(&sample_starter(language));
             let mut sources = Sources::new();
             let file = sources.add("values.yaml", text.as_str());
             let report = load(&sources, &[Input::File(file)]);
@@ -261,15 +262,18 @@ mod tests {
             assert_eq!(values.external.r#type, Exposure::NodePort);
             assert_eq!(values.image.registry, "registry.local:5000");
             assert!(text.starts_with("# yaml-language-server: $schema=./rmq.schema.json\n"), "{text}");
-            assert!(text.lines().all(|line| width(line) <= 100), "{text}");
+            assert!(text.lines().all(|line| display_width(line) <= 100), "{text}");
             assert!(text.contains("\nmode: controller\n") && text.contains("\nversion: \"5.5.0\"\n"), "{text}");
         }
     }
 
     #[test]
     fn unused_nodes_are_commented_out() {
-        let options =
-            Starter { external: Exposure::Inside, storage: Storage::Claim(String::new()), ..sample(Language::English) };
+        let options = Starter {
+            external: Exposure::Inside,
+            storage: Storage::Claim(String::new()),
+            ..sample_starter(Language::English)
+        };
         assert!(starter(&options).contains("\n# nodes:\n# - {name: "));
     }
 }

@@ -42,7 +42,7 @@ pub(super) fn unicode_break_error(ch: char, offset: usize) -> ParseError {
 }
 
 /// Replaces Unicode line breaks with line feeds, padded with spaces to preserve byte offsets.
-pub(super) fn as_line_feeds(text: &str) -> String {
+pub(super) fn replace_unicode_breaks(text: &str) -> String {
     text.replace('\u{85}', " \n").replace(['\u{2028}', '\u{2029}'], "  \n")
 }
 

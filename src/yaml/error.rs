@@ -23,7 +23,7 @@ impl ParseError {
         Self { range, message: Box::new(message.into()), help, first: None }
     }
 
-    pub(super) fn duplicate(key: &str, range: Range<usize>, first: Range<usize>) -> Self {
+    pub(super) fn duplicate_key(key: &str, range: Range<usize>, first: Range<usize>) -> Self {
         let error = Self::new(range, msg!("the key `{}` stands twice in one mapping", key), "keep one of the two");
         Self { first: Some(first), ..error }
     }
@@ -33,7 +33,7 @@ impl ParseError {
         Self { range: start + self.range.start..start + self.range.end, ..self }
     }
 
-    pub(super) fn diagnostic(self, source: SourceId) -> Diagnostic {
+    pub(super) fn into_diagnostic(self, source: SourceId) -> Diagnostic {
         let locate = |range: Range<usize>| Location { source, span: Span::new(range.start, range.end) };
         let code = if self.first.is_some() { code::DUPLICATE_KEY } else { code::INVALID_YAML };
         Diagnostic::error(code, *self.message)
@@ -48,7 +48,7 @@ pub(super) fn from_scan_error(error: &ScanError, text: &str, base: usize) -> Par
     let input = text.get(base..).unwrap_or_default();
     let marker = error.marker();
     let offset = marker.byte_offset().unwrap_or_else(|| input.chars().take(marker.index()).map(char::len_utf8).sum());
-    let (message, help) = explain(error.kind());
+    let (message, help) = message_and_help(error.kind());
     let message = message.map_or_else(|| parser_message(error), str::to_owned);
     let position = error_offset(error.kind(), text, base.saturating_add(offset));
     let is_key_error = matches!(
@@ -62,7 +62,7 @@ pub(super) fn from_scan_error(error: &ScanError, text: &str, base: usize) -> Par
     );
     let typo = match error.kind() {
         ErrorKind::UnclosedQuotedScalar => typo::find_typographic_quote(text, position),
-        _ => typo::find_near(text, position, is_key_error),
+        _ => typo::find_typo_near(text, position, is_key_error),
     };
     typo.unwrap_or_else(|| ParseError::new(character_at(text, position), message, help))
 }
@@ -86,7 +86,7 @@ fn parser_message(error: &ScanError) -> String {
 fn error_offset(kind: &ErrorKind, text: &str, approximate: usize) -> usize {
     let (before, after) = text.split_at_checked(approximate).unwrap_or((text, ""));
     match kind {
-        ErrorKind::UnknownQuotedScalarEscape => approximate + unknown_escape(after).unwrap_or(0),
+        ErrorKind::UnknownQuotedScalarEscape => approximate + find_unknown_escape(after).unwrap_or(0),
         _ if !is_tab_error(kind) || after.starts_with('\t') => approximate,
         _ if before.ends_with('\t') => approximate - 1,
         _ => approximate + after.find('\t').unwrap_or(0),
@@ -107,7 +107,7 @@ fn is_tab_error(kind: &ErrorKind) -> bool {
 }
 
 /// Returns the offset of the first invalid escape sequence in a double-quoted scalar.
-fn unknown_escape(text: &str) -> Option<usize> {
+fn find_unknown_escape(text: &str) -> Option<usize> {
     let mut bytes = text.bytes().enumerate();
     while let Some((offset, byte)) = bytes.next() {
         let is_escape = byte == b'\\';
@@ -119,7 +119,7 @@ fn unknown_escape(text: &str) -> Option<usize> {
     None
 }
 
-fn explain(kind: &ErrorKind) -> (Option<&'static str>, &'static str) {
+fn message_and_help(kind: &ErrorKind) -> (Option<&'static str>, &'static str) {
     match kind {
         _ if is_tab_error(kind) => (Some("a tab stands where YAML takes only spaces"), "replace the tab by spaces"),
         ErrorKind::UnclosedQuotedScalar => (Some("the quoted text does not end"), "close the quote"),
@@ -134,7 +134,7 @@ fn explain(kind: &ErrorKind) -> (Option<&'static str>, &'static str) {
         ErrorKind::UnknownAnchor => {
             (Some("the alias names no anchor that stands before it"), "put the text that begins with `*` in quotes")
         }
-        ErrorKind::RecursionLimitExceeded => (Some(super::TOO_DEEP), "flatten the document"),
+        ErrorKind::RecursionLimitExceeded => (Some(super::TOO_DEEP_MESSAGE), "flatten the document"),
         ErrorKind::DirectiveDisallowed => {
             (Some("Kubernetes does not read YAML directives"), "remove the line that begins with `%`")
         }

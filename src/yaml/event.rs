@@ -49,8 +49,9 @@ pub(super) fn read(
     let base = range.start;
     let original = with_final_newline(text.get(range.clone()).unwrap_or_default());
     let has_unicode_breaks =
-        check_characters(&original, base)? && !is_json(text.get(..base).unwrap_or_default(), &original);
-    let input = if has_unicode_breaks { breaks::as_line_feeds(&original).into() } else { Cow::Borrowed(&*original) };
+        check_characters(&original, base)? && !is_leading_json(text.get(..base).unwrap_or_default(), &original);
+    let input =
+        if has_unicode_breaks { breaks::replace_unicode_breaks(&original).into() } else { Cow::Borrowed(&*original) };
     let options = granit_parser::options! {
         disallow_directives: true,
         bom_inside_document_as_content: true,
@@ -66,7 +67,7 @@ pub(super) fn read(
         if matches!(parsed, Parsed::DocumentEnd) {
             break;
         }
-        if let Some(item) = reader.item(parsed, &span)? {
+        if let Some(item) = reader.convert_event(parsed, &span)? {
             sink(item)?;
         }
     }
@@ -91,7 +92,7 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    fn item(&mut self, parsed: Parsed<'a>, span: &Span) -> Result<Option<SpannedEvent<'a>>, ParseError> {
+    fn convert_event(&mut self, parsed: Parsed<'a>, span: &Span) -> Result<Option<SpannedEvent<'a>>, ParseError> {
         let range = span.byte_range().unwrap_or(self.last..self.last);
         let (event, range, anchor, tag, is_flow) = match parsed {
             Parsed::Scalar(text, style, anchor, tag) => {
@@ -106,9 +107,11 @@ impl<'a> Reader<'a> {
             }
             Parsed::SequenceStart(style, anchor, tag) => {
                 let range = self.sequence_range(range, style);
-                (Event::SequenceStart, range, anchor, tag, self.open(style))
+                (Event::SequenceStart, range, anchor, tag, self.open_collection(style))
             }
-            Parsed::MappingStart(style, anchor, tag) => (Event::MappingStart, range, anchor, tag, self.open(style)),
+            Parsed::MappingStart(style, anchor, tag) => {
+                (Event::MappingStart, range, anchor, tag, self.open_collection(style))
+            }
             Parsed::SequenceEnd | Parsed::MappingEnd => {
                 let is_flow = self.flow_stack.pop().unwrap_or(false);
                 (Event::End, range, 0, None, is_flow)
@@ -129,7 +132,7 @@ impl<'a> Reader<'a> {
         (self.base + offset).min(self.end)
     }
 
-    fn open(&mut self, style: StructureStyle) -> bool {
+    fn open_collection(&mut self, style: StructureStyle) -> bool {
         let is_flow = style == StructureStyle::Flow;
         self.flow_stack.push(is_flow);
         is_flow
@@ -147,10 +150,11 @@ impl<'a> Reader<'a> {
 
     /// Returns a scalar's range. For a block scalar, the parser's range omits the header and includes trailing blanks.
     fn scalar_range(&self, range: Range<usize>, style: ScalarStyle) -> Range<usize> {
-        if !is_block(style) {
+        if !is_block_scalar(style) {
             return range;
         }
-        let header = self.input.get(self.last..range.start).and_then(block_header).map(|offset| self.last + offset);
+        let header =
+            self.input.get(self.last..range.start).and_then(find_block_header).map(|offset| self.last + offset);
         let start = header.unwrap_or(range.start);
         let length = self.input.get(start..range.end).unwrap_or_default().trim_end().len();
         start..start + length
@@ -160,7 +164,7 @@ impl<'a> Reader<'a> {
     /// dash.
     fn sequence_range(&self, range: Range<usize>, style: StructureStyle) -> Range<usize> {
         let gap = self.input.get(self.last..range.start).unwrap_or_default();
-        match first_dash(gap) {
+        match find_first_dash(gap) {
             Some(dash) if style == StructureStyle::Block => self.last + dash..self.last + dash,
             _ => range,
         }
@@ -181,7 +185,7 @@ impl<'a> Reader<'a> {
 
     /// Rejects a document that is a single block scalar: Kubernetes reads it as empty if its text is not indented.
     fn check_root_scalar(&self, range: &Range<usize>, style: ScalarStyle) -> Result<(), ParseError> {
-        if !is_block(style) || !self.flow_stack.is_empty() {
+        if !is_block_scalar(style) || !self.flow_stack.is_empty() {
             return Ok(());
         }
         let position = self.absolute_offset(range.start);
@@ -225,7 +229,7 @@ impl<'a> Reader<'a> {
 }
 
 /// Returns the offset of the first dash that starts a line, skipping the first line of `gap`.
-fn first_dash(gap: &str) -> Option<usize> {
+fn find_first_dash(gap: &str) -> Option<usize> {
     let mut start = 0;
     for line in gap.split_inclusive('\n') {
         let code = line.trim_start_matches(' ');
@@ -237,12 +241,12 @@ fn first_dash(gap: &str) -> Option<usize> {
     None
 }
 
-fn is_block(style: ScalarStyle) -> bool {
+fn is_block_scalar(style: ScalarStyle) -> bool {
     matches!(style, ScalarStyle::Literal | ScalarStyle::Folded)
 }
 
 /// Returns the offset of the `|` or `>` indicator in the text before a block scalar's content.
-fn block_header(gap: &str) -> Option<usize> {
+fn find_block_header(gap: &str) -> Option<usize> {
     let mut start = 0;
     for line in gap.split_inclusive('\n') {
         let comment = line.find(" #").or_else(|| line.starts_with('#').then_some(0)).unwrap_or(line.len());
@@ -256,7 +260,7 @@ fn block_header(gap: &str) -> Option<usize> {
 
 /// Returns true if the document is one of the JSON objects at the start of the input. Kubernetes parses those as JSON,
 /// where Unicode line breaks have no special meaning.
-fn is_json(before: &str, document: &str) -> bool {
+fn is_leading_json(before: &str, document: &str) -> bool {
     let before = before.trim_end();
     let is_separated = || before.lines().next_back().is_some_and(|line| line.starts_with("---"));
     document.trim_start().starts_with('{')
@@ -286,7 +290,8 @@ fn check_characters(input: &str, base: usize) -> Result<bool, ParseError> {
     }
     let is_after_line_break =
         |offset: usize| input.get(..offset).is_some_and(|before| before.ends_with(breaks::is_break));
-    let is_invalid = |offset: usize, ch: char| is_forbidden(ch) || (ch == '\u{feff}' && is_after_line_break(offset));
+    let is_invalid =
+        |offset: usize, ch: char| is_forbidden_char(ch) || (ch == '\u{feff}' && is_after_line_break(offset));
     let Some((offset, ch)) = input.char_indices().find(|(offset, ch)| is_invalid(*offset, *ch)) else {
         return Ok(input.contains(breaks::is_unicode_break));
     };
@@ -298,7 +303,7 @@ fn check_characters(input: &str, base: usize) -> Result<bool, ParseError> {
     Err(ParseError::new(range, message, "write it as an escape in double quotes, or remove it"))
 }
 
-fn is_forbidden(ch: char) -> bool {
+fn is_forbidden_char(ch: char) -> bool {
     match ch {
         '\t' | '\n' | '\r' | '\u{85}' => false,
         '\u{0}'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}' => true,

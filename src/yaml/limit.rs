@@ -9,7 +9,7 @@ const MAX_COPIED_BYTES: u64 = 64 << 20;
 
 /// The cost of copying a YAML value once for an alias: its number of values, its size and its depth.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Cost {
+pub(super) struct CopyCost {
     /// The number of values decoded, including those repeated through aliases.
     decodes: u64,
     bytes: u64,
@@ -17,23 +17,23 @@ pub(super) struct Cost {
     pub(super) height: usize,
 }
 
-impl Cost {
+impl CopyCost {
     pub(super) const COLLECTION: Self = Self { decodes: 1, bytes: size_of::<Node>() as u64, height: 1 };
 
-    pub(super) fn scalar(value: &Value) -> Self {
+    pub(super) fn for_scalar(value: &Value) -> Self {
         let text = if let Value::String(text) = value { text.len() } else { 0 };
         Self { decodes: 1, bytes: (size_of::<Node>() + text) as u64, height: 0 }
     }
 
     /// Adds the cost of a child to the cost of its collection.
-    pub(super) fn nest(&mut self, inner: Self) {
+    pub(super) fn add_child(&mut self, inner: Self) {
         self.decodes = self.decodes.saturating_add(inner.decodes);
         self.bytes = self.bytes.saturating_add(inner.bytes);
         self.height = self.height.max(inner.height + 1);
     }
 
     /// Returns the cost of an alias of this value.
-    pub(super) fn alias(self) -> Self {
+    pub(super) fn for_alias(self) -> Self {
         Self { decodes: self.decodes.saturating_add(1), ..self }
     }
 }
@@ -53,29 +53,29 @@ impl AliasBudget {
     }
 
     /// Counts the copy of an anchored value that is stored for later aliases.
-    pub(super) fn count_anchor(&mut self, cost: Cost) -> Result<(), &'static str> {
+    pub(super) fn count_anchor(&mut self, cost: CopyCost) -> Result<(), &'static str> {
         self.copied = self.copied.saturating_add(cost.bytes);
-        self.check()
+        self.check_limits()
     }
 
     /// Counts an alias.
-    pub(super) fn count_alias(&mut self, cost: Cost) -> Result<(), &'static str> {
+    pub(super) fn count_alias(&mut self, cost: CopyCost) -> Result<(), &'static str> {
         self.decoded = self.decoded.saturating_add(cost.decodes).saturating_add(1);
         self.aliased = self.aliased.saturating_add(cost.decodes);
         self.copied = self.copied.saturating_add(cost.bytes);
-        self.check()
+        self.check_limits()
     }
 
-    fn check(&self) -> Result<(), &'static str> {
+    fn check_limits(&self) -> Result<(), &'static str> {
         if self.copied > MAX_COPIED_BYTES {
             return Err("the aliases repeat more than 64 MiB");
         }
-        let is_excessive = self.aliased > 100 && self.decoded > 1000 && self.ratio() > self.allowed_ratio();
+        let is_excessive = self.aliased > 100 && self.decoded > 1000 && self.aliased_ratio() > self.allowed_ratio();
         if is_excessive { Err("nearly the whole document consists of repeated aliases") } else { Ok(()) }
     }
 
     #[expect(clippy::cast_precision_loss, reason = "Kubernetes computes the ratio in the same way")]
-    fn ratio(&self) -> f64 {
+    fn aliased_ratio(&self) -> f64 {
         self.aliased as f64 / self.decoded as f64
     }
 

@@ -11,7 +11,7 @@ use super::parse::Duplicates;
 use super::{Entry, Mapping, Node, Value, scalar};
 use crate::diagnostic::source::{Location, SourceId, Span};
 
-const INVALID_MERGE: &str = "a merge key `<<` takes a mapping or a list of mappings";
+const INVALID_MERGE_MESSAGE: &str = "a merge key `<<` takes a mapping or a list of mappings";
 
 pub(super) struct MappingBuilder {
     source: SourceId,
@@ -71,14 +71,14 @@ impl MappingBuilder {
     }
 
     fn push_key(&mut self, value: Value, range: Range<usize>) -> Result<(), ParseError> {
-        let name = scalar::key_text(value).map_err(|message| {
+        let name = scalar::key_to_string(value).map_err(|message| {
             ParseError::new(range.clone(), message, "write the key as text; render a template before it is read")
         })?;
         if self.duplicates == Duplicates::Refuse
             && let Some(first) = self.explicit_entry(&name)
         {
             let first = first.key_location.map_or(range.clone(), |location| location.span.range());
-            return Err(ParseError::duplicate(&name, range, first));
+            return Err(ParseError::duplicate_key(&name, range, first));
         }
         self.key = Some(Key::Name(name, range));
         Ok(())
@@ -101,7 +101,7 @@ impl MappingBuilder {
     fn merge(&mut self, node: Node, range: &Range<usize>) -> Result<(), ParseError> {
         let sources = if let Value::Sequence(items) = node.value { items } else { vec![node] };
         for source in sources.into_iter().rev() {
-            let Value::Mapping(mapping) = source.value else { return Err(not_a_mapping(range)) };
+            let Value::Mapping(mapping) = source.value else { return Err(invalid_merge_error(range)) };
             if self.stores_values {
                 for entry in mapping {
                     self.merged.insert(entry.key.clone());
@@ -113,6 +113,6 @@ impl MappingBuilder {
     }
 }
 
-pub(super) fn not_a_mapping(range: &Range<usize>) -> ParseError {
-    ParseError::new(range.clone(), INVALID_MERGE, "put `<<` in quotes if it is an ordinary key")
+pub(super) fn invalid_merge_error(range: &Range<usize>) -> ParseError {
+    ParseError::new(range.clone(), INVALID_MERGE_MESSAGE, "put `<<` in quotes if it is an ordinary key")
 }

@@ -39,4 +39,4 @@ pub use split::{Chunk, SplitError, split};
 pub use crate::compat::yaml::*;
 
 const MAX_DEPTH: usize = 1000;
-const TOO_DEEP: &str = "the document is nested more than 1,000 levels deep";
+const TOO_DEEP_MESSAGE: &str = "the document is nested more than 1,000 levels deep";

@@ -12,7 +12,7 @@ pub(super) fn parse(text: &str) -> Option<Value> {
 
 /// Converts an integral float to an integer as Kubernetes does, through its JSON representation.
 pub(super) fn float_to_int(float: f64) -> Option<i64> {
-    print_json(float).parse().ok()
+    format_json_float(float).parse().ok()
 }
 
 /// Parses a float. Rust's grammar matches that of Kubernetes except for `inf` and `nan`. Overflow yields `None`.
@@ -29,7 +29,7 @@ pub(super) fn parse_leading_dot(text: &str) -> Option<f64> {
 }
 
 fn parse_int(text: &str) -> Option<Value> {
-    let magnitude = magnitude(text.strip_prefix(['-', '+']).unwrap_or(text))?;
+    let magnitude = parse_unsigned(text.strip_prefix(['-', '+']).unwrap_or(text))?;
     match text.chars().next()? {
         '-' => 0i64.checked_sub_unsigned(magnitude).map(Value::Int),
         '+' => i64::try_from(magnitude).ok().map(Value::Int),
@@ -37,7 +37,7 @@ fn parse_int(text: &str) -> Option<Value> {
     }
 }
 
-fn magnitude(text: &str) -> Option<u64> {
+fn parse_unsigned(text: &str) -> Option<u64> {
     let (radix, digits) = match text.as_bytes() {
         [b'0', b'x' | b'X', _, ..] => (16, text.get(2..)?),
         [b'0', b'b' | b'B', _, ..] => (2, text.get(2..)?),
@@ -55,30 +55,30 @@ fn parse_signed_binary(text: &str) -> Option<Value> {
 }
 
 /// Formats a float as `encoding/json` does: in decimal notation from 1e-6 to 1e21, otherwise with an exponent.
-pub(super) fn print_json(float: f64) -> String {
+pub(super) fn format_json_float(float: f64) -> String {
     let size = float.abs();
     if size != 0.0 && !(1e-6..1e21).contains(&size) {
-        return with_exponent(&format!("{float:e}"), 1);
+        return format_go_exponent(&format!("{float:e}"), 1);
     }
     float.to_string()
 }
 
 /// Prints a float as a key: `strconv.FormatFloat(float, 'g', -1, 32)`.
 #[expect(clippy::cast_possible_truncation, reason = "Go prints keys with the precision of 32 bits")]
-pub(super) fn print_key(float: f64) -> String {
+pub(super) fn format_float_key(float: f64) -> String {
     let single = float as f32;
     let scientific = format!("{single:e}");
     let exponent: i32 = scientific.split_once('e').and_then(|(_, digits)| digits.parse().ok()).unwrap_or(0);
     match () {
         () if single.is_nan() => ".nan".to_owned(),
         () if single.is_infinite() => if single > 0.0 { ".inf" } else { "-.inf" }.to_owned(),
-        () if !(-4..6).contains(&exponent) => with_exponent(&scientific, 2),
+        () if !(-4..6).contains(&exponent) => format_go_exponent(&scientific, 2),
         () => single.to_string(),
     }
 }
 
 /// Rewrites `1e21` as Go does: with a sign and at least `width` digits in the exponent.
-fn with_exponent(scientific: &str, width: usize) -> String {
+fn format_go_exponent(scientific: &str, width: usize) -> String {
     let (mantissa, exponent) = scientific.split_once('e').unwrap_or((scientific, "0"));
     let (sign, digits) = exponent.strip_prefix('-').map_or(('+', exponent), |digits| ('-', digits));
     format!("{mantissa}e{sign}{digits:0>width$}")
@@ -98,7 +98,7 @@ mod tests {
             (0.000_001, "0.000001"),
             (-1e300, "-1e+300"),
         ] {
-            assert_eq!(print_json(float), want);
+            assert_eq!(format_json_float(float), want);
         }
     }
 

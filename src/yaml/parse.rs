@@ -8,9 +8,9 @@ use std::ops::Range;
 
 use super::error::ParseError;
 use super::event::{self, Event, SpannedEvent};
-use super::limit::{AliasBudget, Cost};
+use super::limit::{AliasBudget, CopyCost};
 use super::mapping_builder::{self, MappingBuilder};
-use super::{MAX_DEPTH, Node, TOO_DEEP, Value, breaks, scalar, typo};
+use super::{MAX_DEPTH, Node, TOO_DEEP_MESSAGE, Value, breaks, scalar, typo};
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 
@@ -35,8 +35,8 @@ pub enum Duplicates {
 /// Returns `INVALID_YAML` for input that Kubernetes rejects or interprets differently from this parser, and for nesting
 /// deeper than 1,000 levels. Returns `DUPLICATE_KEY` for a duplicate key under [`Duplicates::Refuse`].
 pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -> Result<Node, Diagnostics> {
-    read(Builder::new(source, duplicates), text, span).map_err(|error| {
-        let diagnostic = error.diagnostic(source);
+    build_tree(Builder::new(source, duplicates), text, span).map_err(|error| {
+        let diagnostic = error.into_diagnostic(source);
         // With a typographic dash, `– name: a` parses as a key, so a second such item is a duplicate key. Report the
         // dash instead of the duplicate.
         let typo = if diagnostic.code == code::DUPLICATE_KEY {
@@ -55,11 +55,11 @@ pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -
 ///
 /// Fails like [`parse`] with [`Duplicates::LastWins`].
 pub fn skim(source: SourceId, text: &str, span: Span) -> Result<Node, Diagnostics> {
-    let builder = Builder { retention: Retention::Object, ..Builder::new(source, Duplicates::LastWins) };
-    read(builder, text, span).map_err(|error| error.diagnostic(source).into())
+    let builder = Builder { retention: StoredContent::Object, ..Builder::new(source, Duplicates::LastWins) };
+    build_tree(builder, text, span).map_err(|error| error.into_diagnostic(source).into())
 }
 
-fn read(mut builder: Builder, text: &str, span: Span) -> Result<Node, ParseError> {
+fn build_tree(mut builder: Builder, text: &str, span: Span) -> Result<Node, ParseError> {
     let range = span.range();
     if text.get(range.clone()).is_none() {
         let end = text.len();
@@ -88,12 +88,12 @@ pub fn split_diagnostic(source: SourceId, error: super::SplitError) -> Diagnosti
 #[derive(Clone)]
 struct CompletedNode {
     node: Node,
-    cost: Cost,
+    cost: CopyCost,
 }
 
 /// How much of a collection the parser keeps. `skim` discards most collections.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Retention {
+enum StoredContent {
     /// Keep the entire collection.
     All,
     /// Keep the scalar fields, `metadata`, `spec` and `items` of a Kubernetes object.
@@ -106,11 +106,11 @@ enum Retention {
 
 /// A collection whose end has not been parsed yet.
 struct OpenCollection {
-    retention: Retention,
+    retention: StoredContent,
     anchor: usize,
     is_flow: bool,
     range: Range<usize>,
-    cost: Cost,
+    cost: CopyCost,
     kind: Collection,
 }
 
@@ -121,7 +121,7 @@ enum Collection {
 
 struct Builder {
     /// How much of the root collection is stored.
-    retention: Retention,
+    retention: StoredContent,
     source: SourceId,
     duplicates: Duplicates,
     stack: Vec<OpenCollection>,
@@ -133,7 +133,7 @@ struct Builder {
 impl Builder {
     fn new(source: SourceId, duplicates: Duplicates) -> Self {
         Self {
-            retention: Retention::All,
+            retention: StoredContent::All,
             source,
             duplicates,
             stack: Vec::new(),
@@ -149,23 +149,25 @@ impl Builder {
 
     fn handle_event(&mut self, item: SpannedEvent<'_>) -> Result<(), ParseError> {
         match item.event {
-            Event::Scalar { ref text, is_plain } => return self.scalar(&item, text, is_plain),
-            Event::SequenceStart | Event::MappingStart => self.open(&item),
-            Event::End => return self.close(item.range.end),
-            Event::Alias(anchor) => return self.alias(anchor, item.range),
+            Event::Scalar { ref text, is_plain } => return self.handle_scalar(&item, text, is_plain),
+            Event::SequenceStart | Event::MappingStart => self.open_collection(&item),
+            Event::End => return self.close_collection(item.range.end),
+            Event::Alias(anchor) => return self.handle_alias(anchor, item.range),
         }
         Ok(())
     }
 
-    fn open(&mut self, item: &SpannedEvent<'_>) {
+    fn open_collection(&mut self, item: &SpannedEvent<'_>) {
         self.budget.count_value();
         let range = item.range.clone();
         // Store anchored collections in full, because an alias may refer to them from a field that is stored.
-        let retention = if item.anchor == 0 { self.next_retention() } else { Retention::All };
+        let retention = if item.anchor == 0 { self.next_stored_content() } else { StoredContent::All };
         let kind = match item.event {
-            Event::MappingStart => {
-                Collection::Mapping(MappingBuilder::new(self.source, self.duplicates, retention != Retention::Empty))
-            }
+            Event::MappingStart => Collection::Mapping(MappingBuilder::new(
+                self.source,
+                self.duplicates,
+                retention != StoredContent::Empty,
+            )),
             _ => Collection::Sequence(Vec::new()),
         };
         self.stack.push(OpenCollection {
@@ -173,28 +175,28 @@ impl Builder {
             anchor: item.anchor,
             is_flow: item.is_flow,
             range,
-            cost: Cost::COLLECTION,
+            cost: CopyCost::COLLECTION,
             kind,
         });
     }
 
     /// Returns how much to store of the collection that starts next.
-    fn next_retention(&self) -> Retention {
+    fn next_stored_content(&self) -> StoredContent {
         let Some(open) = self.stack.last() else { return self.retention };
         match (&open.kind, open.retention) {
-            (_, Retention::All) => Retention::All,
-            (Collection::Mapping(mapping), _) if mapping.expects_merge() => Retention::All,
-            (Collection::Mapping(mapping), Retention::Object) => match mapping.pending_key() {
-                Some("metadata" | "spec") => Retention::All,
-                Some("items") => Retention::Objects,
-                _ => Retention::Empty,
+            (_, StoredContent::All) => StoredContent::All,
+            (Collection::Mapping(mapping), _) if mapping.expects_merge() => StoredContent::All,
+            (Collection::Mapping(mapping), StoredContent::Object) => match mapping.pending_key() {
+                Some("metadata" | "spec") => StoredContent::All,
+                Some("items") => StoredContent::Objects,
+                _ => StoredContent::Empty,
             },
-            (Collection::Sequence(_), Retention::Objects) => Retention::Object,
-            _ => Retention::Empty,
+            (Collection::Sequence(_), StoredContent::Objects) => StoredContent::Object,
+            _ => StoredContent::Empty,
         }
     }
 
-    fn close(&mut self, end: usize) -> Result<(), ParseError> {
+    fn close_collection(&mut self, end: usize) -> Result<(), ParseError> {
         let Some(mut open) = self.stack.pop() else { return Ok(()) };
         if open.is_flow {
             open.range.end = end;
@@ -206,10 +208,10 @@ impl Builder {
         self.anchor_and_attach(value, open.cost, open.anchor, open.range)
     }
 
-    fn scalar(&mut self, item: &SpannedEvent<'_>, text: &str, is_plain: bool) -> Result<(), ParseError> {
+    fn handle_scalar(&mut self, item: &SpannedEvent<'_>, text: &str, is_plain: bool) -> Result<(), ParseError> {
         let tag = item.tag.as_deref();
         let awaiting_key = self.current_mapping().filter(|mapping| mapping.expects_key());
-        if scalar::is_merge(text, is_plain, tag)
+        if scalar::is_merge_key(text, is_plain, tag)
             && let Some(mapping) = awaiting_key
         {
             mapping.set_merge_key();
@@ -222,21 +224,21 @@ impl Builder {
                 .map_err(|message| ParseError::new(item.range.clone(), message, "remove the tag"))?,
         };
         self.budget.count_value();
-        let cost = Cost::scalar(&value);
+        let cost = CopyCost::for_scalar(&value);
         self.anchor_and_attach(value, cost, item.anchor, item.range.clone())
     }
 
-    fn alias(&mut self, anchor: usize, range: Range<usize>) -> Result<(), ParseError> {
+    fn handle_alias(&mut self, anchor: usize, range: Range<usize>) -> Result<(), ParseError> {
         let Some(target) = self.anchors.get(&anchor) else {
             return Err(ParseError::new(range, "the alias stands inside of what it names", "write the value out"));
         };
         self.budget
             .count_alias(target.cost)
             .map_err(|message| ParseError::new(range.clone(), message, ALIAS_LIMIT_HELP))?;
-        let completed = CompletedNode { node: target.node.clone(), cost: target.cost.alias() };
+        let completed = CompletedNode { node: target.node.clone(), cost: target.cost.for_alias() };
         let is_mapping = completed.node.as_mapping().is_some();
         if !is_mapping && self.current_mapping().is_some_and(|mapping| mapping.expects_merge()) {
-            return Err(mapping_builder::not_a_mapping(&range));
+            return Err(mapping_builder::invalid_merge_error(&range));
         }
         self.attach(completed, range)
     }
@@ -244,7 +246,7 @@ impl Builder {
     fn anchor_and_attach(
         &mut self,
         value: Value,
-        cost: Cost,
+        cost: CopyCost,
         anchor: usize,
         range: Range<usize>,
     ) -> Result<(), ParseError> {
@@ -261,7 +263,7 @@ impl Builder {
     /// Attaches a completed node to the open collection. `range` is where the node, or its alias, appears in the text.
     fn attach(&mut self, mut completed: CompletedNode, range: Range<usize>) -> Result<(), ParseError> {
         if !self.current_mapping().is_some_and(|mapping| mapping.expects_key()) {
-            completed.node.value = scalar::normalize(completed.node.value).map_err(|message| {
+            completed.node.value = scalar::normalize_float(completed.node.value).map_err(|message| {
                 ParseError::new(range.clone(), message, "write a finite number, or put it in quotes")
             })?;
         }
@@ -273,13 +275,13 @@ impl Builder {
             // A block collection has no closing delimiter, so its range spans its children.
             open.range = open.range.start.min(range.start)..open.range.end.max(range.end);
         }
-        open.cost.nest(completed.cost);
+        open.cost.add_child(completed.cost);
         if open.cost.height > MAX_DEPTH {
-            return Err(ParseError::new(range, TOO_DEEP, "flatten the document"));
+            return Err(ParseError::new(range, TOO_DEEP_MESSAGE, "flatten the document"));
         }
         match &mut open.kind {
             Collection::Sequence(items) => {
-                if matches!(open.retention, Retention::All | Retention::Objects) {
+                if matches!(open.retention, StoredContent::All | StoredContent::Objects) {
                     items.push(completed.node);
                 }
                 Ok(())

@@ -9,7 +9,7 @@ use super::scalar;
 const PLAIN_LEN_LIMIT: usize = 128;
 
 /// The quantity and duration suffixes that need no quotes after a number.
-const UNITS: &[&str] = &["m", "k", "Ki", "M", "Mi", "G", "Gi", "T", "Ti", "P", "Pi", "s", "h"];
+const UNQUOTED_UNIT_SUFFIXES: &[&str] = &["m", "k", "Ki", "M", "Mi", "G", "Gi", "T", "Ti", "P", "Pi", "s", "h"];
 
 /// Formats a string for a block collection: as a plain scalar if that is unambiguous, otherwise quoted.
 pub fn scalar(text: &str) -> Cow<'_, str> {
@@ -32,13 +32,13 @@ pub fn quoted(text: &str) -> String {
 /// Formats a string as a literal (`|`) block scalar indented by `indent`, without a final newline. Falls back to double
 /// quotes if the block scalar might not round-trip.
 pub fn literal(text: &str, indent: usize) -> String {
-    let Some(body) = literal_body(text).filter(|_| indent > 0) else { return quoted(text) };
+    let Some(body) = literal_block_body(text).filter(|_| indent > 0) else { return quoted(text) };
     let mut out = String::with_capacity(2 * text.len());
     push_literal(&mut out, text, body, indent);
     out
 }
 
-/// Writes a literal block scalar. `body` is the result of [`literal_body`] for `text`.
+/// Writes a literal block scalar. `body` is the result of [`literal_block_body`] for `text`.
 pub(super) fn push_literal(out: &mut String, text: &str, body: &str, indent: usize) {
     out.push_str(if body.len() == text.len() { "|-" } else { "|" });
     for line in body.split('\n') {
@@ -59,7 +59,7 @@ pub(super) fn push_spaces(out: &mut String, count: usize) {
 }
 
 /// Returns `text` without its final newline, or `None` if it cannot safely be written as a literal block scalar.
-pub(super) fn literal_body(text: &str) -> Option<&str> {
+pub(super) fn literal_block_body(text: &str) -> Option<&str> {
     let body = text.strip_suffix('\n').unwrap_or(text);
     let is_blank = |line: &str| !line.is_empty() && line.trim_start().is_empty();
     let starts_or_ends_blank = body.starts_with([' ', '\t', '\n']) || body.ends_with('\n') || body.is_empty();
@@ -96,7 +96,7 @@ fn needs_escape(ch: char) -> bool {
 
 fn is_plain_safe(text: &str) -> bool {
     let is_short = text.len() < PLAIN_LEN_LIMIT;
-    is_short && (is_simple_token(text) || is_quantity(text)) && scalar::is_string(text)
+    is_short && (is_simple_token(text) || is_quantity(text)) && scalar::resolves_to_string(text)
 }
 
 /// Returns true if `text` matches `[A-Za-z/][A-Za-z0-9._/:-]*` and does not end with a colon.
@@ -116,7 +116,7 @@ fn is_quantity(text: &str) -> bool {
     let unit = text.get(number.len()..).unwrap_or_default();
     let (integer, fraction) = number.split_once('.').unwrap_or((number, "0"));
     let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-    UNITS.contains(&unit) && !integer.starts_with('0') && is_digits(integer) && is_digits(fraction)
+    UNQUOTED_UNIT_SUFFIXES.contains(&unit) && !integer.starts_with('0') && is_digits(integer) && is_digits(fraction)
 }
 
 #[cfg(test)]

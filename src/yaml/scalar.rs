@@ -4,7 +4,7 @@ use super::Value;
 use super::number;
 use crate::diagnostic::{Message, msg};
 
-const NAMESPACE: &str = "tag:yaml.org,2002:";
+const YAML_TAG_PREFIX: &str = "tag:yaml.org,2002:";
 
 /// The length of the longest keyword, such as `false` or `-.inf`.
 const MAX_KEYWORD_LEN: usize = 5;
@@ -15,7 +15,7 @@ pub(super) fn resolve_plain(text: &str) -> Value {
 }
 
 /// Returns true if a plain, untagged scalar resolves to a string.
-pub(super) fn is_string(text: &str) -> bool {
+pub(super) fn resolves_to_string(text: &str) -> bool {
     resolve_non_string(text).is_none()
 }
 
@@ -58,7 +58,7 @@ fn resolve_number(text: &str) -> Option<Value> {
 }
 
 /// Normalizes a value as Kubernetes' conversion to JSON does: integral floats become integers.
-pub(super) fn normalize(value: Value) -> Result<Value, String> {
+pub(super) fn normalize_float(value: Value) -> Result<Value, String> {
     match value {
         Value::Float(float) if !float.is_finite() => Err("Kubernetes has no value for infinity or `.nan`".to_owned()),
         Value::Float(float) => Ok(number::float_to_int(float).map_or(value, Value::Int)),
@@ -68,10 +68,10 @@ pub(super) fn normalize(value: Value) -> Result<Value, String> {
 
 /// Resolves a scalar that has an explicit tag.
 pub(super) fn resolve_tagged(tag: &str, text: &str) -> Result<Value, Message> {
-    let short = tag.strip_prefix(NAMESPACE).unwrap_or("");
+    let short = tag.strip_prefix(YAML_TAG_PREFIX).unwrap_or("");
     match short {
-        "int" | "float" | "bool" | "null" => resolve_as(short, text).ok_or_else(|| tag_mismatch(text, short)),
-        "timestamp" => timestamp(text).ok_or_else(|| tag_mismatch(text, short)),
+        "int" | "float" | "bool" | "null" => resolve_as(short, text).ok_or_else(|| tag_mismatch_message(text, short)),
+        "timestamp" => resolve_timestamp(text).ok_or_else(|| tag_mismatch_message(text, short)),
         "binary" => from_base64(text)
             .map(|bytes| Value::String(decode_utf8_lossy(&bytes)))
             .ok_or_else(|| "the text after `!!binary` is not Base64".into()),
@@ -79,7 +79,7 @@ pub(super) fn resolve_tagged(tag: &str, text: &str) -> Result<Value, Message> {
     }
 }
 
-fn tag_mismatch(text: &str, tag: &str) -> Message {
+fn tag_mismatch_message(text: &str, tag: &str) -> Message {
     msg!("`{}` cannot be read as `!!{}`", text.escape_debug(), tag)
 }
 
@@ -95,7 +95,7 @@ fn resolve_as(tag: &str, text: &str) -> Option<Value> {
     }
 }
 
-fn timestamp(text: &str) -> Option<Value> {
+fn resolve_timestamp(text: &str) -> Option<Value> {
     let mut parts = text.split(['-', 'T', 't', ' ']);
     let year = parts.next()?;
     let (month, day) = (parts.next()?, parts.next()?);
@@ -113,7 +113,7 @@ pub(crate) fn from_base64(text: &str) -> Option<Vec<u8>> {
     }
     let mut out = Vec::with_capacity(bytes.len());
     for group in body.chunks(4) {
-        let bits = group.iter().try_fold(0u32, |bits, byte| Some(bits << 6 | sextet(*byte)?))?;
+        let bits = group.iter().try_fold(0u32, |bits, byte| Some(bits << 6 | decode_base64_digit(*byte)?))?;
         let [_, first, second, third] = (bits << (6 * (4 - group.len()))).to_be_bytes();
         out.extend([first, second, third].iter().take(group.len() * 3 / 4));
     }
@@ -133,7 +133,7 @@ pub(crate) fn to_base64(bytes: &[u8]) -> String {
     out
 }
 
-fn sextet(byte: u8) -> Option<u32> {
+fn decode_base64_digit(byte: u8) -> Option<u32> {
     let value = match byte {
         b'A'..=b'Z' => byte - b'A',
         b'a'..=b'z' => byte - b'a' + 26,
@@ -152,22 +152,22 @@ fn decode_utf8_lossy(bytes: &[u8]) -> String {
 }
 
 /// Returns true if the scalar is the merge key `<<`.
-pub(super) fn is_merge(text: &str, is_plain: bool, tag: Option<&str>) -> bool {
+pub(super) fn is_merge_key(text: &str, is_plain: bool, tag: Option<&str>) -> bool {
     let is_implicit = match tag {
         None => is_plain,
         // With the non-specific tag `!`, `<<` is a merge key too, quoted or not.
-        Some(tag) => tag == "!" || tag.strip_prefix(NAMESPACE) == Some("merge"),
+        Some(tag) => tag == "!" || tag.strip_prefix(YAML_TAG_PREFIX) == Some("merge"),
     };
     text == "<<" && is_implicit
 }
 
 /// Converts a mapping key to a string, as Kubernetes does.
-pub(super) fn key_text(value: Value) -> Result<String, &'static str> {
+pub(super) fn key_to_string(value: Value) -> Result<String, &'static str> {
     match value {
         Value::String(text) => Ok(text),
         Value::Bool(flag) => Ok(flag.to_string()),
         Value::Int(int) => Ok(int.to_string()),
-        Value::Float(float) => Ok(number::print_key(float)),
+        Value::Float(float) => Ok(number::format_float_key(float)),
         Value::Null => Err("a key is null"),
         Value::Uint(_) => Err("a key is a number above the range of signed 64 bits"),
         Value::Sequence(_) | Value::Mapping(_) => Err("a key is a list or a mapping"),

@@ -38,8 +38,8 @@ pub struct SplitError {
 ///
 /// Fails at an invalid separator line. Kubernetes rejects the entire input in that case, so no document is returned.
 pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
-    let (mut chunks, start) = leading_json(text);
-    let mut open = OpenChunk { whole: start, content: start, separated: false };
+    let (mut chunks, start) = split_leading_json(text);
+    let mut open = UnfinishedChunk { whole: start, content: start, separated: false };
     for line in separator_lines(text, start) {
         let line_text = text.get(line.clone()).unwrap_or_default();
         let rest = line_text.strip_prefix(SEPARATOR).unwrap_or_default().trim();
@@ -48,7 +48,7 @@ pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
         }
         if line.start > open.content {
             chunks.push(open.close(line.start));
-            open = OpenChunk { whole: line.start, content: line.end, separated: true };
+            open = UnfinishedChunk { whole: line.start, content: line.end, separated: true };
         } else {
             // `YAMLReader` passes a separator on to the parser if no content precedes it.
             open.separated = true;
@@ -60,13 +60,13 @@ pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
     Ok(chunks)
 }
 
-struct OpenChunk {
+struct UnfinishedChunk {
     whole: usize,
     content: usize,
     separated: bool,
 }
 
-impl OpenChunk {
+impl UnfinishedChunk {
     fn close(&self, end: usize) -> Chunk {
         Chunk { whole: Span::new(self.whole, end), content: Span::new(self.content, end), separated: self.separated }
     }
@@ -85,7 +85,7 @@ fn separator_lines(text: &str, start: usize) -> impl Iterator<Item = Range<usize
 }
 
 /// Returns the leading JSON objects of the input, and the offset at which YAML starts.
-fn leading_json(text: &str) -> (Vec<Chunk>, usize) {
+fn split_leading_json(text: &str) -> (Vec<Chunk>, usize) {
     let mut chunks = Vec::new();
     let mut start = 0;
     if text.trim_start().starts_with('{') {
@@ -97,7 +97,7 @@ fn leading_json(text: &str) -> (Vec<Chunk>, usize) {
             start = end;
         }
     }
-    let end = yaml_start(text, start);
+    let end = yaml_start_offset(text, start);
     if let Some(last) = chunks.last_mut() {
         last.whole = Span::new(last.whole.range().start, end);
     }
@@ -105,7 +105,7 @@ fn leading_json(text: &str) -> (Vec<Chunk>, usize) {
 }
 
 /// Returns the offset at which YAML starts after a JSON object, skipping whitespace up to the start of the next line.
-fn yaml_start(text: &str, end: usize) -> usize {
+fn yaml_start_offset(text: &str, end: usize) -> usize {
     let rest = text.get(end..).unwrap_or_default();
     let line = rest.split_inclusive('\n').next().unwrap_or_default();
     if end == 0 { 0 } else { end + line.len() - line.trim_start().len() }

@@ -11,7 +11,7 @@ const COLON_HELP: &str = "put a space behind the colon: `key: value`";
 const DASH_HELP: &str = "begin each item with `- `, a dash and a space";
 
 /// A sentinel that `ascii_equivalent` returns for a zero-width character, which should be deleted.
-const DELETE: char = '\0';
+const DELETE_MARKER: char = '\0';
 
 /// Returns the ASCII character that a look-alike character resembles.
 fn ascii_equivalent(ch: char) -> Option<char> {
@@ -22,7 +22,7 @@ fn ascii_equivalent(ch: char) -> Option<char> {
         | '\u{200b}'..='\u{200f}'
         | '\u{202a}'..='\u{202e}'
         | '\u{2060}'..='\u{206f}'
-        | '\u{feff}' => DELETE,
+        | '\u{feff}' => DELETE_MARKER,
         '“' | '”' | '„' | '‟' | '«' | '»' => '"',
         '‘' | '’' | '‚' | '‛' => '\'',
         '‐'..='―' | '−' => '-',
@@ -37,12 +37,13 @@ fn ascii_equivalent(ch: char) -> Option<char> {
 
 /// Returns true for zero-width characters and non-ASCII spaces.
 pub(crate) fn is_invisible(ch: char) -> bool {
-    matches!(ascii_equivalent(ch), Some(DELETE | ' '))
+    matches!(ascii_equivalent(ch), Some(DELETE_MARKER | ' '))
 }
 
 /// Returns the intended value: converts look-alikes to ASCII, and strips a comment, quotes and surrounding whitespace.
 pub(crate) fn correct_typos(text: &str) -> String {
-    let ascii: String = text.chars().map(|ch| ascii_equivalent(ch).unwrap_or(ch)).filter(|ch| *ch != DELETE).collect();
+    let ascii: String =
+        text.chars().map(|ch| ascii_equivalent(ch).unwrap_or(ch)).filter(|ch| *ch != DELETE_MARKER).collect();
     let value = ascii.split(" #").next().unwrap_or_default();
     value.trim().trim_matches(['"', '\'']).trim().to_owned()
 }
@@ -69,7 +70,7 @@ fn find_lookalike(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<P
     })?;
     let code = u32::from(ch);
     let (message, help) = match intended {
-        DELETE => (msg!("an invisible character, U+{}, stands here", format!("{:04X}", code)), "remove it"),
+        DELETE_MARKER => (msg!("an invisible character, U+{}, stands here", format!("{:04X}", code)), "remove it"),
         ' ' => (
             msg!("an invisible character, U+{}, stands in the place of a space", format!("{:04X}", code)),
             "type an ordinary space instead; at the end of a line, remove it",
@@ -113,7 +114,7 @@ const CONFLICT_HELP: &str =
 
 /// Looks for a typo in the line where parsing failed and in the previous line, because the parser often fails one line
 /// late. `is_key_error` is true if the parser reported a missing or unexpected key.
-pub(super) fn find_near(text: &str, position: usize, is_key_error: bool) -> Option<ParseError> {
+pub(super) fn find_typo_near(text: &str, position: usize, is_key_error: bool) -> Option<ParseError> {
     let end = text.get(position..)?.find('\n').map_or(text.len(), |end| position + end);
     let mut start = end + 1;
     let lines = text.get(..end)?.rsplit('\n').map(|line| {
@@ -123,22 +124,27 @@ pub(super) fn find_near(text: &str, position: usize, is_key_error: bool) -> Opti
     let mut lines = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#')).take(2);
     let (start, line) = lines.next()?;
     let consumed = line.get(..character_at(text, position).end - start).unwrap_or(line);
-    let here = non_yaml_line(line)
-        .or_else(|| find_lookalike(consumed, is_syntax))
-        .or_else(|| is_key_error.then(|| missing_space_after_dash(line))?);
+    let here = detect_non_yaml_line(line)
+        .or_else(|| find_lookalike(consumed, would_be_yaml_syntax))
+        .or_else(|| is_key_error.then(|| detect_unspaced_dash(line))?);
     if let Some(here) = here {
         return Some(here.offset_by(start));
     }
     let (start, line) = lines.next()?;
     let is_wrong = |before: &str, intended| {
         let is_end = matches!(intended, ']' | '}') && before.contains(['[', '{']);
-        is_end || (!has_key(line) && is_syntax(before, intended))
+        is_end || (!has_key(line) && would_be_yaml_syntax(before, intended))
     };
-    let missing_space = || is_key_error.then(|| missing_space_after_dash(line).or_else(|| malformed_key(line)))?;
+    let missing_space = || is_key_error.then(|| detect_unspaced_dash(line).or_else(|| detect_malformed_key(line)))?;
     // If a JSON file starts with a `//` comment, the parser fails only at the first key, so check line 1 too.
-    let top = || non_yaml_line(text.lines().next()?).filter(|_| line.trim() == "{");
+    let top = || detect_non_yaml_line(text.lines().next()?).filter(|_| line.trim() == "{");
     top().or_else(|| {
-        Some(non_yaml_line(line).or_else(|| find_lookalike(line, is_wrong)).or_else(missing_space)?.offset_by(start))
+        Some(
+            detect_non_yaml_line(line)
+                .or_else(|| find_lookalike(line, is_wrong))
+                .or_else(missing_space)?
+                .offset_by(start),
+        )
     })
 }
 
@@ -148,7 +154,7 @@ pub(super) fn find_typographic_quote(text: &str, position: usize) -> Option<Pars
     Some(find_lookalike(line, |_, intended| matches!(intended, '"' | '\''))?.offset_by(position))
 }
 
-fn non_yaml_line(line: &str) -> Option<ParseError> {
+fn detect_non_yaml_line(line: &str) -> Option<ParseError> {
     let start = line.len() - line.trim_start().len();
     let (prefix, message, help) =
         NON_YAML_LINES.into_iter().find(|(prefix, ..)| line.trim_start().starts_with(prefix))?;
@@ -160,14 +166,14 @@ fn has_key(line: &str) -> bool {
 }
 
 /// Reports a list item that lacks the space after its dash.
-fn missing_space_after_dash(line: &str) -> Option<ParseError> {
+fn detect_unspaced_dash(line: &str) -> Option<ParseError> {
     let start = line.len() - line.trim_start().len();
     (missing_space_help(line) == Some(DASH_HELP))
         .then(|| ParseError::new(start..start + 1, "no space stands behind this dash", DASH_HELP))
 }
 
 /// Reports a key that lacks its colon, or the space after the colon.
-fn malformed_key(line: &str) -> Option<ParseError> {
+fn detect_malformed_key(line: &str) -> Option<ParseError> {
     let code = line.trim_end();
     if has_key(code) || code.trim_start().contains(['-', ' ']) {
         return None;
@@ -180,11 +186,11 @@ fn malformed_key(line: &str) -> Option<ParseError> {
 }
 
 /// Returns true if the intended character would be YAML syntax, rather than text, after `before`.
-fn is_syntax(before: &str, intended: char) -> bool {
+fn would_be_yaml_syntax(before: &str, intended: char) -> bool {
     let gap = before.trim_end_matches(|ch| is_invisible(ch) || ch == ' ');
     let is_first = gap.is_empty() || gap.ends_with([':', '[', '{', ',']) || gap.trim_start() == "-";
     match intended {
-        DELETE | ' ' | '"' | '\'' | '-' | '#' => is_first,
+        DELETE_MARKER | ' ' | '"' | '\'' | '-' | '#' => is_first,
         ':' => !before.contains(": "),
         ',' | '[' | ']' | '{' | '}' => is_first || before.contains(['[', '{']),
         _ => false,

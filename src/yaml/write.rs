@@ -7,7 +7,7 @@ pub use super::quote::{literal, quoted, scalar};
 use std::fmt::Write;
 
 use super::number;
-use super::quote::{literal_body, push_literal, push_spaces};
+use super::quote::{literal_block_body, push_literal, push_spaces};
 use super::{Mapping, Node, Value};
 
 /// Longer keys use the explicit `?` syntax, because YAML limits implicit keys to 1,024 characters.
@@ -62,7 +62,7 @@ pub(super) fn push_entry(out: &mut String, name: &str, value: &Node, indent: usi
     }
     out.push_str("? ");
     out.push_str(&key);
-    push_line(out, indent);
+    push_indented_newline(out, indent);
     out.push(':');
     // After an explicit `?` key, an unindented list would not be read as the key's value.
     let shift = if value.as_sequence().is_some() { 2 } else { 0 };
@@ -73,11 +73,11 @@ pub(super) fn push_entry(out: &mut String, name: &str, value: &Node, indent: usi
 pub(super) fn push_value(out: &mut String, value: &Node, indent: usize) {
     match &value.value {
         Value::Mapping(mapping) if !mapping.is_empty() => {
-            push_line(out, indent + 2);
+            push_indented_newline(out, indent + 2);
             push_mapping(out, mapping, indent + 2);
         }
         Value::Sequence(items) if !items.is_empty() => {
-            push_line(out, indent);
+            push_indented_newline(out, indent);
             push_items(out, items, indent);
         }
         _ => {
@@ -99,7 +99,7 @@ pub(super) fn push_node(out: &mut String, node: &Node, indent: usize) {
 
 fn push_text(out: &mut String, text: &str, indent: usize) {
     let may_be_literal = indent > 0 && text.contains('\n');
-    match may_be_literal.then(|| literal_body(text)).flatten() {
+    match may_be_literal.then(|| literal_block_body(text)).flatten() {
         Some(body) => push_literal(out, text, body, indent),
         None => out.push_str(&scalar(text)),
     }
@@ -108,7 +108,7 @@ fn push_text(out: &mut String, text: &str, indent: usize) {
 fn push_mapping(out: &mut String, mapping: &Mapping, indent: usize) {
     for (index, entry) in mapping.iter().enumerate() {
         if index > 0 {
-            push_line(out, indent);
+            push_indented_newline(out, indent);
         }
         push_entry(out, &entry.key, &entry.value, indent);
     }
@@ -117,14 +117,14 @@ fn push_mapping(out: &mut String, mapping: &Mapping, indent: usize) {
 pub(super) fn push_items(out: &mut String, items: &[Node], indent: usize) {
     for (index, item) in items.iter().enumerate() {
         if index > 0 {
-            push_line(out, indent);
+            push_indented_newline(out, indent);
         }
         out.push_str("- ");
         push_node(out, item, indent + 2);
     }
 }
 
-fn push_line(out: &mut String, indent: usize) {
+fn push_indented_newline(out: &mut String, indent: usize) {
     out.push('\n');
     push_spaces(out, indent);
 }
@@ -135,7 +135,7 @@ fn push_flow(out: &mut String, node: &Node) {
         // Writing to a string cannot fail.
         Value::Int(int) => drop(write!(out, "{int}")),
         Value::Uint(uint) => drop(write!(out, "{uint}")),
-        Value::Float(float) if float.is_finite() => out.push_str(&number::print_json(*float)),
+        Value::Float(float) if float.is_finite() => out.push_str(&number::format_json_float(*float)),
         Value::Null | Value::Float(_) => out.push_str("null"),
         Value::String(text) => out.push_str(&quoted(text)),
         Value::Sequence(items) => {

@@ -9,27 +9,27 @@ use casebook::Case;
 use support::chinese::is_chinese;
 use support::{CommandOutput, Invocation, TempDir};
 
-const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/bad_input/cases.txt");
+const CASES_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/bad_input/cases.txt");
 
 /// The values for the cases that merge names into a Corefile.
-const CLUSTER: &str = "\
+const COREFILE_CASE_VALUES: &str = "\
 external: {type: nodePort, advertise: name, domain: mq.example}
 nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]
 broker: {persistence: {type: local}}
 ";
 
 /// Cases whose error concerns the whole file, so it has no line and column.
-const WITHOUT_LOCATION: [&str; 2] = ["a-large-file", "config-too-large"];
+const CASES_WITHOUT_LOCATION: [&str; 2] = ["a-large-file", "config-too-large"];
 
 fn cases() -> Vec<Case> {
-    casebook::read(Path::new(CASES)).unwrap()
+    casebook::read(Path::new(CASES_PATH)).unwrap()
 }
 
 #[test]
 fn error_output_matches_the_case_file() {
     let actual = cases().into_iter().map(|mut case| {
         let output = run_case(&case, "C");
-        check(&case, &output);
+        check_error_output(&case, &output);
         case.results.truncate(1);
         case.results.push(match output.stdout.lines().filter(|line| *line == "---").count() {
             0 => format!("exit {}", output.code),
@@ -37,7 +37,7 @@ fn error_output_matches_the_case_file() {
         });
         Case { after: output.stderr.trim_end().to_owned() + "\n", ..case }
     });
-    casebook::assert_matches(Path::new(CASES), &actual.collect::<Vec<_>>());
+    casebook::assert_matches(Path::new(CASES_PATH), &actual.collect::<Vec<_>>());
 }
 
 #[test]
@@ -60,9 +60,9 @@ fn run_case(case: &Case, language: &str) -> CommandOutput {
     let dir = match case.name.as_str() {
         "a-directory" => TempDir::new().with_file("values.yaml/file", ""),
         "random-bytes" => TempDir::new().with_file("values.yaml", random_bytes()),
-        "config-too-large" => TempDir::new().with_file("values.yaml", many_keys()),
+        "config-too-large" => TempDir::new().with_file("values.yaml", oversized_config_values()),
         _ if args.contains(&"Corefile") => {
-            TempDir::new().with_file("values.yaml", CLUSTER).with_file("Corefile", &case.text)
+            TempDir::new().with_file("values.yaml", COREFILE_CASE_VALUES).with_file("Corefile", &case.text)
         }
         _ if case.text.is_empty() => TempDir::new(),
         _ => TempDir::new().with_file("values.yaml", &case.text),
@@ -70,17 +70,17 @@ fn run_case(case: &Case, language: &str) -> CommandOutput {
     Invocation::new(env!("CARGO_BIN_EXE_rmq"), args).current_dir(dir.path()).env("LC_ALL", language).run()
 }
 
-fn check(case: &Case, output: &CommandOutput) {
+fn check_error_output(case: &Case, output: &CommandOutput) {
     let transcript = output.transcript();
     let is_all_or_nothing = if output.stdout.is_empty() { output.code == 2 } else { output.code == 0 };
     assert!(is_all_or_nothing && output.stderr.contains("help: "), "{}: {transcript}", case.name);
     assert!(!output.stderr.contains("s3cr3t"), "{}: {transcript}", case.name);
     let is_about_content = case.results[0].ends_with(" -f values.yaml") && !case.text.is_empty();
-    let has_location = output.stderr.contains("values.yaml:") || WITHOUT_LOCATION.contains(&case.name.as_str());
+    let has_location = output.stderr.contains("values.yaml:") || CASES_WITHOUT_LOCATION.contains(&case.name.as_str());
     assert!(has_location || !is_about_content, "{}: {transcript}", case.name);
 }
 
-fn many_keys() -> String {
+fn oversized_config_values() -> String {
     let keys: Vec<String> = (0..40_000).map(|i| format!("    someKey{i}: some value\n")).collect();
     format!("broker:\n  configUnchecked:\n{}", keys.concat())
 }

@@ -2,12 +2,12 @@ use crate::rmq;
 
 const BASE_ARGS: [&str; 5] = ["addresses", "-f", "examples/three-nodes.yaml", "-n", "mq"];
 
-fn run(args: &[&str]) -> String {
+fn run_addresses(args: &[&str]) -> String {
     rmq(BASE_ARGS.iter().chain(args)).run().success()
 }
 
 /// Returns the cells of each row below a title.
-fn rows<'a>(table: &'a str, title: &str) -> Vec<Vec<&'a str>> {
+fn table_rows<'a>(table: &'a str, title: &str) -> Vec<Vec<&'a str>> {
     let (_, below) = table.split_once(title).unwrap_or_else(|| panic!("no {title} in {table}"));
     let lines = below.lines().skip(2).take_while(|line| !line.is_empty());
     lines.map(|line| line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect()).collect()
@@ -15,17 +15,17 @@ fn rows<'a>(table: &'a str, title: &str) -> Vec<Vec<&'a str>> {
 
 #[test]
 fn the_table_has_every_port_once() {
-    let table = run(&[]);
+    let table = run_addresses(&[]);
     assert!(
         table.starts_with("Inside the Kubernetes cluster, where these names end in .mq.svc.cluster.local:\n"),
         "{table}"
     );
-    let inside = rows(&table, "Inside");
+    let inside = table_rows(&table, "Inside");
     // Three name servers; three ports for each of three brokers; console and metrics.
     assert_eq!(inside.len(), 3 + 9 + 2, "{table}");
     assert!(inside.iter().all(|row| row.len() == 4), "{table}");
     assert_eq!(inside.iter().filter(|row| row[1].ends_with(":40911")).count(), 3, "{table}");
-    let outside = rows(&table, "Outside");
+    let outside = table_rows(&table, "Outside");
     assert_eq!(outside.len(), 3 + 3 + 1, "{table}");
     assert!(outside.iter().all(|row| row.len() == 5 && !row[2].ends_with(":40911")), "{table}");
     assert!(table.lines().all(|line| line.len() <= 120), "{table}");
@@ -33,7 +33,7 @@ fn the_table_has_every_port_once() {
 
 #[test]
 fn connection_tests_cover_only_the_addresses_of_external_clients() {
-    let table = run(&[]);
+    let table = run_addresses(&[]);
     let tests: Vec<&str> = table.lines().filter_map(|line| line.strip_prefix("  nc -vz -w 3 ")).collect();
     assert_eq!(
         tests,
@@ -54,8 +54,8 @@ fn connection_tests_cover_only_the_addresses_of_external_clients() {
 
 #[test]
 fn csv_and_json_list_the_same_addresses() {
-    let csv = run(&["-o", "csv"]);
-    let json: serde_json::Value = serde_json::from_str(&run(&["-o", "json"])).unwrap();
+    let csv = run_addresses(&["-o", "csv"]);
+    let json: serde_json::Value = serde_json::from_str(&run_addresses(&["-o", "json"])).unwrap();
     let addresses = json["addresses"].as_array().unwrap();
     assert_eq!(csv.lines().count(), addresses.len() + 1);
     for (line, address) in csv.lines().skip(1).zip(addresses) {
@@ -73,7 +73,7 @@ fn firewalld_opens_the_ports_in_use_on_each_node() {
         let port = |line: &str| Some(line.split_once("--add-port=")?.1.split_once('/')?.0.to_owned());
         text.lines().filter_map(port).collect()
     };
-    let by_name = run(&["-o", "firewalld"]);
+    let by_name = run_addresses(&["-o", "firewalld"]);
     assert_eq!(ports(&by_name), ["29870", "30011", "28080", "29871", "30015", "29872", "30019"]);
     let by_address = rmq(["addresses", "-f", "examples/by-address.yaml", "-o", "firewalld"]).run().success();
     let with_vip = ["30001", "30011", "30009", "30002", "30015", "30013", "30003", "30019", "30017"];
@@ -85,7 +85,7 @@ fn firewalld_opens_the_ports_in_use_on_each_node() {
 
 #[test]
 fn from_prints_what_a_client_location_needs() {
-    let outside = run(&["--from", "outside"]);
+    let outside = run_addresses(&["--from", "outside"]);
     assert!(outside.starts_with("Clients outside: works once the names resolve\n"), "{outside}");
     assert!(outside.contains("\n  192.168.1.176:29870;192.168.1.177:29871;192.168.1.178:29872\n"), "{outside}");
     assert!(outside.contains("  rocketmq-broker-2 -> 192.168.1.178, by the hosts file"), "{outside}");

@@ -3,16 +3,16 @@ use support::{Invocation, TempDir};
 use crate::rmq;
 
 /// The languages whose clients use gRPC, which needs proxies.
-const GRPC: [&str; 4] = ["java-grpc", "go-grpc", "python", "node"];
+const GRPC_LANGUAGES: [&str; 4] = ["java-grpc", "go-grpc", "python", "node"];
 
-fn client(args: &[&str]) -> Invocation {
-    let is_grpc = args.iter().any(|word| GRPC.contains(word));
+fn client_command(args: &[&str]) -> Invocation {
+    let is_grpc = args.iter().any(|word| GRPC_LANGUAGES.contains(word));
     let example = if is_grpc { "examples/proxies.yaml" } else { "examples/three-nodes.yaml" };
     rmq(["client", "-f", example, "-n", "mq"].iter().chain(args))
 }
 
 /// Returns the lines that occur in only one of the two texts.
-fn differences<'a>(left: &'a str, right: &'a str) -> Vec<&'a str> {
+fn differing_lines<'a>(left: &'a str, right: &'a str) -> Vec<&'a str> {
     let has = |text: &str, line: &str| text.lines().any(|candidate| candidate == line);
     let only_left = left.lines().filter(|line| !has(right, line));
     only_left.chain(right.lines().filter(|line| !has(left, line))).collect()
@@ -29,22 +29,22 @@ fn all_files_of_a_language_are_printed_with_a_header() {
         ("python", &["requirements.txt", "client.py"]),
         ("node", &["package.json", "package-lock.json", "client.js"]),
     ] {
-        let all = client(&["--lang", language, "--from", "outside"]).run().success();
+        let all = client_command(&["--lang", language, "--from", "outside"]).run().success();
         let headers: Vec<&str> =
             all.lines().filter_map(|line| line.strip_prefix("==> ")?.strip_suffix(" <==")).collect();
         assert_eq!(headers, names);
         for name in names {
-            let file = client(&["--lang", language, "--from", "outside", "--file", name]).run().success();
+            let file = client_command(&["--lang", language, "--from", "outside", "--file", name]).run().success();
             assert!(all.contains(&format!("==> {name} <==\n{file}\n")), "{language} {name}");
         }
     }
-    let stderr = client(&["--lang", "go", "--from", "outside", "--file", "main.c"]).run().failure();
+    let stderr = client_command(&["--lang", "go", "--from", "outside", "--file", "main.c"]).run().failure();
     assert!(stderr.contains("go.mod, go.sum, main.go"), "{stderr}");
 }
 
 #[test]
 fn each_client_location_gets_its_name_server_addresses() {
-    let main = |from| client(&["--lang", "go", "--from", from, "--file", "main.go"]).run().success();
+    let main = |from| client_command(&["--lang", "go", "--from", from, "--file", "main.go"]).run().success();
     let (inside, other, outside) = (main("same-namespace"), main("other-namespace"), main("outside"));
     assert!(outside.contains("\t\"192.168.1.178:29872\",\n"), "{outside}");
     let fqdn = "\t\"rocketmq-namesrv-2.rocketmq-namesrv-headless.mq.svc.cluster.local:9876\",\n";
@@ -70,9 +70,9 @@ fn client_locations_differ_only_in_comments_and_addresses() {
         ("python", "client.py"),
         ("node", "client.js"),
     ] {
-        let print = |from| client(&["--lang", language, "--from", from, "--file", file]).run().success();
+        let print = |from| client_command(&["--lang", language, "--from", from, "--file", file]).run().success();
         let (inside, outside) = (print("same-namespace"), print("outside"));
-        let differing = differences(&inside, &outside);
+        let differing = differing_lines(&inside, &outside);
         assert!(!differing.is_empty(), "{file}");
         for line in differing {
             let line = line.trim_start();
@@ -89,11 +89,11 @@ fn output_dir_is_idempotent_and_never_overwrites_a_changed_file() {
     let dir = TempDir::new();
     let path = dir.path().join("client");
     let args = ["--lang", "go", "--from", "outside", "--output-dir", path.to_str().unwrap()];
-    assert_eq!(client(&args).run().success(), "");
-    assert_eq!(client(&args).run().success(), "", "identical files are not an error");
+    assert_eq!(client_command(&args).run().success(), "");
+    assert_eq!(client_command(&args).run().success(), "", "identical files are not an error");
     std::fs::write(path.join("main.go"), "package main\n").unwrap();
     std::fs::remove_file(path.join("go.sum")).unwrap();
-    let stderr = client(&args).run().failure();
+    let stderr = client_command(&args).run().failure();
     assert!(stderr.contains("main.go") && stderr.contains("differs"), "{stderr}");
     assert!(!path.join("go.sum").exists(), "all files are written, or none");
     assert_eq!(std::fs::read_to_string(path.join("main.go")).unwrap(), "package main\n");
@@ -106,6 +106,6 @@ fn an_unreachable_client_location_is_rejected_with_help() {
     assert!(rmq(["client", "--lang", "java", "--from", "other-namespace"]).run().code == 0);
     for args in [&["--lang", "cobol", "--from", "same-namespace"][..], &["--lang", "go"], &["--from", "same-namespace"]]
     {
-        client(args).run().failure();
+        client_command(args).run().failure();
     }
 }

@@ -2,7 +2,7 @@ use insta::assert_snapshot;
 
 use crate::rmq;
 
-fn complete(args: &[&str]) -> String {
+fn run_completion(args: &[&str]) -> String {
     rmq([&["__complete"], args].concat()).run().success()
 }
 
@@ -22,24 +22,24 @@ fn every_shell_has_a_script() {
 
 #[test]
 fn completion_for_kubectl_uses_the_cobra_protocol() {
-    assert_snapshot!(complete(&["re"]), @r"
+    assert_snapshot!(run_completion(&["re"]), @r"
     render	Print the manifests of a RocketMQ cluster
     :4
     ");
-    assert_snapshot!(complete(&["render", "--set"]), @r"
+    assert_snapshot!(run_completion(&["render", "--set"]), @r"
     --set	Set one or more values
     --set-string	Set a value as text, even if it looks like a number
     --set-json	Set a value as JSON
     --set-file	Set a value to the content of a file
     :4
     ");
-    assert_snapshot!(complete(&["render", "-o", ""]), @r"
+    assert_snapshot!(run_completion(&["render", "-o", ""]), @r"
     yaml
     json
     name
     :4
     ");
-    assert_snapshot!(complete(&["render", "--only", "broker"]), @r"
+    assert_snapshot!(run_completion(&["render", "--only", "broker"]), @r"
     broker
     :4
     ");
@@ -54,8 +54,8 @@ fn completion_for_kubectl_uses_the_cobra_protocol() {
         (&["render", "--output=n"], "name\n:4\n"),
         (&["render", "-o=n"], "name\n:4\n"),
     ] {
-        assert_eq!(complete(args), expected, "{args:?}");
+        assert_eq!(run_completion(args), expected, "{args:?}");
     }
-    assert!(complete(&[""]).contains("version\t"));
-    assert!(complete(&[]).ends_with(":4\n"));
+    assert!(run_completion(&[""]).contains("version\t"));
+    assert!(run_completion(&[]).ends_with(":4\n"));
 }

@@ -2,14 +2,14 @@ use support::Invocation;
 
 use crate::rmq;
 
-const VALUES: [&str; 4] = ["-f", "examples/three-nodes.yaml", "-n", "mq"];
+const VALUES_ARGS: [&str; 4] = ["-f", "examples/three-nodes.yaml", "-n", "mq"];
 
-fn coredns(args: &[&str]) -> Invocation {
-    rmq(["coredns"].iter().chain(args).chain(&VALUES))
+fn coredns_command(args: &[&str]) -> Invocation {
+    rmq(["coredns"].iter().chain(args).chain(&VALUES_ARGS))
 }
 
 /// Returns the text without its comment lines.
-fn lines(text: &str) -> String {
+fn strip_comments(text: &str) -> String {
     text.lines().filter(|line| !line.starts_with('#')).flat_map(|line| [line, "\n"]).collect()
 }
 
@@ -27,23 +27,28 @@ hosts {
     fallthrough
 }
 ";
-    assert_eq!(lines(&coredns(&["hosts"]).run().success()), expected);
+    assert_eq!(strip_comments(&coredns_command(&["hosts"]).run().success()), expected);
 }
 
 #[test]
 fn a_zone_covers_the_domain_or_else_each_name() {
-    let domain = coredns(&["zone", "--port", "8053", "--set", "external.domain=mq.example.com"]).run().success();
-    assert!(lines(&domain).starts_with("mq.example.com:8053 {\n    errors\n    cache 30\n    hosts {\n"), "{domain}");
+    let domain =
+        coredns_command(&["zone", "--port", "8053", "--set", "external.domain=mq.example.com"]).run().success();
+    assert!(
+        strip_comments(&domain).starts_with("mq.example.com:8053 {\n    errors\n    cache 30\n    hosts {\n"),
+        "{domain}"
+    );
     assert!(domain.contains("        192.168.1.177 rocketmq-broker-1.mq.example.com\n"), "{domain}");
     assert!(domain.ends_with("        fallthrough\n    }\n    forward . /etc/resolv.conf\n}\n"), "{domain}");
-    let names = lines(&coredns(&["zone"]).run().success());
+    let names = strip_comments(&coredns_command(&["zone"]).run().success());
     assert!(names.starts_with("rocketmq-namesrv-0:53,\nrocketmq-namesrv-1:53,\n"), "{names}");
     assert!(names.contains("\nrocketmq-broker-2:53 {\n"), "{names}");
 }
 
 #[test]
 fn rewrite_maps_names_to_services() {
-    let text = lines(&coredns(&["rewrite", "--set", "nodes[0].address=node1.example.com"]).run().success());
+    let text =
+        strip_comments(&coredns_command(&["rewrite", "--set", "nodes[0].address=node1.example.com"]).run().success());
     let line = "rewrite name exact rocketmq-broker-2 rocketmq-broker-2.mq.svc.cluster.local answer auto\n";
     assert!(text.ends_with(line) && text.lines().count() == 6, "{text}");
 }

@@ -19,11 +19,11 @@ broker: {persistence: {type: local}}
 const DISTRIBUTIONS: [&str; 10] =
     ["kubeadm", "k3s", "rke2", "kubespray", "kubekey", "sealos", "ack", "tke", "aks", "eks"];
 
-fn custom(distribution: &str, args: &[&str]) -> CommandOutput {
-    custom_with_values(VALUES, distribution, args)
+fn run_custom(distribution: &str, args: &[&str]) -> CommandOutput {
+    run_custom_with_values(VALUES, distribution, args)
 }
 
-fn custom_with_values(values: &str, distribution: &str, args: &[&str]) -> CommandOutput {
+fn run_custom_with_values(values: &str, distribution: &str, args: &[&str]) -> CommandOutput {
     let dir = TempDir::new().with_file("values.yaml", values);
     custom_command(distribution, args).current_dir(dir.path()).run()
 }
@@ -46,7 +46,7 @@ fn every_distribution_gets_what_it_supports() {
     let mut cases = casebook::read(path).expect("the cases");
     for case in &mut cases {
         let (distribution, args) = case.name.split_once(' ').unwrap_or((&case.name, ""));
-        case.text = output_with_comments(&custom(distribution, &args.split_terminator(' ').collect::<Vec<_>>()));
+        case.text = output_with_comments(&run_custom(distribution, &args.split_terminator(' ').collect::<Vec<_>>()));
     }
     casebook::assert_matches(path, &cases);
     for name in DISTRIBUTIONS.into_iter().flat_map(|name| [name.to_owned(), format!("{name} --nodelocaldns")]) {
@@ -55,7 +55,7 @@ fn every_distribution_gets_what_it_supports() {
 }
 
 /// Returns every Corefile or Corefile fragment in the output.
-fn corefiles(text: &str) -> Vec<String> {
+fn extract_corefiles(text: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let source = sources.add("custom", text);
     let mut corefiles = Vec::new();
@@ -76,12 +76,12 @@ fn the_output_is_valid_yaml_and_contains_valid_corefiles() {
     for distribution in DISTRIBUTIONS {
         for strategy in ["hosts", "zone", "rewrite"] {
             for args in [&["--strategy", strategy][..], &["--strategy", strategy, "--nodelocaldns"]] {
-                let output = custom(distribution, args);
+                let output = run_custom(distribution, args);
                 if output.code == 2 {
                     assert!(output.stdout.is_empty() && output.stderr.contains("RMQ040"), "{}", output.stderr);
                     continue;
                 }
-                let printed = corefiles(&output.stdout);
+                let printed = extract_corefiles(&output.stdout);
                 assert!(output.stdout.contains("demo-broker-2.mq.example.com"), "{}", output.stdout);
                 for corefile in printed {
                     let parsed = Corefile::parse(&corefile).expect("a Corefile");
@@ -109,13 +109,13 @@ fn an_unsupported_strategy_is_rejected_with_the_alternatives() {
         ("ack", "rewrite", "take `--strategy zone`"),
     ] {
         for output in [
-            custom(distribution, &["--strategy", strategy]),
-            custom(distribution, &["--set", &format!("dns.strategy={strategy}")]),
+            run_custom(distribution, &["--strategy", strategy]),
+            run_custom(distribution, &["--set", &format!("dns.strategy={strategy}")]),
         ] {
             assert!(output.code == 2 && output.stdout.is_empty(), "{}", output.stdout);
             assert!(output.stderr.contains("error[RMQ040]") && output.stderr.contains(help), "{}", output.stderr);
         }
-        let with_flag = custom(distribution, &["--set", &format!("dns.strategy={strategy}"), "--strategy", "zone"]);
+        let with_flag = run_custom(distribution, &["--set", &format!("dns.strategy={strategy}"), "--strategy", "zone"]);
         assert_eq!(with_flag.code == 2, distribution.starts_with("kube"), "the flag overrides the values");
     }
 }
@@ -124,11 +124,11 @@ fn an_unsupported_strategy_is_rejected_with_the_alternatives() {
 fn the_strategy_flag_overrides_the_values() {
     let values = format!("{VALUES}dns: {{strategy: rewrite}}\n");
     assert!(
-        custom_with_values(&values, "k3s", &[])
+        run_custom_with_values(&values, "k3s", &[])
             .stdout
             .contains("rmq-mq.demo.override: |\n    rewrite name exact demo-namesrv-0")
     );
-    assert!(custom_with_values(&values, "k3s", &["--strategy", "zone"]).stdout.contains("rmq-mq.demo.server"));
+    assert!(run_custom_with_values(&values, "k3s", &["--strategy", "zone"]).stdout.contains("rmq-mq.demo.server"));
     let dir = TempDir::new()
         .with_file("values.yaml", &values)
         .with_file("Corefile", ".:53 {\n    kubernetes cluster.local\n}\n");
@@ -141,7 +141,7 @@ fn the_strategy_flag_overrides_the_values() {
 }
 
 /// Returns the codes of the findings about DNS names.
-fn dns_codes(stderr: &str) -> Vec<&str> {
+fn dns_finding_codes(stderr: &str) -> Vec<&str> {
     let codes = ["RMQ040", "RMQ041", "RMQ042", "RMQ043", "RMQ044"];
     codes.into_iter().filter(|code| stderr.contains(code)).collect()
 }
@@ -168,14 +168,14 @@ fn dns_caveats_are_reported_only_where_they_apply() {
             &[],
         ),
     ] {
-        let output = custom(distribution, args);
-        assert_eq!(dns_codes(&output.stderr), expected, "{distribution} {args:?}\n{}", output.stderr);
+        let output = run_custom(distribution, args);
+        assert_eq!(dns_finding_codes(&output.stderr), expected, "{distribution} {args:?}\n{}", output.stderr);
         let is_rejected = expected.contains(&"RMQ042");
         assert!((output.code == 2) == is_rejected && output.stdout.is_empty() == is_rejected, "{args:?}");
     }
 }
 
-const NODE_LOCAL: &str = "\
+const NODE_LOCAL_COREFILE: &str = "\
 cluster.local:53 {
     bind 169.254.20.10 10.96.0.10
     forward . 10.96.3.3 {
@@ -190,13 +190,13 @@ cluster.local:53 {
 
 #[test]
 fn the_node_local_dns_block_copies_the_settings_of_the_cluster_domain() {
-    let dir = TempDir::new().with_file("values.yaml", VALUES).with_file("Corefile", NODE_LOCAL);
+    let dir = TempDir::new().with_file("values.yaml", VALUES).with_file("Corefile", NODE_LOCAL_COREFILE);
     let merge = |args: &[&str]| {
         let base = ["coredns", "merge", "demo", "-n", "mq", "-f", "values.yaml"];
         rmq([&base, args].concat()).current_dir(dir.path())
     };
     let merged = merge(&["--nodelocaldns", "Corefile"]).run();
-    assert!(dns_codes(&merged.stderr).is_empty(), "{}", merged.stderr);
+    assert!(dns_finding_codes(&merged.stderr).is_empty(), "{}", merged.stderr);
     let block = "\
 # BEGIN rmq mq/demo
 mq.example.com:53 {
@@ -210,9 +210,9 @@ mq.example.com:53 {
 }
 # END rmq mq/demo
 ";
-    assert_eq!(merged.stdout, format!("{NODE_LOCAL}{block}"));
+    assert_eq!(merged.stdout, format!("{NODE_LOCAL_COREFILE}{block}"));
     assert_eq!(merge(&["--nodelocaldns", "-"]).stdin(merged.stdout.as_str()).run().success(), merged.stdout);
-    assert_eq!(merge(&["--remove", "-"]).stdin(merged.stdout.as_str()).run().success(), NODE_LOCAL);
+    assert_eq!(merge(&["--remove", "-"]).stdin(merged.stdout.as_str()).run().success(), NODE_LOCAL_COREFILE);
     let other = merge(&["--nodelocaldns", "-"]).stdin(".:53 {\n    forward . /etc/resolv.conf\n}\n").run().failure();
     assert!(other.contains("RMQ038") && other.contains("not the Corefile of NodeLocal DNSCache"), "{other}");
 }

@@ -18,7 +18,7 @@ const COREFILE: &str = "\
 }
 ";
 
-const LINES: &str = "        # BEGIN rmq mq/demo
+const MANAGED_BLOCK: &str = "        # BEGIN rmq mq/demo
         10.0.0.1 demo-namesrv-0.mq.example
         10.0.0.2 demo-namesrv-1.mq.example
         10.0.0.3 demo-namesrv-2.mq.example
@@ -28,23 +28,26 @@ const LINES: &str = "        # BEGIN rmq mq/demo
         # END rmq mq/demo
 ";
 
-fn fixture() -> TempDir {
+fn fixture_dir() -> TempDir {
     TempDir::new().with_file("values.yaml", VALUES).with_file("Corefile", COREFILE)
 }
 
-fn merge(dir: &TempDir, args: &[&str]) -> Invocation {
+fn merge_command(dir: &TempDir, args: &[&str]) -> Invocation {
     let args = [&["coredns", "merge", "demo", "-n", "mq", "-f", "values.yaml"], args].concat();
     rmq(args).current_dir(dir.path())
 }
 
 #[test]
 fn merge_is_idempotent_and_remove_restores_the_corefile() {
-    let dir = fixture();
-    let merged = merge(&dir, &["Corefile"]).run().success();
-    assert_eq!(merged, COREFILE.replace("        fallthrough\n", &(LINES.to_owned() + "        fallthrough\n")));
-    assert_eq!(merge(&dir, &["-"]).stdin(merged.clone()).run().success(), merged);
-    assert_eq!(merge(&dir, &["--remove", "-"]).stdin(merged.clone()).run().success(), COREFILE);
-    let zone = merge(&dir, &["--strategy", "zone", "-"]).stdin(merged).run().success();
+    let dir = fixture_dir();
+    let merged = merge_command(&dir, &["Corefile"]).run().success();
+    assert_eq!(
+        merged,
+        COREFILE.replace("        fallthrough\n", &(MANAGED_BLOCK.to_owned() + "        fallthrough\n"))
+    );
+    assert_eq!(merge_command(&dir, &["-"]).stdin(merged.clone()).run().success(), merged);
+    assert_eq!(merge_command(&dir, &["--remove", "-"]).stdin(merged.clone()).run().success(), COREFILE);
+    let zone = merge_command(&dir, &["--strategy", "zone", "-"]).stdin(merged).run().success();
     assert!(zone.starts_with(COREFILE) && zone.contains("\nmq.example:53 {\n"), "{zone}");
     assert_eq!(dir.read("Corefile"), COREFILE, "no file is written");
 }
@@ -53,7 +56,7 @@ fn merge_is_idempotent_and_remove_restores_the_corefile() {
 fn a_brace_without_a_space_is_named_as_the_cause() {
     let corefile =
         ".:53 {\n    hosts example.org{\n        ttl 30\n        fallthrough\n    }\n    forward . 192.0.2.53\n}\n";
-    let call = |text: &str| merge(&fixture(), &["--message-format", "concise", "-"]).stdin(text).run();
+    let call = |text: &str| merge_command(&fixture_dir(), &["--message-format", "concise", "-"]).stdin(text).run();
     let error = call(corefile).failure();
     assert!(error.contains("<stdin>:2:11: error[RMQ031] there is no space before this `{`"), "{error}");
     assert!(!call(&corefile.replace("org{", "org {")).transcript().contains("no space"));
@@ -61,56 +64,56 @@ fn a_brace_without_a_space_is_named_as_the_cause() {
 
 #[test]
 fn diff_prints_only_the_changes() {
-    let dir = fixture();
-    let diff = merge(&dir, &["--diff", "Corefile"]).run().success();
+    let dir = fixture_dir();
+    let diff = merge_command(&dir, &["--diff", "Corefile"]).run().success();
     assert!(diff.starts_with("--- Corefile (as it is)\n+++ Corefile (merged)\n@@ -2,6 +2,14 @@\n"), "{diff}");
     let added: String = diff
         .lines()
         .filter_map(|line| line.strip_prefix("+        "))
         .flat_map(|line| ["        ", line, "\n"])
         .collect();
-    assert_eq!(added, LINES);
-    let merged = merge(&dir, &["Corefile"]).run().success();
-    assert_eq!(merge(&dir, &["--diff", "-"]).stdin(merged).run().success(), "");
+    assert_eq!(added, MANAGED_BLOCK);
+    let merged = merge_command(&dir, &["Corefile"]).run().success();
+    assert_eq!(merge_command(&dir, &["--diff", "-"]).stdin(merged).run().success(), "");
     let quoted = r#"{"kind": "ConfigMap", "data": {"Corefile": ".:53 {\n    errors\n}\n"}}"#;
-    let diff = merge(&dir, &["--diff", "-"]).stdin(quoted).run().success();
+    let diff = merge_command(&dir, &["--diff", "-"]).stdin(quoted).run().success();
     assert!(diff.contains("\n .:53 {\n     errors\n+    hosts {"), "{diff}");
 }
 
 #[test]
 fn a_config_map_keeps_every_other_byte() {
-    let dir = fixture();
+    let dir = fixture_dir();
     let indented = |text: &str| -> String { text.lines().flat_map(|line| ["    ", line, "\n"]).collect() };
     let (head, tail) = (
         "# from kubectl\napiVersion: v1\ndata:\n  Corefile: |\n",
         "kind:   ConfigMap # as it came\nmetadata: {name: coredns, namespace: kube-system}\n---\nkind: Service\n",
     );
     let stream = format!("{head}{}{tail}", indented(COREFILE));
-    let merged = merge(&dir, &["-"]).stdin(stream.clone()).run().success();
-    let corefile = merge(&dir, &["Corefile"]).run().success();
+    let merged = merge_command(&dir, &["-"]).stdin(stream.clone()).run().success();
+    let corefile = merge_command(&dir, &["Corefile"]).run().success();
     assert_eq!(merged, format!("{head}{}{tail}", indented(&corefile)));
-    assert_eq!(merge(&dir, &["--remove", "-"]).stdin(merged).run().success(), stream);
+    assert_eq!(merge_command(&dir, &["--remove", "-"]).stdin(merged).run().success(), stream);
 }
 
 #[test]
 fn an_error_points_at_its_location_in_the_manifest() {
-    let dir = fixture();
+    let dir = fixture_dir();
     let stream = "kind: ConfigMap\ndata:\n  Corefile: |\n    .:53 {\n        // names\n        errors\n    }\n";
-    let error = merge(&dir, &["--message-format", "concise", "-"]).stdin(stream).run().failure();
+    let error = merge_command(&dir, &["--message-format", "concise", "-"]).stdin(stream).run().failure();
     assert!(error.contains("<stdin>:5:9: error[RMQ031] expected the name of a plugin, found `//`"), "{error}");
     let quoted = "kind: ConfigMap\ndata:\n  Corefile: \".:53 {\\n  // names\\n}\\n\"\n";
-    let error = merge(&dir, &["-"]).stdin(quoted).run().failure();
+    let error = merge_command(&dir, &["-"]).stdin(quoted).run().failure();
     assert!(error.contains("it is line 2 of the Corefile") && error.contains("use `#`"), "{error}");
 }
 
 #[test]
 fn invalid_arguments_are_rejected() {
-    let dir = fixture();
+    let dir = fixture_dir();
     let twice = rmq(["coredns", "merge", "-f", "-", "-"]).current_dir(dir.path()).run().failure();
     assert!(twice.contains("stdin can be read only once"), "{twice}");
     let none = rmq(["coredns", "merge", "-f", "values.yaml"]).current_dir(dir.path()).run().failure();
     assert!(none.contains("a FILE is missing"), "{none}");
-    let both = merge(&dir, &["--remove", "--strategy", "zone", "Corefile"]).run().failure();
+    let both = merge_command(&dir, &["--remove", "--strategy", "zone", "Corefile"]).run().failure();
     assert!(both.contains("--strategy"), "{both}");
     let nameless = rmq(["coredns", "merge", "Corefile"]).current_dir(dir.path()).run().failure();
     assert!(nameless.contains("RMQ029"), "{nameless}");

@@ -5,19 +5,21 @@ use support::TempDir;
 use crate::rmq;
 
 const VALUES: &str = "# 三个节点 😀\nbroker: {groups: 2}\n";
-const CLUSTER: &str = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq}\n";
-const OTHER: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a} # 中文 😀\r\ndata: {a: \"1\"}\n";
+const CLUSTER_DOCUMENT: &str = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq}\n";
+const UNRELATED_CONFIG_MAP: &str =
+    "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a} # 中文 😀\r\ndata: {a: \"1\"}\n";
 const COREFILE: &str = ".:53 {\r\n    errors # 错误\r\n}\r\n";
 
 /// Encodes a text as an editor would save it.
 type Encode = fn(&str) -> Vec<u8>;
 
-const WITH_BOM: [Encode; 3] = [
+const BOM_ENCODERS: [Encode; 3] = [
     |text| ["\u{feff}", text].concat().into_bytes(),
     |text| utf16_le(&["\u{feff}", text].concat()),
     |text| utf16_be(&["\u{feff}", text].concat()),
 ];
-const ALL: [Encode; 6] = [WITH_BOM[0], WITH_BOM[1], WITH_BOM[2], utf16_le, utf16_be, |text| text.as_bytes().to_vec()];
+const ENCODERS: [Encode; 6] =
+    [BOM_ENCODERS[0], BOM_ENCODERS[1], BOM_ENCODERS[2], utf16_le, utf16_be, |text| text.as_bytes().to_vec()];
 
 fn utf16_le(text: &str) -> Vec<u8> {
     text.encode_utf16().flat_map(u16::to_le_bytes).collect()
@@ -37,7 +39,7 @@ fn every_command_reads_values_in_every_encoding() {
         &["lint", "-"],
     ] {
         let expected = rmq(args).stdin(VALUES).run().transcript();
-        for encode in ALL {
+        for encode in ENCODERS {
             assert_eq!(rmq(args).stdin(encode(VALUES)).run().transcript(), expected, "{args:?}");
         }
     }
@@ -47,14 +49,14 @@ fn every_command_reads_values_in_every_encoding() {
 fn set_file_strips_the_byte_order_mark() {
     let args = ["render", "--set-file", "clusterName=name", "--show-values", "--message-format", "concise"];
     let render = |name: &[u8]| rmq(args).current_dir(TempDir::new().with_file("name", name).path()).run().success();
-    for encode in ALL {
+    for encode in ENCODERS {
         assert_eq!(render(&encode("shop")), render(b"shop"));
     }
 }
 
 #[test]
 fn line_and_column_are_independent_of_the_encoding() {
-    for encode in ALL {
+    for encode in ENCODERS {
         for (text, expected) in
             [("brokr: 1\n", "<stdin>:1:1: "), ("# 中文 😀\r\n{a: 😀, brokr: 1}\r\n", "<stdin>:2:8: ")]
         {
@@ -68,19 +70,19 @@ fn line_and_column_are_independent_of_the_encoding() {
 
 #[test]
 fn post_render_keeps_the_encoding() {
-    let dir = TempDir::new().with_file("images.yaml", WITH_BOM[1]("images: {registry: registry.example:5000}\n"));
-    let expanded = rmq(["post-render"]).stdin(CLUSTER).run().success();
+    let dir = TempDir::new().with_file("images.yaml", BOM_ENCODERS[1]("images: {registry: registry.example:5000}\n"));
+    let expanded = rmq(["post-render"]).stdin(CLUSTER_DOCUMENT).run().success();
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: b}\nspec:\n  containers:\n  - image: nginx:1\n";
-    for encode in ALL {
+    for encode in ENCODERS {
         let run = |args: &[&str], text: &str| {
             rmq(["post-render"].iter().chain(args)).current_dir(dir.path()).stdin(encode(text)).run_bytes()
         };
-        assert_eq!(run(&[], OTHER), (0, encode(OTHER)));
-        assert_eq!(run(&["--harden"], OTHER), (0, encode(OTHER)));
-        let stream = |middle: &str| format!("{OTHER}---\n{middle}---\n{OTHER}");
-        assert_eq!(run(&[], &stream(CLUSTER)), (0, encode(&stream(expanded.strip_prefix("---\n").unwrap()))));
+        assert_eq!(run(&[], UNRELATED_CONFIG_MAP), (0, encode(UNRELATED_CONFIG_MAP)));
+        assert_eq!(run(&["--harden"], UNRELATED_CONFIG_MAP), (0, encode(UNRELATED_CONFIG_MAP)));
+        let stream = |middle: &str| format!("{UNRELATED_CONFIG_MAP}---\n{middle}---\n{UNRELATED_CONFIG_MAP}");
+        assert_eq!(run(&[], &stream(CLUSTER_DOCUMENT)), (0, encode(&stream(expanded.strip_prefix("---\n").unwrap()))));
         // The byte order mark stays at the start even if the first document is replaced.
-        assert_eq!(run(&[], CLUSTER), (0, encode(&expanded)));
+        assert_eq!(run(&[], CLUSTER_DOCUMENT), (0, encode(&expanded)));
         let mirrored = pod.replace("nginx:1", "registry.example:5000/nginx:1");
         assert_eq!(run(&["--config", "images.yaml"], &stream(pod)), (0, encode(&stream(&mirrored))));
     }
@@ -99,7 +101,7 @@ fn hosts_files_and_corefiles_keep_their_encoding() {
         let (code, expected) = call(&[], text.into());
         let expected = String::from_utf8(expected).unwrap();
         assert!(code == 0 && expected.contains("rocketmq-broker-2") || expected.contains("x-broker-2"), "{expected}");
-        for encode in ALL {
+        for encode in ENCODERS {
             assert_eq!(call(&[], encode(text)), (0, encode(&expected)));
             assert_eq!(call(&["--remove"], encode(&expected)), (0, encode(text)));
         }
@@ -121,7 +123,7 @@ fn hosts_files_and_corefiles_keep_their_encoding() {
 fn a_diff_is_printed_as_utf8() {
     let args = ["coredns", "merge", "-f", "examples/three-nodes.yaml", "-n", "mq", "-", "--diff"];
     let expected = rmq(args).stdin(COREFILE).run().success();
-    for encode in ALL {
+    for encode in ENCODERS {
         assert_eq!(rmq(args).stdin(encode(COREFILE)).run().success(), expected);
     }
 }
@@ -136,13 +138,13 @@ fn invalid_bytes_are_shown_as_replacement_characters() {
 #[test]
 fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
     let lone_surrogate = [0xd800_u16, 0x41].map(u16::to_le_bytes).concat();
-    let text = WITH_BOM[1](&format!("{CLUSTER}# 中"));
+    let text = BOM_ENCODERS[1](&format!("{CLUSTER_DOCUMENT}# 中"));
     let utf32 = |text: &str| text.chars().flat_map(|ch| u32::from(ch).to_le_bytes()).collect::<Vec<u8>>();
     for (bytes, expected) in [
         ([text.clone(), vec![b'\n']].concat(), ":4:4 are not UTF-16"),
         ([text.clone(), lone_surrogate].concat(), ":4:4 are not UTF-16"),
         (utf32("\u{feff}a: b\n"), "it looks like UTF-32"),
-        ([CLUSTER.as_bytes(), b"# \xd6\xd0\n"].concat(), ":4:3 are not UTF-8"),
+        ([CLUSTER_DOCUMENT.as_bytes(), b"# \xd6\xd0\n"].concat(), ":4:3 are not UTF-8"),
     ] {
         let dir = TempDir::new().with_file("file", &bytes);
         for args in [&["render", "-f", "file"][..], &["lint", "file"], &["post-render", "--config", "file"]] {
@@ -152,17 +154,17 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
     }
     // PowerShell appends UTF-16 to a file of any encoding, and encodes a program's UTF-16 output a second time.
     let appended = |first: &str, then: &str| [first.as_bytes(), &utf16_le(then)].concat();
-    let twice: String = "ÿþ".chars().chain(CLUSTER.chars().flat_map(|ch| [ch, '\0'])).collect();
+    let twice: String = "ÿþ".chars().chain(CLUSTER_DOCUMENT.chars().flat_map(|ch| [ch, '\0'])).collect();
     for (args, bytes, expected) in [
         (&["render", "-f", "-"][..], appended("broker: {groups: 2}\n", "mode: controller\n"), ":2:1 are not UTF-8"),
-        (&["post-render"], appended(OTHER, &format!("---\n{CLUSTER}")), ":5:1 are not UTF-8"),
-        (&["post-render"], WITH_BOM[1](&twice), ":1:3 are not UTF-8"),
+        (&["post-render"], appended(UNRELATED_CONFIG_MAP, &format!("---\n{CLUSTER_DOCUMENT}")), ":5:1 are not UTF-8"),
+        (&["post-render"], BOM_ENCODERS[1](&twice), ":1:3 are not UTF-8"),
         (&["hosts", "-f", "examples/three-nodes.yaml", "--apply", "-"], appended("::1 a\n", "::1 b\n"), ":2:1 are"),
     ] {
         let stderr = rmq(args).stdin(bytes).run().failure();
         assert!(stderr.contains(expected) && stderr.contains("as PowerShell appends it"), "{args:?}: {stderr}");
     }
     // A truncated stream without RocketMQ objects passes through unchanged.
-    let third_party = [WITH_BOM[1](OTHER), vec![b'\n']].concat();
+    let third_party = [BOM_ENCODERS[1](UNRELATED_CONFIG_MAP), vec![b'\n']].concat();
     assert_eq!(rmq(["post-render"]).stdin(third_party.clone()).run_bytes(), (0, third_party));
 }

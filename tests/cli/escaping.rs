@@ -4,10 +4,10 @@ use support::TempDir;
 
 use crate::rmq;
 
-const HEALTHY: &str = include_str!("../data/lint/healthy-outside.yaml");
+const HEALTHY_MANIFESTS: &str = include_str!("../data/lint/healthy-outside.yaml");
 
 /// A name with terminal, CI, shell and Markdown injections, escaped for use in a double-quoted YAML scalar.
-const HOSTILE: &str = r"x\e[31m\n::error::INJECTED $(touch a) <b> [c](d) @e {} \u202e";
+const INJECTION_PAYLOAD: &str = r"x\e[31m\n::error::INJECTED $(touch a) <b> [c](d) @e {} \u202e";
 
 const COMMANDS: &[&[&str]] = &[
     &["lint", "new"],
@@ -26,23 +26,25 @@ const COMMANDS: &[&[&str]] = &[
 
 /// Returns variants of the healthy manifests. Each has injected text in a different name or address.
 fn hostile_manifests() -> Vec<String> {
-    let quoted = |name: &str| HEALTHY.replace(&format!("{{name: {name},"), &format!("{{name: \"{HOSTILE}\","));
+    let quoted = |name: &str| {
+        HEALTHY_MANIFESTS.replace(&format!("{{name: {name},"), &format!("{{name: \"{INJECTION_PAYLOAD}\","))
+    };
     let all = vec![
         quoted("mq-broker"),
         quoted("mq-namesrv"),
         quoted("mq-proxy"),
-        HEALTHY.replace("namespace: shop", &format!("namespace: \"{HOSTILE}\"")),
-        HEALTHY.replace("brokerIP1=192.0.2.11", r"brokerIP1=$(touch a)\n::error::INJECTED\u001b"),
-        HEALTHY.replace("brokerName=", r"brokerName=\n::error::INJECTED\u001b"),
+        HEALTHY_MANIFESTS.replace("namespace: shop", &format!("namespace: \"{INJECTION_PAYLOAD}\"")),
+        HEALTHY_MANIFESTS.replace("brokerIP1=192.0.2.11", r"brokerIP1=$(touch a)\n::error::INJECTED\u001b"),
+        HEALTHY_MANIFESTS.replace("brokerName=", r"brokerName=\n::error::INJECTED\u001b"),
     ];
-    assert!(all.iter().all(|text| text != HEALTHY));
+    assert!(all.iter().all(|text| text != HEALTHY_MANIFESTS));
     all
 }
 
 #[test]
 fn no_name_becomes_a_line_a_control_sequence_or_a_command() {
     for manifests in hostile_manifests() {
-        let dir = TempDir::new().with_file("old", HEALTHY).with_file("new", manifests);
+        let dir = TempDir::new().with_file("old", HEALTHY_MANIFESTS).with_file("new", manifests);
         for args in COMMANDS {
             let output = rmq(*args).current_dir(dir.path()).run();
             let printed = output.transcript();

@@ -3,7 +3,7 @@
 use crate::rmq;
 
 /// Name servers that are pinned to one node, and a broker that is not restarted because it has no volume.
-const STREAM: &str = "apiVersion: apps/v1
+const MANIFESTS: &str = "apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: namesrv}
 spec:
@@ -22,7 +22,7 @@ spec:
   containers: [{name: broker, image: 'apache/rocketmq:5.3.1', command: [sh, mqbroker]}]
 ";
 
-fn stderr(args: &[&str], stream: &str) -> String {
+fn post_render_stderr(args: &[&str], stream: &str) -> String {
     rmq(["post-render"].iter().chain(args)).stdin(stream).run().stderr
 }
 
@@ -30,10 +30,14 @@ fn stderr(args: &[&str], stream: &str) -> String {
 fn one_line_counts_changed_and_skipped_workloads() {
     let expected =
         "--harden: RocketMQ workloads changed: 1 (1 with skipped passes), skipped: 1; add `--report -` for details\n";
-    assert!(stderr(&["--harden"], STREAM).ends_with(expected), "{}", stderr(&["--harden"], STREAM));
+    assert!(
+        post_render_stderr(&["--harden"], MANIFESTS).ends_with(expected),
+        "{}",
+        post_render_stderr(&["--harden"], MANIFESTS)
+    );
     let other = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n";
-    assert!(stderr(&["--harden"], other).contains("changed: 0 (0 with skipped passes), skipped: 0"));
-    let chinese = rmq(["post-render", "--harden"]).env("LC_ALL", "zh_CN.UTF-8").stdin(STREAM).run().stderr;
+    assert!(post_render_stderr(&["--harden"], other).contains("changed: 0 (0 with skipped passes), skipped: 0"));
+    let chinese = rmq(["post-render", "--harden"]).env("LC_ALL", "zh_CN.UTF-8").stdin(MANIFESTS).run().stderr;
     assert!(chinese.contains("已修改 1 个 RocketMQ 工作负载"), "{chinese}");
 }
 
@@ -47,6 +51,6 @@ fn the_summary_is_omitted_in_quiet_and_machine_readable_modes() {
         &["--harden", "--report", "-", "--report-format", "json"],
     ];
     for args in calls {
-        assert!(!stderr(args, STREAM).contains("workloads changed"), "{args:?}");
+        assert!(!post_render_stderr(args, MANIFESTS).contains("workloads changed"), "{args:?}");
     }
 }

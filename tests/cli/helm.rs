@@ -5,7 +5,7 @@ use support::{Invocation, TempDir};
 use crate::rmq;
 
 /// Returns a command with the environment that Helm sets for a plugin.
-fn helm_plugin(args: &[&str], namespace: &str) -> Invocation {
+fn helm_plugin_command(args: &[&str], namespace: &str) -> Invocation {
     rmq(args).env("HELM_PLUGIN_NAME", "rmq").env("HELM_NAMESPACE", namespace)
 }
 
@@ -37,7 +37,7 @@ fn the_helm_namespace_is_used_unless_another_is_specified() {
         (with_flag, "mq", Some("given")),
         (both, "mq", Some("prod")),
     ] {
-        let output = helm_plugin(args, from_helm).current_dir(dir.path()).run();
+        let output = helm_plugin_command(args, from_helm).current_dir(dir.path()).run();
         match expected {
             Some(expected) => assert_eq!(namespaces(&output.success()), [expected], "{args:?} in {from_helm}"),
             None => insta::assert_snapshot!(output.failure(), @r"
@@ -62,15 +62,15 @@ fn helm_namespace_is_ignored_unless_rmq_runs_as_the_plugin() {
 
 #[test]
 fn init_uses_the_helm_namespace() {
-    assert!(helm_plugin(&["init"], "mq").run().success().contains("-n mq"));
-    assert!(!helm_plugin(&["init"], "default").run().success().contains("-n mq"));
+    assert!(helm_plugin_command(&["init"], "mq").run().success().contains("-n mq"));
+    assert!(!helm_plugin_command(&["init"], "default").run().success().contains("-n mq"));
 }
 
 #[test]
 fn usage_shows_the_helm_plugin_name() {
-    let help = helm_plugin(&["render", "--help"], "default").run().success();
+    let help = helm_plugin_command(&["render", "--help"], "default").run().success();
     assert!(help.contains("Usage: helm rmq render") && help.contains("  helm rmq render -f"), "{help}");
-    let error = helm_plugin(&["--nope"], "default").run().failure();
+    let error = helm_plugin_command(&["--nope"], "default").run().failure();
     assert!(error.contains("Usage: helm rmq"), "{error}");
 }
 

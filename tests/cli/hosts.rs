@@ -4,7 +4,7 @@ use crate::rmq;
 
 const BASE_ARGS: [&str; 5] = ["hosts", "-f", "examples/three-nodes.yaml", "-n", "mq"];
 
-const LINES: &str = "\
+const HOSTS_LINES: &str = "\
 192.168.1.176 rocketmq-namesrv-0
 192.168.1.177 rocketmq-namesrv-1
 192.168.1.178 rocketmq-namesrv-2
@@ -13,38 +13,40 @@ const LINES: &str = "\
 192.168.1.178 rocketmq-broker-2
 ";
 
-fn hosts(args: &[&str]) -> Invocation {
+fn hosts_command(args: &[&str]) -> Invocation {
     rmq(BASE_ARGS.iter().chain(args))
 }
 
 #[test]
 fn each_operating_system_gets_its_own_format() {
-    let linux = hosts(&[]).run().success();
-    assert_eq!(linux, format!("# rmq: names of the RocketMQ cluster mq/rocketmq, for /etc/hosts\n{LINES}"));
-    let windows = hosts(&["--os", "windows", "--block"]).run().success();
+    let linux = hosts_command(&[]).run().success();
+    assert_eq!(linux, format!("# rmq: names of the RocketMQ cluster mq/rocketmq, for /etc/hosts\n{HOSTS_LINES}"));
+    let windows = hosts_command(&["--os", "windows", "--block"]).run().success();
     assert!(windows.starts_with("# BEGIN rmq mq/rocketmq\r\n"), "{windows}");
     assert!(windows.contains(r"C:\Windows\System32\drivers\etc\hosts") && windows.contains("ipconfig /flushdns"));
-    assert!(windows.contains(&LINES.replace('\n', "\r\n")) && !windows.replace("\r\n", "").contains('\n'));
-    assert!(hosts(&["--os", "macos"]).run().success().contains("dscacheutil -flushcache"));
+    assert!(windows.contains(&HOSTS_LINES.replace('\n', "\r\n")) && !windows.replace("\r\n", "").contains('\n'));
+    assert!(hosts_command(&["--os", "macos"]).run().success().contains("dscacheutil -flushcache"));
 }
 
 #[test]
 fn apply_is_idempotent_and_remove_restores_the_hosts_file() {
     for text in ["127.0.0.1 localhost\n", "127.0.0.1 localhost\r\n# own\r\n", "127.0.0.1\tlocalhost", ""] {
-        let applied = hosts(&["--apply", "-"]).stdin(text).run().success();
+        let applied = hosts_command(&["--apply", "-"]).stdin(text).run().success();
         assert!(applied.starts_with(text) && applied.contains("192.168.1.178 rocketmq-broker-2"), "{applied}");
-        assert_eq!(hosts(&["--apply", "-"]).stdin(applied.as_str()).run().success(), applied);
-        assert_eq!(hosts(&["--apply", "-", "--remove"]).stdin(applied.as_str()).run().success(), text);
-        let moved =
-            hosts(&["--apply", "-", "--set", "nodes[1].address=10.0.0.2"]).stdin(applied.as_str()).run().success();
+        assert_eq!(hosts_command(&["--apply", "-"]).stdin(applied.as_str()).run().success(), applied);
+        assert_eq!(hosts_command(&["--apply", "-", "--remove"]).stdin(applied.as_str()).run().success(), text);
+        let moved = hosts_command(&["--apply", "-", "--set", "nodes[1].address=10.0.0.2"])
+            .stdin(applied.as_str())
+            .run()
+            .success();
         assert!(moved.contains("10.0.0.2 rocketmq-broker-1") && !moved.contains("192.168.1.177"), "{moved}");
-        assert_eq!(hosts(&["--apply", "-", "--remove"]).stdin(moved).run().success(), text);
+        assert_eq!(hosts_command(&["--apply", "-", "--remove"]).stdin(moved).run().success(), text);
     }
 }
 
 #[test]
 fn lines_are_removed_also_when_names_are_no_longer_advertised() {
-    let applied = hosts(&["--apply", "-"]).stdin("x\n").run().success();
+    let applied = hosts_command(&["--apply", "-"]).stdin("x\n").run().success();
     let by_address = ["hosts", "-f", "examples/by-address.yaml", "-n", "mq", "--apply", "-", "--remove"];
     assert_eq!(rmq(by_address).stdin(applied.as_str()).run().success(), "x\n");
     let elsewhere = ["hosts", "-f", "examples/three-nodes.yaml", "-n", "other", "--apply", "-", "--remove"];
@@ -58,18 +60,18 @@ fn a_hosts_file_with_conflicts_is_rejected() {
     for (text, expected) in
         [("::1 a\n10.0.0.9 x ROCKETMQ-broker-1 # y\n", "<stdin>:2:1"), ("a\n# END rmq mq/rocketmq\n", "<stdin>:2:1")]
     {
-        let stderr = hosts(&["--apply", "-"]).stdin(text).run().failure();
+        let stderr = hosts_command(&["--apply", "-"]).stdin(text).run().failure();
         assert!(stderr.contains(expected), "{stderr}");
     }
     let same = "192.168.1.177 rocketmq-broker-1\n#10.0.0.9 rocketmq-broker-1\n";
-    assert!(hosts(&["--apply", "-"]).stdin(same).run().success().starts_with(same));
+    assert!(hosts_command(&["--apply", "-"]).stdin(same).run().success().starts_with(same));
 }
 
 #[test]
 fn values_without_advertised_names_or_node_ips_are_rejected() {
     let stderr = rmq(["hosts", "-f", "examples/by-address.yaml"]).run().failure();
     assert!(stderr.contains("RMQ029") && stderr.contains("examples/by-address.yaml:18:14"), "{stderr}");
-    let stderr = hosts(&["--set", "nodes[1].address=node2.example.com"]).run().failure();
+    let stderr = hosts_command(&["--set", "nodes[1].address=node2.example.com"]).run().failure();
     assert!(stderr.contains("RMQ030") && stderr.contains("node `node2` is given by the name"), "{stderr}");
 }
 
@@ -82,6 +84,6 @@ fn conflicting_arguments_are_rejected() {
         &["--os", "beos"],
         &["--apply", "-", "-f", "-"],
     ] {
-        hosts(args).run().failure();
+        hosts_command(args).run().failure();
     }
 }

@@ -16,18 +16,18 @@ use crate::rmq;
 type Files = BTreeMap<String, String>;
 
 /// Two commands that write the same file names with different contents.
-const FIRST: [&str; 4] = ["render", "-n", "one", "--output-dir"];
-const SECOND: [&str; 4] = ["render", "-n", "other", "--output-dir"];
+const FIRST_RENDER_ARGS: [&str; 4] = ["render", "-n", "one", "--output-dir"];
+const SECOND_RENDER_ARGS: [&str; 4] = ["render", "-n", "other", "--output-dir"];
 
-fn files(dir: &TempDir, subdir: &str) -> Files {
+fn read_files(dir: &TempDir, subdir: &str) -> Files {
     dir.list(subdir).into_iter().map(|name| (name.clone(), dir.read(&format!("{subdir}/{name}")))).collect()
 }
 
 /// Runs `rmq render` for two namespaces, each into its own directory, and returns the files of each directory.
 fn render_both(dir: &TempDir, more: &[&str]) -> (Files, Files) {
-    let [first, second] = [(FIRST, "one"), (SECOND, "other")].map(|(call, name)| {
+    let [first, second] = [(FIRST_RENDER_ARGS, "one"), (SECOND_RENDER_ARGS, "other")].map(|(call, name)| {
         rmq([&call[..], &[name], more].concat()).current_dir(dir.path()).run().success();
-        files(dir, name)
+        read_files(dir, name)
     });
     assert!(
         first.len() > 9 && first.keys().eq(second.keys()) && first.iter().all(|(name, text)| second[name] != *text)
@@ -35,7 +35,7 @@ fn render_both(dir: &TempDir, more: &[&str]) -> (Files, Files) {
     (first, second)
 }
 
-fn assert_complete(actual: &Files, (first, second): &(Files, Files), context: &str) {
+fn assert_no_partial_files(actual: &Files, (first, second): &(Files, Files), context: &str) {
     assert!(actual.keys().eq(first.keys()), "{context}: expected {:?}, found {:?}", first.keys(), actual.keys());
     for (name, text) in actual {
         assert!(*text == first[name] || *text == second[name], "{context}: {name} matches neither command's output");
@@ -48,13 +48,13 @@ fn concurrent_runs_in_one_directory_leave_complete_files() {
     let expected = render_both(&dir, &[]);
     for round in 0..12 {
         thread::scope(|scope| {
-            for call in [FIRST, SECOND, FIRST] {
+            for call in [FIRST_RENDER_ARGS, SECOND_RENDER_ARGS, FIRST_RENDER_ARGS] {
                 let args = [&call[..], &["out"]].concat();
                 let dir = &dir;
                 scope.spawn(move || rmq(args).current_dir(dir.path()).run().success());
             }
         });
-        assert_complete(&files(&dir, "out"), &expected, &format!("round {round}"));
+        assert_no_partial_files(&read_files(&dir, "out"), &expected, &format!("round {round}"));
     }
 }
 
@@ -70,7 +70,7 @@ fn a_killed_run_leaves_complete_files_and_the_next_run_cleans_up() {
     let is_temporary = |name: &String| name.ends_with(".rmq-part");
     for round in 0..4 {
         let (old, is_early) = (inode(), round % 2 == 0);
-        let args = [&SECOND[..], &["one"], &many].concat();
+        let args = [&SECOND_RENDER_ARGS[..], &["one"], &many].concat();
         let mut command = Command::new(env!("CARGO_BIN_EXE_rmq"));
         let mut run = command.args(args).current_dir(dir.path()).stderr(Stdio::null()).spawn().unwrap();
         while run.try_wait().unwrap().is_none() {
@@ -80,10 +80,10 @@ fn a_killed_run_leaves_complete_files_and_the_next_run_cleans_up() {
                 run.kill().unwrap();
             }
         }
-        let remaining = files(&dir, "one").into_iter().filter(|(name, _)| !is_temporary(name)).collect();
-        assert_complete(&remaining, &expected, &format!("round {round}"));
-        rmq([&FIRST[..], &["one"], &many].concat()).current_dir(dir.path()).run().success();
-        assert!(files(&dir, "one") == expected.0, "round {round}");
+        let remaining = read_files(&dir, "one").into_iter().filter(|(name, _)| !is_temporary(name)).collect();
+        assert_no_partial_files(&remaining, &expected, &format!("round {round}"));
+        rmq([&FIRST_RENDER_ARGS[..], &["one"], &many].concat()).current_dir(dir.path()).run().success();
+        assert!(read_files(&dir, "one") == expected.0, "round {round}");
     }
 }
 
@@ -95,7 +95,7 @@ fn temporary_files_of_older_versions_are_removed() {
         .with_file("out/.Service-a.yaml.rmq-part", "kind")
         .with_file("out/.mine", "")
         .with_file("out/a.rmq-part", "");
-    rmq([&FIRST[..], &["out"]].concat()).current_dir(dir.path()).run().success();
+    rmq([&FIRST_RENDER_ARGS[..], &["out"]].concat()).current_dir(dir.path()).run().success();
     let others: Vec<String> = dir.list("out").into_iter().filter(|name| !name.contains("-rocketmq")).collect();
     assert_eq!(others, [".folder.rmq-part", ".mine", "a.rmq-part"]);
 }
@@ -104,15 +104,15 @@ fn temporary_files_of_older_versions_are_removed() {
 #[test]
 fn a_pipe_or_symlink_at_an_output_path_is_rejected_and_never_opened() {
     let dir = TempDir::new();
-    rmq([&FIRST[..], &["out"]].concat()).current_dir(dir.path()).run().success();
-    let before = files(&dir, "out");
+    rmq([&FIRST_RENDER_ARGS[..], &["out"]].concat()).current_dir(dir.path()).run().success();
+    let before = read_files(&dir, "out");
     let occupied = dir.path().join("out/StatefulSet-rocketmq-broker.yaml");
     fs::rename(&occupied, dir.path().join("moved")).unwrap();
     let make_pipe = || assert!(Command::new("mkfifo").arg(&occupied).status().unwrap().success());
     let make_link = || std::os::unix::fs::symlink("../moved", &occupied).unwrap();
     for (make, reason) in [(&make_pipe as &dyn Fn(), "is not a regular file"), (&make_link, "is a link")] {
         make();
-        let stderr = rmq([&SECOND[..], &["out"]].concat()).current_dir(dir.path()).run().failure();
+        let stderr = rmq([&SECOND_RENDER_ARGS[..], &["out"]].concat()).current_dir(dir.path()).run().failure();
         assert!(
             stderr.contains("StatefulSet-rocketmq-broker.yaml` is already there") && stderr.contains(reason),
             "{stderr}"
@@ -157,7 +157,7 @@ fn an_overwritten_file_keeps_its_permissions_and_a_symlink_its_target() {
 
 /// Runs a shell script in which `rmq` is the binary under test. Returns the exit code and stderr.
 #[cfg(unix)]
-fn shell(dir: &Path, script: &str) -> (i32, String) {
+fn run_shell(dir: &Path, script: &str) -> (i32, String) {
     let script = format!("rmq() {{ \"$0\" \"$@\"; }}; {script}");
     let mut command = Command::new("sh");
     let output = command.args(["-c", &script, env!("CARGO_BIN_EXE_rmq")]).current_dir(dir).output().unwrap();
@@ -169,17 +169,17 @@ fn shell(dir: &Path, script: &str) -> (i32, String) {
 #[test]
 fn a_partial_write_changes_no_file() {
     let dir = TempDir::new().with_file("old.yaml", "old");
-    rmq([&FIRST[..], &["out"]].concat()).current_dir(dir.path()).run().success();
-    let before = files(&dir, "out");
+    rmq([&FIRST_RENDER_ARGS[..], &["out"]].concat()).current_dir(dir.path()).run().success();
+    let before = read_files(&dir, "out");
     for (call, name) in [
         ("rmq render -n other --output-dir out", "out/"),
         ("rmq init -q new.yaml", "new.yaml"),
         ("rmq init -q --force new.yaml", "new.yaml"),
         ("rmq init -q --force old.yaml", "old.yaml"),
     ] {
-        let (code, stderr) = shell(dir.path(), &format!("trap '' XFSZ; ulimit -f 1; {call}"));
+        let (code, stderr) = run_shell(dir.path(), &format!("trap '' XFSZ; ulimit -f 1; {call}"));
         assert!(code == 2 && stderr.contains(&format!("cannot write `{name}")), "{call}: {code} {stderr}");
-        assert!(files(&dir, "out") == before && dir.read("old.yaml") == "old", "{call}");
+        assert!(read_files(&dir, "out") == before && dir.read("old.yaml") == "old", "{call}");
         assert_eq!(dir.list(""), ["old.yaml", "out"], "{call}");
     }
 }
@@ -194,10 +194,10 @@ fn closed_stdin_or_stdout_is_an_error() {
         ("rmq render -f - <&-", "<stdin>"),
         ("rmq post-render <&-", "<stdin>"),
     ] {
-        let (code, stderr) = shell(dir.path(), script);
+        let (code, stderr) = run_shell(dir.path(), script);
         assert!(code == 2 && stderr.contains(&format!("`{stream}`: it is closed")), "{script}: {code} {stderr}");
     }
     for script in ["rmq render >/dev/null", "rmq render 1<>/dev/null", "rmq render <&-", "rmq render 2>&- | cat"] {
-        assert_eq!(shell(dir.path(), script).0, 0, "{script}");
+        assert_eq!(run_shell(dir.path(), script).0, 0, "{script}");
     }
 }

@@ -4,10 +4,10 @@ use support::{CommandOutput, TempDir};
 
 use crate::rmq;
 
-const HEALTHY: &str = include_str!("../data/lint/healthy.yaml");
+const HEALTHY_MANIFESTS: &str = include_str!("../data/lint/healthy.yaml");
 
-fn broken() -> String {
-    HEALTHY.replace("brokerId=0", "brokerIP1=127.0.0.1")
+fn loopback_manifests() -> String {
+    HEALTHY_MANIFESTS.replace("brokerId=0", "brokerIP1=127.0.0.1")
 }
 
 fn lint(dir: &TempDir) -> CommandOutput {
@@ -15,12 +15,16 @@ fn lint(dir: &TempDir) -> CommandOutput {
 }
 
 fn lint_with_extra_file(name: &str, contents: impl AsRef<[u8]>) -> CommandOutput {
-    lint(&TempDir::new().with_file("deploy/healthy.yaml", HEALTHY).with_file(&format!("deploy/{name}"), contents))
+    lint(
+        &TempDir::new()
+            .with_file("deploy/healthy.yaml", HEALTHY_MANIFESTS)
+            .with_file(&format!("deploy/{name}"), contents),
+    )
 }
 
 #[test]
 fn an_invalid_file_next_to_a_healthy_one_fails_the_run() {
-    let large = broken() + &format!("# {}\n", "x".repeat(1000)).repeat(9000);
+    let large = loopback_manifests() + &format!("# {}\n", "x".repeat(1000)).repeat(9000);
     for (name, contents, expected) in [
         ("values.yaml", &b"mode: controller\nbroker:\n\tgroups: 2\n"[..], "values.yaml:3:1: error[RMQ001]"),
         ("prod.json", b"{\n  \"broker\": {\"groups\": 2\n}", "error[RMQ001]"),
@@ -71,8 +75,9 @@ fn config_files_are_found_even_if_most_of_them_is_wrong() {
 #[test]
 fn values_belong_to_the_chart_in_their_directory() {
     let chart = |template: &str| {
-        let dir =
-            TempDir::new().with_file("deploy/healthy.yaml", HEALTHY).with_file("deploy/c/templates/a.yaml", template);
+        let dir = TempDir::new()
+            .with_file("deploy/healthy.yaml", HEALTHY_MANIFESTS)
+            .with_file("deploy/c/templates/a.yaml", template);
         let dir = dir.with_file("deploy/c/Chart.yaml", "apiVersion: v2\nname: c\nversion: 1.0.0\n");
         lint(&dir.with_file("deploy/c/values.yaml", "image: {repository: a, tag: 1}\nbroker: {size: 2}\n"))
     };
@@ -90,7 +95,9 @@ fn values_belong_to_the_chart_in_their_directory() {
 #[cfg(unix)]
 fn symbolic_links_are_followed_once() {
     let with_links = |links: &[(&str, &str)]| {
-        let dir = TempDir::new().with_file("deploy/healthy.yaml", HEALTHY).with_file("other/broken.yaml", broken());
+        let dir = TempDir::new()
+            .with_file("deploy/healthy.yaml", HEALTHY_MANIFESTS)
+            .with_file("other/broken.yaml", loopback_manifests());
         let dir = dir.with_file("deploy/..2026/broker.conf", "brokerName=a\nbrokerIP1=127.0.0.1\n");
         for (link, target) in links {
             std::os::unix::fs::symlink(target, dir.path().join("deploy").join(link)).unwrap();
@@ -113,7 +120,9 @@ fn symbolic_links_are_followed_once() {
 
 #[test]
 fn alternatives_of_one_cluster_are_checked_separately() {
-    let dir = TempDir::new().with_file("deploy/dev/a.yaml", HEALTHY).with_file("deploy/prod/a.yaml", broken());
+    let dir = TempDir::new()
+        .with_file("deploy/dev/a.yaml", HEALTHY_MANIFESTS)
+        .with_file("deploy/prod/a.yaml", loopback_manifests());
     let named = ["lint", "deploy/dev/a.yaml", "deploy/prod/a.yaml", "--message-format", "concise"];
     for output in [lint(&dir), rmq(named).current_dir(dir.path()).run()] {
         assert!(
@@ -126,8 +135,8 @@ fn alternatives_of_one_cluster_are_checked_separately() {
 
 #[test]
 fn manifests_have_one_size_limit() {
-    let dir =
-        TempDir::new().with_file("a.yaml", HEALTHY.to_owned() + &format!("# {}\n", "x".repeat(1000)).repeat(9000));
+    let dir = TempDir::new()
+        .with_file("a.yaml", HEALTHY_MANIFESTS.to_owned() + &format!("# {}\n", "x".repeat(1000)).repeat(9000));
     std::fs::File::create(dir.path().join("rocketmq.yaml")).unwrap().set_len((64 << 20) + 1).unwrap();
     for args in [&["addresses", "-f"][..], &["survives", "-f"], &["lint"]] {
         let run = |file| rmq(args.iter().chain(&[file])).current_dir(dir.path()).run();

@@ -3,7 +3,7 @@
 use crate::rmq;
 
 /// Returns ConfigMaps that each have the same info finding, followed by one with an error.
-fn manifests(count: usize) -> String {
+fn config_maps_with_findings(count: usize) -> String {
     let map = |name: &str, line: &str| {
         format!(
             "---\n# Source: mq/templates/a.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata:\n  \
@@ -16,7 +16,7 @@ fn manifests(count: usize) -> String {
 
 #[test]
 fn one_cause_is_one_finding_and_the_worst_comes_first() {
-    let output = rmq(["lint", "-"]).stdin(manifests(4)).run();
+    let output = rmq(["lint", "-"]).stdin(config_maps_with_findings(4)).run();
     let titles: Vec<&str> = output.stdout.lines().filter_map(|line| Some(line.split_once("]: ")?.0)).collect();
     assert_eq!(titles, ["error[RMQ510", "info[RMQ333"], "{}", output.stdout);
     for line in [20, 30, 40] {
@@ -24,14 +24,15 @@ fn one_cause_is_one_finding_and_the_worst_comes_first() {
     }
     assert!(!output.stdout.contains("the field is"), "{}", output.stdout);
     assert_eq!(output.stderr, "Checked 1 file: 1 error, 1 info, at 5 locations.\n");
-    let chinese = rmq(["lint", "-"]).env("LANG", "zh_CN.UTF-8").stdin(manifests(4)).run();
+    let chinese = rmq(["lint", "-"]).env("LANG", "zh_CN.UTF-8").stdin(config_maps_with_findings(4)).run();
     assert!(chinese.stdout.contains("同样出现在 <stdin>:20:5"), "{}", chinese.stdout);
     assert_eq!(chinese.stderr, "已检查 1 个文件：1 个错误，1 条提示，共 5 处。\n");
 }
 
 #[test]
 fn machine_readable_formats_list_every_location() {
-    let run = |format| rmq(["lint", "-", "--message-format", format]).stdin(manifests(300)).run().stdout;
+    let run =
+        |format| rmq(["lint", "-", "--message-format", format]).stdin(config_maps_with_findings(300)).run().stdout;
     assert!(run("text").contains("and at 289 more"));
     for format in ["concise", "json", "github"] {
         assert_eq!(run(format).lines().count(), 301, "{format}");

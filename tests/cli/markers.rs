@@ -7,7 +7,7 @@ use support::TempDir;
 use crate::rmq;
 
 const MANIFESTS: &str = include_str!("markers.yaml");
-const FORMATS: [&str; 5] = ["text", "concise", "json", "sarif", "github"];
+const MESSAGE_FORMATS: [&str; 5] = ["text", "concise", "json", "sarif", "github"];
 
 const VALUES: &str = r#"broker:
   extraEnv: [{name: DB_LOGIN, value: MARKenv}]
@@ -20,17 +20,17 @@ patches:
 "#;
 
 /// Broker settings that `--show-values` prints unmasked, because their names do not look like secrets.
-const SETTINGS: &str = "  configUnchecked: {myLogin: MARKunchecked}
+const UNMASKED_SETTINGS: &str = "  configUnchecked: {myLogin: MARKunchecked}
   annotations: {a: MARKannotation}
   jvm: {options: [-Dlogin=MARKoption]}
 ";
 
-fn with_settings() -> String {
-    VALUES.replace("patches:", &format!("{SETTINGS}patches:"))
+fn values_with_settings() -> String {
+    VALUES.replace("patches:", &format!("{UNMASKED_SETTINGS}patches:"))
 }
 
 /// Returns the manifests as written, as kubectl prints them, and as JSON on one line and on many.
-fn layouts(text: &str) -> [String; 4] {
+fn serialized_variants(text: &str) -> [String; 4] {
     let items: Vec<Value> =
         serde_yaml::Deserializer::from_str(text).map(|document| Value::deserialize(document).unwrap()).collect();
     let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
@@ -53,14 +53,14 @@ fn run_without_leak(old: &str, args: &[&str]) -> String {
 
 #[test]
 fn lint_prints_no_marker() {
-    for text in layouts(MANIFESTS) {
-        for format in FORMATS {
+    for text in serialized_variants(MANIFESTS) {
+        for format in MESSAGE_FORMATS {
             let output = run_without_leak(&text, &["lint", "old", "--message-format", format]);
             assert!(["RMQ302", "RMQ323", "RMQ330", "RMQ702"].iter().all(|code| output.contains(code)), "{output}");
         }
     }
     for suffix in ["", "toolbox: {enabled: 1}\n", "proxy: {sidecars: [{name: b, arg: 1, args: [MARKinvalid]}]}\n"] {
-        assert!(run_without_leak(&(with_settings() + suffix), &["lint", "old"]).contains("RMQ"));
+        assert!(run_without_leak(&(values_with_settings() + suffix), &["lint", "old"]).contains("RMQ"));
     }
     let unclosed = "broker:\n  sidecars:\n  - args: [-p, MARKunclosed\n";
     assert!(run_without_leak(unclosed, &["render", "-f", "old"]).contains("RMQ001"));
@@ -72,7 +72,7 @@ fn plan_shows_that_free_text_changed_but_not_the_text() {
         let manifests = run_without_leak(MANIFESTS, &["plan", "old", "new", "-o", format]);
         assert!(manifests.contains("~ containers[broker].env[ROCKETMQ_SK].value"), "{manifests}");
         for old in ["new", "defaults"] {
-            let values = run_without_leak(&with_settings(), &["plan", old, "old", "-o", format]);
+            let values = run_without_leak(&values_with_settings(), &["plan", old, "old", "-o", format]);
             assert!(values.contains("env[DB_LOGIN]"), "{values}");
         }
     }

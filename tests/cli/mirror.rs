@@ -4,22 +4,22 @@ use support::{CommandOutput, TempDir};
 
 use crate::rmq;
 
-fn mirrored(stream: &str) -> (CommandOutput, String) {
+fn run_with_mirror(stream: &str) -> (CommandOutput, String) {
     let dir = TempDir::new().with_file("config.yaml", "images: {registry: r.example}\n");
     let call = rmq(["post-render", "--config", "config.yaml", "--report", "report"]).current_dir(dir.path());
     let output = call.stdin(stream).run();
     (output, dir.read("report"))
 }
 
-fn pod(image: &str) -> String {
+fn pod_manifest(image: &str) -> String {
     format!("kind: Pod\nmetadata: {{name: a}}\nspec:\n  containers:\n  - name: b\n    image: {image}\n")
 }
 
 #[test]
 fn image_placeholders_are_left_unchanged_and_reported() {
     for image in ["auto", "\"\"", "\" \"", "\"{{ image }}\"", "\"$(IMAGE)\"", "PLACEHOLDER"] {
-        let (output, report) = mirrored(&pod(image));
-        assert_eq!(output.success(), pod(image));
+        let (output, report) = run_with_mirror(&pod_manifest(image));
+        assert_eq!(output.success(), pod_manifest(image));
         let reason = format!("`spec.containers[0].image` stays `{image}`: it is a placeholder");
         assert!(report.contains(&reason), "{report}");
     }
@@ -27,8 +27,9 @@ fn image_placeholders_are_left_unchanged_and_reported() {
 
 #[test]
 fn image_volumes_are_mirrored_too() {
-    let stream = pod("a") + "  volumes: [{name: v, image: {reference: quay.io/a/b:1}}, {name: w, emptyDir: {}}]\n";
-    let (output, _) = mirrored(&stream);
+    let stream =
+        pod_manifest("a") + "  volumes: [{name: v, image: {reference: quay.io/a/b:1}}, {name: w, emptyDir: {}}]\n";
+    let (output, _) = run_with_mirror(&stream);
     let rewritten = stream.replace("image: a", "image: r.example/a").replace("quay.io/a/b:1", "\"r.example/a/b:1\"");
     assert_eq!(output.success(), rewritten);
 }
@@ -38,18 +39,18 @@ fn unicode_line_breaks_do_not_hide_an_image() {
     for text in
         ["'a\u{2028}    b'", "\"a\u{85}b\"", "|\n      a\u{2028}\n      b\u{2029}\n      c", "a # b\u{85}    # c"]
     {
-        let stream = pod("nginx") + &format!("    args:\n    - {text}\n");
-        assert_eq!(mirrored(&stream).0.success(), stream.replace("nginx", "r.example/nginx"));
+        let stream = pod_manifest("nginx") + &format!("    args:\n    - {text}\n");
+        assert_eq!(run_with_mirror(&stream).0.success(), stream.replace("nginx", "r.example/nginx"));
     }
 }
 
 #[test]
 fn an_unparsable_document_that_may_contain_images_is_an_error() {
-    let broken = pod("nginx") + "    args: [a\n";
-    let stderr = mirrored(&broken).0.failure();
+    let broken = pod_manifest("nginx") + "    args: [a\n";
+    let stderr = run_with_mirror(&broken).0.failure();
     assert!(stderr.contains("error[RMQ001]") && stderr.contains("may hold images"), "{stderr}");
     let other = "kind: ConfigMap\ndata: [a\n";
-    assert_eq!(mirrored(other).0.success(), other);
+    assert_eq!(run_with_mirror(other).0.success(), other);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use support::{CommandOutput, TempDir};
 
 use crate::rmq;
 
-fn write(dir: &TempDir, only: &[&str]) -> CommandOutput {
+fn render_to_dir(dir: &TempDir, only: &[&str]) -> CommandOutput {
     let args = [&["render", "--output-dir", "out"], only].concat();
     rmq(args).current_dir(dir.path()).run()
 }
@@ -14,7 +14,7 @@ fn every_object_gets_a_file_and_nothing_else_is_touched() {
     let dir = TempDir::new();
     fs::create_dir(dir.path().join("out")).expect("a directory");
     let dir = dir.with_file("out/README.md", "mine").with_file("out/other.yaml", "kind: Mine\n");
-    assert_eq!(write(&dir, &[]).success(), "");
+    assert_eq!(render_to_dir(&dir, &[]).success(), "");
     let stream = rmq(["render"]).run().success();
     let names = dir.list("out");
     let ours: Vec<&String> = names.iter().filter(|name| name.contains("-rocketmq")).collect();
@@ -27,9 +27,9 @@ fn every_object_gets_a_file_and_nothing_else_is_touched() {
 #[test]
 fn writing_twice_changes_nothing() {
     let dir = TempDir::new();
-    write(&dir, &[]).success();
+    render_to_dir(&dir, &[]).success();
     let before = dir.list("out");
-    let again = write(&dir, &[]);
+    let again = render_to_dir(&dir, &[]);
     assert_eq!(again.stderr, "");
     again.success();
     assert_eq!(dir.list("out"), before);
@@ -38,8 +38,8 @@ fn writing_twice_changes_nothing() {
 #[test]
 fn stale_files_of_an_earlier_run_are_reported() {
     let dir = TempDir::new();
-    write(&dir, &["one"]).success();
-    let second = write(&dir, &["two"]);
+    render_to_dir(&dir, &["one"]).success();
+    let second = render_to_dir(&dir, &["two"]);
     assert!(second.stderr.starts_with("warning[RMQ021]: `out` still holds manifests"), "{}", second.stderr);
     assert!(
         second.stderr.contains("StatefulSet-one-broker.yaml") && !second.stderr.contains("-two-"),
@@ -47,7 +47,7 @@ fn stale_files_of_an_earlier_run_are_reported() {
         second.stderr
     );
     second.success();
-    assert_eq!(write(&dir, &["two", "--only", "StatefulSet/two-broker"]).stderr, "");
+    assert_eq!(render_to_dir(&dir, &["two", "--only", "StatefulSet/two-broker"]).stderr, "");
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn an_unrelated_file_at_an_output_path_aborts_the_run() {
     let dir = TempDir::new();
     fs::create_dir(dir.path().join("out")).expect("a directory");
     let dir = dir.with_file("out/StatefulSet-rocketmq-broker.yaml", "mine\n");
-    let stderr = write(&dir, &[]).failure();
+    let stderr = render_to_dir(&dir, &[]).failure();
     assert!(stderr.contains("is already there, and `rmq` did not write it"), "{stderr}");
     assert_eq!(dir.list("out"), ["StatefulSet-rocketmq-broker.yaml"]);
     assert_eq!(dir.read("out/StatefulSet-rocketmq-broker.yaml"), "mine\n");
@@ -64,7 +64,7 @@ fn an_unrelated_file_at_an_output_path_aborts_the_run() {
 #[test]
 fn a_directory_that_cannot_be_created_is_an_error() {
     let dir = TempDir::new().with_file("out", "a file");
-    let stderr = write(&dir, &[]).failure();
+    let stderr = render_to_dir(&dir, &[]).failure();
     assert!(stderr.starts_with("error[RMQ007]: cannot write `out`"), "{stderr}");
     assert_eq!(dir.read("out"), "a file");
 }

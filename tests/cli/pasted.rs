@@ -6,33 +6,33 @@ use support::TempDir;
 
 use crate::rmq;
 
-const HEALTHY: &str = include_str!("../data/lint/healthy.yaml");
-const PROMPT: &str = "[root@master ~]# kubectl get all -o yaml\n";
-const HELM: &str = "NAME: mq\nLAST DEPLOYED: Mon Oct 23 10:00:00 2023\nSTATUS: deployed\nUSER-SUPPLIED VALUES:\nnull\n\n\
+const HEALTHY_MANIFESTS: &str = include_str!("../data/lint/healthy.yaml");
+const SHELL_PROMPT: &str = "[root@master ~]# kubectl get all -o yaml\n";
+const HELM_OUTPUT_HEADER: &str = "NAME: mq\nLAST DEPLOYED: Mon Oct 23 10:00:00 2023\nSTATUS: deployed\nUSER-SUPPLIED VALUES:\nnull\n\n\
                     COMPUTED VALUES:\nkind: a\n\nHOOKS:\nMANIFEST:\n---\n";
 
-fn objects(text: &str) -> Vec<Value> {
+fn parse_objects(text: &str) -> Vec<Value> {
     serde_yaml::Deserializer::from_str(text).map(|document| Value::deserialize(document).unwrap()).collect()
 }
 
 /// Returns the objects as two `kubectl get -o yaml` outputs.
-fn lists(text: &str) -> [String; 2] {
-    let objects = objects(text);
+fn to_kubectl_lists(text: &str) -> [String; 2] {
+    let objects = parse_objects(text);
     let (first, second) = objects.split_at(2);
     [first, second]
         .map(|items| serde_yaml::to_string(&json!({"apiVersion": "v1", "items": items, "kind": "List"})).unwrap())
 }
 
-fn pasted_forms(text: &str) -> Vec<(String, &'static str)> {
-    let [first, second] = lists(text);
-    let array = Value::from(objects(text));
+fn terminal_paste_variants(text: &str) -> Vec<(String, &'static str)> {
+    let [first, second] = to_kubectl_lists(text);
+    let array = Value::from(parse_objects(text));
     vec![
-        (format!("{PROMPT}{text}[root@master ~]# "), "shell prompt"),
+        (format!("{SHELL_PROMPT}{text}[root@master ~]# "), "shell prompt"),
         (format!("$ helm template mq . \\\n  -f a.yaml\n{text}").replace('\n', "\r\n"), "shell prompt"),
-        (format!("{PROMPT}{first}{PROMPT}{second}"), "shell prompt"),
-        (format!("{PROMPT}{:#}[root@master ~]# ", json!({"kind": "List", "items": array})), "shell prompt"),
+        (format!("{SHELL_PROMPT}{first}{SHELL_PROMPT}{second}"), "shell prompt"),
+        (format!("{SHELL_PROMPT}{:#}[root@master ~]# ", json!({"kind": "List", "items": array})), "shell prompt"),
         (format!("Warning: v1 Endpoints is deprecated in v1.33+\n{text}"), "log message"),
-        (format!("{HELM}{text}\nNOTES:\nThank you.\n---\nkind: b\n"), "Helm's report"),
+        (format!("{HELM_OUTPUT_HEADER}{text}\nNOTES:\nThank you.\n---\nkind: b\n"), "Helm's report"),
         (format!("{array:#}\n"), "JSON array"),
         (format!("# a comment\n{text}").replace('\n', "\r"), "CR only"),
     ]
@@ -40,11 +40,11 @@ fn pasted_forms(text: &str) -> Vec<(String, &'static str)> {
 
 #[test]
 fn every_command_reads_the_manifests_and_reports_the_ignored_text() {
-    let dir = TempDir::new().with_file("clean.yaml", HEALTHY);
+    let dir = TempDir::new().with_file("clean.yaml", HEALTHY_MANIFESTS);
     for args in [&["addresses", "-f", "-"][..], &["survives", "-f", "-"], &["plan", "clean.yaml", "-"]] {
         let run = |text: &str| rmq(args).current_dir(dir.path()).stdin(text).run();
-        let clean = run(HEALTHY);
-        for (text, cause) in pasted_forms(HEALTHY) {
+        let clean = run(HEALTHY_MANIFESTS);
+        for (text, cause) in terminal_paste_variants(HEALTHY_MANIFESTS) {
             let output = run(&text);
             assert_eq!((output.code, &output.stdout), (clean.code, &clean.stdout), "{args:?} {text}");
             assert!(output.stderr.contains(cause), "{args:?}: {}", output.stderr);
@@ -54,7 +54,7 @@ fn every_command_reads_the_manifests_and_reports_the_ignored_text() {
 
 #[test]
 fn lint_points_into_the_original_text() {
-    for (text, cause) in pasted_forms(&HEALTHY.replace("brokerId=0", "brokerIP1=127.0.0.1")) {
+    for (text, cause) in terminal_paste_variants(&HEALTHY_MANIFESTS.replace("brokerId=0", "brokerIP1=127.0.0.1")) {
         let dir = TempDir::new().with_file("a.yaml", &text);
         let output = rmq(["lint", ".", "--message-format", "json"]).current_dir(dir.path()).run();
         let findings: Vec<Value> = output.stdout.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
@@ -67,12 +67,12 @@ fn lint_points_into_the_original_text() {
 
 #[test]
 fn incomplete_input_is_an_error_in_every_command() {
-    let dir = TempDir::new().with_file("clean.yaml", HEALTHY);
+    let dir = TempDir::new().with_file("clean.yaml", HEALTHY_MANIFESTS);
     for (text, expected) in [
-        (lists(HEALTHY).concat(), "error[RMQ002]: two objects have no `---`"),
-        (HEALTHY.replacen("\n---\n", "\n", 2), "error[RMQ002]: two objects have no `---`"),
+        (to_kubectl_lists(HEALTHY_MANIFESTS).concat(), "error[RMQ002]: two objects have no `---`"),
+        (HEALTHY_MANIFESTS.replacen("\n---\n", "\n", 2), "error[RMQ002]: two objects have no `---`"),
         (
-            format!("{HEALTHY}Error from server (Forbidden): pods is forbidden\n"),
+            format!("{HEALTHY_MANIFESTS}Error from server (Forbidden): pods is forbidden\n"),
             "error[RMQ049]: this line is an error",
         ),
         ("NAME    READY\npod/rocketmq-0   1/1\n".to_owned(), "error[RMQ049]: this is a table"),
@@ -80,9 +80,12 @@ fn incomplete_input_is_an_error_in_every_command() {
             "Name:      mq\n\nData\n====\nbroker.conf:\n----\n".to_owned(),
             "error[RMQ049]: this is a table or description",
         ),
-        (Value::from(HEALTHY).to_string(), "error[RMQ049]: this is a whole file in one JSON string"),
-        (serde_yaml::to_string(&objects(HEALTHY)).unwrap(), "error[RMQ049]: this is a YAML list"),
-        (format!("// exported\n{:#}", objects(HEALTHY)[0]), "error[RMQ001]: this is no comment in YAML"),
+        (Value::from(HEALTHY_MANIFESTS).to_string(), "error[RMQ049]: this is a whole file in one JSON string"),
+        (serde_yaml::to_string(&parse_objects(HEALTHY_MANIFESTS)).unwrap(), "error[RMQ049]: this is a YAML list"),
+        (
+            format!("// exported\n{:#}", parse_objects(HEALTHY_MANIFESTS)[0]),
+            "error[RMQ001]: this is no comment in YAML",
+        ),
         ("No resources found in mq namespace.\n".to_owned(), "error[RMQ028]"),
     ] {
         for args in
@@ -109,9 +112,9 @@ fn values_and_exports_are_read_below_other_lines() {
 
 #[test]
 fn commands_that_rewrite_their_input_reject_a_shell_prompt() {
-    let stderr = rmq(["post-render", "--harden"]).stdin(format!("{PROMPT}{HEALTHY}")).run().failure();
+    let stderr = rmq(["post-render", "--harden"]).stdin(format!("{SHELL_PROMPT}{HEALTHY_MANIFESTS}")).run().failure();
     assert!(stderr.starts_with("error[RMQ049]: this line is a shell prompt"), "{stderr}");
     let map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: coredns}\ndata: {Corefile: \".:53 {\\n}\\n\"}\n";
-    let merge = rmq(["coredns", "merge", "-f", "examples/three-nodes.yaml", "-"]).stdin(format!("{PROMPT}{map}"));
+    let merge = rmq(["coredns", "merge", "-f", "examples/three-nodes.yaml", "-"]).stdin(format!("{SHELL_PROMPT}{map}"));
     assert!(merge.run().failure().contains("error[RMQ049]: this line is a shell prompt"));
 }

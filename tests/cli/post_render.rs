@@ -4,7 +4,7 @@ use support::TempDir;
 
 use crate::rmq;
 
-const CLUSTER: &str = "\
+const CLUSTER_DOCUMENT: &str = "\
 apiVersion: rmq.dev/v1alpha1
 kind: RocketMQCluster
 metadata:
@@ -14,7 +14,7 @@ metadata:
 spec:
   broker: {groups: 2}
 ";
-const WEB: &str = "\
+const WEB_DEPLOYMENT: &str = "\
 # nothing of ours
 apiVersion: apps/v1
 kind: Deployment
@@ -26,15 +26,15 @@ spec:
         - name: web
           image:   nginx:1.27   # pinned
 ";
-const BROKEN: &str = "kind: Service\nmetadata: {name: a\n";
+const INVALID_YAML: &str = "kind: Service\nmetadata: {name: a\n";
 
-fn stream(documents: &[&str]) -> String {
+fn helm_stream(documents: &[&str]) -> String {
     documents.iter().flat_map(|document| ["---\n# Source: mq/templates/x.yaml\n", document]).collect()
 }
 
 #[test]
 fn a_third_party_stream_keeps_every_byte() {
-    for text in [WEB, BROKEN, "kind: \"\r\n  b\"\r\n---x\r\n", "\u{feff}kind: b", "{\"kind\": 1}{}"] {
+    for text in [WEB_DEPLOYMENT, INVALID_YAML, "kind: \"\r\n  b\"\r\n---x\r\n", "\u{feff}kind: b", "{\"kind\": 1}{}"] {
         assert_eq!(rmq(["post-render"]).stdin(text).run().success(), text);
     }
     let bytes = b"kind: \xff\n";
@@ -49,8 +49,8 @@ fn a_third_party_stream_keeps_every_byte() {
 
 #[test]
 fn a_cluster_is_expanded_between_documents_that_keep_their_bytes() {
-    let (before, after) = (stream(&[WEB]), stream(&[WEB]));
-    let text = rmq(["post-render"]).stdin(before.clone() + &stream(&[CLUSTER]) + &after).run().success();
+    let (before, after) = (helm_stream(&[WEB_DEPLOYMENT]), helm_stream(&[WEB_DEPLOYMENT]));
+    let text = rmq(["post-render"]).stdin(before.clone() + &helm_stream(&[CLUSTER_DOCUMENT]) + &after).run().success();
     let inner = text.strip_prefix(&before).and_then(|text| text.strip_suffix(&after)).expect("both kept");
     let values = TempDir::new().with_file("values.yaml", "broker: {groups: 2}\n");
     let rendered = rmq(["render", "mq", "-n", "prod", "-f", "values.yaml"]).current_dir(values.path()).run().success();
@@ -71,8 +71,8 @@ fn a_cluster_is_expanded_between_documents_that_keep_their_bytes() {
 #[test]
 fn the_sentinel_document_is_removed() {
     let sentinel = "apiVersion: rmq.dev/v1alpha1\nkind: InstallWithRmqPostRenderer\nmetadata: {name: x}\n";
-    let text = rmq(["post-render"]).stdin(stream(&[WEB, sentinel, WEB])).run().success();
-    assert_eq!(text, stream(&[WEB, WEB]));
+    let text = rmq(["post-render"]).stdin(helm_stream(&[WEB_DEPLOYMENT, sentinel, WEB_DEPLOYMENT])).run().success();
+    assert_eq!(text, helm_stream(&[WEB_DEPLOYMENT, WEB_DEPLOYMENT]));
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn post_rendering_is_idempotent() {
         let args = ["post-render", "--config", "config.yaml"];
         rmq(args).current_dir(dir.path()).stdin(text).run().success()
     };
-    let once = call(stream(&[WEB, CLUSTER]));
+    let once = call(helm_stream(&[WEB_DEPLOYMENT, CLUSTER_DOCUMENT]));
     assert!(once.contains("          image:   mirror.local/nginx:1.27   # pinned\n"), "{once}");
     assert!(once.contains("metadata:   {name: web}  # kept\n"), "{once}");
     assert_eq!(call(once.clone()), once);
@@ -92,30 +92,30 @@ fn post_rendering_is_idempotent() {
 #[test]
 fn crlf_is_kept_and_used_for_new_lines() {
     let dir = TempDir::new().with_file("config.yaml", "images: {pullSecrets: [regcred]}\n");
-    let text = stream(&[WEB]).replace('\n', "\r\n");
+    let text = helm_stream(&[WEB_DEPLOYMENT]).replace('\n', "\r\n");
     let args = ["post-render", "--config", "config.yaml"];
     let stdout = rmq(args).current_dir(dir.path()).stdin(text.clone()).run().success();
     assert_eq!(stdout, text + "      imagePullSecrets:\r\n      - name: \"regcred\"\r\n".replace('"', "").as_str());
-    let cluster = rmq(["post-render"]).stdin(CLUSTER.replace('\n', "\r\n")).run().success();
+    let cluster = rmq(["post-render"]).stdin(CLUSTER_DOCUMENT.replace('\n', "\r\n")).run().success();
     assert!(cluster.lines().count() > 100 && cluster.split('\n').all(|line| line.is_empty() || line.ends_with('\r')));
 }
 
 #[test]
 fn in_helm_4_the_smoke_test_becomes_a_hook_unless_the_chart_has_one() {
-    let annotated = CLUSTER
+    let annotated = CLUSTER_DOCUMENT
         .replace("spec:", "  annotations: {postrenderer.helm.sh/postrender-filename: mq/templates/c.yaml}\nspec:");
     let hook = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: test\n  annotations:\n    helm.sh/hook: test\n    \
                 postrenderer.helm.sh/postrender-filename: mq/templates/tests/t.yaml\n";
     let count = |text: &str, needle: &str| text.matches(needle).count();
-    let alone = rmq(["post-render"]).stdin(stream(&[&annotated])).run().success();
+    let alone = rmq(["post-render"]).stdin(helm_stream(&[&annotated])).run().success();
     assert_eq!((count(&alone, "kind: Job\n"), count(&alone, "helm.sh/hook: test\n")), (1, 1), "{alone}");
     assert_eq!(count(&alone, "postrender-filename: mq/templates/c.yaml\n"), count(&alone, "\nkind: "));
-    let with_hook = rmq(["post-render"]).stdin(stream(&[hook, &annotated])).run().success();
+    let with_hook = rmq(["post-render"]).stdin(helm_stream(&[hook, &annotated])).run().success();
     assert_eq!((count(&with_hook, "kind: Job\n"), count(&with_hook, "helm.sh/hook: test\n")), (0, 1), "{with_hook}");
     let of_subchart = hook.replace("mq/templates/", "mq/charts/other/templates/");
-    let with_hook = rmq(["post-render"]).stdin(stream(&[&of_subchart, &annotated])).run().success();
+    let with_hook = rmq(["post-render"]).stdin(helm_stream(&[&of_subchart, &annotated])).run().success();
     assert_eq!((count(&with_hook, "kind: Job\n"), count(&with_hook, "helm.sh/hook: test\n")), (1, 2), "{with_hook}");
-    let helm_3 = rmq(["post-render"]).stdin(stream(&[CLUSTER])).run().success();
+    let helm_3 = rmq(["post-render"]).stdin(helm_stream(&[CLUSTER_DOCUMENT])).run().success();
     assert_eq!(count(&helm_3, "kind: Job\n"), 0);
 }
 
@@ -124,7 +124,7 @@ fn the_hook_has_the_same_delete_policy_as_the_chart() {
     let chart = include_str!("../../charts/rocketmq/templates/tests/smoke-test.yaml");
     let policy = chart.split("\"helm.sh/hook-delete-policy\" \"").nth(1).unwrap().split('"').next().unwrap();
     assert!(policy.contains("before-hook-creation"), "{policy}");
-    let annotated = CLUSTER
+    let annotated = CLUSTER_DOCUMENT
         .replace("spec:", "  annotations: {postrenderer.helm.sh/postrender-filename: mq/templates/c.yaml}\nspec:");
     let stdout = rmq(["post-render"]).stdin(annotated).run().success();
     let job = stdout.split("\n---\n").find(|document| document.contains("kind: Job\n")).unwrap();
@@ -134,7 +134,7 @@ fn the_hook_has_the_same_delete_policy_as_the_chart() {
 
 #[test]
 fn source_comments_are_omitted_for_helm_4() {
-    let annotated = CLUSTER
+    let annotated = CLUSTER_DOCUMENT
         .replace("spec:", "  annotations: {postrenderer.helm.sh/postrender-filename: mq/templates/c.yaml}\nspec:");
     let stdout = rmq(["post-render"]).stdin(annotated).run().success();
     assert!(stdout.contains("kind: StatefulSet") && !stdout.contains("# Source:"), "{stdout}");
@@ -143,7 +143,7 @@ fn source_comments_are_omitted_for_helm_4() {
 #[test]
 fn persistent_volumes_get_the_helm_keep_policy() {
     let local = "  broker: {persistence: {type: local}}\n  nodes:\n  - {name: a}\n  - {name: b}\n  - {name: c}\n";
-    let cluster = CLUSTER.replace("  broker: {groups: 2}\n", local);
+    let cluster = CLUSTER_DOCUMENT.replace("  broker: {groups: 2}\n", local);
     let count = |text: &str, needle: &str| text.matches(needle).count();
     let kept = rmq(["post-render"]).stdin(cluster.as_str()).run().success();
     let policies = count(&kept, "\n    helm.sh/resource-policy: keep\n");
@@ -154,25 +154,28 @@ fn persistent_volumes_get_the_helm_keep_policy() {
 
 #[test]
 fn an_invalid_third_party_document_passes_with_a_warning() {
-    let output = rmq(["post-render"]).stdin(stream(&[BROKEN, CLUSTER])).run();
-    assert!(output.stdout.starts_with(&stream(&[BROKEN])), "{}", output.stdout);
+    let output = rmq(["post-render"]).stdin(helm_stream(&[INVALID_YAML, CLUSTER_DOCUMENT])).run();
+    assert!(output.stdout.starts_with(&helm_stream(&[INVALID_YAML])), "{}", output.stdout);
     assert!(output.stderr.contains("warning[RMQ001]") && output.stderr.contains("<stdin>:4:"), "{}", output.stderr);
     assert_eq!(output.code, 0);
 }
 
 #[test]
 fn a_failure_prints_no_manifests_and_is_in_the_report() {
-    let broken_cluster = CLUSTER.replace("{groups: 2}", "{groups: 2");
-    let wrong = CLUSTER.replace("groups", "grops");
-    let other = CLUSTER.replace("kind: RocketMQCluster", "kind: RocketMQCluser");
-    let version = CLUSTER.replace("v1alpha1", "v2");
+    let broken_cluster = CLUSTER_DOCUMENT.replace("{groups: 2}", "{groups: 2");
+    let wrong = CLUSTER_DOCUMENT.replace("groups", "grops");
+    let other = CLUSTER_DOCUMENT.replace("kind: RocketMQCluster", "kind: RocketMQCluser");
+    let version = CLUSTER_DOCUMENT.replace("v1alpha1", "v2");
     for (text, code) in [
-        (stream(&[WEB, &wrong]), "RMQ010"),
-        (stream(&[WEB, &broken_cluster]), "RMQ001"),
-        (stream(&[&other]), "RMQ008"),
-        (stream(&[&version]), "RMQ008"),
-        (CLUSTER.to_owned() + "---x\n", "RMQ001"),
-        (format!("apiVersion: v1\nkind: List\nitems:\n- {}", CLUSTER.trim_end().replace('\n', "\n  ")), "RMQ008"),
+        (helm_stream(&[WEB_DEPLOYMENT, &wrong]), "RMQ010"),
+        (helm_stream(&[WEB_DEPLOYMENT, &broken_cluster]), "RMQ001"),
+        (helm_stream(&[&other]), "RMQ008"),
+        (helm_stream(&[&version]), "RMQ008"),
+        (CLUSTER_DOCUMENT.to_owned() + "---x\n", "RMQ001"),
+        (
+            format!("apiVersion: v1\nkind: List\nitems:\n- {}", CLUSTER_DOCUMENT.trim_end().replace('\n', "\n  ")),
+            "RMQ008",
+        ),
     ] {
         for format in ["text", "json"] {
             let dir = TempDir::new();
@@ -188,11 +191,11 @@ fn a_failure_prints_no_manifests_and_is_in_the_report() {
 fn rmq_report_sets_the_report_path_for_helm_4() {
     let dir = TempDir::new();
     let call = rmq(["post-render"]).current_dir(dir.path()).env("RMQ_REPORT", "report.txt");
-    call.stdin(stream(&[CLUSTER])).run().success();
+    call.stdin(helm_stream(&[CLUSTER_DOCUMENT])).run().success();
     let report = dir.read("report.txt");
     assert!(report.starts_with("expanded RocketMQCluster prod/mq (mq/templates/x.yaml): "), "{report}");
     let nowhere = rmq(["post-render", "--report", "no/such/folder"]).current_dir(dir.path());
-    assert!(nowhere.stdin(CLUSTER).run().failure().contains("cannot write `no/such/folder`"));
+    assert!(nowhere.stdin(CLUSTER_DOCUMENT).run().failure().contains("cannot write `no/such/folder`"));
 }
 
 #[test]
@@ -208,20 +211,21 @@ fn the_configuration_is_checked_and_named_in_messages() {
     ] {
         let dir = TempDir::new().with_file("config.yaml", config);
         let call = rmq(["post-render", "--config", "config.yaml"]).current_dir(dir.path());
-        let stderr = call.stdin(WEB).run().failure();
+        let stderr = call.stdin(WEB_DEPLOYMENT).run().failure();
         assert!(stderr.contains(expected) && stderr.contains("config.yaml:1:"), "{config}: {stderr}");
     }
     let wrapped = "apiVersion: rmq.dev/v1alpha1\nkind: PostRenderConfig\nspec: {images: {registry: mirror.local}}\n";
     let dir = TempDir::new().with_file("config.yaml", wrapped);
     let call = rmq(["post-render", "--config", "config.yaml"]).current_dir(dir.path());
-    assert!(call.stdin(WEB).run().success().contains("mirror.local/nginx:1.27"));
+    assert!(call.stdin(WEB_DEPLOYMENT).run().success().contains("mirror.local/nginx:1.27"));
 }
 
 #[test]
 fn no_error_message_leaks_a_secret() {
     let secret = "apiVersion: v1\nkind: Secret\nstringData: {a: m4rk3r-s3cr3t\nrocketmq: [\n";
-    let cluster = CLUSTER.replace("{groups: 2}", "{groups: 2, configUnchecked: {adminPassword: m4rk3r-s3cr3t}, x: 1}");
-    for text in [stream(&[secret]), stream(&[&cluster]), stream(&["m4rk3r-s3cr3t: rocketmq: 1\n"])] {
+    let cluster =
+        CLUSTER_DOCUMENT.replace("{groups: 2}", "{groups: 2, configUnchecked: {adminPassword: m4rk3r-s3cr3t}, x: 1}");
+    for text in [helm_stream(&[secret]), helm_stream(&[&cluster]), helm_stream(&["m4rk3r-s3cr3t: rocketmq: 1\n"])] {
         for format in ["text", "concise", "json"] {
             let args = ["post-render", "--message-format", format, "--report", "-"];
             let output = rmq(args).stdin(text.clone()).run();
@@ -263,10 +267,10 @@ fn two_clusters_cannot_share_a_name_or_a_node_port() {
     let from_template = |template: &str, text: &str| format!("---\n# Source: shop/templates/{template}\n{text}");
     let node = |number: u8| format!("{{name: node{number}, address: 10.0.0.{number}}}");
     let nodes = [1, 2, 3].map(node).join(", ");
-    let ports = format!("{CLUSTER}  nodes: [{nodes}]\n  external: {{type: nodePort}}\n");
+    let ports = format!("{CLUSTER_DOCUMENT}  nodes: [{nodes}]\n  external: {{type: nodePort}}\n");
     let other = |text: &str| text.replace("name: mq", "name: b");
     for (first, second, message) in [
-        (CLUSTER.to_owned(), CLUSTER.to_owned(), "the ServiceAccount `mq`"),
+        (CLUSTER_DOCUMENT.to_owned(), CLUSTER_DOCUMENT.to_owned(), "the ServiceAccount `mq`"),
         (ports.clone(), other(&ports), "the node port 3"),
         (ports.clone(), other(&ports).replace("prod", "test"), "`namesrv.nodePort`"),
     ] {
@@ -279,18 +283,24 @@ fn two_clusters_cannot_share_a_name_or_a_node_port() {
         }
     }
     rmq(["post-render"])
-        .stdin(from_template("a.yaml", CLUSTER) + &from_template("b.yaml", &other(CLUSTER)))
+        .stdin(from_template("a.yaml", CLUSTER_DOCUMENT) + &from_template("b.yaml", &other(CLUSTER_DOCUMENT)))
         .run()
         .success();
     rmq(["post-render"])
-        .stdin(from_template("a.yaml", CLUSTER) + &from_template("b.yaml", &CLUSTER.replace("prod", "test")))
+        .stdin(
+            from_template("a.yaml", CLUSTER_DOCUMENT)
+                + &from_template("b.yaml", &CLUSTER_DOCUMENT.replace("prod", "test")),
+        )
         .run()
         .success();
 }
 
 #[test]
 fn errors_in_a_cluster_document_name_its_template_or_location() {
-    let wrong = rmq(["post-render"]).stdin(stream(&[&CLUSTER.replace("groups: 2", "groups: no")])).run().failure();
+    let wrong = rmq(["post-render"])
+        .stdin(helm_stream(&[&CLUSTER_DOCUMENT.replace("groups: 2", "groups: no")]))
+        .run()
+        .failure();
     assert!(wrong.contains("the document comes from mq/templates/x.yaml"), "{wrong}");
     let truncated = rmq(["post-render"]).stdin("apiVersion: rmq.dev/v1alpha1\n").run().failure();
     assert!(truncated.contains("has no `kind`") && truncated.contains("<stdin>:1:13"), "{truncated}");

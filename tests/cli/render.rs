@@ -2,7 +2,7 @@ use support::TempDir;
 
 use crate::rmq;
 
-fn documents(stream: &str) -> usize {
+fn count_documents(stream: &str) -> usize {
     stream.matches("---\n# Source: rmq/templates/").count()
 }
 
@@ -43,7 +43,7 @@ fn every_output_format_contains_every_object() {
     let list: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     let items = list["items"].as_array().expect("items").len();
     assert_eq!((list["kind"].as_str(), list["apiVersion"].as_str()), (Some("List"), Some("v1")));
-    assert_eq!((documents(&yaml), names.lines().count()), (items, items));
+    assert_eq!((count_documents(&yaml), names.lines().count()), (items, items));
     assert!(names.lines().any(|line| line == "statefulset.apps/mq-broker"), "{names}");
 }
 
@@ -57,7 +57,7 @@ fn the_only_flag_selects_the_named_objects() {
     let one = rmq(["render", "--only", "StatefulSet/rocketmq-broker", "-o", "name"]).run().success();
     assert_eq!(one, "statefulset.apps/rocketmq-broker\n");
     let both = rmq(["render", "--only", "broker,namesrv"]).run().success();
-    assert!(documents(&both) > 1, "{both}");
+    assert!(count_documents(&both) > 1, "{both}");
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn the_only_flag_fails_if_it_selects_nothing() {
 #[test]
 fn show_values_prints_values_instead_of_manifests() {
     let values = rmq(["render", "--show-values"]).run().success();
-    assert!(values.contains("mode: controller") && documents(&values) == 0, "{values}");
+    assert!(values.contains("mode: controller") && count_documents(&values) == 0, "{values}");
 }
 
 #[test]

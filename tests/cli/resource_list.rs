@@ -7,13 +7,13 @@ use support::TempDir;
 
 use crate::rmq;
 
-const HEAD: &str = "\
+const LIST_HEADER: &str = "\
 apiVersion: config.kubernetes.io/v1
 kind: ResourceList
 # about the items
 items:
 ";
-const WEB: &str = "\
+const WEB_ITEM: &str = "\
 # about web
 - apiVersion: apps/v1
   kind: Deployment   # kept
@@ -24,7 +24,7 @@ const WEB: &str = "\
       internal.config.kubernetes.io/index: '1'
   spec: {template: {spec: {containers: [{name: web, image: nginx:1.27}]}}}  # pinned
 ";
-const CLUSTER: &str = "\
+const CLUSTER_ITEM: &str = "\
 # about mq
 - apiVersion: rmq.dev/v1alpha1
   kind: RocketMQCluster
@@ -36,10 +36,10 @@ const CLUSTER: &str = "\
       example.com/team: a
   spec: {console: {enabled: false}}
 ";
-const SENTINEL: &str =
+const SENTINEL_ITEM: &str =
     "- apiVersion: rmq.dev/v1alpha1\n  kind: InstallWithRmqPostRenderer\n  metadata: {name: rmq-is-missing}\n";
-const TAIL: &str = "- {kind: ConfigMap, apiVersion: v1, metadata: {name: last}}   # end\n";
-const CONFIG: &str = "\
+const LAST_ITEM: &str = "- {kind: ConfigMap, apiVersion: v1, metadata: {name: last}}   # end\n";
+const FUNCTION_CONFIG: &str = "\
 functionConfig:
   apiVersion: rmq.dev/v1alpha1
   kind: PostRenderConfig
@@ -47,8 +47,8 @@ functionConfig:
   spec: {images: {registry: mirror.local}}
 ";
 
-fn list(parts: &[&str]) -> String {
-    [&[HEAD], parts].concat().concat()
+fn resource_list(parts: &[&str]) -> String {
+    [&[LIST_HEADER], parts].concat().concat()
 }
 
 /// Runs `post-render`, and returns the output before `results:` and after it.
@@ -62,15 +62,20 @@ fn post_render(text: &str) -> (String, String) {
 
 #[test]
 fn a_list_that_needs_no_change_keeps_every_byte() {
-    for text in [list(&[WEB, TAIL]), list(&[WEB]).replace('\n', "\r\n"), format!("{HEAD}- null\n- 1\n")] {
+    for text in [
+        resource_list(&[WEB_ITEM, LAST_ITEM]),
+        resource_list(&[WEB_ITEM]).replace('\n', "\r\n"),
+        format!("{LIST_HEADER}- null\n- 1\n"),
+    ] {
         assert_eq!(rmq(["post-render"]).stdin(text.as_str()).run().success(), text);
     }
 }
 
 #[test]
 fn clusters_are_expanded_between_items_that_keep_their_bytes() {
-    let (text, results) = post_render(&list(&[WEB, CLUSTER, SENTINEL, TAIL]));
-    let inner = text.strip_prefix(&list(&[WEB, "# about mq\n"])).and_then(|text| text.strip_suffix(TAIL));
+    let (text, results) = post_render(&resource_list(&[WEB_ITEM, CLUSTER_ITEM, SENTINEL_ITEM, LAST_ITEM]));
+    let inner =
+        text.strip_prefix(&resource_list(&[WEB_ITEM, "# about mq\n"])).and_then(|text| text.strip_suffix(LAST_ITEM));
     let inner = inner.expect("both kept");
     assert!(inner.starts_with("- apiVersion: v1\n  kind: ServiceAccount\n"), "{inner}");
     let (objects, annotated) =
@@ -89,7 +94,7 @@ fn clusters_are_expanded_between_items_that_keep_their_bytes() {
 
 #[test]
 fn a_list_and_a_stream_expand_to_the_same_objects() {
-    let (text, _) = post_render(&list(&[CLUSTER]));
+    let (text, _) = post_render(&resource_list(&[CLUSTER_ITEM]));
     let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata:\n  name: mq\n  annotations: \
                    {example.com/team: a}\nspec: {console: {enabled: false}}\n";
     let stream = rmq(["post-render"]).stdin(cluster).run().success();
@@ -103,20 +108,23 @@ fn a_list_and_a_stream_expand_to_the_same_objects() {
 
 #[test]
 fn passes_follow_the_function_config_and_are_idempotent() {
-    let (text, results) = post_render(&list(&[WEB, CLUSTER, CONFIG]));
-    assert!(text.starts_with(&list(&[&WEB.replace("nginx:1.27", "\"mirror.local/nginx:1.27\"")])), "{text}");
-    assert!(text.ends_with(CONFIG) && text.contains("image: mirror.local/apache/rocketmq:"), "{text}");
+    let (text, results) = post_render(&resource_list(&[WEB_ITEM, CLUSTER_ITEM, FUNCTION_CONFIG]));
+    assert!(
+        text.starts_with(&resource_list(&[&WEB_ITEM.replace("nginx:1.27", "\"mirror.local/nginx:1.27\"")])),
+        "{text}"
+    );
+    assert!(text.ends_with(FUNCTION_CONFIG) && text.contains("image: mirror.local/apache/rocketmq:"), "{text}");
     let web = "- message: \"changed by the pass images: \\\"nginx:1.27\\\" -> \\\"mirror.local/nginx:1.27\\\"; its Pods \
                restart one after another\"\n  severity: info\n  resourceRef:\n    apiVersion: apps/v1\n    \
                kind: Deployment\n    name: web\n  field:\n    path: \"spec.template.spec.containers[0].image\"\n  \
                file:\n    path: web.yaml\n    index: 1\n";
     assert!(results.ends_with(web), "{results}");
-    let once = rmq(["post-render"]).stdin(list(&[WEB, CLUSTER, CONFIG])).run().success();
+    let once = rmq(["post-render"]).stdin(resource_list(&[WEB_ITEM, CLUSTER_ITEM, FUNCTION_CONFIG])).run().success();
     assert_eq!(rmq(["post-render"]).stdin(once.as_str()).run().success(), once);
 }
 
 /// Returns the objects of a stream, or the items of a list, as sorted JSON.
-fn objects(text: &str) -> Vec<String> {
+fn sorted_objects(text: &str) -> Vec<String> {
     let documents = serde_yaml::Deserializer::from_str(text).map(|part| serde_json::Value::deserialize(part).unwrap());
     let mut objects: Vec<String> = documents
         .flat_map(|document| document["items"].as_array().cloned().unwrap_or_else(|| vec![document]))
@@ -132,20 +140,20 @@ fn hardening_treats_list_items_like_documents() {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/streams");
     for name in ["raft-chart.yaml", "controller-5.yaml", "operator.yaml"] {
         let stream = std::fs::read_to_string(dir.join(name)).unwrap();
-        let items: Vec<String> = objects(&stream).iter().map(|object| format!("- {object}\n")).collect();
-        let input = HEAD.to_owned() + &items.concat();
+        let items: Vec<String> = sorted_objects(&stream).iter().map(|object| format!("- {object}\n")).collect();
+        let input = LIST_HEADER.to_owned() + &items.concat();
         let expected = rmq(["post-render", "--harden"]).stdin(stream.as_str()).run().success();
         let hardened = rmq(["post-render", "--harden"]).stdin(input.as_str()).run().success();
-        assert_eq!(objects(&hardened), objects(&expected), "{name}");
+        assert_eq!(sorted_objects(&hardened), sorted_objects(&expected), "{name}");
         let reports =
             |text: &str| hardened.contains(text).then_some(()).ok_or_else(|| format!("{name}: {text}: {hardened}"));
         reports("changed by the pass security").unwrap();
         reports("left alone by the pass").unwrap();
         reports("PodDisruptionBudget").unwrap();
-        let config = CONFIG.replace("{images: {registry: mirror.local}}", "{harden: true}");
+        let config = FUNCTION_CONFIG.replace("{images: {registry: mirror.local}}", "{harden: true}");
         let configured = rmq(["post-render"]).stdin(input.clone() + &config).run().success();
         assert_eq!(configured.replace(&config, ""), hardened, "{name}");
-        let single_pass = CONFIG.replace("{images: {registry: mirror.local}}", "{passes: [security]}");
+        let single_pass = FUNCTION_CONFIG.replace("{images: {registry: mirror.local}}", "{passes: [security]}");
         let single_pass = rmq(["post-render"]).stdin(input + &single_pass).run().success();
         assert!(
             single_pass.contains("seccompProfile") && !single_pass.contains("podAntiAffinity: {req"),
@@ -156,7 +164,8 @@ fn hardening_treats_list_items_like_documents() {
 
 #[test]
 fn json_stays_json() {
-    let yaml: serde_json::Value = serde_yaml::from_str(&list(&[WEB, CLUSTER, TAIL, CONFIG])).unwrap();
+    let yaml: serde_json::Value =
+        serde_yaml::from_str(&resource_list(&[WEB_ITEM, CLUSTER_ITEM, LAST_ITEM, FUNCTION_CONFIG])).unwrap();
     let printed = rmq(["post-render"]).stdin(yaml.to_string()).run().success();
     let read: serde_json::Value = serde_json::from_str(&printed).expect("JSON");
     assert_eq!(read["items"].as_array().map(Vec::len), Some(18), "{printed}");
@@ -166,9 +175,9 @@ fn json_stays_json() {
 #[test]
 fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
     for annotation in ["config.kubernetes.io/local-config: 'true'", "config.kubernetes.io/function: '{}'"] {
-        let cluster = CLUSTER.replace("example.com/team: a", annotation);
-        let (once, _) = post_render(&list(&[&cluster, TAIL]));
-        assert!(once.starts_with(&list(&[&cluster, "- apiVersion: v1\n  kind: ServiceAccount\n"])), "{once}");
+        let cluster = CLUSTER_ITEM.replace("example.com/team: a", annotation);
+        let (once, _) = post_render(&resource_list(&[&cluster, LAST_ITEM]));
+        assert!(once.starts_with(&resource_list(&[&cluster, "- apiVersion: v1\n  kind: ServiceAccount\n"])), "{once}");
         let (twice, results) = post_render(&once);
         assert_eq!(twice, once);
         assert!(results.contains("expanded: 16 objects"), "{results}");
@@ -186,32 +195,33 @@ fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
 
 #[test]
 fn a_cluster_as_function_config_is_expanded_once() {
-    let function_config = CLUSTER.replace("# about mq\n- ", "functionConfig:\n  ");
-    for (before, kept) in [(String::new(), ""), (TAIL.to_owned(), TAIL)] {
-        let (text, _) = post_render(&list(&[&before, &function_config]));
-        assert!(text.starts_with(&list(&[kept, "- apiVersion: v1\n  kind: ServiceAccount\n"])), "{text}");
+    let function_config = CLUSTER_ITEM.replace("# about mq\n- ", "functionConfig:\n  ");
+    for (before, kept) in [(String::new(), ""), (LAST_ITEM.to_owned(), LAST_ITEM)] {
+        let (text, _) = post_render(&resource_list(&[&before, &function_config]));
+        assert!(text.starts_with(&resource_list(&[kept, "- apiVersion: v1\n  kind: ServiceAccount\n"])), "{text}");
         assert_eq!(text.matches("\n  kind: StatefulSet\n").count(), 3, "{text}");
     }
-    let (both, _) = post_render(&list(&[CLUSTER, &function_config]));
+    let (both, _) = post_render(&resource_list(&[CLUSTER_ITEM, &function_config]));
     assert_eq!(both.matches("\n  kind: StatefulSet\n").count(), 3, "{both}");
 }
 
 #[test]
 fn a_failure_returns_the_items_with_an_error_result() {
-    let wrong = CLUSTER.replace("console", "konsole");
-    let inner = CLUSTER.replace("# about mq\n", "").replace('\n', "\n  ");
+    let wrong = CLUSTER_ITEM.replace("console", "konsole");
+    let inner = CLUSTER_ITEM.replace("# about mq\n", "").replace('\n', "\n  ");
     let nested = format!("- apiVersion: v1\n  kind: List\n  items:\n  {}\n", inner.trim_end());
-    let (misspelt, other) = (CONFIG.replace("registry", "registri"), CONFIG.replace("PostRenderConfig", "Foo"));
+    let (misspelt, other) =
+        (FUNCTION_CONFIG.replace("registry", "registri"), FUNCTION_CONFIG.replace("PostRenderConfig", "Foo"));
     let data = "functionConfig: {apiVersion: v1, kind: ConfigMap, data: {harden: 'true'}}\n";
     for (parts, code, field) in [
-        (&[WEB, &wrong, TAIL][..], "RMQ010", "spec.konsole"),
+        (&[WEB_ITEM, &wrong, LAST_ITEM][..], "RMQ010", "spec.konsole"),
         (&[&nested], "RMQ008", ""),
-        (&[SENTINEL, &wrong, CONFIG], "RMQ010", "spec.konsole"),
-        (&[WEB, &misspelt], "RMQ010", "spec.images.registri"),
-        (&[WEB, &other], "RMQ008", "functionConfig"),
-        (&[WEB, data], "RMQ008", ""),
+        (&[SENTINEL_ITEM, &wrong, FUNCTION_CONFIG], "RMQ010", "spec.konsole"),
+        (&[WEB_ITEM, &misspelt], "RMQ010", "spec.images.registri"),
+        (&[WEB_ITEM, &other], "RMQ008", "functionConfig"),
+        (&[WEB_ITEM, data], "RMQ008", ""),
     ] {
-        let text = list(parts);
+        let text = resource_list(parts);
         let output = rmq(["post-render"]).stdin(text.as_str()).run();
         let results = output.stdout.strip_prefix(&text).unwrap_or_else(|| panic!("{}", output.transcript()));
         assert!(output.code == 2 && output.stderr.contains(code), "{}", output.transcript());
@@ -219,14 +229,14 @@ fn a_failure_returns_the_items_with_an_error_result() {
         assert!(results.contains(&format!("    code: {code}\n")), "{results}");
         assert!(field.is_empty() || results.contains(&format!("    path: {field}\n")), "{results}");
     }
-    let broken = list(&[CLUSTER, "  - a: [\n"]);
+    let broken = resource_list(&[CLUSTER_ITEM, "  - a: [\n"]);
     assert!(rmq(["post-render"]).stdin(broken).run().failure().contains("RMQ001"));
 }
 
 #[test]
 fn a_warning_is_a_result_too() {
-    let warned = CLUSTER.replace("{console: {enabled: false}}", "{namesrv: {replicas: 1}}");
-    let (_, results) = post_render(&list(&[&warned]));
+    let warned = CLUSTER_ITEM.replace("{console: {enabled: false}}", "{namesrv: {replicas: 1}}");
+    let (_, results) = post_render(&resource_list(&[&warned]));
     assert!(results.contains("  severity: warning\n") && results.contains("expanded: "), "{results}");
 }
 
@@ -237,7 +247,7 @@ fn a_config_file_must_match_the_function_config() {
         .with_file("other.yaml", "images: {registry: other.local}\n");
     let call = |file: &str| {
         let args = ["post-render", "--config", file];
-        rmq(args).current_dir(dir.path()).stdin(list(&[WEB, CONFIG])).run()
+        rmq(args).current_dir(dir.path()).stdin(resource_list(&[WEB_ITEM, FUNCTION_CONFIG])).run()
     };
     assert!(call("same.yaml").success().contains("mirror.local/nginx"));
     let other = call("other.yaml");
@@ -250,8 +260,9 @@ fn a_config_file_must_match_the_function_config() {
 
 #[test]
 fn a_list_that_cannot_be_edited_in_place_is_reserialized_and_reported() {
-    let anchored = WEB.replace("containers: [{", "containers: [&web {") + &TAIL.replace("last}", "last}, x: *web");
-    let (text, results) = post_render(&list(&[&anchored, CONFIG]));
+    let anchored =
+        WEB_ITEM.replace("containers: [{", "containers: [&web {") + &LAST_ITEM.replace("last}", "last}, x: *web");
+    let (text, results) = post_render(&resource_list(&[&anchored, FUNCTION_CONFIG]));
     assert!(text.contains("image: mirror.local/nginx:1.27") && text.contains("image: nginx:1.27"), "{text}");
     assert!(
         results.contains("written anew, without the comments inside it: an anchor or alias stands there"),
@@ -261,15 +272,15 @@ fn a_list_that_cannot_be_edited_in_place_is_reserialized_and_reported() {
 
 #[test]
 fn no_result_leaks_a_secret() {
-    let secret =
-        CLUSTER.replace("{console: {enabled: false}}", "{console: {auth: {password: m4rk3r}}, broker: {x: m4rk3r}}");
+    let secret = CLUSTER_ITEM
+        .replace("{console: {enabled: false}}", "{console: {auth: {password: m4rk3r}}, broker: {x: m4rk3r}}");
     let secret =
         secret.replace("broker: {x: m4rk3r}", "broker: {configUnchecked: {adminPassword: m4rk3r, brokerName: a}}");
     for format in ["text", "concise", "json"] {
         let args = ["post-render", "--message-format", format, "--report", "-"];
-        let output = rmq(args).stdin(list(&[&secret])).run();
+        let output = rmq(args).stdin(resource_list(&[&secret])).run();
         let (items, results) = output.stdout.split_once("results:\n").expect("results");
-        assert!(output.code == 2 && items == list(&[&secret]), "{}", output.transcript());
+        assert!(output.code == 2 && items == resource_list(&[&secret]), "{}", output.transcript());
         assert!(!results.contains("m4rk3r") && !output.stderr.contains("m4rk3r"), "{}", output.transcript());
     }
 }

@@ -7,7 +7,7 @@ use support::{CommandOutput, TempDir};
 use crate::rmq;
 
 const SECRET: &str = "m4rk3rS3cr3t";
-const FORMATS: [&str; 3] = ["text", "concise", "json"];
+const MESSAGE_FORMATS: [&str; 3] = ["text", "concise", "json"];
 
 /// Values with the secret wherever a user may put one.
 const VALUES: &str = r#"
@@ -77,7 +77,7 @@ const COMMANDS: &[&[&str]] = &[
 ];
 
 /// Third-party manifests with the secret in every field that may hold one.
-const STREAM: &str = r#"apiVersion: v1
+const MANIFESTS: &str = r#"apiVersion: v1
 kind: Secret
 metadata: {name: a}
 stringData: {users.properties: "admin=m4rk3rS3cr3t,1"}
@@ -108,7 +108,7 @@ spec:
 "#;
 
 /// YAML documents that contain the secret. Each is invalid in a different way.
-const BROKEN: &[&str] = &[
+const INVALID_DOCUMENTS: &[&str] = &[
     "---\nkind: Secret\ndata: {a: m4rk3rS3cr3t\n",
     "---\nkind: Secret\nstringData:\n  rocketmq: m4rk3rS3cr3t: m4rk3rS3cr3t\n",
     "---\nkind: Secret\nstringData:\n  rocketmq: 1\n  rocketmq: m4rk3rS3cr3t\n",
@@ -127,11 +127,11 @@ const COREFILE: &str = "\
 }
 ";
 
-fn is_hidden(output: &CommandOutput) -> bool {
+fn is_secret_hidden(output: &CommandOutput) -> bool {
     !output.transcript().contains(SECRET)
 }
 
-fn stdin_args<'a>(args: &[&'a str], format: &'a str) -> Vec<&'a str> {
+fn with_stdin_args<'a>(args: &[&'a str], format: &'a str) -> Vec<&'a str> {
     [args, &["-f", "-", "--message-format", format]].concat()
 }
 
@@ -162,15 +162,15 @@ fn credential_keys_of_rocketmq_are_recognized() {
 
 #[test]
 fn a_secret_appears_only_in_manifests() {
-    for format in FORMATS {
+    for format in MESSAGE_FORMATS {
         for args in [vec!["render"], vec!["render", "-o", "json"]] {
-            let output = rmq(stdin_args(&args, format)).stdin(VALUES).run();
+            let output = rmq(with_stdin_args(&args, format)).stdin(VALUES).run();
             assert!(output.code == 0 && output.stdout.contains(SECRET), "{}", output.transcript());
             assert!(!output.stderr.contains(SECRET), "{}", output.transcript());
         }
         for args in COMMANDS {
-            let output = rmq(stdin_args(args, format)).stdin(VALUES).run();
-            assert!(output.code == 0 && is_hidden(&output), "{args:?}\n{}", output.transcript());
+            let output = rmq(with_stdin_args(args, format)).stdin(VALUES).run();
+            assert!(output.code == 0 && is_secret_hidden(&output), "{args:?}\n{}", output.transcript());
         }
     }
 }
@@ -190,10 +190,10 @@ fn text_around_a_secret_stays_readable() {
 #[test]
 fn no_error_message_leaks_a_secret() {
     for suffix in INVALID_SUFFIXES {
-        for format in FORMATS {
+        for format in MESSAGE_FORMATS {
             for args in [vec!["render"], vec!["render", "--show-values"], vec!["images"]] {
-                let output = rmq(stdin_args(&args, format)).stdin(format!("{VALUES}{suffix}")).run();
-                assert!(is_hidden(&output), "{suffix}{}", output.transcript());
+                let output = rmq(with_stdin_args(&args, format)).stdin(format!("{VALUES}{suffix}")).run();
+                assert!(is_secret_hidden(&output), "{suffix}{}", output.transcript());
                 assert!(output.code == 2 || args != ["render"], "{suffix}{}", output.transcript());
             }
         }
@@ -211,7 +211,7 @@ fn no_error_in_a_set_expression_leaks_a_secret() {
         "clusterDomain={\"password\":\"m4rk3rS3cr3t\"}",
     ] {
         for flag in ["--set", "--set-string", "--set-json"] {
-            for format in FORMATS {
+            for format in MESSAGE_FORMATS {
                 let stderr = rmq(["render", flag, expression, "--message-format", format]).run().failure();
                 assert!(!stderr.contains(SECRET), "{flag} {expression}\n{stderr}");
             }
@@ -227,13 +227,13 @@ fn no_error_in_a_set_expression_leaks_a_secret() {
 fn no_report_leaks_a_secret_of_third_party_manifests() {
     for harden in [&[][..], &["--harden"]] {
         for form in ["text", "json"] {
-            for format in FORMATS {
+            for format in MESSAGE_FORMATS {
                 let args = ["post-render", "--report", "-", "--report-format", form, "--message-format", format];
-                let output = rmq(args.iter().chain(harden)).stdin(STREAM).run();
+                let output = rmq(args.iter().chain(harden)).stdin(MANIFESTS).run();
                 assert!(output.code == 0 && output.stdout.contains(SECRET), "{}", output.transcript());
                 assert!(!output.stderr.contains(SECRET), "{}", output.stderr);
-                for broken in BROKEN {
-                    let stderr = rmq(args.iter().chain(harden)).stdin(format!("{STREAM}{broken}")).run().stderr;
+                for broken in INVALID_DOCUMENTS {
+                    let stderr = rmq(args.iter().chain(harden)).stdin(format!("{MANIFESTS}{broken}")).run().stderr;
                     assert!(!stderr.is_empty() && !stderr.contains(SECRET), "{broken}\n{stderr}");
                 }
             }
@@ -244,7 +244,7 @@ fn no_report_leaks_a_secret_of_third_party_manifests() {
 #[test]
 fn the_results_of_a_resource_list_leak_no_secret() {
     let item = |line: &str| format!("{}{line}\n", if line.starts_with("apiVersion") { "- " } else { "  " });
-    let items: String = STREAM.split("---\n").flat_map(str::lines).map(item).collect();
+    let items: String = MANIFESTS.split("---\n").flat_map(str::lines).map(item).collect();
     let list = format!("apiVersion: config.kubernetes.io/v1\nkind: ResourceList\nitems:\n{items}");
     let dir = TempDir::new().with_file("config.yaml", "{harden: true, images: {registry: mirror.example}}");
     let args = ["post-render", "--config", "config.yaml"];

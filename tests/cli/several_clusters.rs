@@ -1,10 +1,10 @@
 //! Input with several RocketMQ clusters, as from `kubectl get all -A`. Each cluster must be analyzed separately.
 
 use crate::rmq;
-use crate::survives::report;
+use crate::survives::run_survives;
 
 /// Returns a default cluster `a`, followed by a cluster `b` with other values.
-fn two_clusters(namespaces: [&str; 2], values: &str) -> String {
+fn render_two_clusters(namespaces: [&str; 2], values: &str) -> String {
     let first = rmq(["render", "-q", "a", "-n", namespaces[0]]).run().stdout;
     let second = rmq(["render", "-q", "b", "-n", namespaces[1], "--set", values]).run().stdout;
     format!("{first}---\n{second}")
@@ -14,7 +14,7 @@ fn two_clusters(namespaces: [&str; 2], values: &str) -> String {
 fn survives_reports_the_worst_cluster() {
     for namespaces in [["one", "two"], ["mq", "mq"]] {
         for values in ["namesrv.replicas=1", "mode=standalone"] {
-            let (code, text) = report(&two_clusters(namespaces, values), "");
+            let (code, text) = run_survives(&render_two_clusters(namespaces, values), "");
             assert_eq!(code, 1, "{text}");
             assert!(text.contains("producers cannot send until recovery"), "{text}");
             assert!(text.contains(&format!("that of the cluster with {}/b-broker", namespaces[1])), "{text}");
@@ -24,21 +24,21 @@ fn survives_reports_the_worst_cluster() {
 
 #[test]
 fn a_failed_pod_affects_only_its_own_cluster() {
-    let input = two_clusters(["one", "two"], "namesrv.replicas=1");
-    assert_eq!(report(&input, "a-broker-0").0, 0);
-    assert_eq!(report(&input, "b-namesrv-0").0, 1);
+    let input = render_two_clusters(["one", "two"], "namesrv.replicas=1");
+    assert_eq!(run_survives(&input, "a-broker-0").0, 0);
+    assert_eq!(run_survives(&input, "b-namesrv-0").0, 1);
 }
 
 #[test]
 fn clusters_that_share_their_name_servers_are_one() {
-    let joined = two_clusters(["mq", "mq"], "namesrv.replicas=1");
+    let joined = render_two_clusters(["mq", "mq"], "namesrv.replicas=1");
     let joined = joined.replace("b-namesrv-0.b-namesrv-headless", "a-namesrv-0.a-namesrv-headless");
-    assert!(!report(&joined, "").1.contains("several independent clusters"));
+    assert!(!run_survives(&joined, "").1.contains("several independent clusters"));
 }
 
 #[test]
 fn addresses_describes_one_cluster_and_names_it() {
-    let input = two_clusters(["one", "two"], "broker.groups=2");
+    let input = render_two_clusters(["one", "two"], "broker.groups=2");
     let addresses = |args: &[&str]| rmq([&["addresses", "-f", "-"], args].concat()).stdin(input.as_str()).run();
     let first = addresses(&[]);
     assert!(first.stdout.contains("a-namesrv-0") && !first.stdout.contains("b-namesrv-0"), "{}", first.stdout);

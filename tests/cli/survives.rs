@@ -26,33 +26,35 @@ fn a_warning_is_printed_once_for_both_verdicts() {
 }
 
 /// Runs `rmq survives` on values or manifests, and returns the exit code and stdout.
-pub(crate) fn report(input: &str, without: &str) -> (i32, String) {
+pub(crate) fn run_survives(input: &str, without: &str) -> (i32, String) {
     let without = if without.is_empty() { vec![] } else { vec!["--without", without] };
     let output = rmq(["survives", "-q", "-f", "-"].into_iter().chain(without)).stdin(input).run();
     assert!(output.code < 2, "{}", output.stderr);
     (output.code, output.stdout)
 }
 
-fn verdict(input: &str, without: &str) -> (i32, String) {
-    let (code, text) = report(input, without);
+fn survives_verdict(input: &str, without: &str) -> (i32, String) {
+    let (code, text) = run_survives(input, without);
     (code, text.lines().next().unwrap().split_once(": ").unwrap().1.to_owned())
 }
 
-pub(crate) const RESUME: &str = "producers resume within 20 s, and no acknowledged message is lost.";
-const SPREAD: &str = " This holds only if the name servers run on different nodes.";
-pub(crate) const STOP: &str = "producers cannot send until recovery, and no acknowledged message is lost.";
-const STOP_AND_LOSE: &str = "producers cannot send until recovery, and acknowledged messages can be lost.";
+pub(crate) const RESUME_VERDICT: &str = "producers resume within 20 s, and no acknowledged message is lost.";
+const SPREAD_CONDITION: &str = " This holds only if the name servers run on different nodes.";
+pub(crate) const OUTAGE_VERDICT: &str = "producers cannot send until recovery, and no acknowledged message is lost.";
+const DATA_LOSS_VERDICT: &str = "producers cannot send until recovery, and acknowledged messages can be lost.";
 
 #[test]
 fn a_verdict_that_depends_on_preferred_anti_affinity_states_the_condition() {
-    assert_eq!(verdict("{}", ""), (0, format!("{RESUME}{SPREAD}")));
-    assert!(verdict("proxy: {enabled: true}", "").1.ends_with("nodes and the proxies run on different nodes."));
+    assert_eq!(survives_verdict("{}", ""), (0, format!("{RESUME_VERDICT}{SPREAD_CONDITION}")));
+    assert!(
+        survives_verdict("proxy: {enabled: true}", "").1.ends_with("nodes and the proxies run on different nodes.")
+    );
     let required = "namesrv: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: \
                     kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/component: namesrv}}}]}}}";
-    assert_eq!(verdict(required, ""), (0, RESUME.to_owned()));
-    assert_eq!(verdict("{}", "rocketmq-broker-0"), (0, RESUME.replace("20", "15")));
+    assert_eq!(survives_verdict(required, ""), (0, RESUME_VERDICT.to_owned()));
+    assert_eq!(survives_verdict("{}", "rocketmq-broker-0"), (0, RESUME_VERDICT.replace("20", "15")));
     let colocated = required.replace("podAntiAffinity", "podAffinity");
-    assert_eq!(verdict(&colocated, ""), (1, STOP.to_owned()));
+    assert_eq!(survives_verdict(&colocated, ""), (1, OUTAGE_VERDICT.to_owned()));
 }
 
 #[test]
@@ -70,16 +72,16 @@ fn a_placement_that_is_known_to_be_bad_fails() {
     for values in
         [pinned, &patch("namesrv", "{nodeName: node1}"), &patch("namesrv", "{affinity: null}"), &among("namesrv", "a")]
     {
-        assert_eq!(verdict(values, ""), (1, STOP.to_owned()), "{values}");
+        assert_eq!(survives_verdict(values, ""), (1, OUTAGE_VERDICT.to_owned()), "{values}");
     }
     assert_eq!(
-        verdict(&patch("broker", "{affinity: null}"), ""),
-        (1, format!("{STOP_AND_LOSE}{}", SPREAD.replace("holds only if", "assumes that")))
+        survives_verdict(&patch("broker", "{affinity: null}"), ""),
+        (1, format!("{DATA_LOSS_VERDICT}{}", SPREAD_CONDITION.replace("holds only if", "assumes that")))
     );
-    assert!(report(pinned, "").1.contains("The worst case is the failure of node1."));
-    assert_eq!(verdict(&among("broker", "a, b, c"), "").0, 0);
+    assert!(run_survives(pinned, "").1.contains("The worst case is the failure of node1."));
+    assert_eq!(survives_verdict(&among("broker", "a, b, c"), "").0, 0);
     for values in [&among("broker", "a, b"), "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}]"] {
-        let (code, text) = report(values, "");
+        let (code, text) = run_survives(values, "");
         assert!(code == 1 && text.contains("leaves no node for them: rocketmq-broker-2."), "{text}");
     }
 }
@@ -87,9 +89,9 @@ fn a_placement_that_is_known_to_be_bad_fails() {
 #[test]
 fn an_unknown_name_never_gives_an_unqualified_answer() {
     let condition = " This holds only if eu-west-1a is a single node and the name servers run on different nodes.";
-    assert_eq!(verdict("{}", "eu-west-1a"), (0, format!("{RESUME}{condition}")));
-    assert_eq!(verdict("{}", "eu-west-1a,eu-west-1a").0, 0);
-    assert!(report("{}", "a{}b").1.starts_with("If a{}b fails: producers resume"));
+    assert_eq!(survives_verdict("{}", "eu-west-1a"), (0, format!("{RESUME_VERDICT}{condition}")));
+    assert_eq!(survives_verdict("{}", "eu-west-1a,eu-west-1a").0, 0);
+    assert!(run_survives("{}", "a{}b").1.starts_with("If a{}b fails: producers resume"));
     let json = rmq(["survives", "-o", "json", "--without", "eu-west-1a,rocketmq-namesrv-0"]).run().stdout;
     let json: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!((&json["conditional"], &json["pauseMeasured"]), (&true.into(), &true.into()));
@@ -116,23 +118,26 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
         ("{mode: standalone, broker: {groups: 2}}", "before it flushes"),
         ("{mode: replicated, broker: {acknowledge: oneCopy}}", "before it flushes"),
     ] {
-        let (code, text) = report(values, "");
+        let (code, text) = run_survives(values, "");
         assert!(code == 1 && text.contains("messages can be lost") && text.contains(cause), "{values}: {text}");
     }
     let synchronous = "{mode: standalone, broker: {config: {flushDiskType: SYNC_FLUSH}}}";
-    assert!(verdict(synchronous, "").1.contains("some messages are unavailable meanwhile"));
+    assert!(survives_verdict(synchronous, "").1.contains("some messages are unavailable meanwhile"));
     let accepted = "{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}";
-    assert_eq!(verdict(accepted, "rocketmq-namesrv-0"), (0, "producers continue, and no broker fails.".to_owned()));
+    assert_eq!(
+        survives_verdict(accepted, "rocketmq-namesrv-0"),
+        (0, "producers continue, and no broker fails.".to_owned())
+    );
 
     let edited = |from, to| include_str!("../data/golden/minimal.yaml").replace(from, to);
     let unclean =
         edited("    scanInactiveMasterInterval=", "    enableElectUncleanMaster=true\n    scanInactiveMasterInterval=");
-    assert!(verdict(&unclean, "").1.contains("message loss cannot be ruled out (RMQ413)"));
+    assert!(survives_verdict(&unclean, "").1.contains("message loss cannot be ruled out (RMQ413)"));
     for edit in ["allAckInSyncStateSet=false", "allAckInSyncStateSet=true\n    duplicationEnable=true"] {
-        assert!(verdict(&edited("allAckInSyncStateSet=true", edit), "").1.contains("can be lost"), "{edit}");
+        assert!(survives_verdict(&edited("allAckInSyncStateSet=true", edit), "").1.contains("can be lost"), "{edit}");
     }
     let untagged = edited("apache/rocketmq:5.5.0", "apache/rocketmq:latest");
-    assert!(verdict(&untagged, "").1.contains("the RocketMQ version has no known defect"));
+    assert!(survives_verdict(&untagged, "").1.contains("the RocketMQ version has no known defect"));
 }
 
 #[test]
@@ -145,7 +150,7 @@ fn a_pause_is_quoted_only_where_it_was_measured() {
         "broker: {config: {haHousekeepingInterval: 60000}}",
         "broker: {config: {brokerNotActiveTimeoutMillis: 60000}}",
     ] {
-        let (code, text) = report(values, "");
+        let (code, text) = run_survives(values, "");
         assert!(code == 0 && text.contains("was not measured") && !text.contains("20 s"), "{values}: {text}");
     }
 }

@@ -1,12 +1,12 @@
 //! `rmq survives` on objects that were read from an API server.
 
 use crate::rmq;
-use crate::survives::{RESUME, STOP, report};
+use crate::survives::{OUTAGE_VERDICT, RESUME_VERDICT, run_survives};
 
-const MINIMAL: &str = include_str!("../data/golden/minimal.yaml");
+const MINIMAL_MANIFESTS: &str = include_str!("../data/golden/minimal.yaml");
 
 /// Returns a Pod as a YAML list item. `owner` has the form `Kind/name`.
-fn pod(name: &str, owner: &str, node: &str, ready: &str) -> String {
+fn pod_item(name: &str, owner: &str, node: &str, ready: &str) -> String {
     let (kind, owner) = owner.split_once('/').unwrap();
     format!(
         "- apiVersion: v1
@@ -19,30 +19,30 @@ fn pod(name: &str, owner: &str, node: &str, ready: &str) -> String {
 }
 
 /// Returns the Pods of the three StatefulSets. Each letter is one Pod: `a` runs on `node-a`, and `A` is also not ready.
-fn pods([name_servers, controllers, brokers]: [&str; 3]) -> String {
+fn pod_items([name_servers, controllers, brokers]: [&str; 3]) -> String {
     let mut items = String::new();
     for (component, nodes) in [("namesrv", name_servers), ("controller", controllers), ("broker", brokers)] {
         for (ordinal, node) in nodes.chars().enumerate() {
             let (name, owner) =
                 (format!("rocketmq-{component}-{ordinal}"), format!("StatefulSet/rocketmq-{component}"));
             let ready = if node.is_uppercase() { "False" } else { "True" };
-            items += &pod(&name, &owner, &format!("node-{}", node.to_lowercase()), ready);
+            items += &pod_item(&name, &owner, &format!("node-{}", node.to_lowercase()), ready);
         }
     }
     items
 }
 
-fn node(suffix: char, zone: &str, rest: &str) -> String {
+fn node_item(suffix: char, zone: &str, rest: &str) -> String {
     let metadata = format!("{{name: node-{suffix}, labels: {{topology.kubernetes.io/zone: {zone}}}}}");
     format!("- {{apiVersion: v1, kind: Node, metadata: {metadata}, {rest}}}\n")
 }
 
-fn with_items(manifests: &str, items: &[String]) -> String {
+fn append_list(manifests: &str, items: &[String]) -> String {
     format!("{manifests}---\napiVersion: v1\nkind: List\nitems:\n{}", items.concat())
 }
 
 fn assert_report(input: &str, without: &str, code: i32, parts: &[&str]) {
-    let (actual_code, text) = report(input, without);
+    let (actual_code, text) = run_survives(input, without);
     assert!(
         actual_code == code && parts.iter().all(|part| text.contains(part)),
         "{actual_code}, expected {parts:?}:\n{text}"
@@ -51,63 +51,87 @@ fn assert_report(input: &str, without: &str, code: i32, parts: &[&str]) {
 
 #[test]
 fn pods_fail_with_the_nodes_that_they_run_on() {
-    let live = |nodes| with_items(MINIMAL, &[pods(nodes)]);
-    assert_report(&live(["abc", "abc", "abc"]), "", 0, &[&format!("one node fails: {RESUME}\n")]);
-    assert_report(&live(["aaa", "abc", "abc"]), "", 1, &[&format!("one node fails: {STOP}"), "failure of node-a."]);
-    assert_report(&live(["aaa", "abc", "abc"]), "node-b", 0, &[&format!("{RESUME}\n"), "Counted as nodes: node-b."]);
+    let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
+    assert_report(&live(["abc", "abc", "abc"]), "", 0, &[&format!("one node fails: {RESUME_VERDICT}\n")]);
+    assert_report(
+        &live(["aaa", "abc", "abc"]),
+        "",
+        1,
+        &[&format!("one node fails: {OUTAGE_VERDICT}"), "failure of node-a."],
+    );
+    assert_report(
+        &live(["aaa", "abc", "abc"]),
+        "node-b",
+        0,
+        &[&format!("{RESUME_VERDICT}\n"), "Counted as nodes: node-b."],
+    );
     assert_report(&live(["abc", "abc", "abb"]), "", 1, &["1 of 3 brokers remain", "failure of node-b."]);
     // No node has both a broker and the quorum of the controllers.
-    assert_report(&live(["abc", "dde", "abc"]), "", 0, &[RESUME]);
+    assert_report(&live(["abc", "dde", "abc"]), "", 0, &[RESUME_VERDICT]);
     assert_report(&live(["abc", "aae", "abc"]), "", 1, &["no quorum"]);
     assert_report(&live(["abc", "abc", "abc"]), "zone-1", 0, &["only if zone-1 is a single node"]);
 }
 
 #[test]
 fn unready_pods_are_down_already() {
-    let live = |nodes| with_items(MINIMAL, &[pods(nodes)]);
-    assert_report(&live(["abc", "abc", "abC"]), "", 1, &[STOP, "counted as down: rocketmq-broker-2."]);
+    let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
+    assert_report(&live(["abc", "abc", "abC"]), "", 1, &[OUTAGE_VERDICT, "counted as down: rocketmq-broker-2."]);
     assert_report(&live(["abc", "abc", "abC"]), "node-c", 0, &["producers continue"]);
     assert_report(&live(["abc", "Abc", "abc"]), "node-b", 1, &["no quorum"]);
     assert_report(&live(["Abc", "abc", "abc"]), "", 0, &["was not measured"]);
-    let unready_node = node('c', "z", "status: {conditions: [{type: Ready, status: Unknown}]}");
-    assert_report(&with_items(MINIMAL, &[pods(["abc", "abc", "abc"]), unready_node]), "node-a", 1, &[STOP]);
+    let unready_node = node_item('c', "z", "status: {conditions: [{type: Ready, status: Unknown}]}");
+    assert_report(
+        &append_list(MINIMAL_MANIFESTS, &[pod_items(["abc", "abc", "abc"]), unready_node]),
+        "node-a",
+        1,
+        &[OUTAGE_VERDICT],
+    );
 }
 
 #[test]
 fn the_status_of_a_stateful_set_counts_without_its_pods() {
     let header = "kind: StatefulSet\nmetadata:\n  name: rocketmq-broker\n";
-    let live = |status| MINIMAL.replace(header, &format!("status: {status}\n{header}"));
+    let live = |status| MINIMAL_MANIFESTS.replace(header, &format!("status: {status}\n{header}"));
     for without in ["", "rocketmq-broker-0", "rocketmq-broker-2"] {
-        assert_report(&live("{replicas: 3, readyReplicas: 2}"), without, 1, &[STOP, "status of rocketmq-broker"]);
+        assert_report(
+            &live("{replicas: 3, readyReplicas: 2}"),
+            without,
+            1,
+            &[OUTAGE_VERDICT, "status of rocketmq-broker"],
+        );
     }
     assert_report(&live("{observedGeneration: 1, replicas: 3}"), "rocketmq-namesrv-0", 1, &["0 of 3 brokers"]);
-    assert_report(&live("{replicas: 3, readyReplicas: 3}"), "", 0, &[RESUME]);
+    assert_report(&live("{replicas: 3, readyReplicas: 3}"), "", 0, &[RESUME_VERDICT]);
     // `kubectl create --dry-run` writes a status with zero replicas, which does not mean that Pods are down.
-    assert_report(&live("{replicas: 0, availableReplicas: 0}"), "", 0, &[RESUME]);
-    let missing = with_items(&live("{replicas: 2, readyReplicas: 2}"), &[pods(["abc", "abc", "ab"])]);
+    assert_report(&live("{replicas: 0, availableReplicas: 0}"), "", 0, &[RESUME_VERDICT]);
+    let missing = append_list(&live("{replicas: 2, readyReplicas: 2}"), &[pod_items(["abc", "abc", "ab"])]);
     assert_report(&missing, "", 1, &["counted as down: rocketmq-broker-2."]);
 }
 
 #[test]
 fn node_objects_provide_zones_and_cordons() {
-    let nodes =
-        [node('a', "z1", "spec: {}"), node('b', "z1", "spec: {}"), node('c', "z2", "spec: {unschedulable: true}")];
-    let live = with_items(MINIMAL, &[pods(["abc", "abc", "abc"]), nodes.concat()]);
-    assert_report(&live, "z1", 1, &[STOP, "these nodes: node-a and node-b."]);
-    assert_report(&live, "z2", 0, &[&format!("{RESUME}\n")]);
+    let nodes = [
+        node_item('a', "z1", "spec: {}"),
+        node_item('b', "z1", "spec: {}"),
+        node_item('c', "z2", "spec: {unschedulable: true}"),
+    ];
+    let live = append_list(MINIMAL_MANIFESTS, &[pod_items(["abc", "abc", "abc"]), nodes.concat()]);
+    assert_report(&live, "z1", 1, &[OUTAGE_VERDICT, "these nodes: node-a and node-b."]);
+    assert_report(&live, "z2", 0, &[&format!("{RESUME_VERDICT}\n")]);
     assert_report(&live, "rocketmq-broker-2", 0, &["stay Pending until a node is uncordoned: rocketmq-broker-2."]);
-    assert!(!report(&live, "rocketmq-broker-0").1.contains("stay Pending"));
-    assert!(!report(&(live + &node('d', "z3", "spec: {}")), "rocketmq-broker-2").1.contains("stay Pending"));
+    assert!(!run_survives(&live, "rocketmq-broker-0").1.contains("stay Pending"));
+    assert!(!run_survives(&(live + &node_item('d', "z3", "spec: {}")), "rocketmq-broker-2").1.contains("stay Pending"));
 }
 
 #[test]
 fn the_pods_of_a_deployment_are_found_without_their_replica_set() {
     let manifests = rmq(["render", "-q", "--set", "proxy.enabled=true,proxy.replicas=2"]).run().stdout;
-    let proxy =
-        |suffix, node| pod(&format!("rocketmq-proxy-7d9f-{suffix}"), "ReplicaSet/rocketmq-proxy-7d9f", node, "True");
+    let proxy = |suffix, node| {
+        pod_item(&format!("rocketmq-proxy-7d9f-{suffix}"), "ReplicaSet/rocketmq-proxy-7d9f", node, "True")
+    };
     let live =
-        |second| with_items(&manifests, &[pods(["abc", "abc", "abc"]), proxy("x", "node-a"), proxy("y", second)]);
-    assert_report(&live("node-b"), "", 0, &[&format!("{RESUME}\n")]);
+        |second| append_list(&manifests, &[pod_items(["abc", "abc", "abc"]), proxy("x", "node-a"), proxy("y", second)]);
+    assert_report(&live("node-b"), "", 0, &[&format!("{RESUME_VERDICT}\n")]);
     assert_report(&live("node-a"), "node-a", 1, &["No proxy remains"]);
     assert_report(&live("node-b"), "rocketmq-proxy-7d9f-x", 0, &["producers continue", "Counted as Pods"]);
 }

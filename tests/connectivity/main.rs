@@ -15,25 +15,25 @@ use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
 use rmq::values::Input;
 
-const CLUSTER: &str = include_str!("cluster.yaml");
+const MANIFESTS: &str = include_str!("cluster.yaml");
 
-const POSITIONS: [Position; 4] =
+const CLIENT_LOCATIONS: [Position; 4] =
     [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
 
-fn load<T>(text: &str, call: impl FnOnce(&Sources, &[Input], &RequestedRelease) -> Report<T>) -> Report<T> {
+fn run_pipeline<T>(text: &str, call: impl FnOnce(&Sources, &[Input], &RequestedRelease) -> Report<T>) -> Report<T> {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("input.yaml", text));
     call(&sources, &[input], &RequestedRelease { namespace: Some("mq".to_owned()), ..RequestedRelease::default() })
 }
 
-fn connectivity(text: &str) -> Connectivity {
-    let report = load(text, pipeline::connectivity);
+fn analyze_connectivity(text: &str) -> Connectivity {
+    let report = run_pipeline(text, pipeline::connectivity);
     assert!(report.value.is_some(), "{text}\n{:?}", report.diagnostics);
     report.value.unwrap()
 }
 
 /// Returns the verdicts for the same namespace, other namespaces and outside, one word each.
-fn summary(connectivity: &Connectivity) -> String {
+fn verdict_summary(connectivity: &Connectivity) -> String {
     let verdict = |position| {
         let answer = connectivity.answer(position);
         match answer.reach.verdict {
@@ -48,7 +48,7 @@ fn summary(connectivity: &Connectivity) -> String {
 }
 
 /// Replaces the first occurrence of each `old` text with its `new` text. Panics if an `old` text is missing.
-fn edited(text: &str, edits: &[(&str, &str)]) -> String {
+fn apply_replacements(text: &str, edits: &[(&str, &str)]) -> String {
     edits.iter().fold(text.to_owned(), |text, (old, new)| {
         assert!(text.contains(old), "{old}");
         text.replacen(old, new, 1)

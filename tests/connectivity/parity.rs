@@ -12,10 +12,10 @@ use rmq::cluster::Role;
 use rmq::pipeline;
 use serde_yaml::Value;
 
-use crate::{POSITIONS, connectivity, load, summary};
+use crate::{CLIENT_LOCATIONS, analyze_connectivity, run_pipeline, verdict_summary};
 
 /// Overrides that are merged into the values of an example.
-const MUTATIONS: &[&str] = &[
+const VALUES_OVERRIDES: &[&str] = &[
     "mode: replicated",
     "{mode: standalone, broker: {groups: 2}}",
     "{mode: dledger, version: 4.9.7}",
@@ -42,7 +42,7 @@ const MUTATIONS: &[&str] = &[
 ];
 
 /// Patches, each with the example that it is applied to and the expected verdicts.
-const PATCHES: &[(&str, &str, &str)] = &[
+const PATCH_CASES: &[(&str, &str, &str)] = &[
     ("{kind: Service, name: rocketmq-namesrv-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
     ("{kind: Service, name: rocketmq-broker-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
     ("{kind: Service, name: rocketmq-controller-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "may may no"),
@@ -72,11 +72,11 @@ const PATCHES: &[(&str, &str, &str)] = &[
     ),
 ];
 
-pub(crate) fn example(name: &str) -> String {
+pub(crate) fn read_example(name: &str) -> String {
     std::fs::read_to_string(format!("{}/examples/{name}.yaml", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
-fn examples() -> Vec<String> {
+fn read_examples() -> Vec<String> {
     let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/examples")).unwrap();
     let mut all: Vec<String> = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
     all.sort();
@@ -85,28 +85,29 @@ fn examples() -> Vec<String> {
 
 /// Returns `None` for values that do not render.
 pub(crate) fn render(values: &str) -> Option<String> {
-    let manifests = load(values, |sources, inputs, release| pipeline::render(sources, inputs, release, &[])).value?;
+    let manifests =
+        run_pipeline(values, |sources, inputs, release| pipeline::render(sources, inputs, release, &[])).value?;
     Some(manifests.objects.iter().map(|object| object.text.as_str()).collect::<Vec<_>>().join("---\n"))
 }
 
-fn merge(base: &mut Value, change: Value) {
+fn deep_merge(base: &mut Value, change: Value) {
     match (base, change) {
         (Value::Mapping(base), Value::Mapping(change)) => {
-            change.into_iter().for_each(|(key, value)| merge(base.entry(key).or_insert(Value::Null), value));
+            change.into_iter().for_each(|(key, value)| deep_merge(base.entry(key).or_insert(Value::Null), value));
         }
         (base, change) => *base = change,
     }
 }
 
-fn mutated(values: &str, changes: &[&str]) -> String {
+fn apply_overrides(values: &str, changes: &[&str]) -> String {
     let mut values = serde_yaml::from_str(values).unwrap();
     for change in changes {
-        merge(&mut values, serde_yaml::from_str(change).unwrap());
+        deep_merge(&mut values, serde_yaml::from_str(change).unwrap());
     }
     serde_yaml::to_string(&values).unwrap()
 }
 
-fn patch(text: &str) -> String {
+fn patch_values(text: &str) -> String {
     format!("patches: [{{target: {text}}}]")
 }
 
@@ -118,13 +119,13 @@ fn has_brokers(connectivity: &Connectivity) -> bool {
 
 /// Returns the results that must be equal for values and manifests, one per line. Explanations are omitted, because
 /// for values they name fields of the values.
-fn answers(connectivity: &Connectivity) -> Vec<String> {
+fn comparable_facts(connectivity: &Connectivity) -> Vec<String> {
     let access = &connectivity.access;
-    let mut lines = vec![summary(connectivity)];
+    let mut lines = vec![verdict_summary(connectivity)];
     lines.push(format!("{:?}", (&access.release, &access.cluster_name, &access.cluster_domain, &access.topic)));
     lines.push(format!("{:?}", (access.has_accounts, access.tls, access.has_toolbox)));
     lines.extend(addresses(access).into_iter().map(|address| address.inside));
-    for position in POSITIONS {
+    for position in CLIENT_LOCATIONS {
         let reach = connectivity.answer(position).reach;
         lines.push(format!("{position:?} {:?} {}", reach.verdict, reach.is_unsure));
         lines.extend(reach.name_servers);
@@ -142,10 +143,10 @@ fn answers(connectivity: &Connectivity) -> Vec<String> {
 }
 
 /// Asserts that values and their manifests get the same connectivity result. Returns false if the values do not render.
-fn check(values: &str) -> bool {
+fn check_parity(values: &str) -> bool {
     let Some(manifests) = render(values) else { return false };
-    let (declared, discovered) = (connectivity(values), connectivity(&manifests));
-    let (expected, actual) = (answers(&declared), answers(&discovered));
+    let (declared, discovered) = (analyze_connectivity(values), analyze_connectivity(&manifests));
+    let (expected, actual) = (comparable_facts(&declared), comparable_facts(&discovered));
     let is_placeholder = |line: &&String| line.starts_with("NODE:") || line.starts_with("LOAD-BALANCER:");
     let name_server_ports: Vec<u32> = (declared.access.endpoints.iter())
         .filter_map(|endpoint| {
@@ -168,7 +169,7 @@ fn check(values: &str) -> bool {
         endpoints.filter_map(|address| Some(address.node?.address)).collect()
     };
     if has_brokers(&declared) && expected == actual && external(&declared) == external(&discovered) {
-        for position in POSITIONS {
+        for position in CLIENT_LOCATIONS {
             let java = |side| code::program(side, code::language("java").unwrap(), position).value;
             assert_eq!(java(&declared), java(&discovered), "{values}");
         }
@@ -180,10 +181,10 @@ fn check(values: &str) -> bool {
 
 #[test]
 fn examples_and_their_manifests_agree_and_work() {
-    for example in examples() {
-        for values in [example.clone(), mutated(&example, &["networkPolicy: {enabled: true}"])] {
-            assert!(check(&values), "{values}");
-            let verdicts = summary(&connectivity(&values));
+    for example in read_examples() {
+        for values in [example.clone(), apply_overrides(&example, &["networkPolicy: {enabled: true}"])] {
+            assert!(check_parity(&values), "{values}");
+            let verdicts = verdict_summary(&analyze_connectivity(&values));
             assert!(verdicts.starts_with("yes") && !verdicts.contains("may"), "{verdicts}\n{values}");
         }
     }
@@ -191,37 +192,39 @@ fn examples_and_their_manifests_agree_and_work() {
 
 #[test]
 fn values_and_manifests_agree_for_each_mutation() {
-    for mutation in MUTATIONS {
-        let rendered = ["minimal", "by-address"].map(|name| check(&mutated(&example(name), &[mutation])));
+    for mutation in VALUES_OVERRIDES {
+        let rendered =
+            ["minimal", "by-address"].map(|name| check_parity(&apply_overrides(&read_example(name), &[mutation])));
         assert!(rendered.contains(&true) || mutation.contains("sourceRanges"), "{mutation} never renders");
     }
 }
 
 #[test]
 fn patches_change_the_answer_for_values() {
-    for (text, name, expected) in PATCHES {
-        let values = mutated(&example(name), &[&patch(text)]);
-        assert!(check(&values), "{text} does not render");
-        assert_eq!(summary(&connectivity(&values)), *expected, "{text}");
+    for (text, name, expected) in PATCH_CASES {
+        let values = apply_overrides(&read_example(name), &[&patch_values(text)]);
+        assert!(check_parity(&values), "{text} does not render");
+        assert_eq!(verdict_summary(&analyze_connectivity(&values)), *expected, "{text}");
     }
-    let moved = PATCHES.iter().find(|(text, ..)| text.contains("31000")).unwrap().0;
-    let answer = connectivity(&mutated(&example("by-address"), &[&patch(moved)])).answer(POSITIONS[3]);
+    let moved = PATCH_CASES.iter().find(|(text, ..)| text.contains("31000")).unwrap().0;
+    let answer = analyze_connectivity(&apply_overrides(&read_example("by-address"), &[&patch_values(moved)]))
+        .answer(CLIENT_LOCATIONS[3]);
     assert_eq!(answer.reach.name_servers, ["192.168.1.176:31000", "192.168.1.177:30002", "192.168.1.178:30003"]);
 }
 
 #[test]
 fn load_balancers_without_brokers_agree() {
-    let no_brokers = patch("{kind: StatefulSet, name: rocketmq-broker}, merge: {spec: {replicas: 0}}");
-    for mutation in MUTATIONS.iter().filter(|mutation| mutation.contains("type: loadBalancer")) {
-        assert!(check(&mutated(&example("host-network"), &[mutation, &no_brokers])), "{mutation}");
+    let no_brokers = patch_values("{kind: StatefulSet, name: rocketmq-broker}, merge: {spec: {replicas: 0}}");
+    for mutation in VALUES_OVERRIDES.iter().filter(|mutation| mutation.contains("type: loadBalancer")) {
+        assert!(check_parity(&apply_overrides(&read_example("host-network"), &[mutation, &no_brokers])), "{mutation}");
     }
 }
 
 #[test]
 fn values_that_do_not_render_get_an_uncertain_verdict() {
-    let values = patch("{kind: Service, name: missing}, merge: {spec: {type: NodePort}}");
-    assert!(!load(&values, pipeline::connectivity).diagnostics.has_errors());
-    assert_eq!(summary(&connectivity(&values)), "may may no");
+    let values = patch_values("{kind: Service, name: missing}, merge: {spec: {type: NodePort}}");
+    assert!(!run_pipeline(&values, pipeline::connectivity).diagnostics.has_errors());
+    assert_eq!(verdict_summary(&analyze_connectivity(&values)), "may may no");
 }
 
 proptest! {
@@ -229,13 +232,13 @@ proptest! {
 
     #[test]
     fn combinations_agree(
-        example in select(examples()),
-        changes in subsequence(MUTATIONS, 0..4),
-        patched in proptest::option::of(select(PATCHES)),
+        example in select(read_examples()),
+        changes in subsequence(VALUES_OVERRIDES, 0..4),
+        patched in proptest::option::of(select(PATCH_CASES)),
     ) {
-        let patch = patched.map(|(text, ..)| patch(text));
+        let patch = patched.map(|(text, ..)| patch_values(text));
         let mut all: Vec<&str> = changes;
         all.extend(patch.as_deref());
-        check(&mutated(&example, &all));
+        check_parity(&apply_overrides(&example, &all));
     }
 }

@@ -5,14 +5,14 @@ use rmq::cluster::reach::Position;
 use rmq::i18n::Language;
 use rmq::output::reach::{answer_json, answer_text};
 
-use crate::{CLUSTER, connectivity, edited, summary};
+use crate::{MANIFESTS, analyze_connectivity, apply_replacements, verdict_summary};
 
-fn policy(name: &str, spec: &str) -> String {
+fn network_policy(name: &str, spec: &str) -> String {
     format!("---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {{name: {name}}}\nspec: {spec}\n")
 }
 
 /// Returns the test manifests with node ports for the name server and for both brokers.
-fn exposed() -> String {
+fn node_port_manifests() -> String {
     let service = |ordinal: u16| {
         let port = 30911 + 10 * ordinal;
         format!(
@@ -25,13 +25,13 @@ fn exposed() -> String {
         ("brokerId=0", "brokerId=0\n    brokerIP1=192.0.2.1\n    listenPort=30911"),
         ("brokerId=1", "brokerId=1\n    brokerIP1=192.0.2.2\n    listenPort=30921"),
     ];
-    edited(CLUSTER, &edits) + &service(0) + &service(1)
+    apply_replacements(MANIFESTS, &edits) + &service(0) + &service(1)
 }
 
 #[track_caller]
-fn check(cases: impl IntoIterator<Item = (String, String, &'static str)>) {
+fn check_verdicts(cases: impl IntoIterator<Item = (String, String, &'static str)>) {
     let wrong = cases.into_iter().filter_map(|(name, text, expected)| {
-        let actual = summary(&connectivity(&text));
+        let actual = verdict_summary(&analyze_connectivity(&text));
         (actual != expected).then(|| format!("{name}: expected `{expected}`, found `{actual}`"))
     });
     assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
@@ -63,10 +63,10 @@ fn ingress_rules_follow_kubernetes() {
         // Clients get through, but the slave cannot replicate.
         ("[{ports: [{port: main}]}]", "may may no"),
     ];
-    check(cases.map(|(rules, expected)| {
+    check_verdicts(cases.map(|(rules, expected)| {
         (
             rules.to_owned(),
-            CLUSTER.to_owned() + &policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")),
+            MANIFESTS.to_owned() + &network_policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")),
             expected,
         )
     }));
@@ -74,16 +74,20 @@ fn ingress_rules_follow_kubernetes() {
 
 #[test]
 fn policies_add_up_and_apply_only_to_what_they_select() {
-    let deny = policy("deny", "{podSelector: {}}");
-    let egress = |rules: &str| policy("out", &format!("{{podSelector: {{}}, policyTypes: [Egress], egress: {rules}}}"));
+    let deny = network_policy("deny", "{podSelector: {}}");
+    let egress =
+        |rules: &str| network_policy("out", &format!("{{podSelector: {{}}, policyTypes: [Egress], egress: {rules}}}"));
     let cases = [
-        (deny.clone() + &policy("allow", "{podSelector: {}, ingress: [{}]}"), "yes yes no"),
-        (policy("deny", "{podSelector: {}, ingress: [{}]}") + &deny, "no no no"),
+        (deny.clone() + &network_policy("allow", "{podSelector: {}, ingress: [{}]}"), "yes yes no"),
+        (network_policy("deny", "{podSelector: {}, ingress: [{}]}") + &deny, "no no no"),
         (deny.replace("name: deny", "name: deny, namespace: other"), "yes yes no"),
-        (policy("p", "{podSelector: {matchLabels: {app: web}}}"), "yes yes no"),
-        (policy("p", "{podSelector: {matchExpressions: [{key: app, operator: In, values: [namesrv]}]}}"), "no no no"),
-        (policy("p", "{podSelector: {matchLabels: {apps.kubernetes.io/pod-index: '1'}}}"), "may may no"),
-        (policy("p", "{podSelector: {}, egress: [{}]}"), "no no no"),
+        (network_policy("p", "{podSelector: {matchLabels: {app: web}}}"), "yes yes no"),
+        (
+            network_policy("p", "{podSelector: {matchExpressions: [{key: app, operator: In, values: [namesrv]}]}}"),
+            "no no no",
+        ),
+        (network_policy("p", "{podSelector: {matchLabels: {apps.kubernetes.io/pod-index: '1'}}}"), "may may no"),
+        (network_policy("p", "{podSelector: {}, egress: [{}]}"), "no no no"),
         (egress("[{}]"), "yes yes no"),
         (egress("[]"), "no no no"),
         (egress("[{to: [{podSelector: {}}]}]"), "no no no"),
@@ -93,7 +97,7 @@ fn policies_add_up_and_apply_only_to_what_they_select() {
             "may may no",
         ),
     ];
-    check(cases.map(|(policies, expected)| (policies.clone(), CLUSTER.to_owned() + &policies, expected)));
+    check_verdicts(cases.map(|(policies, expected)| (policies.clone(), MANIFESTS.to_owned() + &policies, expected)));
 }
 
 #[test]
@@ -120,12 +124,14 @@ fn in_cluster_services_and_addresses_are_checked() {
         ("brokerId=0", "brokerIP1=192.0.2.1", "may may no"),
         ("[sh, mqbroker, -c, /etc/rocketmq/$(POD_NAME).conf]", "[sh, mqbroker, -c, /tmp/made.conf]", "may may no"),
     ];
-    check(cases.map(|(old, new, expected)| (new.to_owned(), edited(CLUSTER, &[(old, new)]), expected)));
+    check_verdicts(
+        cases.map(|(old, new, expected)| (new.to_owned(), apply_replacements(MANIFESTS, &[(old, new)]), expected)),
+    );
 }
 
 #[test]
 fn routes_from_outside_are_checked() {
-    let open = exposed();
+    let open = node_port_manifests();
     let balanced = |ranges: &str| format!("type: LoadBalancer\n  loadBalancerSourceRanges: [{ranges}]");
     let cases = [
         ("# namesrv", String::new(), "yes yes yes"),
@@ -140,23 +146,31 @@ fn routes_from_outside_are_checked() {
         ("nodePort: 30911", "nodePort: 30900".to_owned(), "may may no"),
         ("    brokerIP1=192.0.2.2\n", String::new(), "yes yes may"),
     ];
-    check(cases.map(|(old, new, expected)| (format!("{old} -> {new}"), edited(&open, &[(old, &new)]), expected)));
+    check_verdicts(
+        cases.map(|(old, new, expected)| {
+            (format!("{old} -> {new}"), apply_replacements(&open, &[(old, &new)]), expected)
+        }),
+    );
     let cases = [
         ("[{}]", "yes yes yes"),
         ("[{from: [{namespaceSelector: {}}]}]", "may may no"),
         ("[{from: [{namespaceSelector: {}}, {ipBlock: {cidr: 0.0.0.0/0}}]}]", "yes yes yes"),
         ("[{from: [{namespaceSelector: {}}, {ipBlock: {cidr: 203.0.113.0/24}}]}]", "may may may"),
     ];
-    check(cases.map(|(rules, expected)| {
-        (rules.to_owned(), open.clone() + &policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")), expected)
+    check_verdicts(cases.map(|(rules, expected)| {
+        (
+            rules.to_owned(),
+            open.clone() + &network_policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")),
+            expected,
+        )
     }));
 }
 
 #[test]
 fn an_answer_names_the_allowed_clients_and_the_object() {
     let rules = "[{from: [{podSelector: {}}, {namespaceSelector: {matchLabels: {team: a}}}]}]";
-    let text = CLUSTER.to_owned() + &policy("teams", &format!("{{podSelector: {{}}, ingress: {rules}}}"));
-    let answer = connectivity(&text).answer(Position::OtherNamespace);
+    let text = MANIFESTS.to_owned() + &network_policy("teams", &format!("{{podSelector: {{}}, ingress: {rules}}}"));
+    let answer = analyze_connectivity(&text).answer(Position::OtherNamespace);
     let expected = "Clients in other namespaces: works only from namespaces with `team=a`\n  \
                 a NetworkPolicy allows only these clients.\n  See NetworkPolicy teams.\n";
     assert!(answer_text(&answer, Language::English).starts_with(expected));

@@ -4,29 +4,29 @@ use rmq::clients::coredns::corefile::{Corefile, ServerBlock, Zone};
 use serde_json::{Map, Value, json};
 
 /// The result for a text that is not a valid Corefile.
-pub(crate) const REFUSED: &str = "refused";
+pub(crate) const INVALID_RESULT: &str = "refused";
 /// The result for a Corefile that depends on imported files.
-pub(crate) const UNSEEN: &str = "unseen";
+pub(crate) const NEEDS_IMPORTS_RESULT: &str = "unseen";
 
 /// Parses a Corefile with rmq's parser.
-pub(crate) fn answer(text: &str) -> Value {
+pub(crate) fn parse_to_json(text: &str) -> Value {
     match Corefile::parse(text) {
-        Ok(corefile) => corefile.blocks.iter().map(block).collect(),
-        Err(_) => REFUSED.into(),
+        Ok(corefile) => corefile.blocks.iter().map(block_to_json).collect(),
+        Err(_) => INVALID_RESULT.into(),
     }
 }
 
 /// Returns whether rmq's and CoreDNS' parsers agree. If CoreDNS imports files, rmq must find an `import` or fail.
-pub(crate) fn is_same(text: &str, ours: &Value, theirs: &Value) -> bool {
-    if theirs.as_str() == Some(UNSEEN) {
+pub(crate) fn parsers_agree(text: &str, ours: &Value, theirs: &Value) -> bool {
+    if theirs.as_str() == Some(NEEDS_IMPORTS_RESULT) {
         return Corefile::parse(text).map_or(true, |corefile| !corefile.imports.is_empty());
     }
     ours == theirs
 }
 
-fn block(block: &ServerBlock) -> Value {
+fn block_to_json(block: &ServerBlock) -> Value {
     let keys: Vec<String> =
-        block.keys.iter().map(|key| format!("{}://{}:{}", key.transport, zone(&key.zone), key.port)).collect();
+        block.keys.iter().map(|key| format!("{}://{}:{}", key.transport, zone_name(&key.zone), key.port)).collect();
     let mut directives = Map::new();
     for directive in &block.directives {
         let tokens = directive.tokens.iter().map(|token| json!([token.line, token.text]));
@@ -38,7 +38,7 @@ fn block(block: &ServerBlock) -> Value {
     json!({ "keys": keys, "directives": directives })
 }
 
-fn zone(zone: &Zone) -> &str {
+fn zone_name(zone: &Zone) -> &str {
     match zone {
         Zone::Domain(name) | Zone::Reverse(name) => name,
     }

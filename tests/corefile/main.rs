@@ -30,8 +30,8 @@ fn every_case_is_parsed_as_coredns_parses_it() {
     assert!(cases.len() >= 60, "{}", cases.len());
     let wrong: Vec<String> = cases
         .iter()
-        .map(|case| (case, answer::answer(&case.text), coredns_result(case)))
-        .filter(|(case, ours, theirs)| !answer::is_same(&case.text, ours, theirs))
+        .map(|case| (case, answer::parse_to_json(&case.text), coredns_result(case)))
+        .filter(|(case, ours, theirs)| !answer::parsers_agree(&case.text, ours, theirs))
         .map(|(case, ours, theirs)| format!("{}\n  ours   {ours}\n  theirs {theirs}", case.name))
         .collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -41,6 +41,6 @@ fn every_case_is_parsed_as_coredns_parses_it() {
 fn the_cases_cover_every_kind_of_result() {
     let cases = cases();
     let count = |keyword: &str| cases.iter().filter(|case| coredns_result(case).as_str() == Some(keyword)).count();
-    assert!(count(answer::REFUSED) >= 20, "{} refused", count(answer::REFUSED));
-    assert!((1..5).contains(&count(answer::UNSEEN)), "{} unseen", count(answer::UNSEEN));
+    assert!(count(answer::INVALID_RESULT) >= 20, "{} refused", count(answer::INVALID_RESULT));
+    assert!((1..5).contains(&count(answer::NEEDS_IMPORTS_RESULT)), "{} unseen", count(answer::NEEDS_IMPORTS_RESULT));
 }

@@ -4,56 +4,57 @@ use rmq::clients::coredns::merge::{self, CorefileInput};
 use rmq::diagnostic::Diagnostics;
 use rmq::diagnostic::source::{SourceId, Sources};
 
-fn source() -> SourceId {
+fn dummy_source_id() -> SourceId {
     Sources::new().add("stream", "")
 }
 
-fn live(stream: &str) -> Result<CorefileInput<'_>, Diagnostics> {
-    merge::find_corefile(source(), stream)
+fn extract_corefile(stream: &str) -> Result<CorefileInput<'_>, Diagnostics> {
+    merge::find_corefile(dummy_source_id(), stream)
 }
 
 const COREFILE: &str = ".:53 {\n    errors\n    reload\n}\n";
 
-fn config_map(value: &str) -> String {
+fn coredns_config_map(value: &str) -> String {
     format!(
         "apiVersion: v1\ndata:\n  Corefile: {value}\nkind: ConfigMap\nmetadata:\n  name: coredns\n  namespace: kube-system\n"
     )
 }
 
-const BLOCK: &str = "|\n    .:53 {\n        errors\n        reload\n    }";
+const COREFILE_BLOCK_SCALAR: &str = "|\n    .:53 {\n        errors\n        reload\n    }";
 
 #[test]
 fn a_block_scalar_keeps_its_lines_and_gains_the_new_ones() {
-    let stream = config_map(BLOCK);
-    let live = live(&stream).unwrap();
+    let stream = coredns_config_map(COREFILE_BLOCK_SCALAR);
+    let live = extract_corefile(&stream).unwrap();
     assert_eq!(live.corefile, COREFILE);
     let merged = live.with(".:53 {\n    errors\n    # ours\n    reload\n}\n# more\n").unwrap();
-    let expected = config_map("|\n    .:53 {\n        errors\n        # ours\n        reload\n    }\n    # more");
+    let expected =
+        coredns_config_map("|\n    .:53 {\n        errors\n        # ours\n        reload\n    }\n    # more");
     assert_eq!(merged, expected);
 }
 
 #[test]
 fn every_scalar_style_round_trips() {
     let json = serde_json::to_string(COREFILE).unwrap();
-    let stripped = BLOCK.replacen('|', "|-", 1);
+    let stripped = COREFILE_BLOCK_SCALAR.replacen('|', "|-", 1);
     let tail = "# comment\n---\nkind: Service\nmetadata: {name: x}   # kept\n";
     for stream in [
-        config_map(&json),
-        config_map(&stripped),
-        config_map("'.:53 { errors }'"),
-        config_map(BLOCK) + tail,
-        "kind: Service\nmetadata: {name:   x}\n---\n".to_owned() + &config_map(BLOCK),
-        config_map(BLOCK).replace('\n', "\r\n"),
+        coredns_config_map(&json),
+        coredns_config_map(&stripped),
+        coredns_config_map("'.:53 { errors }'"),
+        coredns_config_map(COREFILE_BLOCK_SCALAR) + tail,
+        "kind: Service\nmetadata: {name:   x}\n---\n".to_owned() + &coredns_config_map(COREFILE_BLOCK_SCALAR),
+        coredns_config_map(COREFILE_BLOCK_SCALAR).replace('\n', "\r\n"),
         format!("{{\"kind\":\"ConfigMap\", \"apiVersion\":\"v1\",  \"data\":{{\"a\":\"b\",\"Corefile\":{json}}}}}"),
         format!("{{\n  \"apiVersion\": \"v1\",\n  \"kind\": \"List\",\n  \"items\": [{{\"kind\": \"ConfigMap\", \"data\": {{\"Corefile\": {json}}}}}]\n}}\n"),
         "apiVersion: v1\nkind: List\nitems:\n- kind: ConfigMap\n  data:\n    Corefile: |\n      a {\n      }\n- kind: Service\n".to_owned(),
     ] {
-        let live = self::live(&stream).unwrap();
+        let live = self::extract_corefile(&stream).unwrap();
         let new = live.corefile.clone() + "# ours: \"quoted\"\n";
         let merged = live.with(&new).unwrap();
-        assert_eq!(self::live(&merged).unwrap().corefile, new, "{merged}");
-        let back = self::live(&merged).unwrap().with(&live.corefile).unwrap();
-        assert_eq!(self::live(&back).unwrap().corefile, live.corefile, "{back}");
+        assert_eq!(self::extract_corefile(&merged).unwrap().corefile, new, "{merged}");
+        let back = self::extract_corefile(&merged).unwrap().with(&live.corefile).unwrap();
+        assert_eq!(self::extract_corefile(&back).unwrap().corefile, live.corefile, "{back}");
         if stream.contains('|') && !stream.contains("|-") {
             assert_eq!(back, stream, "a block scalar round-trips byte for byte");
         }
@@ -67,17 +68,17 @@ fn every_scalar_style_round_trips() {
 fn server_populated_fields_are_removed() {
     let server_fields = "  creationTimestamp: \"2026-01-02T03:04:05Z\"\n  resourceVersion: \"7\"\n  uid: 0f1e\n";
     let annotations = "  annotations:\n    kubectl.kubernetes.io/last-applied-configuration: '{}'\n";
-    let bare = config_map(BLOCK) + annotations;
-    let full = config_map(BLOCK) + annotations + server_fields;
-    let live = self::live(&full).unwrap();
+    let bare = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations;
+    let full = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations + server_fields;
+    let live = self::extract_corefile(&full).unwrap();
     assert_eq!(live.with(&live.corefile).unwrap(), bare, "whether the Corefile changes or not");
     let merged = live.with(".:53 {\n}\n").unwrap();
-    assert_eq!(merged, self::live(&bare).unwrap().with(".:53 {\n}\n").unwrap());
+    assert_eq!(merged, self::extract_corefile(&bare).unwrap().with(".:53 {\n}\n").unwrap());
     let json = r#"{"kind":"ConfigMap","metadata":{"uid":"0f1e","name":"a","resourceVersion":"7"},"data":{"Corefile":"a {\n}\n"}}"#;
-    let merged = self::live(json).unwrap().with("b").unwrap();
+    let merged = self::extract_corefile(json).unwrap().with("b").unwrap();
     assert_eq!(merged, r#"{"kind":"ConfigMap","metadata":{"name":"a"},"data":{"Corefile":"b"}}"#);
-    let unset = config_map(BLOCK) + "  creationTimestamp: null\n";
-    assert_eq!(self::live(&unset).unwrap().with(COREFILE).unwrap(), unset, "a null timestamp is kept");
+    let unset = coredns_config_map(COREFILE_BLOCK_SCALAR) + "  creationTimestamp: null\n";
+    assert_eq!(self::extract_corefile(&unset).unwrap().with(COREFILE).unwrap(), unset, "a null timestamp is kept");
 }
 
 #[test]
@@ -93,8 +94,8 @@ fn a_managed_config_map_gets_a_warning_for_its_manager() {
         ("{k8s-app: kube-dns}", ""),
     ] {
         for field in ["labels", "annotations"] {
-            let stream = config_map(BLOCK) + &format!("  {field}: {labels}\n");
-            let warning = live(&stream).unwrap().managed();
+            let stream = coredns_config_map(COREFILE_BLOCK_SCALAR) + &format!("  {field}: {labels}\n");
+            let warning = extract_corefile(&stream).unwrap().managed();
             assert_eq!(warning.is_some(), !expected.is_empty(), "{labels}");
             let Some(warning) = warning else { continue };
             assert!(warning.help.unwrap().contains(expected) && warning.location.is_some(), "{labels}");
@@ -106,8 +107,8 @@ fn a_managed_config_map_gets_a_warning_for_its_manager() {
 fn a_document_that_cannot_be_edited_in_place_is_rejected() {
     for value in ["&a |\n    a {\n    }", "!!str |\n    a {\n    }", "|\n    a {\n    }\n  Corefile: |\n    b {\n    }"]
     {
-        let stream = config_map(value);
-        let errors = live(&stream).unwrap().with("other").unwrap_err();
+        let stream = coredns_config_map(value);
+        let errors = extract_corefile(&stream).unwrap().with("other").unwrap_err();
         assert_eq!(errors.iter().next().unwrap().code.number, 32, "{value}");
     }
 }
@@ -122,14 +123,14 @@ fn a_text_without_an_object_is_a_corefile() {
         "kind {\n errors\n}\n",
         "a: {\n errors\n}\n",
     ] {
-        assert_eq!(live(text).unwrap().corefile, text);
+        assert_eq!(extract_corefile(text).unwrap().corefile, text);
     }
 }
 
 #[test]
 fn a_stream_without_exactly_one_corefile_is_rejected_with_its_contents() {
     let custom = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: coredns-custom, namespace: kube-system}\ndata: {a.server: x}\n";
-    let other = config_map(BLOCK).replace("name: coredns\n", "name: other\n");
+    let other = coredns_config_map(COREFILE_BLOCK_SCALAR).replace("name: coredns\n", "name: other\n");
     for (stream, expected) in [
         (
             custom.to_owned(),
@@ -144,18 +145,21 @@ fn a_stream_without_exactly_one_corefile_is_rejected_with_its_contents() {
         ),
         ("apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: |\n    a\n   b\n".to_owned(), ""),
     ] {
-        let errors = live(&stream).unwrap_err();
+        let errors = extract_corefile(&stream).unwrap_err();
         let first = errors.iter().next().unwrap();
         assert!(
             first.message.contains(expected) && (expected.is_empty() || first.help.is_some()),
             "{stream}: {first:?}"
         );
     }
-    let errors = live(custom).unwrap_err();
+    let errors = extract_corefile(custom).unwrap_err();
     let first = errors.iter().next().unwrap();
     assert!(first.help.as_ref().unwrap().contains("rmq coredns custom --distribution aks"), "{first:?}");
     let range = first.location.unwrap().span.range();
     assert_eq!(custom.get(range), Some("coredns-custom"));
-    let stream = format!("{other}---\n{}", config_map(BLOCK));
-    assert!(live(&stream).unwrap().with("x").unwrap().starts_with(&other), "the `coredns` ConfigMap is chosen");
+    let stream = format!("{other}---\n{}", coredns_config_map(COREFILE_BLOCK_SCALAR));
+    assert!(
+        extract_corefile(&stream).unwrap().with("x").unwrap().starts_with(&other),
+        "the `coredns` ConfigMap is chosen"
+    );
 }

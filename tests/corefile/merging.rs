@@ -6,17 +6,17 @@ use rmq::clients::coredns::merge::{self, MergeAction, SourceMap};
 use rmq::cluster::reach::Access;
 use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Diagnostic, Report};
-use support::corefile::{STRATEGIES, check_properties, cluster, merge_block, remove_block, run_job};
+use support::corefile::{STRATEGIES, check_merge_properties, cluster_access, merge_block, remove_block, run_merge};
 
 use crate::cases;
 
 #[test]
 fn every_case_is_merged_reversibly() {
-    let bare = [&cluster("one", ""), &cluster("other", "")];
-    let named = [&cluster("one", "mq.example"), &cluster("other", "mq2.example")];
+    let bare = [&cluster_access("one", ""), &cluster_access("other", "")];
+    let named = [&cluster_access("one", "mq.example"), &cluster_access("other", "mq2.example")];
     let mut count = 0;
     for case in cases() {
-        let merged = check_properties(bare, &case.text) + check_properties(named, &case.text);
+        let merged = check_merge_properties(bare, &case.text) + check_merge_properties(named, &case.text);
         assert!(merged > 0 || !case.name.starts_with("stock-"), "{}", case.name);
         count += merged;
     }
@@ -24,7 +24,7 @@ fn every_case_is_merged_reversibly() {
 }
 
 /// Generates a recorded case with lines removed, duplicated, inserted or trimmed, and with other line endings.
-fn texts() -> impl ProptestStrategy<Value = String> {
+fn any_mutated_corefile() -> impl ProptestStrategy<Value = String> {
     let texts: Vec<String> = cases().into_iter().map(|case| case.text).collect();
     let edit = (any::<prop::sample::Index>(), 0..5_u8);
     (prop::sample::select(texts), prop::collection::vec(edit, 0..3), any::<[bool; 2]>()).prop_map(
@@ -56,13 +56,13 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn any_corefile_is_merged_reversibly(text in texts()) {
-        thread_local!(static CLUSTERS: [Access; 2] = [cluster("one", "mq.example"), cluster("other", "mq2.example")]);
-        CLUSTERS.with(|[first, second]| check_properties([first, second], &text));
+    fn any_corefile_is_merged_reversibly(text in any_mutated_corefile()) {
+        thread_local!(static CLUSTERS: [Access; 2] = [cluster_access("one", "mq.example"), cluster_access("other", "mq2.example")]);
+        CLUSTERS.with(|[first, second]| check_merge_properties([first, second], &text));
     }
 
     #[test]
-    fn no_stream_causes_a_panic(text in texts(), lead in "(apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: [|>\"']?\n?)?") {
+    fn no_stream_causes_a_panic(text in any_mutated_corefile(), lead in "(apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: [|>\"']?\n?)?") {
         let mut sources = Sources::new();
         let stream = format!("{lead}{text}");
         let source = sources.add("stream", &stream);
@@ -77,8 +77,8 @@ fn first_error(report: &Report<String>) -> Option<&Diagnostic> {
 }
 
 /// Returns the error code and the text at the error's location.
-fn rejection(text: &str, strategy: Strategy) -> Option<(u16, String)> {
-    let report = run_job(&cluster("one", "mq.example"), text, MergeAction::Put(strategy));
+fn merge_error(text: &str, strategy: Strategy) -> Option<(u16, String)> {
+    let report = run_merge(&cluster_access("one", "mq.example"), text, MergeAction::Put(strategy));
     assert!(report.value.is_none() || first_error(&report).is_none());
     let error = first_error(&report)?;
     assert!(error.help.is_some(), "{error:?}");
@@ -86,7 +86,7 @@ fn rejection(text: &str, strategy: Strategy) -> Option<(u16, String)> {
     Some((error.code.number, excerpt.to_owned()))
 }
 
-pub(crate) fn block(inside: &str) -> String {
+pub(crate) fn server_block(inside: &str) -> String {
     format!(".:53 {{\n    kubernetes cluster.local\n{inside}}}\n")
 }
 
@@ -124,7 +124,7 @@ fn an_unsafe_merge_is_rejected_with_its_location() {
         ("    // names\n    hosts {\n        fallthrough\n    }\n", 31, "//"),
         ("    forward . 10.0.0.1 {\n", 31, "{"),
     ] {
-        assert_eq!(rejection(&block(inside), Strategy::Hosts), Some((code, location.to_owned())), "{inside}");
+        assert_eq!(merge_error(&server_block(inside), Strategy::Hosts), Some((code, location.to_owned())), "{inside}");
     }
 }
 
@@ -141,7 +141,7 @@ fn text_that_is_not_a_corefile_is_quoted_in_the_error() {
         ("a:\nforward . 10.0.0.1\n", 31, Some("a:")),
     ] {
         let location = location.unwrap_or(text.trim_end()).to_owned();
-        assert_eq!(rejection(text, Strategy::Hosts), Some((code, location)), "{text}");
+        assert_eq!(merge_error(text, Strategy::Hosts), Some((code, location)), "{text}");
     }
 }
 
@@ -161,10 +161,10 @@ fn an_ambiguous_server_block_is_rejected() {
         (".:53\nerrors\n", Strategy::Zone, 38, ".:53"),
         (".:53 {\n forward . 10.0.0.1\n}\n", Strategy::Rewrite, 38, ".:53"),
     ] {
-        assert_eq!(rejection(text, strategy), Some((code, location.to_owned())), "{text}");
+        assert_eq!(merge_error(text, strategy), Some((code, location.to_owned())), "{text}");
     }
     let report = merge::merge(
-        &cluster("one", ""),
+        &cluster_access("one", ""),
         two_ports,
         &SourceMap::from_plain_text(Sources::new().add("Corefile", two_ports)),
         MergeAction::Put(Strategy::Hosts),
@@ -175,21 +175,21 @@ fn an_ambiguous_server_block_is_rejected() {
 
 #[test]
 fn a_corefile_too_large_for_a_config_map_is_rejected() {
-    let large = block(&"    errors\n".repeat(1 << 17));
-    assert_eq!(rejection(&large, Strategy::Hosts), Some((23, ".".to_owned())));
+    let large = server_block(&"    errors\n".repeat(1 << 17));
+    assert_eq!(merge_error(&large, Strategy::Hosts), Some((23, ".".to_owned())));
 }
 
 #[test]
 fn the_most_specific_zone_gets_the_entries() {
     let text = ".:53 {\n    kubernetes cluster.local\n}\nexample:53 {\n    forward . 10.0.0.1\n}\n";
-    let merged = merge_block(&cluster("one", "mq.example"), text, Strategy::Hosts).unwrap();
+    let merged = merge_block(&cluster_access("one", "mq.example"), text, Strategy::Hosts).unwrap();
     assert!(
         merged.starts_with(
             ".:53 {\n    kubernetes cluster.local\n}\nexample:53 {\n    forward . 10.0.0.1\n    hosts { #"
         ),
         "{merged}"
     );
-    let merged = merge_block(&cluster("one", "mq.other"), text, Strategy::Hosts).unwrap();
+    let merged = merge_block(&cluster_access("one", "mq.other"), text, Strategy::Hosts).unwrap();
     assert!(merged.starts_with(".:53 {\n    kubernetes cluster.local\n    hosts { #"), "{merged}");
 }
 
@@ -197,7 +197,7 @@ fn the_most_specific_zone_gets_the_entries() {
 fn entries_go_before_the_options_and_copy_the_indentation() {
     let text =
         ".:53 {\r\n\thosts {\r\n\t\t10.0.0.9 x\r\n\t\t# the last word\r\n\t\tttl 5\r\n\t\tfallthrough\r\n\t}\r\n}\r\n";
-    let merged = merge_block(&cluster("one", ""), text, Strategy::Hosts).unwrap();
+    let merged = merge_block(&cluster_access("one", ""), text, Strategy::Hosts).unwrap();
     let head = ".:53 {\r\n\thosts {\r\n\t\t10.0.0.9 x\r\n\t\t# the last word\r\n\t\t# BEGIN rmq mq/one\r\n\t\t10.0.0.1 one-namesrv-0\r\n";
     assert!(merged.starts_with(head), "{merged:?}");
     assert!(merged.ends_with("\t\t# END rmq mq/one\r\n\t\tttl 5\r\n\t\tfallthrough\r\n\t}\r\n}\r\n"), "{merged:?}");
@@ -205,10 +205,10 @@ fn entries_go_before_the_options_and_copy_the_indentation() {
 
 #[test]
 fn an_update_replaces_the_managed_block_in_place() {
-    let text = block(
+    let text = server_block(
         "    hosts {\n        # BEGIN rmq mq/one\n        10.0.0.77 one-broker-7\n        # END rmq mq/one\n        10.0.0.9 x\n        fallthrough\n    }\n",
     );
-    let merged = merge_block(&cluster("one", ""), &text, Strategy::Hosts).unwrap();
+    let merged = merge_block(&cluster_access("one", ""), &text, Strategy::Hosts).unwrap();
     let (head, rest) = merged.split_once("        # BEGIN rmq mq/one\n        10.0.0.1 one-namesrv-0\n").unwrap();
     assert!(!merged.contains("10.0.0.77") && text.starts_with(head));
     assert!(
@@ -223,32 +223,33 @@ fn a_missing_final_newline_is_preserved() {
         [".:53 {\n    kubernetes cluster.local\n}", ".:53 {\r\n    kubernetes cluster.local\r\n}", ".:53\nerrors"]
     {
         for strategy in STRATEGIES {
-            let first = cluster("one", "mq.example");
+            let first = cluster_access("one", "mq.example");
             let Some(merged) = merge_block(&first, text, strategy) else { continue };
             assert!(!merged.ends_with('\n') && remove_block(&first, &merged) == text, "{strategy:?} {merged:?}");
         }
     }
-    assert!(merge_block(&cluster("one", ""), ".:53 {\n    errors\n}", Strategy::Zone).is_some());
-    assert!(merge_block(&cluster("one", ""), ".:53\nerrors", Strategy::Hosts).is_some());
+    assert!(merge_block(&cluster_access("one", ""), ".:53 {\n    errors\n}", Strategy::Zone).is_some());
+    assert!(merge_block(&cluster_access("one", ""), ".:53\nerrors", Strategy::Hosts).is_some());
 }
 
 #[test]
 fn locations_after_the_managed_block_are_correct() {
-    let first = cluster("one", "mq.example");
-    let merged = merge_block(&first, &block("    hosts {\n        fallthrough\n    }\n"), Strategy::Hosts).unwrap();
+    let first = cluster_access("one", "mq.example");
+    let merged =
+        merge_block(&first, &server_block("    hosts {\n        fallthrough\n    }\n"), Strategy::Hosts).unwrap();
     let text = merged
         .replace("        # END rmq mq/one\n", "        # END rmq mq/one\n        10.9.9.9 one-broker-0.mq.example\n");
-    assert_eq!(rejection(&text, Strategy::Hosts), Some((35, "one-broker-0.mq.example".to_owned())));
-    let report = run_job(&first, &text, MergeAction::Put(Strategy::Hosts));
+    assert_eq!(merge_error(&text, Strategy::Hosts), Some((35, "one-broker-0.mq.example".to_owned())));
+    let report = run_merge(&first, &text, MergeAction::Put(Strategy::Hosts));
     let location = first_error(&report).and_then(|error| error.location).unwrap().span.range();
     assert!(location.start > text.find("# END").unwrap());
 }
 
 #[test]
 fn the_managed_block_of_another_cluster_is_not_touched() {
-    let (first, second) = (cluster("one", "mq.example"), cluster("other", "sub.mq.example"));
-    let merged = merge_block(&first, &block(""), Strategy::Zone).unwrap();
-    let report = run_job(&second, &merged, MergeAction::Put(Strategy::Hosts));
+    let (first, second) = (cluster_access("one", "mq.example"), cluster_access("other", "sub.mq.example"));
+    let merged = merge_block(&first, &server_block(""), Strategy::Zone).unwrap();
+    let report = run_merge(&second, &merged, MergeAction::Put(Strategy::Hosts));
     let error = first_error(&report).unwrap();
     assert!(error.code.number == 38 && error.message.contains("mq/one"), "{error:?}");
 }
@@ -268,14 +269,15 @@ fn caveats_are_reported() {
         ("    hosts {\n        // names\n        fallthrough\n    }\n", &[39]),
         ("    hosts {\n        fallthrough\n    }\n", &[]),
     ] {
-        let report = run_job(&cluster("one", "mq.example"), &block(inside), MergeAction::Put(Strategy::Hosts));
+        let report =
+            run_merge(&cluster_access("one", "mq.example"), &server_block(inside), MergeAction::Put(Strategy::Hosts));
         let actual: Vec<u16> = report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect();
         assert_eq!((report.value.is_some(), actual.as_slice()), (true, codes), "{inside}");
     }
-    let text = block("") + "import custom/*.server\n";
-    let report = run_job(&cluster("one", "mq.example"), &text, MergeAction::Put(Strategy::Zone));
+    let text = server_block("") + "import custom/*.server\n";
+    let report = run_merge(&cluster_access("one", "mq.example"), &text, MergeAction::Put(Strategy::Zone));
     assert_eq!(report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect::<Vec<_>>(), [34]);
-    let report = run_job(&cluster("one", ""), &block(""), MergeAction::Remove);
-    assert_eq!(report.value, Some(block("")));
+    let report = run_merge(&cluster_access("one", ""), &server_block(""), MergeAction::Remove);
+    assert_eq!(report.value, Some(server_block("")));
     assert_eq!(report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect::<Vec<_>>(), [36]);
 }

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use rmq::clients::coredns::Strategy;
 use rmq::clients::coredns::merge::MergeAction;
 use rmq::diagnostic::{Diagnostic, Severity, code};
-use support::corefile::{cluster, run_job};
+use support::corefile::{cluster_access, run_merge};
 
-use crate::merging::block;
+use crate::merging::server_block;
 
 /// Returns the syntax findings, each with its line number.
 fn syntax_findings(corefile: &str) -> Vec<(usize, Diagnostic)> {
-    let report = run_job(&cluster("one", "mq.example"), corefile, MergeAction::Put(Strategy::Zone));
+    let report = run_merge(&cluster_access("one", "mq.example"), corefile, MergeAction::Put(Strategy::Zone));
     assert!(report.value.is_some(), "{corefile}{:?}", report.diagnostics);
     let findings = report.diagnostics.iter().filter(|finding| finding.code == code::COREFILE_SYNTAX).cloned();
     let line = |finding: &Diagnostic| {
@@ -40,7 +40,7 @@ fn findings_suggest_a_fix() {
         ("netbox {\n token x\n}", Severity::Info, "built with it", "leave it"),
         ("kubernetai a {\n upstream\n}", Severity::Warning, "`kubernetai`", "Leave it only if"),
     ] {
-        let findings = syntax_findings(&block(&format!("{inside}\n")));
+        let findings = syntax_findings(&server_block(&format!("{inside}\n")));
         let [(_, finding)] = findings.as_slice() else { panic!("{inside}: {findings:?}") };
         assert_eq!(finding.severity, severity, "{inside}");
         assert!(finding.message.contains(message), "{}", finding.message);
@@ -50,6 +50,6 @@ fn findings_suggest_a_fix() {
 
 #[test]
 fn remove_does_not_check_the_syntax() {
-    let report = run_job(&cluster("one", ""), &block("    rewirte name a b\n"), MergeAction::Remove);
+    let report = run_merge(&cluster_access("one", ""), &server_block("    rewirte name a b\n"), MergeAction::Remove);
     assert!(report.value.is_some() && report.diagnostics.iter().all(|finding| finding.code != code::COREFILE_SYNTAX));
 }

@@ -3,7 +3,7 @@
 use rmq::values::editor;
 
 /// Returns the labels offered at the cursor, and the text after accepting the first one.
-fn completed(marked: &str) -> (Vec<String>, String) {
+fn complete_at_cursor(marked: &str) -> (Vec<String>, String) {
     let offset = marked.find('▮').expect("a mark");
     let text = marked.replace('▮', "");
     let Some(completion) = editor::complete(&text, offset) else { return (Vec::new(), text) };
@@ -50,7 +50,7 @@ fn keys_are_offered_where_they_are_valid() {
             "kind: ConfigMap\n---\nkind: RocketMQCluster\nspec:\n    nodes:\n    -   name: ",
         ),
     ] {
-        let (labels, text) = completed(marked);
+        let (labels, text) = complete_at_cursor(marked);
         assert_eq!(labels.first().map(String::as_str), Some(offered), "{marked}");
         assert_eq!(text, after);
     }
@@ -65,7 +65,7 @@ fn values_are_offered_after_their_keys() {
         ("broker:\n  config:\n    flushDiskType: ▮", &["SYNC_FLUSH", "ASYNC_FLUSH"]),
         ("broker:\n  config:\n    autoCreateTopicEnable: f▮", &["false"]),
     ] {
-        let (labels, text) = completed(marked);
+        let (labels, text) = complete_at_cursor(marked);
         assert!(offered.iter().all(|expected| labels.iter().any(|label| label == expected)), "{marked}: {labels:?}");
         assert!(text.contains(": "), "{text}");
     }
@@ -75,14 +75,14 @@ fn values_are_offered_after_their_keys() {
         ("version: '5.5▮", "version: '5.5.0"),
         ("console: # 中\n  enabled:▮\r\n", "console: # 中\n  enabled: true\r\n"),
     ] {
-        assert_eq!(completed(marked).1, after, "{marked}");
+        assert_eq!(complete_at_cursor(marked).1, after, "{marked}");
     }
-    assert!(completed("version: ▮").0.contains(&"4.9.7".to_owned()));
+    assert!(complete_at_cursor("version: ▮").0.contains(&"4.9.7".to_owned()));
 }
 
 #[test]
 fn existing_and_unsupported_keys_are_not_offered() {
-    let offered = |marked: &str| completed(marked).0;
+    let offered = |marked: &str| complete_at_cursor(marked).0;
     assert!(
         !offered("broker:\n  replicas: 3\n  ▮\n  groups: 1\n").iter().any(|key| key == "replicas" || key == "groups")
     );

@@ -9,51 +9,54 @@ use rmq::values::editor;
 use rmq::yaml::{FieldPath, Node, Value};
 
 /// Parses a dotted path of keys and indexes.
-fn path(dotted: &str) -> FieldPath {
+fn parse_path(dotted: &str) -> FieldPath {
     dotted.split('.').fold(FieldPath::root(), |path, segment| match segment.parse() {
         Ok(index) => path.index(index),
         Err(_) => path.key(segment),
     })
 }
 
-fn edited(text: &str, at: &str, value: Option<Value>) -> String {
-    let edits = editor::edit(text, &path(at), value.map(Node::generated)).expect("edits");
+fn apply_edit(text: &str, at: &str, value: Option<Value>) -> String {
+    let edits = editor::edit(text, &parse_path(at), value.map(Node::generated)).expect("edits");
     rmq::yaml::edit::apply(text, &edits)
 }
 
-fn set(text: &str, at: &str, value: impl Into<Value>) -> String {
-    edited(text, at, Some(value.into()))
+fn set_value(text: &str, at: &str, value: impl Into<Value>) -> String {
+    apply_edit(text, at, Some(value.into()))
 }
 
-fn removed(text: &str, at: &str) -> String {
-    edited(text, at, None)
+fn remove_value(text: &str, at: &str) -> String {
+    apply_edit(text, at, None)
 }
 
 #[test]
 fn a_value_is_set_in_place_and_comments_are_kept() {
     let text = "# 我们的集群\nbroker:\n  replicas: 3   # 奇数\n  # groups\n  groups: 1\n";
-    assert_eq!(set(text, "broker.replicas", 5), text.replace("3 ", "5 "));
-    assert_eq!(set(text, "broker.port", 30011), format!("{text}  port: 30011\n"));
-    assert_eq!(set(text, "console.enabled", false), format!("{text}console:\n  enabled: false\n"));
+    assert_eq!(set_value(text, "broker.replicas", 5), text.replace("3 ", "5 "));
+    assert_eq!(set_value(text, "broker.port", 30011), format!("{text}  port: 30011\n"));
+    assert_eq!(set_value(text, "console.enabled", false), format!("{text}console:\n  enabled: false\n"));
 }
 
 #[test]
 fn a_value_can_be_added_to_an_empty_document() {
-    assert_eq!(set("", "mode", "dledger"), "mode: dledger\n");
-    assert_eq!(set("# nothing yet\n", "broker.replicas", 5), "# nothing yet\nbroker:\n  replicas: 5\n");
-    assert_eq!(set("---\n# nothing yet\n", "mode", "dledger"), "---\n# nothing yet\nmode: dledger\n");
+    assert_eq!(set_value("", "mode", "dledger"), "mode: dledger\n");
+    assert_eq!(set_value("# nothing yet\n", "broker.replicas", 5), "# nothing yet\nbroker:\n  replicas: 5\n");
+    assert_eq!(set_value("---\n# nothing yet\n", "mode", "dledger"), "---\n# nothing yet\nmode: dledger\n");
 }
 
 #[test]
 fn flow_style_and_crlf_are_preserved() {
-    assert_eq!(set("broker: {replicas: 3}\r\n", "broker.groups", 2), "broker: {replicas: 3, \"groups\": 2}\r\n");
-    assert_eq!(set("broker:\r\n  replicas: 3\r\n", "broker.groups", 2), "broker:\r\n  replicas: 3\r\n  groups: 2\r\n");
+    assert_eq!(set_value("broker: {replicas: 3}\r\n", "broker.groups", 2), "broker: {replicas: 3, \"groups\": 2}\r\n");
+    assert_eq!(
+        set_value("broker:\r\n  replicas: 3\r\n", "broker.groups", 2),
+        "broker:\r\n  replicas: 3\r\n  groups: 2\r\n"
+    );
 }
 
 #[test]
 fn a_wrapped_document_is_changed_below_its_spec() {
     let text = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nspec:\n  mode: dledger\n";
-    assert_eq!(set(text, "version", "4.9.7"), format!("{text}  version: \"4.9.7\"\n"));
+    assert_eq!(set_value(text, "version", "4.9.7"), format!("{text}  version: \"4.9.7\"\n"));
     assert_eq!(
         editor::explicit_values(text)
             .and_then(|node| node.get("mode").cloned())
@@ -72,12 +75,15 @@ fn quoted_numbers_and_booleans_are_coerced_to_the_field_type() {
 
 #[test]
 fn a_removal_also_removes_emptied_parents() {
-    assert_eq!(removed("mode: dledger\nbroker:\n  jvm:\n    heap: 1Gi\n", "broker.jvm.heap"), "mode: dledger\n");
-    assert_eq!(removed("broker:\n  jvm:\n    heap: 1Gi\n  groups: 1\n", "broker.jvm.heap"), "broker:\n  groups: 1\n");
-    assert_eq!(removed("nodes:\n- name: a\n- name: b\n", "nodes.0"), "nodes:\n- name: b\n");
-    assert_eq!(removed("mode: dledger\nnodes:\n- name: a\n", "nodes.0"), "mode: dledger\n");
-    assert_eq!(removed("mode: dledger\n", "console.enabled"), "mode: dledger\n");
-    assert_eq!(removed("broker:\n  groups: 1\n", "broker.replicas"), "broker:\n  groups: 1\n");
+    assert_eq!(remove_value("mode: dledger\nbroker:\n  jvm:\n    heap: 1Gi\n", "broker.jvm.heap"), "mode: dledger\n");
+    assert_eq!(
+        remove_value("broker:\n  jvm:\n    heap: 1Gi\n  groups: 1\n", "broker.jvm.heap"),
+        "broker:\n  groups: 1\n"
+    );
+    assert_eq!(remove_value("nodes:\n- name: a\n- name: b\n", "nodes.0"), "nodes:\n- name: b\n");
+    assert_eq!(remove_value("mode: dledger\nnodes:\n- name: a\n", "nodes.0"), "mode: dledger\n");
+    assert_eq!(remove_value("mode: dledger\n", "console.enabled"), "mode: dledger\n");
+    assert_eq!(remove_value("broker:\n  groups: 1\n", "broker.replicas"), "broker:\n  groups: 1\n");
 }
 
 #[test]
@@ -87,14 +93,14 @@ fn list_items_are_appended() {
         mapping.insert(rmq::yaml::Entry { key: "name".into(), key_location: None, value: Node::generated("b") });
         mapping
     };
-    assert_eq!(set("nodes:\n- name: a\n", "nodes.1", row()), "nodes:\n- name: a\n- name: b\n");
-    assert_eq!(set("mode: dledger\n", "nodes.0", row()), "mode: dledger\nnodes:\n- name: b\n");
+    assert_eq!(set_value("nodes:\n- name: a\n", "nodes.1", row()), "nodes:\n- name: a\n- name: b\n");
+    assert_eq!(set_value("mode: dledger\n", "nodes.0", row()), "mode: dledger\nnodes:\n- name: b\n");
 }
 
 #[test]
 fn an_edit_that_cannot_be_made_in_place_is_rejected_with_the_reason() {
     let rejection = |text: &str| {
-        let errors = editor::edit(text, &path("broker.replicas"), Some(Node::generated(5))).expect_err("an edit");
+        let errors = editor::edit(text, &parse_path("broker.replicas"), Some(Node::generated(5))).expect_err("an edit");
         errors.iter().map(|error| format!("{} {}", error.code, error.message)).collect::<Vec<_>>().join("\n")
     };
     assert_eq!(
@@ -119,10 +125,10 @@ fn an_edit_that_cannot_be_made_in_place_is_rejected_with_the_reason() {
 #[test]
 fn place_returns_the_value_or_its_nearest_parent() {
     let text = "# 中文\nbroker:\n  replicas: 3\n";
-    let locate = |at: &str| editor::locate(text, &path(at)).map(|range| text[range].trim_end());
+    let locate = |at: &str| editor::locate(text, &parse_path(at)).map(|range| text[range].trim_end());
     assert_eq!(locate("broker.replicas"), Some("3"));
     assert_eq!(locate("broker.groups"), Some("replicas: 3"));
-    assert_eq!(editor::locate("a: [", &path("a")), None);
+    assert_eq!(editor::locate("a: [", &parse_path("a")), None);
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! Properties that hold for any text and any cursor position.
 
-use super::path;
+use super::parse_path;
 use proptest::prelude::*;
 use rmq::values::editor;
 use rmq::yaml::{Node, Value, parse_bool, parse_int};
 
-fn examples() -> Vec<String> {
+fn example_texts() -> Vec<String> {
     let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
     let mut paths: Vec<_> =
         std::fs::read_dir(dir).expect("examples").map(|entry| entry.expect("an entry").path()).collect();
@@ -32,7 +32,7 @@ fn check_ranges(text: &str, offset: usize) {
 
 #[test]
 fn every_prefix_of_every_example_gives_valid_ranges() {
-    for text in examples() {
+    for text in example_texts() {
         let boundaries = (0..=text.len()).filter(|at| text.is_char_boundary(*at));
         for end in boundaries {
             let typed = &text[..end];
@@ -56,8 +56,8 @@ proptest! {
         at in prop::sample::select(vec!["broker.replicas", "broker.config.flushDiskType", "console.enabled", "nodes.0.name", "timezone", "image.registry", "broker.jvm.heap"]),
         input in "[a-z0-9:#'\"\\[{ -]{0,12}",
     ) {
-        let text = &examples()[example];
-        let Ok(edits) = editor::edit(text, &path(at), Some(Node::generated(input.as_str()))) else {
+        let text = &example_texts()[example];
+        let Ok(edits) = editor::edit(text, &parse_path(at), Some(Node::generated(input.as_str()))) else {
             // An edit may fail only for an item of a missing list, which no generated path refers to.
             prop_assert!(false, "{at} of {text}");
             return Ok(());
@@ -70,7 +70,7 @@ proptest! {
             "console.enabled" => parse_bool(&input).map(Value::from),
             _ => None,
         };
-        prop_assert_eq!(given.at(&path(at)).map(|node| &node.value), Some(&read.unwrap_or_else(|| input.as_str().into())));
+        prop_assert_eq!(given.at(&parse_path(at)).map(|node| &node.value), Some(&read.unwrap_or_else(|| input.as_str().into())));
         let comments = |text: &str| text.lines().filter(|line| line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>();
         prop_assert_eq!(comments(&after), comments(text));
         let lost = text.lines().filter(|line| !after.lines().any(|kept| kept == *line)).count();
@@ -81,8 +81,8 @@ proptest! {
     fn arbitrary_text_causes_no_panic(text in "\\PC{0,80}|([ a-z:\\-\n#{}]|中|🚀){0,60}", seed in 0..400_usize) {
         let offset = (0..=seed.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
         check_ranges(&text, offset);
-        let _ = editor::edit(&text, &path("broker.replicas"), Some(Node::generated(5)));
-        let _ = editor::edit(&text, &path("broker.replicas"), None);
-        let _ = editor::locate(&text, &path("broker.replicas"));
+        let _ = editor::edit(&text, &parse_path("broker.replicas"), Some(Node::generated(5)));
+        let _ = editor::edit(&text, &parse_path("broker.replicas"), None);
+        let _ = editor::locate(&text, &parse_path("broker.replicas"));
     }
 }

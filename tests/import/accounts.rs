@@ -4,10 +4,10 @@ use std::fmt::Write;
 
 use super::Importer;
 
-const ADMIN: &str = "accounts:\n- {accessKey: the-admin, secretKey: abcdefgh, admin: true}\n";
+const ADMIN_ACL_FILE: &str = "accounts:\n- {accessKey: the-admin, secretKey: abcdefgh, admin: true}\n";
 
 /// Returns the rules in the values as `topic:orders=sub`.
-fn rules(values: &str) -> String {
+fn format_acl_rules(values: &str) -> String {
     let values: serde_yaml::Value = serde_yaml::from_str(values).unwrap();
     let users = values["acl"]["users"].as_sequence().into_iter().flatten();
     let rule = |rule: &serde_yaml::Value| {
@@ -18,11 +18,11 @@ fn rules(values: &str) -> String {
 }
 
 /// Checks rows of: an account's fields, its expected rules, and part of the expected warning (empty for none).
-fn check(importer: &Importer, rows: &[(&str, &str, &str)]) {
+fn check_imported_rules(importer: &Importer, rows: &[(&str, &str, &str)]) {
     for (fields, expected, warning) in rows {
         let (values, warnings) =
-            importer.import(&[&format!("{ADMIN}- {{accessKey: shop, secretKey: abcdefgh, {fields}}}\n")]);
-        assert_eq!(rules(&values), *expected, "{fields}");
+            importer.import(&[&format!("{ADMIN_ACL_FILE}- {{accessKey: shop, secretKey: abcdefgh, {fields}}}\n")]);
+        assert_eq!(format_acl_rules(&values), *expected, "{fields}");
         assert!(warnings.contains(warning) && warnings.is_empty() == warning.is_empty(), "{fields}: {warnings}");
     }
 }
@@ -37,7 +37,7 @@ fn expressible_permissions_are_kept_without_a_warning() {
         ("defaultTopicPerm: SUB, <<: {defaultTopicPerm: PUB, defaultGroupPerm: SUB}", "topic:*=sub group:*=sub", ""),
         ("whiteRemoteAddress: '', topicPerms: [], admin: no", "", ""),
     ];
-    check(&Importer::new("exact"), &rows);
+    check_imported_rules(&Importer::new("exact"), &rows);
 }
 
 #[test]
@@ -61,22 +61,22 @@ fn other_permissions_are_reduced_and_reported() {
         ("admin: maybe", "", "`shop` (admin, 0:3)"),
         ("admin: true", "topic:*=pubSub group:*=pubSub", "can only produce and consume: `shop`"),
     ];
-    check(&Importer::new("reduced"), &rows);
+    check_imported_rules(&Importer::new("reduced"), &rows);
 }
 
 #[test]
 fn a_reduced_default_still_covers_the_imported_topics() {
     let importer = Importer::new("listed");
     let account = "- {accessKey: shop, secretKey: abcdefgh, defaultTopicPerm: PUB|SUB, topicPerms: [archive=DENY]}";
-    let (values, warnings) = importer.import(&[&format!("{ADMIN}{account}"), &importer.read("metadata.json")]);
-    assert_eq!(rules(&values), "topic:fifo=pubSub topic:orders=pubSub");
+    let (values, warnings) = importer.import(&[&format!("{ADMIN_ACL_FILE}{account}"), &importer.read("metadata.json")]);
+    assert_eq!(format_acl_rules(&values), "topic:fifo=pubSub topic:orders=pubSub");
     assert!(warnings.contains("only the imported topics and groups: `shop` (topicPerms: archive=DENY)"), "{warnings}");
 }
 
 #[test]
 fn added_rules_do_not_grow_with_accounts_times_topics() {
     let importer = Importer::new("bounded");
-    let mut text = ADMIN.to_owned();
+    let mut text = ADMIN_ACL_FILE.to_owned();
     for number in 0..500 {
         writeln!(text, "- {{accessKey: u{number}, secretKey: x, defaultTopicPerm: SUB, topicPerms: [t0=DENY]}}")
             .unwrap();
@@ -92,7 +92,7 @@ fn a_restricted_administrator_does_not_become_a_superuser() {
     let importer = Importer::new("restricted");
     let (values, warnings) =
         importer.import(&["accounts: [{accessKey: ops, secretKey: x, admin: true, topicPerms: [a=SUB]}]"]);
-    assert_eq!(rules(&values), "topic:a=sub");
+    assert_eq!(format_acl_rules(&values), "topic:a=sub");
     assert!(
         !importer.read("secrets.yaml").contains("username") && warnings.contains("unrestricted: `ops`"),
         "{warnings}"
@@ -102,12 +102,12 @@ fn a_restricted_administrator_does_not_become_a_superuser() {
 #[test]
 fn definitions_of_one_account_are_intersected() {
     let importer = Importer::new("twice");
-    let first = format!("{ADMIN}- {{accessKey: shop, secretKey: first, defaultTopicPerm: PUB|SUB}}");
+    let first = format!("{ADMIN_ACL_FILE}- {{accessKey: shop, secretKey: first, defaultTopicPerm: PUB|SUB}}");
     let (once, _) = importer.import(&[&first]);
     assert_eq!(importer.import(&[&first, &first]), (once, String::new()));
     let second = "accounts: [{accessKey: shop, secretKey: second, defaultTopicPerm: SUB, defaultGroupPerm: SUB}]";
     let (values, warnings) = importer.import(&[&first, second]);
-    assert_eq!(rules(&values), "topic:*=sub");
+    assert_eq!(format_acl_rules(&values), "topic:*=sub");
     assert!(
         warnings.contains("`shop` (1:1)") && importer.read("secrets.yaml").contains("password: first"),
         "{warnings}"

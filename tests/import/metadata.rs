@@ -2,7 +2,7 @@
 
 use super::Importer;
 
-fn topics(entries: &str) -> String {
+fn topic_table_json(entries: &str) -> String {
     format!(r#"{{"topicConfigTable":{{{entries}}}}}"#)
 }
 
@@ -35,7 +35,8 @@ fn each_topic_field_is_kept_or_reported() {
         (r#""future":1"#, "", "`t` (future, 0:1)"),
         (r#""perm":4,"perm":6"#, "", "same key: `t` (perm, 0:1)"),
     ] {
-        let (values, warnings) = importer.import(&[&topics(&format!(r#""t":{{"writeQueueNums":4,{fields}}}"#))]);
+        let (values, warnings) =
+            importer.import(&[&topic_table_json(&format!(r#""t":{{"writeQueueNums":4,{fields}}}"#))]);
         assert_eq!(values, format!("topics:\n- name: t\n  queues: 4\n{expected}"), "{fields}");
         assert!(has_warning(&warnings, warning), "{fields}: {warnings}");
     }
@@ -58,7 +59,7 @@ fn a_skipped_topic_is_reported() {
         ("%RETRY%g", r#"{"perm":2}"#),
     ] {
         let (values, warnings) =
-            importer.import(&[&topics(&format!(r#""kept":{{"writeQueueNums":1}},"{name}":{topic}"#))]);
+            importer.import(&[&topic_table_json(&format!(r#""kept":{{"writeQueueNums":1}},"{name}":{topic}"#))]);
         assert_eq!(values, "topics:\n- name: kept\n  queues: 1\n", "{name}: {topic}");
         assert!(warnings.contains(&format!("`{name}`")), "{name}: {topic}: {warnings}");
     }
@@ -70,7 +71,7 @@ fn only_real_system_topics_are_skipped() {
     let table = |rows: &[(&str, u8, u8)]| {
         let row =
             |(name, perm, queues): &(&str, u8, u8)| format!(r#""{name}":{{"perm":{perm},"writeQueueNums":{queues}}}"#);
-        topics(&rows.iter().map(row).collect::<Vec<_>>().join(","))
+        topic_table_json(&rows.iter().map(row).collect::<Vec<_>>().join(","))
     };
     let four = [("TBW102", 7, 8), ("prod", 7, 16), ("prod_REPLY_TOPIC", 6, 1), ("b-a", 7, 1), ("%RETRY%g", 6, 1)];
     let five = [("rmq_sys_REVIVE_LOG_prod", 6, 8), ("rmq_sys_SYNC_BROKER_MEMBER_b-a", 1, 1)];
@@ -92,7 +93,7 @@ fn only_real_system_topics_are_skipped() {
 #[test]
 fn differences_and_repetitions_between_files_are_reported() {
     let importer = Importer::new("between");
-    let [closed, open] = [4, 6].map(|perm| topics(&format!(r#""t":{{"perm":{perm},"writeQueueNums":4}}"#)));
+    let [closed, open] = [4, 6].map(|perm| topic_table_json(&format!(r#""t":{{"perm":{perm},"writeQueueNums":4}}"#)));
     let (values, warnings) = importer.import(&[&closed, &open]);
     assert_eq!(values, "topics:\n- name: t\n  queues: 8\n  allow: sub\n");
     assert!(warnings.contains("`t` (perm)"), "{warnings}");
@@ -143,7 +144,7 @@ fn each_group_field_is_kept_or_reported() {
 #[test]
 fn a_name_cannot_escape_from_the_comment_that_lists_it() {
     let entries: Vec<String> = (0..60).map(|number| format!(r#""{number}\nmode: x\u2028mode: y":{{}}"#)).collect();
-    let (values, _) = Importer::new("comment").import(&[&topics(&entries.join(","))]);
+    let (values, _) = Importer::new("comment").import(&[&topic_table_json(&entries.join(","))]);
     assert_eq!(values.lines().count(), 61);
     assert!(values.split_terminator(['\n', '\u{2028}']).all(|line| line.starts_with('#')), "{values}");
 }

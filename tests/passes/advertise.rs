@@ -1,9 +1,9 @@
 //! The `advertise` pass.
 
-use crate::run::{Case, Expected, check, pass};
+use crate::run::{Case, Expected, check_pass, run_pass};
 
 /// A StatefulSet of brokers, its headless Service and its broker.conf.
-fn brokers(namespace: &str, replicas: u32, file: &str, conf: &str, service: &str) -> String {
+fn broker_manifests(namespace: &str, replicas: u32, file: &str, conf: &str, service: &str) -> String {
     format!(
         "apiVersion: v1
 kind: ConfigMap
@@ -41,36 +41,37 @@ spec:
     )
 }
 
-const HEADLESS: &str = "\n  clusterIP: None\n  publishNotReadyAddresses: true";
-const ONE: &str = "\n  broker.conf: |\n    brokerName=a";
-const MQ: &str = "\n  namespace: mq";
+const HEADLESS_SERVICE_FIELDS: &str = "\n  clusterIP: None\n  publishNotReadyAddresses: true";
+const SINGLE_CONF_DATA: &str = "\n  broker.conf: |\n    brokerName=a";
+const MQ_NAMESPACE: &str = "\n  namespace: mq";
 
 #[test]
 fn a_pod_with_a_stable_name_and_its_own_config_advertises_that_name() {
     let both = |host: [&'static str; 2]| Expected::Changed { added: host.to_vec(), removed: vec![] };
     let per_pod = "\n  b-0.conf: |\n    brokerName=a\n    brokerIP1=x\n  b-1.conf: |\n    # 第二\n    brokerName=a\n    brokerIP2=y";
-    check(
+    check_pass(
         "advertise",
         vec![
             Case {
                 name: "one Pod",
-                stream: brokers(MQ, 1, "broker.conf", ONE, HEADLESS),
+                stream: broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS),
                 expected: both(["brokerIP1=b-0.headless.mq.svc", "brokerIP2=b-0.headless.mq.svc"]),
             },
             Case {
                 name: "the release namespace",
-                stream: brokers("", 1, "broker.conf", ONE, HEADLESS),
+                stream: broker_manifests("", 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS),
                 expected: both(["brokerIP1=b-0.headless.prod.svc", "brokerIP2=b-0.headless.prod.svc"]),
             },
             Case {
                 name: "a file for each Pod, and only what is missing",
-                stream: brokers(MQ, 2, "$(POD).conf", per_pod, HEADLESS),
+                stream: broker_manifests(MQ_NAMESPACE, 2, "$(POD).conf", per_pod, HEADLESS_SERVICE_FIELDS),
                 expected: both(["brokerIP2=b-0.headless.mq.svc", "brokerIP1=b-1.headless.mq.svc"]),
             },
         ],
     );
-    let no_final_newline = brokers(MQ, 1, "broker.conf", "\n  broker.conf: brokerName=a", HEADLESS);
-    let output = pass("advertise", &no_final_newline).text;
+    let no_final_newline =
+        broker_manifests(MQ_NAMESPACE, 1, "broker.conf", "\n  broker.conf: brokerName=a", HEADLESS_SERVICE_FIELDS);
+    let output = run_pass("advertise", &no_final_newline).text;
     assert!(
         output.contains("    brokerName=a\n    brokerIP1=b-0.headless.mq.svc\n    brokerIP2=b-0.headless.mq.svc\n---"),
         "{output}"
@@ -81,17 +82,23 @@ fn a_pod_with_a_stable_name_and_its_own_config_advertises_that_name() {
 fn a_configured_address_is_unchanged() {
     let configured = "\n  broker.conf: |\n    brokerIP1=x\n    brokerIP2=x";
     let configured_after_brace = "\n  broker.conf: |\n    {# x #}\n    brokerIP1=x\n    brokerIP2=x";
-    check(
+    check_pass(
         "advertise",
         vec![
             Case {
                 name: "already configured",
-                stream: brokers(MQ, 1, "broker.conf", configured, HEADLESS),
+                stream: broker_manifests(MQ_NAMESPACE, 1, "broker.conf", configured, HEADLESS_SERVICE_FIELDS),
                 expected: Expected::Unchanged,
             },
             Case {
                 name: "configured in a file that begins like JSON",
-                stream: brokers(MQ, 1, "broker.conf", configured_after_brace, HEADLESS),
+                stream: broker_manifests(
+                    MQ_NAMESPACE,
+                    1,
+                    "broker.conf",
+                    configured_after_brace,
+                    HEADLESS_SERVICE_FIELDS,
+                ),
                 expected: Expected::Unchanged,
             },
         ],
@@ -100,33 +107,33 @@ fn a_configured_address_is_unchanged() {
 
 #[test]
 fn an_uncertain_address_is_not_written() {
-    let outside = brokers(MQ, 1, "broker.conf", ONE, HEADLESS)
+    let outside = broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
         + "---\napiVersion: v1\nkind: Service\nmetadata: {name: outside, namespace: mq}\nspec: {type: NodePort, selector: {app: b}, ports: [{port: 10911}]}\n";
     let with = |line: &str| {
-        brokers(MQ, 1, "broker.conf", ONE, HEADLESS)
+        broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
             .replace("      containers:", &format!("      {line}\n      containers:"))
     };
-    check(
+    check_pass(
         "advertise",
         vec![
             Case {
                 name: "a shared file",
-                stream: brokers(MQ, 2, "broker.conf", ONE, HEADLESS),
+                stream: broker_manifests(MQ_NAMESPACE, 2, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS),
                 expected: Expected::Skipped("`broker.conf` gets no brokerIP1 and brokerIP2: several Pods read it"),
             },
             Case {
                 name: "no headless Service",
-                stream: brokers(MQ, 1, "broker.conf", ONE, ""),
+                stream: broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, ""),
                 expected: Expected::Skipped("Service mq/headless is not headless"),
             },
             Case {
                 name: "unready Pods are hidden",
-                stream: brokers(MQ, 1, "broker.conf", ONE, "\n  clusterIP: None"),
+                stream: broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, "\n  clusterIP: None"),
                 expected: Expected::Skipped("set publishNotReadyAddresses"),
             },
             Case {
                 name: "another Service",
-                stream: brokers(MQ, 1, "broker.conf", ONE, HEADLESS)
+                stream: broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
                     .replace("serviceName: headless", "serviceName: other"),
                 expected: Expected::Skipped("Service other of its StatefulSet is not in the stream"),
             },
@@ -147,7 +154,7 @@ fn an_uncertain_address_is_not_written() {
             },
             Case {
                 name: "a Deployment",
-                stream: brokers(MQ, 1, "broker.conf", ONE, HEADLESS)
+                stream: broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
                     .replace("kind: StatefulSet", "kind: Deployment")
                     .replace("  serviceName: headless\n", ""),
                 expected: Expected::Skipped("Pods of a Deployment have no names that stay"),
@@ -165,9 +172,11 @@ fn the_report_names_the_service_of_the_pod() {
         )
     };
     let files = "\n  b-0.conf: |\n    brokerName=a\n  b-1.conf: |\n    brokerName=a";
-    let each = brokers(MQ, 2, "$(POD).conf", files, HEADLESS) + &pod_service(0) + &pod_service(1);
+    let each = broker_manifests(MQ_NAMESPACE, 2, "$(POD).conf", files, HEADLESS_SERVICE_FIELDS)
+        + &pod_service(0)
+        + &pod_service(1);
     let expected = "`b-1.conf` gets no brokerIP1 and brokerIP2: Service mq/b-1 stands before it";
-    check(
+    check_pass(
         "advertise",
         vec![Case { name: "one external Service per Pod", stream: each, expected: Expected::Skipped(expected) }],
     );

@@ -2,9 +2,9 @@
 
 use rmq::post_render::Config;
 
-use crate::run::{Case, Expected, check, pass, run};
+use crate::run::{Case, Expected, check_pass, run, run_pass};
 
-fn stream(conf: &str, metadata: &str) -> String {
+fn broker_manifests(conf: &str, metadata: &str) -> String {
     format!(
         "apiVersion: apps/v1
 kind: StatefulSet
@@ -37,8 +37,8 @@ data:
 }
 
 /// Returns the hash that the pass writes.
-fn hash(stream: &str) -> String {
-    let output = pass("checksum", stream).text;
+fn written_checksum(stream: &str) -> String {
+    let output = run_pass("checksum", stream).text;
     let line = output
         .lines()
         .find(|line| line.contains("rmq.dev/mounted-config-checksum"))
@@ -48,22 +48,28 @@ fn hash(stream: &str) -> String {
 
 #[test]
 fn the_checksum_covers_exactly_the_mounted_content() {
-    let first = hash(&stream("brokerId=0", ""));
-    assert_eq!(hash(&stream("brokerId=0", "").replace("name: b\n", "name: b2\n")), first, "another name");
+    let first = written_checksum(&broker_manifests("brokerId=0", ""));
     assert_eq!(
-        hash(
-            &stream("brokerId=0", "").replace("  other.txt: b\n", "").replace("\ndata:\n", "\ndata:\n  other.txt: b\n")
+        written_checksum(&broker_manifests("brokerId=0", "").replace("name: b\n", "name: b2\n")),
+        first,
+        "another name"
+    );
+    assert_eq!(
+        written_checksum(
+            &broker_manifests("brokerId=0", "")
+                .replace("  other.txt: b\n", "")
+                .replace("\ndata:\n", "\ndata:\n  other.txt: b\n")
         ),
         first,
         "another order"
     );
     for other in [
-        stream("brokerId=1", ""),
-        stream("brokerId=0", "").replace("other.txt: b", "other.txt: c"),
-        stream("brokerId=0", "").replace("other.txt: b", "more.txt: b"),
-        stream("brokerId=0", "") + "binaryData: {a: YQ==}\n",
+        broker_manifests("brokerId=1", ""),
+        broker_manifests("brokerId=0", "").replace("other.txt: b", "other.txt: c"),
+        broker_manifests("brokerId=0", "").replace("other.txt: b", "more.txt: b"),
+        broker_manifests("brokerId=0", "") + "binaryData: {a: YQ==}\n",
     ] {
-        assert_ne!(hash(&other), first, "{other}");
+        assert_ne!(written_checksum(&other), first, "{other}");
     }
 }
 
@@ -72,7 +78,7 @@ fn keys_that_are_not_mounted_do_not_count() {
     let all_keys = "configMap: {name: c}";
     let one_key = "configMap: {name: c, items: [{key: broker.conf, path: broker.conf}]}";
     let sub_path = ("mountPath: /etc/mq}", "mountPath: /etc/mq/broker.conf, subPath: broker.conf}");
-    let first = stream("brokerId=0", "");
+    let first = broker_manifests("brokerId=0", "");
     for (stream, is_all) in [
         (first.clone(), true),
         (first.replace(all_keys, one_key), false),
@@ -80,29 +86,33 @@ fn keys_that_are_not_mounted_do_not_count() {
         (first.replace(all_keys, one_key).replace(sub_path.0, sub_path.1), false),
         (first.replace(sub_path.0, "mountPath: /etc/mq, subPathExpr: $(X)}"), true),
     ] {
-        let before = hash(&stream);
-        assert_eq!(hash(&stream.replace("other.txt: b", "other.txt: secret")) != before, is_all, "{stream}");
-        assert_ne!(hash(&stream.replace("brokerId=0", "brokerId=1")), before, "{stream}");
+        let before = written_checksum(&stream);
+        assert_eq!(
+            written_checksum(&stream.replace("other.txt: b", "other.txt: secret")) != before,
+            is_all,
+            "{stream}"
+        );
+        assert_ne!(written_checksum(&stream.replace("brokerId=0", "brokerId=1")), before, "{stream}");
     }
     let unused = first.replace("{name: config, mountPath: /etc/mq}, ", "");
-    assert_eq!(pass("checksum", &unused).text, unused);
+    assert_eq!(run_pass("checksum", &unused).text, unused);
 }
 
 #[test]
 fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
     let chart_checksum = "\n      annotations: {checksum/config: abc}";
-    let missing = stream("brokerId=0", "").replace("{name: c}", "{name: d}");
-    check(
+    let missing = broker_manifests("brokerId=0", "").replace("{name: c}", "{name: d}");
+    check_pass(
         "checksum",
         vec![
             Case {
                 name: "the chart's own",
-                stream: stream("brokerId=0", chart_checksum),
+                stream: broker_manifests("brokerId=0", chart_checksum),
                 expected: Expected::Unchanged,
             },
             Case {
                 name: "a reloader",
-                stream: stream("brokerId=0", "").replacen(
+                stream: broker_manifests("brokerId=0", "").replacen(
                     "  name: b\n",
                     "  name: b\n  annotations: {reloader.stakater.com/auto: 'true'}\n",
                     1,
@@ -116,12 +126,12 @@ fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
             },
             Case {
                 name: "nothing mounted",
-                stream: stream("brokerId=0", "").replace("{name: config, configMap: {name: c}}, ", ""),
+                stream: broker_manifests("brokerId=0", "").replace("{name: config, configMap: {name: c}}, ", ""),
                 expected: Expected::Unchanged,
             },
         ],
     );
-    let dirty = stream("isolateLogs=true", chart_checksum);
+    let dirty = broker_manifests("isolateLogs=true", chart_checksum);
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
     let both = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
     let once = both(&dirty);
@@ -133,14 +143,16 @@ fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
 fn the_checksum_covers_the_edited_file_in_any_document_order() {
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
     let both = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
-    let (set, map) =
-        stream("isolateLogs=true", "").split_once("---\n").map(|(a, b)| (a.to_owned(), b.to_owned())).unwrap();
+    let (set, map) = broker_manifests("isolateLogs=true", "")
+        .split_once("---\n")
+        .map(|(a, b)| (a.to_owned(), b.to_owned()))
+        .unwrap();
     let (before, after) = (both(&format!("{map}---\n{set}")), both(&format!("{set}---\n{map}")));
     let checksum_line =
         |text: &str| text.lines().find(|line| line.contains("mounted-config")).map(str::to_owned).unwrap();
     assert_eq!(checksum_line(&before), checksum_line(&after));
     assert_eq!(
         checksum_line(&before).trim(),
-        format!("rmq.dev/mounted-config-checksum: {}", hash(&before.replace(&checksum_line(&before), "")))
+        format!("rmq.dev/mounted-config-checksum: {}", written_checksum(&before.replace(&checksum_line(&before), "")))
     );
 }

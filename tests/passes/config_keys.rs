@@ -1,10 +1,10 @@
 //! The `config-keys` pass.
 
-use crate::run::{Case, Expected, check, indented, pass};
+use crate::run::{Case, Expected, check_pass, indent, run_pass};
 
 /// Returns a broker with this image, and a ConfigMap with these lines as its broker.conf.
-fn broker(image: &str, conf: &str) -> String {
-    let conf = indented(conf, 4);
+fn broker_manifests(image: &str, conf: &str) -> String {
+    let conf = indent(conf, 4);
     format!(
         "apiVersion: v1
 kind: ConfigMap
@@ -32,10 +32,10 @@ spec:
     )
 }
 
-const V4: &str = "apache/rocketmq:4.9.7";
-const V5: &str = "apache/rocketmq:5.3.3";
+const IMAGE_V4: &str = "apache/rocketmq:4.9.7";
+const IMAGE_V5: &str = "apache/rocketmq:5.3.3";
 
-fn changed(added: &[&'static str], removed: &[&'static str]) -> Expected {
+fn expect_changed(added: &[&'static str], removed: &[&'static str]) -> Expected {
     Expected::Changed { added: added.to_vec(), removed: removed.to_vec() }
 }
 
@@ -44,81 +44,91 @@ fn unknown_keys_are_removed_and_misparsed_values_are_corrected() {
     let cases = [
         (
             "a key of no version",
-            V4,
+            IMAGE_V4,
             "# 注释\nstorePathConsumerQueue=/x\n# b\nbrokerName=a",
-            changed(&[], &["storePathConsumerQueue=/x"]),
+            expect_changed(&[], &["storePathConsumerQueue=/x"]),
         ),
         (
             "a key of a later version",
-            V4,
+            IMAGE_V4,
             "metricsExporterType=PROM\nbrokerName=a",
-            changed(&[], &["metricsExporterType=PROM"]),
+            expect_changed(&[], &["metricsExporterType=PROM"]),
         ),
-        ("a key over two lines", V4, "isolateLogs=\\\n  true\nbrokerName=a", changed(&[], &["isolateLogs=\\", "true"])),
+        (
+            "a key over two lines",
+            IMAGE_V4,
+            "isolateLogs=\\\n  true\nbrokerName=a",
+            expect_changed(&[], &["isolateLogs=\\", "true"]),
+        ),
         (
             "a key in the wrong case",
-            V5,
+            IMAGE_V5,
             "enableDledgerCommitLog=true\nbrokerName=a",
-            changed(&[], &["enableDledgerCommitLog=true"]),
+            expect_changed(&[], &["enableDledgerCommitLog=true"]),
         ),
         (
             "a boolean in another case",
-            V4,
+            IMAGE_V4,
             "autoCreateTopicEnable = True",
-            changed(&["autoCreateTopicEnable = true"], &["autoCreateTopicEnable = True"]),
+            expect_changed(&["autoCreateTopicEnable = true"], &["autoCreateTopicEnable = True"]),
         ),
         (
             "a misspelt false",
-            V4,
+            IMAGE_V4,
             "autoCreateTopicEnable=flase",
-            changed(&["autoCreateTopicEnable=false"], &["autoCreateTopicEnable=flase"]),
+            expect_changed(&["autoCreateTopicEnable=false"], &["autoCreateTopicEnable=flase"]),
         ),
         (
             "spaces after a number",
-            V4,
+            IMAGE_V4,
             "fileReservedTime=168  ",
-            changed(&["fileReservedTime=168"], &["fileReservedTime=168  "]),
+            expect_changed(&["fileReservedTime=168"], &["fileReservedTime=168  "]),
         ),
-        ("spaces after a string that is trimmed", V5, "brokerName=a ", changed(&["brokerName=a"], &["brokerName=a "])),
+        (
+            "spaces after a string that is trimmed",
+            IMAGE_V5,
+            "brokerName=a ",
+            expect_changed(&["brokerName=a"], &["brokerName=a "]),
+        ),
     ];
-    let case = |(name, image, conf, expected)| Case { name, stream: broker(image, conf), expected };
-    check("config-keys", cases.into_iter().map(case).collect());
+    let case = |(name, image, conf, expected)| Case { name, stream: broker_manifests(image, conf), expected };
+    check_pass("config-keys", cases.into_iter().map(case).collect());
 }
 
 #[test]
 fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
     let valid = "# brokerName\nbrokerName=a\n\nlistenPort = 10911\ndeleteWhen:04\nfileReservedTime=72";
     let cases = [
-        ("a valid file", V4, valid, Expected::Unchanged),
+        ("a valid file", IMAGE_V4, valid, Expected::Unchanged),
         (
             "a name with a trailing space",
-            V4,
+            IMAGE_V4,
             "brokerName=a ",
             Expected::Skipped("`brokerName` keeps its blanks: the blanks are part of it today"),
         ),
         (
             "a store with a trailing space",
-            V4,
+            IMAGE_V4,
             "storePathRootDir=/x ",
             Expected::Skipped("`storePathRootDir` keeps its blanks"),
         ),
         (
             "a port with a trailing space",
-            V5,
+            IMAGE_V5,
             "listenPort=30911 ",
             Expected::Skipped("`listenPort` keeps its blanks: the blanks hide it today"),
         ),
         (
             "retention would shrink",
-            V4,
+            IMAGE_V4,
             "fileReservedTime=24 ",
             Expected::Skipped("once it counts, messages are deleted that are kept now"),
         ),
-        ("a time to delete", V4, "deleteWhen=04 ", Expected::Skipped("`deleteWhen` keeps its blanks")),
-        ("a misspelt true", V4, "autoCreateTopicEnable=ture", Expected::Skipped("expected `true` or `false`")),
+        ("a time to delete", IMAGE_V4, "deleteWhen=04 ", Expected::Skipped("`deleteWhen` keeps its blanks")),
+        ("a misspelt true", IMAGE_V4, "autoCreateTopicEnable=ture", Expected::Skipped("expected `true` or `false`")),
         (
             "no number",
-            V4,
+            IMAGE_V4,
             "fileReservedTime=72 # hours",
             Expected::Skipped("`fileReservedTime` is not read as it is written"),
         ),
@@ -142,20 +152,21 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
             Expected::Skipped("`corp/rocketmq:4.9.7` is no official image"),
         ),
     ];
-    let case = |(name, image, conf, expected)| Case { name, stream: broker(image, conf), expected };
-    check("config-keys", cases.into_iter().map(case).collect());
+    let case = |(name, image, conf, expected)| Case { name, stream: broker_manifests(image, conf), expected };
+    check_pass("config-keys", cases.into_iter().map(case).collect());
 }
 
 #[test]
 fn a_file_with_an_uncertain_reader_is_unchanged() {
     let conf = "brokerName=a\nbrokerClusterName=c\nnoSuchKey=1";
-    let elsewhere = broker(V4, conf).replace("-c, /etc/mq/broker.conf", "-c, /tmp/broker.conf");
-    let other = format!("{}---\n{}", broker(V4, conf), broker(V5, conf).split_once("---\n").unwrap().1).replacen(
-        "name: b\n",
-        "name: a\n",
-        1,
-    );
-    check(
+    let elsewhere = broker_manifests(IMAGE_V4, conf).replace("-c, /etc/mq/broker.conf", "-c, /tmp/broker.conf");
+    let other = format!(
+        "{}---\n{}",
+        broker_manifests(IMAGE_V4, conf),
+        broker_manifests(IMAGE_V5, conf).split_once("---\n").unwrap().1
+    )
+    .replacen("name: b\n", "name: a\n", 1);
+    check_pass(
         "config-keys",
         vec![
             Case {
@@ -170,7 +181,7 @@ fn a_file_with_an_uncertain_reader_is_unchanged() {
             },
             Case {
                 name: "a file that is not mounted",
-                stream: broker(V4, conf).replace("configMap: {name: c}", "configMap: {name: d}"),
+                stream: broker_manifests(IMAGE_V4, conf).replace("configMap: {name: c}", "configMap: {name: d}"),
                 expected: Expected::Unchanged,
             },
         ],
@@ -180,10 +191,11 @@ fn a_file_with_an_uncertain_reader_is_unchanged() {
 #[test]
 fn lines_keep_their_order_indentation_and_comments() {
     let conf = "# 第一\nbrokerName = a\n# 第二\nisolateLogs=true\n\n  deleteWhen=04\nfileReservedTime = 96\t";
-    let (map, set) = broker(V4, conf).split_once("---\n").map(|(a, b)| (a.to_owned(), b.to_owned())).unwrap();
+    let (map, set) =
+        broker_manifests(IMAGE_V4, conf).split_once("---\n").map(|(a, b)| (a.to_owned(), b.to_owned())).unwrap();
     let stream = format!("{}---\n{set}", map.replace("    ", "        "));
     let expected = "        # 第一\n        brokerName = a\n        # 第二\n\n          deleteWhen=04\n        fileReservedTime = 96\n---";
-    let output = pass("config-keys", &stream);
+    let output = run_pass("config-keys", &stream);
     assert!(output.text.contains(expected), "{}\n{}", output.text, output.report);
     let line = "data[broker.conf]: a text of 7 lines -> a text of 6 lines: line 4: 4.9.7 does not read `isolateLogs`, taken \
                 out, line 7: `fileReservedTime` counts from now on: blanks hid its value \
@@ -193,7 +205,10 @@ fn lines_keep_their_order_indentation_and_comments() {
 
 #[test]
 fn the_report_contains_no_config_values() {
-    let stream = broker(V5, "aclSecretKey=m4rk3r-s3cr3t\ninnerClientAuthenticationCredentials={\"m4rk3r-s3cr3t\": 1} ");
-    let output = pass("config-keys", &stream);
+    let stream = broker_manifests(
+        IMAGE_V5,
+        "aclSecretKey=m4rk3r-s3cr3t\ninnerClientAuthenticationCredentials={\"m4rk3r-s3cr3t\": 1} ",
+    );
+    let output = run_pass("config-keys", &stream);
     assert!(output.report.contains("aclSecretKey") && !output.report.contains("m4rk3r"), "{}", output.report);
 }

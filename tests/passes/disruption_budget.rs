@@ -1,8 +1,8 @@
 //! The `disruption-budget` pass.
 
-use crate::run::{Case, Expected, check, indented, pass};
+use crate::run::{Case, Expected, check_pass, indent, run_pass};
 
-fn name_servers(name: &str, replicas: u32, metadata: &str, labels: &str) -> String {
+fn namesrv_manifest(name: &str, replicas: u32, metadata: &str, labels: &str) -> String {
     format!(
         "---
 # Source: mq/templates/ns.yaml
@@ -26,7 +26,7 @@ spec:
     )
 }
 
-fn pdb(name: &str, selector: &str) -> String {
+fn pdb_manifest(name: &str, selector: &str) -> String {
     format!(
         "---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: {name}\nspec:\n  minAvailable: 1\n  selector: {selector}\n"
     )
@@ -51,22 +51,23 @@ fn a_pdb_is_added_after_a_workload_without_one() {
         "app: ns",
     ];
     let metadata = "\n  namespace: mq\n  labels: {chart: x}";
-    check(
+    check_pass(
         "disruption-budget",
         vec![
             Case {
                 name: "none",
-                stream: name_servers("ns", 3, metadata, "{app: ns}"),
+                stream: namesrv_manifest("ns", 3, metadata, "{app: ns}"),
                 expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a PDB for other Pods",
-                stream: pdb("other", "{matchLabels: {app: db}}") + &name_servers("ns", 3, metadata, "{app: ns}"),
+                stream: pdb_manifest("other", "{matchLabels: {app: db}}")
+                    + &namesrv_manifest("ns", 3, metadata, "{app: ns}"),
                 expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a PDB without a selector selects nothing",
-                stream: pdb("other", "null") + &name_servers("ns", 3, metadata, "{app: ns}"),
+                stream: pdb_manifest("other", "null") + &namesrv_manifest("ns", 3, metadata, "{app: ns}"),
                 expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
             },
         ],
@@ -75,24 +76,24 @@ fn a_pdb_is_added_after_a_workload_without_one() {
 
 #[test]
 fn no_pdb_is_added_if_one_exists_or_none_can_work() {
-    let servers = || name_servers("ns", 3, "", "{app: ns}");
-    check(
+    let servers = || namesrv_manifest("ns", 3, "", "{app: ns}");
+    check_pass(
         "disruption-budget",
         vec![
             Case {
                 name: "before",
-                stream: pdb("x", "{matchLabels: {app: ns}}") + &servers(),
+                stream: pdb_manifest("x", "{matchLabels: {app: ns}}") + &servers(),
                 expected: Expected::Unchanged,
             },
-            Case { name: "after", stream: servers() + &pdb("x", "{}"), expected: Expected::Unchanged },
+            Case { name: "after", stream: servers() + &pdb_manifest("x", "{}"), expected: Expected::Unchanged },
             Case {
                 name: "one replica",
-                stream: name_servers("ns", 1, "", "{app: ns}"),
+                stream: namesrv_manifest("ns", 1, "", "{app: ns}"),
                 expected: Expected::Skipped("it has one Pod, so a budget would protect nothing or stop every drain"),
             },
             Case {
                 name: "the name is taken",
-                stream: servers() + &pdb("ns", "{matchLabels: {app: db}}"),
+                stream: servers() + &pdb_manifest("ns", "{matchLabels: {app: db}}"),
                 expected: Expected::Skipped("the name of PodDisruptionBudget ns is taken"),
             },
             Case {
@@ -108,45 +109,45 @@ fn no_pdb_is_added_if_one_exists_or_none_can_work() {
 
 #[test]
 fn workloads_with_the_same_selector_share_a_pdb() {
-    let stream = name_servers("a", 1, "", "{app: ns}") + &name_servers("b", 1, "", "{app: ns}");
-    let output = pass("disruption-budget", &stream).text;
+    let stream = namesrv_manifest("a", 1, "", "{app: ns}") + &namesrv_manifest("b", 1, "", "{app: ns}");
+    let output = run_pass("disruption-budget", &stream).text;
     assert_eq!(output.matches("kind: PodDisruptionBudget").count(), 1, "{output}");
-    assert_eq!(pass("disruption-budget", &output).text, output);
+    assert_eq!(run_pass("disruption-budget", &output).text, output);
 }
 
 #[test]
 fn a_new_pdb_follows_helm_annotations_line_endings_and_lists() {
-    let servers = name_servers("ns", 3, "", "{app: ns}");
+    let servers = namesrv_manifest("ns", 3, "", "{app: ns}");
     let annotated = servers.replace(
         "  name: ns\n",
         "  name: ns\n  annotations:\n    postrenderer.helm.sh/postrender-filename: mq/a.yaml\n",
     );
-    let output = pass("disruption-budget", &annotated).text;
+    let output = run_pass("disruption-budget", &annotated).text;
     assert_eq!(output.matches("postrenderer.helm.sh/postrender-filename: mq/a.yaml\n").count(), 2, "{output}");
 
-    let output = pass("disruption-budget", &servers.replace('\n', "\r\n")).text;
+    let output = run_pass("disruption-budget", &servers.replace('\n', "\r\n")).text;
     assert!(
         output.ends_with("app: ns\r\n") && output.split('\n').all(|line| line.is_empty() || line.ends_with('\r')),
         "{output}"
     );
 
-    let output = pass("disruption-budget", servers.trim_end()).text;
+    let output = run_pass("disruption-budget", servers.trim_end()).text;
     assert!(output.contains("command: [sh, mqnamesrv]\n---\n"), "{output}");
 
-    let item = indented(servers.split_once("yaml\n").unwrap().1, 2);
+    let item = indent(servers.split_once("yaml\n").unwrap().1, 2);
     let list = format!("apiVersion: v1\nkind: List\nitems:\n- {}", item.trim_start());
-    let output = pass("disruption-budget", &list).text;
+    let output = run_pass("disruption-budget", &list).text;
     assert!(
         output.contains("\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n") && !output.contains("---"),
         "{output}"
     );
-    assert_eq!(pass("disruption-budget", &output).text, output);
+    assert_eq!(run_pass("disruption-budget", &output).text, output);
 }
 
 #[test]
 fn no_pod_gets_two_pdbs() {
-    let stream = name_servers("ns", 2, "", "{app: mq}") + &name_servers("other", 2, "", "{app: mq, role: x}");
-    let output = pass("disruption-budget", &stream);
+    let stream = namesrv_manifest("ns", 2, "", "{app: mq}") + &namesrv_manifest("other", 2, "", "{app: mq, role: x}");
+    let output = run_pass("disruption-budget", &stream);
     let reason = "left alone StatefulSet ns (mq/templates/ns.yaml): its selector counts Pods of StatefulSet other too";
     assert!(output.report.contains(reason), "{}", output.report);
     assert!(output.text.contains("kind: PodDisruptionBudget\nmetadata:\n  name: other\n"), "{}", output.text);

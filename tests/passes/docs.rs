@@ -4,7 +4,7 @@ use std::path::Path;
 
 use rmq::post_render;
 
-use crate::run::{assert_matches_schema, pass};
+use crate::run::{assert_matches_schema, run_pass};
 
 fn read(path: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
@@ -12,18 +12,18 @@ fn read(path: &str) -> String {
 }
 
 /// Returns the code blocks that start with this fence.
-fn blocks<'a>(text: &'a str, fence: &str) -> Vec<&'a str> {
+fn code_blocks<'a>(text: &'a str, fence: &str) -> Vec<&'a str> {
     text.split(fence).skip(1).map(|part| part.split("```").next().unwrap()).collect()
 }
 
 /// Returns the last YAML example in a Markdown text. A code block that begins with `---` continues the previous block.
-fn last_stream(text: &str) -> String {
+fn last_yaml_example(text: &str) -> String {
     let next = |stream: String, block: &str| if block.starts_with("---") { stream + block } else { block.to_owned() };
-    blocks(text, "```yaml\n").into_iter().fold(String::new(), next)
+    code_blocks(text, "```yaml\n").into_iter().fold(String::new(), next)
 }
 
 /// Returns the lines of `stream` plus the lines of `diff` that start with `sign` (`+` or `-`), sorted.
-fn lines_with<'a>(stream: &'a str, diff: &'a str, sign: char) -> Vec<&'a str> {
+fn with_diff_lines<'a>(stream: &'a str, diff: &'a str, sign: char) -> Vec<&'a str> {
     let mut lines: Vec<&str> = stream.lines().chain(diff.lines().filter_map(|line| line.strip_prefix(sign))).collect();
     lines.sort_unstable();
     lines
@@ -37,11 +37,11 @@ fn every_hardening_pass_has_a_section_with_a_correct_example() {
             let (above, below) =
                 page.split_once(&format!("\n### {name}\n")).unwrap_or_else(|| panic!("{path}: {name}"));
             let section = below.split("\n##").next().unwrap();
-            let [diff] = blocks(section, "```diff\n")[..] else { panic!("{path}: {name} needs one diff") };
-            let before = last_stream(&format!("{above}{section}"));
-            let output = pass(name, &before);
+            let [diff] = code_blocks(section, "```diff\n")[..] else { panic!("{path}: {name} needs one diff") };
+            let before = last_yaml_example(&format!("{above}{section}"));
+            let output = run_pass(name, &before);
             assert_ne!(output.text, before, "{path}: {name}\n{}", output.report);
-            assert_eq!(lines_with(&output.text, diff, '-'), lines_with(&before, diff, '+'), "{path}: {name}");
+            assert_eq!(with_diff_lines(&output.text, diff, '-'), with_diff_lines(&before, diff, '+'), "{path}: {name}");
             assert_matches_schema(name, &output.text);
         }
     }

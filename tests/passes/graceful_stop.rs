@@ -1,8 +1,8 @@
 //! The `graceful-stop` pass.
 
-use crate::run::{Case, Expected, check, pass};
+use crate::run::{Case, Expected, check_pass, run_pass};
 
-fn workload(image: &str, container: &str, pod: &str) -> String {
+fn broker_manifest(image: &str, container: &str, pod: &str) -> String {
     let store = "\n        volumeMounts: [{name: store, mountPath: /home/rocketmq/store}]";
     let mounts = if container.contains("volumeMounts") { "" } else { store };
     format!(
@@ -25,85 +25,89 @@ spec:
 }
 
 const IMAGE: &str = "apache/rocketmq:4.9.7";
-const HEAP: &str = "env: [{name: JAVA_OPT_EXT, value: -Xms1g -Xmx1g}]";
-const LONG_GRACE: &str = "\n      terminationGracePeriodSeconds: 90";
-const GRACE: &str = "terminationGracePeriodSeconds: 120";
+const HEAP_ENV: &str = "env: [{name: JAVA_OPT_EXT, value: -Xms1g -Xmx1g}]";
+const LONG_GRACE_PERIOD: &str = "\n      terminationGracePeriodSeconds: 90";
+const ADDED_GRACE_PERIOD: &str = "terminationGracePeriodSeconds: 120";
 
 /// Returns these container lines, followed by a heap setting.
 fn with_heap(lines: &str) -> String {
-    format!("{lines}\n        {HEAP}")
+    format!("{lines}\n        {HEAP_ENV}")
 }
 
-fn changed(added: &[&'static str], removed: &[&'static str]) -> Expected {
+fn expect_changed(added: &[&'static str], removed: &[&'static str]) -> Expected {
     Expected::Changed { added: added.to_vec(), removed: removed.to_vec() }
 }
 
 #[test]
 fn start_scripts_are_replaced_by_exec_java() {
     let quoted = "- \"exec java -server -XX:+UseG1GC ${JAVA_OPT} ${JAVA_OPT_EXT} -cp \\\"${ROCKETMQ_HOME}/conf:${ROCKETMQ_HOME}/lib/*\\\" org.apache.rocketmq.broker.BrokerStartup -c /etc/mq/broker.conf\"";
-    let new_lines = &["command:", "- sh", "- \"-c\"", quoted, GRACE];
+    let new_lines = &["command:", "- sh", "- \"-c\"", quoted, ADDED_GRACE_PERIOD];
     let line = "command: [sh, -c, \"cd ../bin && exec java -server -XX:+UseG1GC ${JAVA_OPT} ${JAVA_OPT_EXT} -cp \\\"${ROCKETMQ_HOME}/conf:${ROCKETMQ_HOME}/lib/*\\\" org.apache.rocketmq.broker.BrokerStartup -c '/etc/mq/broker.conf' >> /x.log 2>&1\"]";
-    check(
+    check_pass(
         "graceful-stop",
         vec![
             Case {
                 name: "a script",
-                stream: workload(IMAGE, &with_heap("command: [sh, mqbroker, -c, /etc/mq/broker.conf]"), ""),
-                expected: changed(new_lines, &["command: [sh, mqbroker, -c, /etc/mq/broker.conf]"]),
+                stream: broker_manifest(IMAGE, &with_heap("command: [sh, mqbroker, -c, /etc/mq/broker.conf]"), ""),
+                expected: expect_changed(new_lines, &["command: [sh, mqbroker, -c, /etc/mq/broker.conf]"]),
             },
             Case {
                 name: "one argument that the script splits",
-                stream: workload(IMAGE, &with_heap("command: [sh, mqbroker, \"-c /etc/mq/broker.conf \"]"), ""),
-                expected: changed(new_lines, &["command: [sh, mqbroker, \"-c /etc/mq/broker.conf \"]"]),
+                stream: broker_manifest(IMAGE, &with_heap("command: [sh, mqbroker, \"-c /etc/mq/broker.conf \"]"), ""),
+                expected: expect_changed(new_lines, &["command: [sh, mqbroker, \"-c /etc/mq/broker.conf \"]"]),
             },
             Case {
                 name: "a script as arguments",
-                stream: workload(IMAGE, &with_heap("args: [./mqbroker, -c, /etc/mq/broker.conf]"), LONG_GRACE),
-                expected: changed(&new_lines[..4], &["args: [./mqbroker, -c, /etc/mq/broker.conf]"]),
+                stream: broker_manifest(
+                    IMAGE,
+                    &with_heap("args: [./mqbroker, -c, /etc/mq/broker.conf]"),
+                    LONG_GRACE_PERIOD,
+                ),
+                expected: expect_changed(&new_lines[..4], &["args: [./mqbroker, -c, /etc/mq/broker.conf]"]),
             },
             Case {
                 name: "a script in a line",
-                stream: workload(
+                stream: broker_manifest(
                     IMAGE,
                     &with_heap(
                         "command: [sh, -c, \"cd ../bin && sh mqbroker -c '/etc/mq/broker.conf' >> /x.log 2>&1\"]",
                     ),
-                    LONG_GRACE,
+                    LONG_GRACE_PERIOD,
                 ),
-                expected: changed(
+                expected: expect_changed(
                     &[line],
                     &["command: [sh, -c, \"cd ../bin && sh mqbroker -c '/etc/mq/broker.conf' >> /x.log 2>&1\"]"],
                 ),
             },
             Case {
                 name: "java in a line",
-                stream: workload(
+                stream: broker_manifest(
                     "corp/mq:1",
                     "command: [sh, -c, \"set -e; java -cp x org.apache.rocketmq.broker.BrokerStartup\"]",
-                    LONG_GRACE,
+                    LONG_GRACE_PERIOD,
                 ),
-                expected: changed(
+                expected: expect_changed(
                     &["command: [sh, -c, \"set -e; exec java -cp x org.apache.rocketmq.broker.BrokerStartup\"]"],
                     &["command: [sh, -c, \"set -e; java -cp x org.apache.rocketmq.broker.BrokerStartup\"]"],
                 ),
             },
             Case {
                 name: "java itself gets more time",
-                stream: workload(
+                stream: broker_manifest(
                     "corp/mq:1",
                     "command: [java, -cp, x, org.apache.rocketmq.broker.BrokerStartup]",
                     "\n      terminationGracePeriodSeconds: 30",
                 ),
-                expected: changed(&[GRACE], &["terminationGracePeriodSeconds: 30"]),
+                expected: expect_changed(&[ADDED_GRACE_PERIOD], &["terminationGracePeriodSeconds: 30"]),
             },
             Case {
                 name: "a hook stops java",
-                stream: workload(
+                stream: broker_manifest(
                     IMAGE,
                     "command: [sh, mqbroker]\n        lifecycle: {preStop: {exec: {command: [sh, mqshutdown, broker]}}}",
                     "",
                 ),
-                expected: changed(&[GRACE], &[]),
+                expected: expect_changed(&[ADDED_GRACE_PERIOD], &[]),
             },
         ],
     );
@@ -115,9 +119,13 @@ fn a_container_that_stops_gracefully_is_unchanged() {
         "command: [java, -cp, x, org.apache.rocketmq.broker.BrokerStartup]",
         "command: [sh, -c, \"cd x && exec java org.apache.rocketmq.broker.BrokerStartup\"]",
     ] {
-        check(
+        check_pass(
             "graceful-stop",
-            vec![Case { name: "java", stream: workload(IMAGE, container, LONG_GRACE), expected: Expected::Unchanged }],
+            vec![Case {
+                name: "java",
+                stream: broker_manifest(IMAGE, container, LONG_GRACE_PERIOD),
+                expected: Expected::Unchanged,
+            }],
         );
     }
 }
@@ -155,7 +163,7 @@ fn a_command_that_cannot_be_rewritten_safely_is_skipped() {
             IMAGE,
             format!(
                 "command: [sh, mqbroker, $(MORE)]\n        {}",
-                HEAP.replace("}]", "}, {name: MORE, value: -c /x}]")
+                HEAP_ENV.replace("}]", "}, {name: MORE, value: -c /x}]")
             ),
             "splits one of its arguments at blanks",
         ),
@@ -196,16 +204,16 @@ fn a_command_that_cannot_be_rewritten_safely_is_skipped() {
     ];
     let case = |(name, image, container, reason): (_, &str, String, _)| Case {
         name,
-        stream: workload(image, &container, ""),
+        stream: broker_manifest(image, &container, ""),
         expected: Expected::Skipped(reason),
     };
-    check("graceful-stop", cases.into_iter().map(case).collect());
+    check_pass("graceful-stop", cases.into_iter().map(case).collect());
 }
 
 #[test]
 fn kubernetes_variable_references_are_preserved() {
     let container = "command: [sh, mqproxy, -pc, /etc/mq/$(POD_NAME).json]\n        env: [{name: JAVA_OPT_EXT, value: -Xmx1g -XX:+UseSerialGC}]";
-    let output = pass("graceful-stop", &workload("apache/rocketmq:5.3.3", container, "")).text;
+    let output = run_pass("graceful-stop", &broker_manifest("apache/rocketmq:5.3.3", container, "")).text;
     let expected = "exec java -server ${JAVA_OPT} ${JAVA_OPT_EXT} -Drmq.logback.configurationFile=\\\"${ROCKETMQ_HOME}/conf/rmq.proxy.logback.xml\\\" -cp \\\"${ROCKETMQ_HOME}/conf:${ROCKETMQ_HOME}/lib/*\\\" org.apache.rocketmq.proxy.ProxyStartup -pc '/etc/mq/$(POD_NAME).json'";
     assert!(output.contains(expected) && output.contains("terminationGracePeriodSeconds: 60"), "{output}");
 }
@@ -213,6 +221,6 @@ fn kubernetes_variable_references_are_preserved() {
 #[test]
 fn the_report_masks_commands_with_secrets_in_them() {
     let container = "command: [sh, -c, \"java -Dpassword=m4rk3r-s3cr3t org.apache.rocketmq.broker.BrokerStartup\"]";
-    let output = pass("graceful-stop", &workload(IMAGE, container, LONG_GRACE));
+    let output = run_pass("graceful-stop", &broker_manifest(IMAGE, container, LONG_GRACE_PERIOD));
     assert!(output.text.contains("exec java") && !output.report.contains("m4rk3r"), "{}", output.report);
 }

@@ -1,10 +1,10 @@
 //! The `placement` pass.
 
-use crate::run::{Case, Expected, check, harden, indented, pass};
+use crate::run::{Case, Expected, check_pass, harden, indent, run_pass};
 
 /// A StatefulSet of brokers with a broker.conf of these lines.
-fn brokers(name: &str, replicas: u32, labels: &str, conf: &str, spec: &str) -> String {
-    let conf = indented(conf, 4);
+fn broker_manifests(name: &str, replicas: u32, labels: &str, conf: &str, spec: &str) -> String {
+    let conf = indent(conf, 4);
     format!(
         "---
 apiVersion: v1
@@ -48,7 +48,7 @@ spec:
     )
 }
 
-fn name_servers(kind: &str, replicas: u32, strategy: &str) -> String {
+fn namesrv_manifest(kind: &str, replicas: u32, strategy: &str) -> String {
     format!(
         "apiVersion: apps/v1
 kind: {kind}
@@ -70,7 +70,7 @@ spec:{strategy}
     )
 }
 
-const GROUP: &str = "brokerClusterName=c\nbrokerName=g\nenableControllerMode=true";
+const GROUP_CONF: &str = "brokerClusterName=c\nbrokerName=g\nenableControllerMode=true";
 const ANTI_AFFINITY: [&str; 7] = [
     "affinity:",
     "podAntiAffinity:",
@@ -81,7 +81,7 @@ const ANTI_AFFINITY: [&str; 7] = [
     "topologyKey: kubernetes.io/hostname",
 ];
 
-fn rule(topology: &str, selector: &str, more: &str) -> String {
+fn anti_affinity_yaml(topology: &str, selector: &str, more: &str) -> String {
     format!(
         "\n      affinity:\n        podAntiAffinity:\n          requiredDuringSchedulingIgnoredDuringExecution:\n          - \
          topologyKey: {topology}\n            labelSelector: {selector}{more}"
@@ -93,38 +93,42 @@ fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
     let (new, mut group) = (&ANTI_AFFINITY, ANTI_AFFINITY);
     group[5] = "app: b";
     let more = &["- labelSelector:", "matchLabels:", "app: b", "topologyKey: kubernetes.io/hostname"];
-    check(
+    check_pass(
         "placement",
         vec![
             Case {
                 name: "name servers",
-                stream: name_servers("StatefulSet", 2, ""),
+                stream: namesrv_manifest("StatefulSet", 2, ""),
                 expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a group by its brokerName",
-                stream: brokers("b", 2, "{app: b}", GROUP, ""),
+                stream: broker_manifests("b", 2, "{app: b}", GROUP_CONF, ""),
                 expected: Expected::Changed { added: group.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a rule about other Pods stays",
-                stream: brokers(
+                stream: broker_manifests(
                     "b",
                     2,
                     "{app: b}",
-                    GROUP,
-                    &rule("kubernetes.io/hostname", "{matchLabels: {app: db}}", ""),
+                    GROUP_CONF,
+                    &anti_affinity_yaml("kubernetes.io/hostname", "{matchLabels: {app: db}}", ""),
                 ),
                 expected: Expected::Changed { added: more.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a rule for another namespace does not count",
-                stream: brokers(
+                stream: broker_manifests(
                     "b",
                     2,
                     "{app: b}",
-                    GROUP,
-                    &rule("kubernetes.io/hostname", "{matchLabels: {app: b}}", "\n            namespaces: [other]"),
+                    GROUP_CONF,
+                    &anti_affinity_yaml(
+                        "kubernetes.io/hostname",
+                        "{matchLabels: {app: b}}",
+                        "\n            namespaces: [other]",
+                    ),
                 ),
                 expected: Expected::Changed { added: more.to_vec(), removed: vec![] },
             },
@@ -136,11 +140,11 @@ fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
 fn a_deployment_also_gets_a_strategy_without_surge() {
     let new = ANTI_AFFINITY;
     let strategy = ["strategy:", "rollingUpdate:", "maxSurge: 0", "maxUnavailable: 1"];
-    check(
+    check_pass(
         "placement",
         vec![Case {
             name: "no strategy",
-            stream: name_servers("Deployment", 3, ""),
+            stream: namesrv_manifest("Deployment", 3, ""),
             expected: Expected::Changed { added: [&new[..], &strategy].concat(), removed: vec![] },
         }],
     );
@@ -153,33 +157,34 @@ fn an_existing_rule_that_is_as_strict_suffices() {
         ("topology.kubernetes.io/zone", "{matchLabels: {app: b}}"),
         ("kubernetes.io/hostname", "{matchExpressions: [{key: app, operator: In, values: [b, c]}]}"),
     ] {
-        let stream = brokers("b", 2, "{app: b}", GROUP, &rule(topology, selector, ""));
-        check("placement", vec![Case { name: "as strict", stream, expected: Expected::Unchanged }]);
+        let stream = broker_manifests("b", 2, "{app: b}", GROUP_CONF, &anti_affinity_yaml(topology, selector, ""));
+        check_pass("placement", vec![Case { name: "as strict", stream, expected: Expected::Unchanged }]);
     }
 }
 
 #[test]
 fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
     let two = |labels: [&str; 2], names: [&str; 2]| {
-        let conf = |name: &str| GROUP.replace("=g", &format!("={name}"));
-        brokers("a", 1, labels[0], &conf(names[0]), "") + &brokers("b", 1, labels[1], &conf(names[1]), "")
+        let conf = |name: &str| GROUP_CONF.replace("=g", &format!("={name}"));
+        broker_manifests("a", 1, labels[0], &conf(names[0]), "")
+            + &broker_manifests("b", 1, labels[1], &conf(names[1]), "")
     };
-    check(
+    check_pass(
         "placement",
         vec![
             Case {
                 name: "one replica",
-                stream: brokers("b", 1, "{app: b}", GROUP, ""),
+                stream: broker_manifests("b", 1, "{app: b}", GROUP_CONF, ""),
                 expected: Expected::Skipped("there is one member, so there is nothing to keep apart"),
             },
             Case {
                 name: "no brokerName",
-                stream: brokers("b", 2, "{app: b}", "brokerClusterName=c\nlistenPort=10911", ""),
+                stream: broker_manifests("b", 2, "{app: b}", "brokerClusterName=c\nlistenPort=10911", ""),
                 expected: Expected::Skipped("its Pods do not share one `brokerName`"),
             },
             Case {
                 name: "another file",
-                stream: brokers("b", 2, "{app: b}", GROUP, "").replace("-c, /etc", "-c, /tmp"),
+                stream: broker_manifests("b", 2, "{app: b}", GROUP_CONF, "").replace("-c, /etc", "-c, /tmp"),
                 expected: Expected::Skipped(
                     "the config file with `brokerName` is not known: it is a file of the image",
                 ),
@@ -191,7 +196,7 @@ fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
             },
             Case {
                 name: "a Deployment whose strategy is the user's",
-                stream: name_servers(
+                stream: namesrv_manifest(
                     "Deployment",
                     3,
                     "\n  strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}",
@@ -204,11 +209,13 @@ fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
 
 #[test]
 fn a_group_in_several_stateful_sets_gets_anti_affinity_to_all_of_them() {
-    let stream = brokers("a", 1, "{app: a}", GROUP, "") + &brokers("b", 1, "{app: b}", GROUP, "");
-    let output = pass("placement", &stream).text;
+    let stream =
+        broker_manifests("a", 1, "{app: a}", GROUP_CONF, "") + &broker_manifests("b", 1, "{app: b}", GROUP_CONF, "");
+    let output = run_pass("placement", &stream).text;
     assert_eq!(output.matches("topologyKey").count(), 4, "{output}");
-    let shared = brokers("a", 1, "{app: x}", GROUP, "") + &brokers("b", 1, "{app: x}", GROUP, "");
-    let output = pass("placement", &shared).text;
+    let shared =
+        broker_manifests("a", 1, "{app: x}", GROUP_CONF, "") + &broker_manifests("b", 1, "{app: x}", GROUP_CONF, "");
+    let output = run_pass("placement", &shared).text;
     assert_eq!(output.matches("topologyKey").count(), 2, "{output}");
 }
 
@@ -216,29 +223,29 @@ fn a_group_in_several_stateful_sets_gets_anti_affinity_to_all_of_them() {
 fn a_raft_group_with_a_generated_config_is_recognized_by_its_peers() {
     let conf = "brokerName=g\ndLegerGroup=g\ndLegerPeers=n0-b-0:40911;n1-b-1:40911;n2-b-2:40911";
     let script = "[sh, -c, 'sh /etc/rocketmq/start.sh; exec ./mqbroker -c /tmp/broker.conf']";
-    let stream = brokers("b", 3, "{app: b}", conf, "");
+    let stream = broker_manifests("b", 3, "{app: b}", conf, "");
     let stream = stream.replace("[sh, mqbroker, -c, /etc/rocketmq/broker.conf]", script);
-    let output = pass("placement", &stream);
+    let output = run_pass("placement", &stream);
     assert!(output.text.contains("topologyKey"), "{}", output.report);
-    let output = pass("placement", &stream.replace("replicas: 3", "replicas: 6"));
+    let output = run_pass("placement", &stream.replace("replicas: 3", "replicas: 6"));
     assert!(output.report.contains("is not known"), "{}", output.report);
 }
 
 #[test]
 fn a_group_in_many_workloads_gets_one_rule_for_all_of_them() {
     let replica = |number: u32, labels: &str| {
-        let conf = format!("{GROUP}\nbrokerId={number}");
-        brokers(&format!("b{number}"), 1, &labels.replace('#', &number.to_string()), &conf, "")
+        let conf = format!("{GROUP_CONF}\nbrokerId={number}");
+        broker_manifests(&format!("b{number}"), 1, &labels.replace('#', &number.to_string()), &conf, "")
     };
     let all = |labels: &str| (0..21).map(|number| replica(number, labels)).collect::<String>();
-    let shared = pass("placement", &all("{part: broker, set: b#}"));
+    let shared = run_pass("placement", &all("{part: broker, set: b#}"));
     assert_eq!(shared.text.matches("topologyKey").count(), 21, "{}", shared.report);
     assert_eq!(shared.text.matches("part: broker\n").count(), 21, "one label for all: {}", shared.text);
-    assert_eq!(pass("placement", &shared.text).text, shared.text);
+    assert_eq!(run_pass("placement", &shared.text).text, shared.text);
 
-    let other_group = brokers("x", 1, "{part: broker, set: x}", &GROUP.replace("=g", "=h"), "");
+    let other_group = broker_manifests("x", 1, "{part: broker, set: x}", &GROUP_CONF.replace("=g", "=h"), "");
     for stream in [all("{set: b#}"), all("{part: broker, set: b#}") + &other_group] {
-        let output = pass("placement", &stream);
+        let output = run_pass("placement", &stream);
         assert!(!output.text.contains("topologyKey"), "{}", output.text);
         assert!(output.report.contains("its group has members in 21 workloads"), "{}", output.report);
     }
@@ -246,7 +253,7 @@ fn a_group_in_many_workloads_gets_one_rule_for_all_of_them() {
 
 #[test]
 fn pods_that_must_share_a_node_get_no_anti_affinity() {
-    let with = |spec: &str| brokers("b", 2, "{app: b}", GROUP, &format!("\n      {spec}"));
+    let with = |spec: &str| broker_manifests("b", 2, "{app: b}", GROUP_CONF, &format!("\n      {spec}"));
     let affinity = |kind: &str, rule: &str| {
         with(&format!("affinity: {{{kind}: {{requiredDuringSchedulingIgnoredDuringExecution: {rule}}}}}"))
     };
@@ -263,8 +270,9 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
              [{{matchExpressions: [{{key: kubernetes.io/hostname, operator: In, values: [{node}]}}]}}]}}}}\n"
         )
     };
-    let replica = |name: &str| brokers(name, 1, &format!("{{app: {name}}}"), GROUP, "\n      nodeName: n1");
-    let free = brokers("b", 2, "{app: b}", GROUP, "");
+    let replica =
+        |name: &str| broker_manifests(name, 1, &format!("{{app: {name}}}"), GROUP_CONF, "\n      nodeName: n1");
+    let free = broker_manifests("b", 2, "{app: b}", GROUP_CONF, "");
     let shared = free.replace(
         "      volumes:\n",
         "      volumes:\n      - {name: logs, persistentVolumeClaim: {claimName: logs}}\n",
@@ -278,7 +286,7 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
         ("local volumes", free.clone() + &volume(0, "n1") + &volume(1, "n1"), pinned),
         ("two workloads", replica("a") + &replica("b"), pinned),
     ];
-    check(
+    check_pass(
         "placement",
         skipped.map(|(name, stream, reason)| Case { name, stream, expected: Expected::Skipped(reason) }).into(),
     );
@@ -286,9 +294,9 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
     for (stream, reason) in [(shared, "share the PVC `logs`"), (colocated, "Pod affinity")] {
         let hardened = harden(&stream);
         assert!(!hardened.text.contains("podAntiAffinity") && hardened.report.contains(reason), "{}", hardened.report);
-        assert!(pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
+        assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
     for stream in [with("nodeSelector: {pool: mq}"), free + &volume(0, "n1") + &volume(1, "n2")] {
-        assert!(pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
+        assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
 }

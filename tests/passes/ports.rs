@@ -1,9 +1,9 @@
 //! The `ports` pass.
 
-use crate::run::{Case, Expected, check, pass};
+use crate::run::{Case, Expected, check_pass, run_pass};
 
 /// A broker with a broker.conf of these lines, declared ports, and a Service with these ports.
-fn broker(conf: &str, declared: &str, service: &str) -> String {
+fn broker_manifests(conf: &str, declared: &str, service: &str) -> String {
     format!(
         "apiVersion: v1
 kind: ConfigMap
@@ -41,28 +41,29 @@ spec:
 }
 
 /// Returns a Service of this type with these ports.
-fn service(kind: &str, ports: &[&str]) -> String {
+fn service_spec(kind: &str, ports: &[&str]) -> String {
     let ports: String = ports.iter().flat_map(|port| ["  - ", port, "\n"]).collect();
     format!("  type: {kind}\n  ports:\n{ports}")
 }
 
-const RAFT: &str = "listenPort=30911\n    enableDLegerCommitLog=true\n    dLegerSelfId=n0\n    dLegerPeers=";
+const DLEDGER_CONF_PREFIX: &str =
+    "listenPort=30911\n    enableDLegerCommitLog=true\n    dLegerSelfId=n0\n    dLegerPeers=";
 
-fn changed(added: &[&'static str], removed: &[&'static str]) -> Expected {
+fn expect_changed(added: &[&'static str], removed: &[&'static str]) -> Expected {
     Expected::Changed { added: added.to_vec(), removed: removed.to_vec() }
 }
 
 #[test]
 fn the_node_port_is_set_to_the_advertised_port() {
-    let stream = |port: &str| broker("listenPort=30911", "", &service("NodePort", &[port]));
-    check(
+    let stream = |port: &str| broker_manifests("listenPort=30911", "", &service_spec("NodePort", &[port]));
+    check_pass(
         "ports",
         vec![
             Case { name: "equal", stream: stream("{port: 30911, nodePort: 30911}"), expected: Expected::Unchanged },
             Case {
                 name: "another",
                 stream: stream("{port: 30911, nodePort: 31000}  # clients"),
-                expected: changed(
+                expected: expect_changed(
                     &["- {port: 30911, nodePort: 30911}  # clients"],
                     &["- {port: 30911, nodePort: 31000}  # clients"],
                 ),
@@ -70,7 +71,7 @@ fn the_node_port_is_set_to_the_advertised_port() {
             Case {
                 name: "none",
                 stream: stream("{port: 9999, targetPort: 30911}"),
-                expected: changed(
+                expected: expect_changed(
                     &["- {port: 9999, targetPort: 30911, \"nodePort\": 30911}"],
                     &["- {port: 9999, targetPort: 30911}"],
                 ),
@@ -78,29 +79,41 @@ fn the_node_port_is_set_to_the_advertised_port() {
             Case {
                 name: "the VIP port",
                 stream: stream("{port: 30909, nodePort: 31000}"),
-                expected: changed(&["- {port: 30909, nodePort: 30909}"], &["- {port: 30909, nodePort: 31000}"]),
+                expected: expect_changed(&["- {port: 30909, nodePort: 30909}"], &["- {port: 30909, nodePort: 31000}"]),
             },
             Case {
                 name: "the address of the node",
-                stream: broker("brokerId=0", "", &service("NodePort", &["{port: 10911, nodePort: 30911}"]))
-                    .replace("    spec:\n", "    spec:\n      hostNetwork: true\n"),
+                stream: broker_manifests(
+                    "brokerId=0",
+                    "",
+                    &service_spec("NodePort", &["{port: 10911, nodePort: 30911}"]),
+                )
+                .replace("    spec:\n", "    spec:\n      hostNetwork: true\n"),
                 expected: Expected::Unchanged,
             },
             Case {
                 name: "the address of the node, with another file",
-                stream: broker("brokerId=0", "", &service("NodePort", &["{port: 10911, nodePort: 30911}"]))
-                    .replace("    spec:\n", "    spec:\n      hostNetwork: true\n")
-                    .replace("-c, /etc", "-c, /tmp"),
+                stream: broker_manifests(
+                    "brokerId=0",
+                    "",
+                    &service_spec("NodePort", &["{port: 10911, nodePort: 30911}"]),
+                )
+                .replace("    spec:\n", "    spec:\n      hostNetwork: true\n")
+                .replace("-c, /etc", "-c, /tmp"),
                 expected: Expected::Unchanged,
             },
             Case {
                 name: "ClusterIP",
-                stream: broker("listenPort=30911", "", &service("ClusterIP", &["{port: 30911}"])),
+                stream: broker_manifests("listenPort=30911", "", &service_spec("ClusterIP", &["{port: 30911}"])),
                 expected: Expected::Unchanged,
             },
             Case {
                 name: "a load balancer",
-                stream: broker("listenPort=30911", "", &service("LoadBalancer", &["{port: 30911, nodePort: 31000}"])),
+                stream: broker_manifests(
+                    "listenPort=30911",
+                    "",
+                    &service_spec("LoadBalancer", &["{port: 30911, nodePort: 31000}"]),
+                ),
                 expected: Expected::Unchanged,
             },
         ],
@@ -109,14 +122,14 @@ fn the_node_port_is_set_to_the_advertised_port() {
 
 #[test]
 fn a_node_port_that_cannot_be_set_safely_is_unchanged() {
-    let stream_with = |conf: &str, port: &str| broker(conf, "", &service("NodePort", &[port]));
+    let stream_with = |conf: &str, port: &str| broker_manifests(conf, "", &service_spec("NodePort", &[port]));
     let in_use = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}")
         + "---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {type: NodePort, ports: [{port: 80, nodePort: 30911}]}\n";
     let several = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}")
         .replace(", statefulset.kubernetes.io/pod-name: b-0", "")
         .replace("spec:\n  selector: {matchLabels", "spec:\n  replicas: 2\n  selector: {matchLabels");
     let unknown = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}").replace("-c, /etc", "-c, /tmp");
-    check(
+    check_pass(
         "ports",
         vec![
             Case {
@@ -146,18 +159,19 @@ fn a_node_port_that_cannot_be_set_safely_is_unchanged() {
 #[test]
 fn replication_and_raft_ports_are_removed_from_external_services() {
     let (client, raft) = ("{name: client, port: 30911, nodePort: 30911}", "{name: raft, port: 40911, nodePort: 31911}");
-    let conf = |host: &str| format!("{RAFT}n0-{host}:40911");
+    let conf = |host: &str| format!("{DLEDGER_CONF_PREFIX}n0-{host}:40911");
     let headless =
         "---\napiVersion: v1\nkind: Service\nmetadata: {name: headless}\nspec: {clusterIP: None, selector: {app: b}}\n";
-    let both =
-        |host: &str| format!("{headless}---\n{}", broker(&conf(host), "", &service("NodePort", &[client, raft])));
-    check(
+    let both = |host: &str| {
+        format!("{headless}---\n{}", broker_manifests(&conf(host), "", &service_spec("NodePort", &[client, raft])))
+    };
+    check_pass(
         "ports",
         vec![
             Case {
                 name: "Raft",
                 stream: both("b-0.headless"),
-                expected: changed(&[], &["- {name: raft, port: 40911, nodePort: 31911}"]),
+                expected: expect_changed(&[], &["- {name: raft, port: 40911, nodePort: 31911}"]),
             },
             Case {
                 name: "Raft by this name",
@@ -171,12 +185,16 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
             },
             Case {
                 name: "replication",
-                stream: broker("listenPort=30911", "", &service("NodePort", &["{name: ha, port: 30912}", client])),
-                expected: changed(&[], &["- {name: ha, port: 30912}"]),
+                stream: broker_manifests(
+                    "listenPort=30911",
+                    "",
+                    &service_spec("NodePort", &["{name: ha, port: 30912}", client]),
+                ),
+                expected: expect_changed(&[], &["- {name: ha, port: 30912}"]),
             },
             Case {
                 name: "nothing else",
-                stream: broker(&conf("x"), "", &service("NodePort", &[raft])),
+                stream: broker_manifests(&conf("x"), "", &service_spec("NodePort", &[raft])),
                 expected: Expected::Skipped("all its ports are for members of the group only"),
             },
             Case {
@@ -188,7 +206,7 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
             },
             Case {
                 name: "ClusterIP",
-                stream: broker(&conf("x"), "", &service("ClusterIP", &["{port: 40911}"])),
+                stream: broker_manifests(&conf("x"), "", &service_spec("ClusterIP", &["{port: 40911}"])),
                 expected: Expected::Unchanged,
             },
         ],
@@ -200,29 +218,33 @@ fn container_ports_without_a_listener_are_removed() {
     let declared = |more: &str| {
         format!("        ports:\n        - containerPort: 10911   # main\n        - containerPort: 10912\n{more}")
     };
-    let cluster_ip = service("ClusterIP", &["{port: 10911, targetPort: old}"]);
+    let cluster_ip = service_spec("ClusterIP", &["{port: 10911, targetPort: old}"]);
     let stale = "        - containerPort: 20911\n          hostPort: 20911\n        - containerPort: 10909\n";
-    check(
+    check_pass(
         "ports",
         vec![
             Case {
                 name: "all open",
-                stream: broker("brokerId=0", &declared(""), &cluster_ip),
+                stream: broker_manifests("brokerId=0", &declared(""), &cluster_ip),
                 expected: Expected::Unchanged,
             },
             Case {
                 name: "stale",
-                stream: broker("brokerId=0", &declared(stale), &cluster_ip),
-                expected: changed(&[], &["- containerPort: 20911", "hostPort: 20911"]),
+                stream: broker_manifests("brokerId=0", &declared(stale), &cluster_ip),
+                expected: expect_changed(&[], &["- containerPort: 20911", "hostPort: 20911"]),
             },
             Case {
                 name: "referenced by name",
-                stream: broker("brokerId=0", &declared("        - {name: old, containerPort: 20911}\n"), &cluster_ip),
+                stream: broker_manifests(
+                    "brokerId=0",
+                    &declared("        - {name: old, containerPort: 20911}\n"),
+                    &cluster_ip,
+                ),
                 expected: Expected::Skipped("port 20911 stays, though nothing listens on it: `old` is used"),
             },
             Case {
                 name: "a probe references it by name",
-                stream: broker(
+                stream: broker_manifests(
                     "brokerId=0",
                     &declared(
                         "        - {name: p, containerPort: 20911}\n        livenessProbe: {tcpSocket: {port: p}}\n",
@@ -233,7 +255,7 @@ fn container_ports_without_a_listener_are_removed() {
             },
             Case {
                 name: "an agent",
-                stream: broker(
+                stream: broker_manifests(
                     "brokerId=0",
                     &declared(
                         "        - containerPort: 9404\n        env: [{name: JAVA_OPT_EXT, value: -javaagent:x.jar=9404}]\n",
@@ -244,13 +266,13 @@ fn container_ports_without_a_listener_are_removed() {
             },
             Case {
                 name: "another file",
-                stream: broker("brokerId=0", &declared(stale), &cluster_ip).replace("-c, /etc", "-c, /tmp"),
+                stream: broker_manifests("brokerId=0", &declared(stale), &cluster_ip).replace("-c, /etc", "-c, /tmp"),
                 expected: Expected::Unchanged,
             },
         ],
     );
     let all = "        ports:\n        - containerPort: 10910\n        - containerPort: 20911\n";
-    let output = pass("ports", &broker("brokerId=0", all, &cluster_ip));
-    assert_eq!(output.text, broker("brokerId=0", "", &cluster_ip));
+    let output = run_pass("ports", &broker_manifests("brokerId=0", all, &cluster_ip));
+    assert_eq!(output.text, broker_manifests("brokerId=0", "", &cluster_ip));
     assert!(output.report.contains("nothing listens on 10910, 20911"), "{}", output.report);
 }

@@ -2,7 +2,7 @@
 
 use rmq::post_render;
 
-use crate::run::{harden, indented, pass};
+use crate::run::{harden, indent, run_pass};
 
 /// A broker workload that every hardening pass except `ports` would change.
 struct Broker {
@@ -19,7 +19,7 @@ struct Broker {
     workload: &'static str,
 }
 
-const CONTROLLER_MODE: &str =
+const CONTROLLER_MODE_CONF: &str =
     "brokerClusterName=c\nbrokerName=a\nenableControllerMode=true\nnoSuchKey=1\nlistenPort=10911";
 
 impl Default for Broker {
@@ -28,7 +28,7 @@ impl Default for Broker {
             kind: "StatefulSet",
             name: "b",
             image: "apache/rocketmq:4.9.7",
-            conf: CONTROLLER_MODE.to_owned(),
+            conf: CONTROLLER_MODE_CONF.to_owned(),
             replicas: 3,
             container: "",
             pod: "",
@@ -39,9 +39,9 @@ impl Default for Broker {
 
 impl Broker {
     /// Returns the ConfigMap and the workload.
-    fn stream(&self) -> String {
+    fn to_yaml(&self) -> String {
         let Self { kind, name, image, conf, replicas, container, pod, workload } = self;
-        let conf = indented(conf, 4);
+        let conf = indent(conf, 4);
         format!(
             "---
 apiVersion: v1
@@ -84,10 +84,10 @@ spec:
     }
 }
 
-const STORE: &str = "        - {name: disk, mountPath: /home/rocketmq/store}\n";
+const STORE_MOUNT: &str = "        - {name: disk, mountPath: /home/rocketmq/store}\n";
 
 /// Returns the text from the first `kind: KIND` to the end of its document.
-fn document<'a>(stream: &'a str, kind: &str) -> &'a str {
+fn find_document<'a>(stream: &'a str, kind: &str) -> &'a str {
     let (_, rest) = stream.split_once(&format!("kind: {kind}\n")).unwrap();
     rest.split("\n---").next().unwrap().trim_end()
 }
@@ -118,9 +118,9 @@ fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
     ];
     for (container, version, reason) in cases {
         let image = if version == "4.9.7" { "apache/rocketmq:4.9.7" } else { "apache/rocketmq:4.9.3" };
-        let stream = Broker { image, container, ..Broker::default() }.stream();
+        let stream = Broker { image, container, ..Broker::default() }.to_yaml();
         let output = harden(&stream);
-        assert_eq!(document(&output.text, "StatefulSet"), document(&stream, "StatefulSet"), "{container}");
+        assert_eq!(find_document(&output.text, "StatefulSet"), find_document(&stream, "StatefulSet"), "{container}");
         assert!(
             output.report.contains(reason) && !output.report.contains("restart one after"),
             "{container}: {}",
@@ -128,14 +128,14 @@ fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
         );
         assert!(output.text.contains("kind: PodDisruptionBudget"), "a PDB restarts nothing: {}", output.text);
         for entry in post_render::ALL.iter().filter(|entry| entry.extent.is_hardening()) {
-            let alone = pass(entry.name, &stream).text;
-            assert_eq!(document(&alone, "StatefulSet"), document(&stream, "StatefulSet"), "{}", entry.name);
+            let alone = run_pass(entry.name, &stream).text;
+            assert_eq!(find_document(&alone, "StatefulSet"), find_document(&stream, "StatefulSet"), "{}", entry.name);
         }
     }
 }
 
 /// Returns a controller workload whose store is on this volume.
-fn controller(script: &str, conf: &str, volume: &str) -> String {
+fn controller_manifests(script: &str, conf: &str, volume: &str) -> String {
     format!(
         "apiVersion: v1
 kind: ConfigMap
@@ -158,7 +158,7 @@ spec:
         volumeMounts: [{{name: conf, mountPath: /conf}}, {{name: store, mountPath: /home/rocketmq/jRaftController}}]
       volumes: [{{name: conf, configMap: {{name: c}}}}, {{name: store, {volume}}}]
 ",
-        indented(conf, 4)
+        indent(conf, 4)
     )
 }
 
@@ -183,7 +183,7 @@ fn a_controller_that_would_lose_its_state_is_not_restarted() {
             "no broker could register again: /home/rocketmq/jRaftController lies in volume",
         ),
     ] {
-        let stream = controller(script, conf, volume);
+        let stream = controller_manifests(script, conf, volume);
         let output = harden(&stream);
         assert_eq!(output.text, stream, "{}", output.report);
         assert!(output.report.contains(reason), "{}", output.report);
@@ -193,7 +193,7 @@ fn a_controller_that_would_lose_its_state_is_not_restarted() {
         ("mqnamesrv", &embedded, pvc),
         ("mqnamesrv", &embedded.replace("true", "false"), empty_dir),
     ] {
-        let output = harden(&controller(script, conf, volume));
+        let output = harden(&controller_manifests(script, conf, volume));
         assert!(output.text.contains("seccompProfile"), "{script} {conf}: {}", output.report);
     }
 }
@@ -201,9 +201,9 @@ fn a_controller_that_would_lose_its_state_is_not_restarted() {
 #[test]
 fn the_store_path_depends_on_the_version_and_the_user() {
     let moved = |image, more: &str, pod| {
-        let conf = format!("{CONTROLLER_MODE}\nstorePathRootDir=/data/store{more}");
+        let conf = format!("{CONTROLLER_MODE_CONF}\nstorePathRootDir=/data/store{more}");
         let container = "        - {name: disk, mountPath: /data}\n";
-        harden(&Broker { image, conf, container, pod, ..Broker::default() }.stream()).report
+        harden(&Broker { image, conf, container, pod, ..Broker::default() }.to_yaml()).report
     };
     let lost = "a restart can cost its messages";
     let (old, new) = ("apache/rocketmq:4.9.3", "apache/rocketmq:4.9.4");
@@ -218,12 +218,12 @@ fn the_store_path_depends_on_the_version_and_the_user() {
 fn a_broker_with_a_persistent_store_is_hardened() {
     let bound = "      nodeSelector: {kubernetes.io/hostname: a}\n";
     for (container, pod) in [
-        (STORE, ""),
+        (STORE_MOUNT, ""),
         ("        - {name: share, mountPath: /home/rocketmq}\n", ""),
         ("        - {name: node, mountPath: /home/rocketmq/store}\n", bound),
         ("        - {name: disk, mountPath: /home/rocketmq/store, subPathExpr: $(POD)}\n", ""),
     ] {
-        let output = harden(&Broker { container, pod, ..Broker::default() }.stream());
+        let output = harden(&Broker { container, pod, ..Broker::default() }.to_yaml());
         assert!(!output.report.contains("can cost its messages"), "{container}: {}", output.report);
         assert!(
             output.text.contains("exec java") && output.text.contains("seccompProfile"),
@@ -242,9 +242,9 @@ fn an_unknown_store_is_assumed_to_be_at_a_default_path() {
         ("corp/rocketmq:1", "        - {name: gone, mountPath: /root}\n", false),
         ("corp/rocketmq:1", "", false),
     ] {
-        let stream = Broker { image, container, ..Broker::default() }.stream();
+        let stream = Broker { image, container, ..Broker::default() }.to_yaml();
         for stream in [stream.replace("-c, /etc/mq/broker.conf", "-c, /run/broker.conf"), stream] {
-            let output = pass("security", &stream);
+            let output = run_pass("security", &stream);
             assert_eq!(output.text.contains("seccompProfile"), is_kept, "{container}: {}", output.report);
         }
     }
@@ -253,7 +253,7 @@ fn an_unknown_store_is_assumed_to_be_at_a_default_path() {
 #[test]
 fn a_sub_path_with_the_pod_name_is_not_persistent_in_a_deployment() {
     let container = "        - {name: share, mountPath: /home/rocketmq/store, subPathExpr: $(POD)}\n";
-    let output = harden(&Broker { kind: "Deployment", container, ..Broker::default() }.stream());
+    let output = harden(&Broker { kind: "Deployment", container, ..Broker::default() }.to_yaml());
     assert!(output.report.contains("is named like the Pod"), "{}", output.report);
     // The strategy change restarts nothing, but is useful only with the changes that were skipped.
     assert!(!output.text.contains("maxSurge"), "{}", output.text);
@@ -261,16 +261,16 @@ fn a_sub_path_with_the_pod_name_is_not_persistent_in_a_deployment() {
 
 #[test]
 fn the_config_map_of_an_unsafe_broker_is_skipped_if_a_change_restarts_it() {
-    let conf = format!("{CONTROLLER_MODE}\nsendMessageThreadPoolNums=16 ");
-    let output = pass("config-keys", &Broker { conf, ..Broker::default() }.stream());
+    let conf = format!("{CONTROLLER_MODE_CONF}\nsendMessageThreadPoolNums=16 ");
+    let output = run_pass("config-keys", &Broker { conf, ..Broker::default() }.to_yaml());
     let reason = "left alone ConfigMap mq/b: StatefulSet mq/b mounts it, and a restart can cost its messages";
     assert!(output.report.contains(reason), "{}", output.report);
-    let output = pass("config-keys", &Broker::default().stream());
+    let output = run_pass("config-keys", &Broker::default().to_yaml());
     assert!(!output.text.contains("noSuchKey"), "nothing restarts: {}", output.report);
     let watched = Broker::default()
-        .stream()
+        .to_yaml()
         .replace("  name: b\n", "  name: b\n  annotations: {reloader.stakater.com/auto: 'true'}\n");
-    let output = pass("config-keys", &watched);
+    let output = run_pass("config-keys", &watched);
     assert!(
         output.text.contains("noSuchKey") && output.report.contains(reason),
         "Reloader restarts: {}",
@@ -281,11 +281,11 @@ fn the_config_map_of_an_unsafe_broker_is_skipped_if_a_change_restarts_it() {
 #[test]
 fn a_group_in_several_workloads_gets_a_warning() {
     let broker = |name, conf: &str, container| {
-        Broker { name, conf: conf.to_owned(), replicas: 1, container, ..Broker::default() }.stream()
+        Broker { name, conf: conf.to_owned(), replicas: 1, container, ..Broker::default() }.to_yaml()
     };
     let (master, replica) =
         ("brokerName=a\nbrokerId=0\nlistenPort=10911", "brokerName=a\nbrokerId=1\nbrokerRole=SLAVE");
-    let output = harden(&(broker("m", master, STORE) + &broker("r", replica, STORE)));
+    let output = harden(&(broker("m", master, STORE_MOUNT) + &broker("r", replica, STORE_MOUNT)));
     let warning =
         "warning[RMQ110] StatefulSet mq/m and StatefulSet mq/r restart at the same time, and hold members of one";
     let command = "`kubectl -n mq patch statefulset r -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":1000}}}}'`";
@@ -293,16 +293,17 @@ fn a_group_in_several_workloads_gets_a_warning() {
     assert!(!output.report.contains("one after another"), "{}", output.report);
     assert!(output.report.contains("security; Pods restart at the same time"), "{}", output.report);
 
-    let one_skipped = harden(&(broker("m", master, STORE) + &broker("r", replica, "")));
+    let one_skipped = harden(&(broker("m", master, STORE_MOUNT) + &broker("r", replica, "")));
     assert!(!one_skipped.report.contains("RMQ110"), "{}", one_skipped.report);
-    let two_groups = harden(&(broker("m", master, STORE) + &broker("r", &replica.replace("=a", "=b"), STORE)));
+    let two_groups =
+        harden(&(broker("m", master, STORE_MOUNT) + &broker("r", &replica.replace("=a", "=b"), STORE_MOUNT)));
     assert!(!two_groups.report.contains("RMQ110"), "{}", two_groups.report);
 }
 
 #[test]
 fn brokers_whose_names_the_image_derives_may_be_one_group() {
     let broker = |name, variable: &str| {
-        let stream = Broker { name, replicas: 1, container: STORE, ..Broker::default() }.stream();
+        let stream = Broker { name, replicas: 1, container: STORE_MOUNT, ..Broker::default() }.to_yaml();
         let env = format!("env: [{{name: BROKER_NAME, value: {variable}}}, ");
         stream.replace("        command: [sh, mqbroker, -c, /etc/mq/broker.conf]\n", "").replace("env: [", &env)
     };
@@ -315,10 +316,10 @@ fn brokers_whose_names_the_image_derives_may_be_one_group() {
 #[test]
 fn the_report_states_the_number_of_nodes_needed() {
     let run_placement = |replicas, conf: &str| {
-        let stream = Broker { replicas, conf: conf.to_owned(), container: STORE, ..Broker::default() }.stream();
-        pass("placement", &stream)
+        let stream = Broker { replicas, conf: conf.to_owned(), container: STORE_MOUNT, ..Broker::default() }.to_yaml();
+        run_pass("placement", &stream)
     };
-    let six = run_placement(6, CONTROLLER_MODE);
+    let six = run_placement(6, CONTROLLER_MODE_CONF);
     assert!(
         six.report.contains("warning[RMQ111] `placement` needs 6 nodes: each Pod of StatefulSet mq/b"),
         "{}",
@@ -333,22 +334,23 @@ fn the_report_states_the_number_of_nodes_needed() {
 
 #[test]
 fn a_single_broker_deployment_stops_the_old_pod_before_starting_the_new_one() {
-    let broker = |workload| Broker { kind: "Deployment", replicas: 1, workload, container: STORE, ..Broker::default() };
+    let broker =
+        |workload| Broker { kind: "Deployment", replicas: 1, workload, container: STORE_MOUNT, ..Broker::default() };
     let strategy = "  strategy:\n    rollingUpdate:\n      maxSurge: 0\n      maxUnavailable: 1\n";
     for workload in ["", "  strategy: {type: RollingUpdate}\n"] {
-        let output = pass("security", &broker(workload).stream());
+        let output = run_pass("security", &broker(workload).to_yaml());
         assert!(output.text.contains("maxSurge") && output.text.contains("seccompProfile"), "{}", output.text);
         assert!(output.report.contains("could wait for it for ever (security; nothing restarts)"), "{}", output.report);
-        assert_eq!(pass("security", &output.text).text, output.text);
+        assert_eq!(run_pass("security", &output.text).text, output.text);
     }
     for workload in [strategy, "  strategy: {type: Recreate}\n"] {
-        let stream = broker(workload).stream();
-        let output = pass("security", &stream);
+        let stream = broker(workload).to_yaml();
+        let output = run_pass("security", &stream);
         assert!(output.text.contains("seccompProfile"), "{}", output.report);
         assert_eq!(output.text.matches("strategy").count(), stream.matches("strategy").count(), "{}", output.text);
     }
-    let stream = broker("  strategy: {rollingUpdate: {maxSurge: 25%, maxUnavailable: 25%}}\n").stream();
-    let output = pass("security", &stream);
+    let stream = broker("  strategy: {rollingUpdate: {maxSurge: 25%, maxUnavailable: 25%}}\n").to_yaml();
+    let output = run_pass("security", &stream);
     assert_eq!(output.text, stream);
     assert!(output.report.contains("both need one store; set spec.strategy.type to Recreate"), "{}", output.report);
 }
@@ -356,7 +358,7 @@ fn a_single_broker_deployment_stops_the_old_pod_before_starting_the_new_one() {
 #[test]
 fn a_recreate_deployment_is_reported_as_restarting_all_pods_at_once() {
     let workload = "  strategy: {type: Recreate}\n";
-    let broker = Broker { kind: "Deployment", workload, container: STORE, ..Broker::default() };
-    let output = pass("security", &broker.stream());
+    let broker = Broker { kind: "Deployment", workload, container: STORE_MOUNT, ..Broker::default() };
+    let output = run_pass("security", &broker.to_yaml());
     assert!(output.report.contains("security; Pods restart at the same time"), "{}", output.report);
 }

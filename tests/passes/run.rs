@@ -23,7 +23,7 @@ pub(crate) fn harden(stream: &str) -> Output {
 }
 
 /// Runs one pass.
-pub(crate) fn pass(name: &str, stream: &str) -> Output {
+pub(crate) fn run_pass(name: &str, stream: &str) -> Output {
     run(stream, &Config { passes: vec![name.to_owned()], ..Config::default() })
 }
 
@@ -62,7 +62,7 @@ pub(crate) fn assert_matches_schema(name: &str, stream: &str) {
 }
 
 /// Returns the text with every line indented by this many spaces.
-pub(crate) fn indented(text: &str, spaces: usize) -> String {
+pub(crate) fn indent(text: &str, spaces: usize) -> String {
     let lines: Vec<String> = text.lines().map(|line| " ".repeat(spaces) + line).collect();
     lines.join("\n") + "\n"
 }
@@ -85,15 +85,15 @@ pub(crate) enum Expected {
 }
 
 /// Runs one pass on each case, checks the effect, and checks that a second run changes nothing.
-pub(crate) fn check(pass_name: &str, cases: Vec<Case>) {
+pub(crate) fn check_pass(pass_name: &str, cases: Vec<Case>) {
     for Case { name, stream, expected } in cases {
-        let output = pass(pass_name, &stream);
+        let output = run_pass(pass_name, &stream);
         let lines = |text: &str| text.lines().map(|line| line.trim_start().to_owned()).collect::<Vec<_>>();
         match expected {
             Expected::Changed { added, removed } => {
                 assert_eq!(
-                    difference(&lines(&stream), &lines(&output.text)),
-                    (owned(&removed), owned(&added)),
+                    diff_lines(&lines(&stream), &lines(&output.text)),
+                    (to_strings(&removed), to_strings(&added)),
                     "{name}\n{}",
                     output.text
                 );
@@ -109,17 +109,17 @@ pub(crate) fn check(pass_name: &str, cases: Vec<Case>) {
             }
         }
         assert_matches_schema(name, &output.text);
-        let again = pass(pass_name, &output.text);
+        let again = run_pass(pass_name, &output.text);
         assert_eq!(again.text, output.text, "{name}: not idempotent");
     }
 }
 
-fn owned(lines: &[&str]) -> Vec<String> {
+fn to_strings(lines: &[&str]) -> Vec<String> {
     lines.iter().map(|line| (*line).to_owned()).collect()
 }
 
 /// Returns the lines that only `old` has and the lines that only `new` has, in order.
-fn difference(old: &[String], new: &[String]) -> (Vec<String>, Vec<String>) {
+fn diff_lines(old: &[String], new: &[String]) -> (Vec<String>, Vec<String>) {
     let only = |left: &[String], right: &[String]| {
         let mut rest = right.to_vec();
         let mut only = Vec::new();

@@ -1,9 +1,9 @@
 //! The `security` pass.
 
-use crate::run::{Case, Expected, check, pass};
+use crate::run::{Case, Expected, check_pass, run_pass};
 
 /// A StatefulSet of brokers with these lines in its container and in its Pod.
-fn brokers(image: &str, container: &str, pod: &str) -> String {
+fn broker_manifest(image: &str, container: &str, pod: &str) -> String {
     format!(
         "apiVersion: apps/v1
 kind: StatefulSet
@@ -23,7 +23,7 @@ spec:
 }
 
 const IMAGE: &str = "apache/rocketmq:4.9.7";
-const SAFE: &str = "        securityContext: {runAsUser: 3000, runAsNonRoot: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, \
+const HARDENED_CONTEXT: &str = "        securityContext: {runAsUser: 3000, runAsNonRoot: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, \
                     readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}\n";
 const PVC_TEMPLATE: &str = "  volumeClaimTemplates:\n  - metadata: {name: store}\n    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}\n";
 const SECURITY_CONTEXT: [&str; 9] = [
@@ -38,7 +38,7 @@ const SECURITY_CONTEXT: [&str; 9] = [
     "drop:",
 ];
 
-fn changed(new: &[&[&'static str]]) -> Expected {
+fn expect_added(new: &[&[&'static str]]) -> Expected {
     Expected::Changed { added: new.concat(), removed: vec![] }
 }
 
@@ -46,26 +46,26 @@ fn changed(new: &[&[&'static str]]) -> Expected {
 fn servers_of_the_official_image_run_as_its_user() {
     let mounted = "        volumeMounts:\n        - {name: store, mountPath: /home/rocketmq/store}\n";
     let home = "        volumeMounts:\n        - {name: store, mountPath: /home/rocketmq}\n        - {name: tmp, mountPath: /tmp}\n      volumes:\n      - {name: tmp, emptyDir: {}}\n";
-    check(
+    check_pass(
         "security",
         vec![
             Case {
                 name: "no securityContext",
-                stream: brokers(IMAGE, "", "").replace("mqbroker", "mqnamesrv"),
-                expected: changed(&[&SECURITY_CONTEXT, &["- ALL"]]),
+                stream: broker_manifest(IMAGE, "", "").replace("mqbroker", "mqnamesrv"),
+                expected: expect_added(&[&SECURITY_CONTEXT, &["- ALL"]]),
             },
             Case {
                 name: "a PVC",
-                stream: brokers(IMAGE, mounted, PVC_TEMPLATE),
-                expected: changed(&[
+                stream: broker_manifest(IMAGE, mounted, PVC_TEMPLATE),
+                expected: expect_added(&[
                     &SECURITY_CONTEXT,
                     &["- ALL", "securityContext:", "fsGroup: 3000", "fsGroupChangePolicy: OnRootMismatch"],
                 ]),
             },
             Case {
                 name: "every written path is mounted",
-                stream: brokers(IMAGE, home, PVC_TEMPLATE),
-                expected: changed(&[
+                stream: broker_manifest(IMAGE, home, PVC_TEMPLATE),
+                expected: expect_added(&[
                     &SECURITY_CONTEXT,
                     &[
                         "- ALL",
@@ -78,7 +78,7 @@ fn servers_of_the_official_image_run_as_its_user() {
             },
             Case {
                 name: "another user that is not root",
-                stream: brokers(
+                stream: broker_manifest(
                     "corp/mq:1",
                     "        securityContext: {runAsUser: 1000, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}\n",
                     "",
@@ -95,7 +95,14 @@ fn servers_of_the_official_image_run_as_its_user() {
             },
         ],
     );
-    check("security", vec![Case { name: "safe", stream: brokers(IMAGE, SAFE, ""), expected: Expected::Unchanged }]);
+    check_pass(
+        "security",
+        vec![Case {
+            name: "safe",
+            stream: broker_manifest(IMAGE, HARDENED_CONTEXT, ""),
+            expected: Expected::Unchanged,
+        }],
+    );
 }
 
 #[test]
@@ -109,35 +116,35 @@ fn root_privileged_and_unknown_users_are_skipped() {
     );
     let privileged = format!("        securityContext: {{privileged: true, {seccomp}}}\n");
     let unknown = format!("        securityContext: {{{seccomp}}}\n");
-    check(
+    check_pass(
         "security",
         vec![
             Case {
                 name: "root",
-                stream: brokers(IMAGE, &root, PVC_TEMPLATE),
+                stream: broker_manifest(IMAGE, &root, PVC_TEMPLATE),
                 expected: Expected::Skipped(
                     "it runs as root, and what root wrote another user cannot open: /data/store",
                 ),
             },
             Case {
                 name: "root of the Pod",
-                stream: brokers(IMAGE, &pod_root, PVC_TEMPLATE),
+                stream: broker_manifest(IMAGE, &pod_root, PVC_TEMPLATE),
                 expected: Expected::Skipped("it runs as root"),
             },
             Case {
                 name: "privileged",
-                stream: brokers(IMAGE, &privileged, ""),
+                stream: broker_manifest(IMAGE, &privileged, ""),
                 expected: Expected::Skipped("it is privileged"),
             },
             Case {
                 name: "another image",
-                stream: brokers("corp/rocketmq:4.9.7", &unknown, ""),
+                stream: broker_manifest("corp/rocketmq:4.9.7", &unknown, ""),
                 expected: Expected::Skipped("the user of `corp/rocketmq:4.9.7` is not known"),
             },
         ],
     );
     let adds = "        securityContext: {capabilities: {add: [SYS_NICE]}}\n";
-    let output = pass("security", &brokers(IMAGE, adds, "").replace("mqbroker", "mqnamesrv"));
+    let output = run_pass("security", &broker_manifest(IMAGE, adds, "").replace("mqbroker", "mqnamesrv"));
     assert!(
         output.report.contains("keeps its capabilities: it asks for some") && !output.text.contains("drop"),
         "{}",
@@ -159,17 +166,17 @@ fn the_root_file_system_stays_writable_unless_all_written_paths_are_mounted() {
         ),
         ("        env: [{name: JAVA_OPT_EXT, value: -Duser.home=/opt}]\n", "where it writes its logs is not known"),
     ] {
-        let output = pass("security", &brokers(IMAGE, container, ""));
+        let output = run_pass("security", &broker_manifest(IMAGE, container, ""));
         assert!(output.report.contains(reason) && !output.text.contains("readOnlyRoot"), "{reason}: {}", output.report);
     }
-    let elsewhere = brokers(IMAGE, "", "").replace("mqbroker]", "mqbroker, -c, /x.conf]");
-    assert!(pass("security", &elsewhere).report.contains("what it writes is not known: it is a file of the image"));
+    let elsewhere = broker_manifest(IMAGE, "", "").replace("mqbroker]", "mqbroker, -c, /x.conf]");
+    assert!(run_pass("security", &elsewhere).report.contains("what it writes is not known: it is a file of the image"));
 }
 
 #[test]
 fn a_pvc_shared_with_a_sidecar_gets_no_fs_group() {
     let sidecar = "        volumeMounts: [{name: store, mountPath: /home/rocketmq/store}]\n      - name: backup\n        image: backup\n        volumeMounts: [{name: store, mountPath: /store}]\n";
-    let output = pass("security", &brokers(IMAGE, sidecar, PVC_TEMPLATE));
+    let output = run_pass("security", &broker_manifest(IMAGE, sidecar, PVC_TEMPLATE));
     assert!(output.report.contains("fsGroup stays open: another container uses the same claim"), "{}", output.report);
     assert!(!output.text.contains("fsGroup"), "{}", output.text);
 }

@@ -4,7 +4,7 @@
 use crate::run::harden;
 
 /// Returns a broker with a volume at /data, and a ConfigMap at /config that sets the store path to /data.
-fn stream(image: &str, command: &str, more: &str) -> String {
+fn broker_manifests(image: &str, command: &str, more: &str) -> String {
     format!(
         "apiVersion: v1
 kind: ConfigMap
@@ -43,7 +43,7 @@ spec:
     )
 }
 
-const OFFICIAL: &str = "apache/rocketmq:5.3.0";
+const OFFICIAL_IMAGE: &str = "apache/rocketmq:5.3.0";
 
 #[test]
 fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
@@ -52,22 +52,22 @@ fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
     let elsewhere =
         "        - {name: conf, mountPath: /home/rocketmq/rocketmq-4.9.7/conf/broker.conf, subPath: broker.conf}\n";
     for (image, command, more, reason) in [
-        (OFFICIAL, "[sh, mqbroker, -c, ../conf/broker.conf]", "", in_no_volume),
+        (OFFICIAL_IMAGE, "[sh, mqbroker, -c, ../conf/broker.conf]", "", in_no_volume),
         (
-            OFFICIAL,
+            OFFICIAL_IMAGE,
             "[sh, -c, 'cd /tmp; exec $ROCKETMQ_HOME/bin/mqbroker -c $ROCKETMQ_HOME/conf/broker.conf']",
             "",
             in_no_volume,
         ),
-        (OFFICIAL, "[sh, mqbroker, -c, ../conf/broker.conf]", elsewhere, in_no_volume),
-        (OFFICIAL, "[sh, mqbroker, -c, /opt/broker.conf]", "", unproven),
-        (OFFICIAL, "[sh, mqbroker]", "", in_no_volume),
+        (OFFICIAL_IMAGE, "[sh, mqbroker, -c, ../conf/broker.conf]", elsewhere, in_no_volume),
+        (OFFICIAL_IMAGE, "[sh, mqbroker, -c, /opt/broker.conf]", "", unproven),
+        (OFFICIAL_IMAGE, "[sh, mqbroker]", "", in_no_volume),
         ("apache/rocketmq:latest", "[sh, mqbroker, -c, ../conf/broker.conf]", "", in_no_volume),
         ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker, -c, ../conf/broker.conf]", "", unproven),
         ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker]", "", unproven),
         ("registry.example/mq/rocketmq:5.3.0", "[sh, /home/rocketmq/rocketmq-5.3.0/bin/mqbroker]", "", in_no_volume),
     ] {
-        let stream = stream(image, command, more);
+        let stream = broker_manifests(image, command, more);
         let output = harden(&stream);
         assert_eq!(output.text, stream, "{command}: {}", output.report);
         let first = output.report.lines().next().unwrap();
@@ -80,12 +80,12 @@ fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
 fn a_broker_that_reads_the_mounted_config_is_hardened() {
     let generated = "        - {name: made, mountPath: /run/mq}\n";
     for (image, command, more) in [
-        (OFFICIAL, "[sh, mqbroker, -c, /config/broker.conf]", ""),
-        (OFFICIAL, "[sh, -c, 'cp /config/broker.conf ../conf/ && exec ./mqbroker -c ../conf/broker.conf']", ""),
-        (OFFICIAL, "[sh, -c, 'sh /config/start.sh; exec ./mqbroker -c /run/mq/broker.conf']", generated),
+        (OFFICIAL_IMAGE, "[sh, mqbroker, -c, /config/broker.conf]", ""),
+        (OFFICIAL_IMAGE, "[sh, -c, 'cp /config/broker.conf ../conf/ && exec ./mqbroker -c ../conf/broker.conf']", ""),
+        (OFFICIAL_IMAGE, "[sh, -c, 'sh /config/start.sh; exec ./mqbroker -c /run/mq/broker.conf']", generated),
         ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker, -c, /config/broker.conf]", ""),
     ] {
-        let output = harden(&stream(image, command, more));
+        let output = harden(&broker_manifests(image, command, more));
         assert!(output.text.contains("seccompProfile"), "{command}: {}", output.report);
         assert!(!output.report.contains("not restarted"), "{command}: {}", output.report);
     }
@@ -93,7 +93,7 @@ fn a_broker_that_reads_the_mounted_config_is_hardened() {
 
 #[test]
 fn a_file_in_binary_data_is_read() {
-    let plain = stream(OFFICIAL, "[sh, mqbroker, -c, /config/broker.conf]", "");
+    let plain = broker_manifests(OFFICIAL_IMAGE, "[sh, mqbroker, -c, /config/broker.conf]", "");
     // The same broker.conf in base64, preceded by a GBK-encoded comment.
     let binary = "binaryData:\n  broker.conf: IyC08w0KYnJva2VyQ2x1c3Rlck5hbWU9Yw0KYnJva2VyTmFtZT1hDQpzdG9yZVBhdGhSb290RGlyPS9kYXRhDQo=\n---\n";
     let (_, rest) = plain.split_once("---\n").unwrap();

@@ -7,14 +7,14 @@ use std::path::{Path, PathBuf};
 use rmq::post_render::Config;
 use rmq::{post_render, yaml};
 
-use crate::run::{assert_matches_schema, harden, indented, pass, run};
+use crate::run::{assert_matches_schema, harden, indent, run, run_pass};
 
 fn streams_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/streams")
 }
 
 /// Returns the name and the text of each input file in `tests/data/streams`.
-fn streams() -> Vec<(String, String)> {
+fn read_input_streams() -> Vec<(String, String)> {
     let mut paths: Vec<PathBuf> =
         std::fs::read_dir(streams_dir()).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();
@@ -29,7 +29,7 @@ fn streams() -> Vec<(String, String)> {
 fn hardened_streams_match_the_golden_files() {
     let is_blessing = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
     let mut changed = Vec::new();
-    for (name, stream) in streams() {
+    for (name, stream) in read_input_streams() {
         let output = harden(&stream);
         for (extension, text) in [("hardened.yaml", &output.text), ("report.txt", &output.report)] {
             let path = streams_dir().join(format!("{name}.{extension}"));
@@ -46,7 +46,7 @@ fn hardened_streams_match_the_golden_files() {
 
 #[test]
 fn hardening_is_idempotent_and_its_output_is_valid() {
-    for (name, stream) in streams() {
+    for (name, stream) in read_input_streams() {
         let once = harden(&stream).text;
         assert_matches_schema(&name, &once);
         assert_eq!(harden(&once).text, once, "{name}");
@@ -55,10 +55,10 @@ fn hardening_is_idempotent_and_its_output_is_valid() {
 
 #[test]
 fn each_pass_is_idempotent() {
-    for (name, stream) in streams() {
+    for (name, stream) in read_input_streams() {
         for entry in post_render::ALL.iter().filter(|pass| pass.extent.is_hardening()) {
-            let once = pass(entry.name, &stream).text;
-            assert_eq!(pass(entry.name, &once).text, once, "{name}: {}", entry.name);
+            let once = run_pass(entry.name, &stream).text;
+            assert_eq!(run_pass(entry.name, &once).text, once, "{name}: {}", entry.name);
         }
     }
 }
@@ -67,7 +67,7 @@ fn each_pass_is_idempotent() {
 fn rendered_manifests_need_no_hardening() {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
     for path in std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()) {
-        let values = indented(&std::fs::read_to_string(&path).unwrap(), 2);
+        let values = indent(&std::fs::read_to_string(&path).unwrap(), 2);
         let spec = if values.trim().is_empty() { "spec: {}\n".to_owned() } else { format!("spec:\n{values}") };
         let head = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq, namespace: prod}\n";
         let cluster = head.to_owned() + &spec;
@@ -86,7 +86,7 @@ fn rendered_manifests_need_no_hardening() {
 
 #[test]
 fn unrelated_documents_keep_their_bytes() {
-    for (name, stream) in streams() {
+    for (name, stream) in read_input_streams() {
         let output = harden(&stream).text;
         let chunks = yaml::split(&stream).unwrap();
         let unrelated: Vec<&str> = chunks

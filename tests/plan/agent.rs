@@ -2,21 +2,21 @@
 
 use rmq::analysis::plan::{Assessment, Severity};
 
-use super::{assess, edited, read, render, text, worst};
+use super::{apply_replacements, assess, plan_text, read, render, worst_severity};
 
-const ALL_AGENT_USERS: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
+const AGENT_EVERYWHERE_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
 
 fn assert_only_restarts(assessment: &Assessment) {
-    let printed = text(assessment);
+    let printed = plan_text(assessment);
     assert!(assessment.not_assessed.is_empty() && assessment.unrelated == 0, "{printed}");
-    assert_eq!(worst(assessment), Some(Severity::Restart), "{printed}");
+    assert_eq!(worst_severity(assessment), Some(Severity::Restart), "{printed}");
     assert!(printed.len() < 4000, "{printed}");
 }
 
 /// Returns the manifests as another build of the agent would give them.
-fn with_other_build(manifests: &str) -> String {
+fn with_other_agent_build(manifests: &str) -> String {
     let jar = "rmq-agent.jar: \"";
-    edited(
+    apply_replacements(
         manifests,
         &[
             ("rocketmq-agent-", "rocketmq-agent-1"),
@@ -27,7 +27,7 @@ fn with_other_build(manifests: &str) -> String {
 }
 
 /// Returns the manifests without the `ConfigMap` that holds the agent.
-fn without_jar(manifests: &str) -> String {
+fn without_agent_config_map(manifests: &str) -> String {
     manifests.split("---\n").filter(|object| !object.contains("\nbinaryData:")).collect::<Vec<_>>().join("---\n")
 }
 
@@ -38,7 +38,7 @@ fn the_upgrade_from_the_last_release_only_restarts_and_its_rollback_is_assessed(
     let new = new.replace("namespace: default", "namespace: upgraded").replace(".default.svc", ".upgraded.svc");
     assert_only_restarts(&assess(&old, &new));
     let rollback = assess(&new, &old);
-    assert!(rollback.not_assessed.is_empty(), "{}", text(&rollback));
+    assert!(rollback.not_assessed.is_empty(), "{}", plan_text(&rollback));
 }
 
 #[test]
@@ -46,8 +46,8 @@ fn a_proxy_that_a_script_started_only_restarts() {
     let new = render("mode: standalone\nproxy: {enabled: true}\n");
     let volume =
         new.lines().skip_while(|line| *line != "      - name: rmq-agent").take(3).collect::<Vec<_>>().join("\n");
-    let old = edited(
-        &without_jar(&new),
+    let old = apply_replacements(
+        &without_agent_config_map(&new),
         &[
             (&volume, ""),
             ("        - name: rmq-agent\n          mountPath: /opt/rmq-agent\n          readOnly: true\n", ""),
@@ -61,7 +61,7 @@ fn a_proxy_that_a_script_started_only_restarts() {
     let wrapper = "- bash\n        args:\n        - /etc/rocketmq/proxy.sh\n        - start\n        - java\n";
     let old = format!("{before}      - name: proxy\n{}", proxy.replacen("- java\n        args:\n", wrapper, 1));
     assert_only_restarts(&assess(&old, &new));
-    assert!(!assess(&old, &edited(&new, &[("ProxyStartup", "Other")])).not_assessed.is_empty());
+    assert!(!assess(&old, &apply_replacements(&new, &[("ProxyStartup", "Other")])).not_assessed.is_empty());
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn only_the_released_join_script_is_equivalent_to_the_agent() {
             ("        - join\n", argument.as_str()),
             ("mountPath: /opt/rmq-agent", "mountPath: /unused"),
         ];
-        let assessment = assess(&edited(&without_jar(&new), &edits), &new);
+        let assessment = assess(&apply_replacements(&without_agent_config_map(&new), &edits), &new);
         assessment.not_assessed.iter().any(|change| format!("{change:?}").contains("initContainers[join].args[0]"))
     };
     assert!(!lists_the_script(&read("tests/data/plan/released-join.txt")));
@@ -83,9 +83,9 @@ fn only_the_released_join_script_is_equivalent_to_the_agent() {
 
 #[test]
 fn another_agent_build_only_restarts() {
-    for values in [ALL_AGENT_USERS, "mode: standalone\nproxy: {enabled: true}\n"] {
+    for values in [AGENT_EVERYWHERE_VALUES, "mode: standalone\nproxy: {enabled: true}\n"] {
         let old = render(&format!("{values}groups: [{{name: billing}}]\n"));
-        let assessment = assess(&old, &with_other_build(&old));
+        let assessment = assess(&old, &with_other_agent_build(&old));
         assert_only_restarts(&assessment);
         assert!(assessment.harmless.iter().any(|change| change.object.starts_with("Job rocketmq-topics-1")));
     }
@@ -101,6 +101,6 @@ fn a_broken_use_of_the_agent_is_not_harmless() {
         ("- in-sync", "- alive"),
         ("          name: rocketmq-agent-", "          name: missing-"),
     ] {
-        assert!(!assess(&old, &edited(&old, &[edit])).not_assessed.is_empty(), "{edit:?}");
+        assert!(!assess(&old, &apply_replacements(&old, &[edit])).not_assessed.is_empty(), "{edit:?}");
     }
 }

@@ -2,18 +2,24 @@
 
 use rmq::analysis::plan::Severity;
 
-use crate::{assess, edited, read, render, text, worst};
+use crate::{apply_replacements, assess, plan_text, read, render, worst_severity};
 
-const BROKERS: &str = "kind: StatefulSet\nmetadata:\n  uid: abc\n  name: rocketmq-broker\n";
-const RESTART: &str = "broker: {resources: {limits: {memory: 8Gi}}}";
+const BROKER_STATEFUL_SET_HEADER: &str = "kind: StatefulSet\nmetadata:\n  uid: abc\n  name: rocketmq-broker\n";
+const RESTARTING_VALUES: &str = "broker: {resources: {limits: {memory: 8Gi}}}";
 
 /// Returns the manifests of values as an API server would return them, with more fields on the brokers' StatefulSet.
-fn live(values: &str, broker_fields: &str) -> String {
+fn render_as_live(values: &str, broker_fields: &str) -> String {
     let text = render(values).replace("\nmetadata:\n", "\nmetadata:\n  uid: abc\n");
-    edited(&text, &[(BROKERS, &format!("{broker_fields}\n{BROKERS}")), ("memory: 3Gi", "memory: 3072Mi")])
+    apply_replacements(
+        &text,
+        &[
+            (BROKER_STATEFUL_SET_HEADER, &format!("{broker_fields}\n{BROKER_STATEFUL_SET_HEADER}")),
+            ("memory: 3Gi", "memory: 3072Mi"),
+        ],
+    )
 }
 
-fn object(kind: &str, name: &str, rest: &str) -> String {
+fn live_object(kind: &str, name: &str, rest: &str) -> String {
     format!(
         "---\napiVersion: v1\nkind: {kind}\nmetadata: {{uid: x, name: {name}, namespace: default, labels: {{app.kubernetes.io/instance: rocketmq}}}}\n{rest}\n"
     )
@@ -22,35 +28,36 @@ fn object(kind: &str, name: &str, rest: &str) -> String {
 #[test]
 fn objects_from_a_real_api_server_equal_their_manifests() {
     let result = assess(&read("tests/data/plan/healthy.live.yaml"), &read("tests/data/lint/healthy.yaml"));
-    assert_eq!(text(&result), "Nothing changes.\n");
+    assert_eq!(plan_text(&result), "Nothing changes.\n");
 }
 
 #[test]
 fn objects_that_an_apply_does_not_touch_are_no_change() {
-    let other = live("", "").replace("rocketmq-", "orders-").replace("instance: rocketmq", "instance: orders");
-    let pvc = object("PersistentVolumeClaim", "store-rocketmq-broker-0", "spec: {volumeName: pvc-1}");
-    let by_helm = live("", "")
+    let other =
+        render_as_live("", "").replace("rocketmq-", "orders-").replace("instance: rocketmq", "instance: orders");
+    let pvc = live_object("PersistentVolumeClaim", "store-rocketmq-broker-0", "spec: {volumeName: pvc-1}");
+    let by_helm = render_as_live("", "")
         .replace("managed-by: rmq", "managed-by: Helm")
         .replace("namespace: default", "namespace: mq")
         .replace(".default.svc", ".mq.svc");
-    let restarted = edited(
-        &live("", ""),
+    let restarted = apply_replacements(
+        &render_as_live("", ""),
         &[(
             "        rmq.dev/config-checksum",
             "        kubectl.kubernetes.io/restartedAt: now\n        rmq.dev/config-checksum",
         )],
     );
-    for old in [live("", "") + &pvc, other + &live("", ""), restarted] {
-        assert_eq!(text(&assess(&old, "")), "Nothing changes.\n");
+    for old in [render_as_live("", "") + &pvc, other + &render_as_live("", ""), restarted] {
+        assert_eq!(plan_text(&assess(&old, "")), "Nothing changes.\n");
     }
     // The checksums depend on the namespace, so only the names are compared here.
     let result = assess(&by_helm, "");
-    assert!(result.plan.added == 0 && worst(&result) <= Some(Severity::Restart), "{}", text(&result));
+    assert!(result.plan.added == 0 && worst_severity(&result) <= Some(Severity::Restart), "{}", plan_text(&result));
 }
 
 #[test]
 fn a_change_is_found_among_the_defaults() {
-    let result = assess(&live("", ""), RESTART);
+    let result = assess(&render_as_live("", ""), RESTARTING_VALUES);
     assert_eq!(result.restarts, ["StatefulSet rocketmq-broker"]);
     assert_eq!(result.plan.effects[0].changes, ["containers[broker].resources.limits.memory: 3072Mi → 8Gi"]);
 }
@@ -60,18 +67,21 @@ fn only_fields_of_the_applying_manager_are_removed() {
     let values = "broker: {podAnnotations: {example.com/inject: 'yes'}}";
     for (owned, is_restarted) in [("f:example.com/inject", true), ("f:other", false)] {
         let fields = format!("{{f:spec: {{f:template: {{f:metadata: {{f:annotations: {{{owned}: {{}}}}}}}}}}}}");
-        let managers =
-            format!("{BROKERS}  managedFields: [{{manager: kubectl, operation: Apply, fieldsV1: {fields}}}]\n");
-        let result = assess(&edited(&live(values, ""), &[(BROKERS, &managers)]), "");
-        assert_eq!(!result.restarts.is_empty(), is_restarted, "{}", text(&result));
+        let managers = format!(
+            "{BROKER_STATEFUL_SET_HEADER}  managedFields: [{{manager: kubectl, operation: Apply, fieldsV1: {fields}}}]\n"
+        );
+        let result =
+            assess(&apply_replacements(&render_as_live(values, ""), &[(BROKER_STATEFUL_SET_HEADER, &managers)]), "");
+        assert_eq!(!result.restarts.is_empty(), is_restarted, "{}", plan_text(&result));
     }
 }
 
 #[test]
 fn a_restart_counts_the_pods_that_are_not_ready() {
     for (ready, severity) in [(3, Severity::Restart), (2, Severity::Stop)] {
-        let result = assess(&live("", &format!("status: {{replicas: 3, readyReplicas: {ready}}}")), RESTART);
-        assert_eq!(worst(&result), Some(severity), "{}", text(&result));
+        let result =
+            assess(&render_as_live("", &format!("status: {{replicas: 3, readyReplicas: {ready}}}")), RESTARTING_VALUES);
+        assert_eq!(worst_severity(&result), Some(severity), "{}", plan_text(&result));
     }
 }
 
@@ -79,7 +89,7 @@ fn a_restart_counts_the_pods_that_are_not_ready() {
 fn a_restart_needs_schedulable_nodes_with_room() {
     let nodes = |cordoned: bool, memory: &str| -> String {
         let node = |name: &str| {
-            object(
+            live_object(
                 "Node",
                 name,
                 &format!(
@@ -88,7 +98,7 @@ fn a_restart_needs_schedulable_nodes_with_room() {
                 ),
             )
         };
-        live("", "") + &["a", "b", "c"].map(node).concat()
+        render_as_live("", "") + &["a", "b", "c"].map(node).concat()
     };
     let larger = "broker: {resources: {requests: {memory: 6Gi}, limits: {memory: 8Gi}}}";
     for (old, expected) in [
@@ -96,7 +106,7 @@ fn a_restart_needs_schedulable_nodes_with_room() {
         (nodes(true, "16Gi"), "cordoned"),
         (nodes(false, "4Gi"), "no node can satisfy"),
     ] {
-        let text = text(&assess(&old, larger));
+        let text = plan_text(&assess(&old, larger));
         assert!(text.lines().next().unwrap().contains(expected), "{text}");
     }
 }
@@ -104,14 +114,18 @@ fn a_restart_needs_schedulable_nodes_with_room() {
 #[test]
 fn a_kind_that_was_not_listed_is_not_compared() {
     let without = |kind: &str| {
-        live("", "")
+        render_as_live("", "")
             .split("---\n")
             .filter(|object| !object.contains(&format!("\nkind: {kind}\n")))
             .collect::<Vec<_>>()
             .join("---\n")
     };
     let result = assess(&without("PodDisruptionBudget"), "");
-    assert!(result.not_compared == ["PodDisruptionBudget"] && result.plan.unknown.is_empty(), "{}", text(&result));
+    assert!(result.not_compared == ["PodDisruptionBudget"] && result.plan.unknown.is_empty(), "{}", plan_text(&result));
     let result = assess(&without("ConfigMap"), "");
-    assert!(result.plan.effects.is_empty() && text(&result).contains("include no ConfigMap"), "{}", text(&result));
+    assert!(
+        result.plan.effects.is_empty() && plan_text(&result).contains("include no ConfigMap"),
+        "{}",
+        plan_text(&result)
+    );
 }

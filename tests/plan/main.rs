@@ -28,11 +28,11 @@ fn assess(old: &str, new: &str) -> Assessment {
     try_assess(old, new).unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn text(assessment: &Assessment) -> String {
+fn plan_text(assessment: &Assessment) -> String {
     rmq::output::assessment::text(assessment, Language::English)
 }
 
-fn worst(assessment: &Assessment) -> Option<Severity> {
+fn worst_severity(assessment: &Assessment) -> Option<Severity> {
     assessment.plan.effects.first().map(|effect| effect.severity)
 }
 
@@ -50,7 +50,7 @@ fn render(values: &str) -> String {
 }
 
 /// Applies replacements, each of which must match.
-fn edited(text: &str, edits: &[(&str, &str)]) -> String {
+fn apply_replacements(text: &str, edits: &[(&str, &str)]) -> String {
     edits.iter().fold(text.to_owned(), |text, (old, new)| {
         assert!(text.contains(old), "no match: {old}");
         text.replace(old, new)
@@ -63,7 +63,7 @@ fn read(path: &str) -> String {
 
 /// Compares a text with a golden file, or updates the file if `RMQ_BLESS` is set.
 fn assert_golden(path: &str, actual: &str) {
-    let actual = support::normalize_agent(actual);
+    let actual = support::mask_agent_build(actual);
     if std::env::var_os("RMQ_BLESS").is_some() {
         std::fs::write(format!("{}/{path}", env!("CARGO_MANIFEST_DIR")), &actual).unwrap();
     }

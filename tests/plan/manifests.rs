@@ -2,77 +2,77 @@
 
 use rmq::analysis::plan::{Assessment, Severity};
 
-use crate::{assess, edited, text, worst};
+use crate::{apply_replacements, assess, plan_text, worst_severity};
 
 /// Hand-written manifests of one broker.
-const BY_HAND: &str = include_str!("../data/plan/by-hand.yaml");
+const HANDWRITTEN_MANIFESTS: &str = include_str!("../data/plan/by-hand.yaml");
 
 /// Name servers, and a master with a slave, as a third-party chart renders them.
-const CHART: &str = include_str!("../data/plan/chart.yaml");
+const CHART_MANIFESTS: &str = include_str!("../data/plan/chart.yaml");
 
 /// Assesses the change that these text replacements make. Also changes the config checksum, so that the Pod restarts.
-fn after(before: &str, edits: &[(&str, &str)]) -> Assessment {
-    assess(before, &edited(&before.replace("checksum: one", "checksum: two"), edits))
+fn assess_edits(before: &str, edits: &[(&str, &str)]) -> Assessment {
+    assess(before, &apply_replacements(&before.replace("checksum: one", "checksum: two"), edits))
 }
 
 #[test]
 fn messages_are_lost_when_the_store_moves_to_another_directory() {
     const CLAIM: &str = "persistentVolumeClaim: {claimName: one}";
     const ROOT: &str = "storePathRootDir=/data/store";
-    let on = |source: &str| BY_HAND.replace(CLAIM, source);
+    let on = |source: &str| HANDWRITTEN_MANIFESTS.replace(CLAIM, source);
     let (node, share) = (on("hostPath: {path: /mnt/mq}"), on("nfs: {server: nas.example, path: /mq}"));
-    let by_script = BY_HAND.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
-    let old = BY_HAND.replace("5.3.0", "4.9.0").replace("mountPath: /data", "mountPath: /home/rocketmq");
+    let by_script = HANDWRITTEN_MANIFESTS.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
+    let old = HANDWRITTEN_MANIFESTS.replace("5.3.0", "4.9.0").replace("mountPath: /data", "mountPath: /home/rocketmq");
     let old = old.replace("/data/store", "/home/rocketmq/other");
     for (before, edits, is_lost) in [
-        (BY_HAND, &[("claimName: one", "claimName: two")][..], true),
-        (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    storePathCommitLog=/data/log")], true),
-        (BY_HAND, &[("mountPath: /data", "mountPath: /data, subPath: mq")], true),
-        (BY_HAND, &[(CLAIM, "emptyDir: {}")], true),
-        (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true")], true),
+        (HANDWRITTEN_MANIFESTS, &[("claimName: one", "claimName: two")][..], true),
+        (HANDWRITTEN_MANIFESTS, &[(ROOT, "storePathRootDir=/data/store\n    storePathCommitLog=/data/log")], true),
+        (HANDWRITTEN_MANIFESTS, &[("mountPath: /data", "mountPath: /data, subPath: mq")], true),
+        (HANDWRITTEN_MANIFESTS, &[(CLAIM, "emptyDir: {}")], true),
+        (HANDWRITTEN_MANIFESTS, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true")], true),
         (&node, &[("/mnt/mq", "/mnt/other")], true),
         (&share, &[("nas.example", "other.example")], true),
         (&by_script, &[("claimName: one", "claimName: two")], true),
         // Before 4.9.2, `storePathRootDir` does not move the messages.
         (&old, &[("4.9.0", "4.9.7")], true),
-        (BY_HAND, &[("name: data", "name: disk")], false),
-        (BY_HAND, &[("/data", "/var/mq")], false),
+        (HANDWRITTEN_MANIFESTS, &[("name: data", "name: disk")], false),
+        (HANDWRITTEN_MANIFESTS, &[("/data", "/var/mq")], false),
         (
-            BY_HAND,
+            HANDWRITTEN_MANIFESTS,
             &[(ROOT, "storePathRootDir=/data/store/\n    storePathCommitLog=/data/store/commitlog,/data/more")],
             false,
         ),
-        (BY_HAND, &[("mountPath: /data", "mountPath: /data/store, subPath: store")], false),
+        (HANDWRITTEN_MANIFESTS, &[("mountPath: /data", "mountPath: /data/store, subPath: store")], false),
         // With a trailing space, Java parses `true ` as false.
-        (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true ")], false),
+        (HANDWRITTEN_MANIFESTS, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true ")], false),
         (&node, &[("/mnt/mq", "/mnt"), ("mountPath: /data", "mountPath: /data, subPath: mq")], false),
         (&share, &[("path: /mq", "path: /mq, readOnly: false")], false),
         (&by_script, &[("name: data", "name: disk")], false),
     ] {
-        let plan = after(before, edits);
-        let text = text(&plan);
-        assert_eq!(worst(&plan) == Some(Severity::Loss), is_lost, "{edits:?}: {text}");
+        let plan = assess_edits(before, edits);
+        let text = plan_text(&plan);
+        assert_eq!(worst_severity(&plan) == Some(Severity::Loss), is_lost, "{edits:?}: {text}");
     }
 }
 
 #[test]
 fn passwords_in_third_party_manifests_are_not_printed() {
-    let plan = after(BY_HAND, &[("hunter2", "correct-horse")]);
-    for text in [text(&plan), rmq::output::assessment::json(&plan)] {
+    let plan = assess_edits(HANDWRITTEN_MANIFESTS, &[("hunter2", "correct-horse")]);
+    for text in [plan_text(&plan), rmq::output::assessment::json(&plan)] {
         assert!(["ADMIN_PASSWORD", "users.properties", "db-password"].iter().all(|name| text.contains(name)), "{text}");
         assert!(!text.contains("hunter2") && !text.contains("horse"), "{text}");
     }
 }
 
-type Case = (&'static [(&'static str, &'static str)], Option<Severity>, bool, &'static str);
+type EditCase = (&'static [(&'static str, &'static str)], Option<Severity>, bool, &'static str);
 
 /// Assesses each case, and checks the worst severity, whether every change is assessed, and the plan's first line.
-fn check(before: &str, cases: &[Case]) {
+fn check_edit_cases(before: &str, cases: &[EditCase]) {
     let mut failures = Vec::new();
     for (edits, severity, is_assessed, expected) in cases {
-        let result = assess(before, &edited(before, edits));
-        let text = text(&result);
-        let is_as_expected = worst(&result) == *severity && (result.not_assessed.is_empty() || !is_assessed);
+        let result = assess(before, &apply_replacements(before, edits));
+        let text = plan_text(&result);
+        let is_as_expected = worst_severity(&result) == *severity && (result.not_assessed.is_empty() || !is_assessed);
         if !is_as_expected || !text.lines().next().unwrap().contains(expected) {
             failures.push(format!("{edits:?}:\n{text}"));
         }
@@ -80,13 +80,13 @@ fn check(before: &str, cases: &[Case]) {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-const END: &str = "# end";
+const END_MARKER: &str = "# end";
 
 #[test]
 fn an_unknown_change_is_not_assessed() {
     use Severity::Restart;
-    check(
-        CHART,
+    check_edit_cases(
+        CHART_MANIFESTS,
         &[
             (
                 &[("brokerRole=SLAVE", "brokerRole=SLAVE\n    haTransferBatchSize=1")],
@@ -102,14 +102,17 @@ fn an_unknown_change_is_not_assessed() {
                 "1 change is not assessed",
             ),
             (
-                &[(END, "---\napiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q}\nspec: {hard: {pods: 1}}")],
+                &[(
+                    END_MARKER,
+                    "---\napiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q}\nspec: {hard: {pods: 1}}",
+                )],
                 None,
                 false,
                 "1 change is not assessed",
             ),
             (
                 &[(
-                    END,
+                    END_MARKER,
                     "---\napiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: c}\nspec: {endpointSelector: {}}",
                 )],
                 None,
@@ -118,7 +121,7 @@ fn an_unknown_change_is_not_assessed() {
             ),
             (
                 &[(
-                    END,
+                    END_MARKER,
                     "---\napiVersion: keda.sh/v1alpha1\nkind: ScaledObject\nmetadata: {name: s}\nspec: {scaleTargetRef: {name: master}}",
                 )],
                 None,
@@ -133,15 +136,18 @@ fn an_unknown_change_is_not_assessed() {
 
 #[test]
 fn unrelated_objects_are_only_counted() {
-    let result = assess(CHART, &edited(CHART, &[("nginx:1", "nginx:2"), ("port: 80", "port: 81")]));
+    let result = assess(
+        CHART_MANIFESTS,
+        &apply_replacements(CHART_MANIFESTS, &[("nginx:1", "nginx:2"), ("port: 80", "port: 81")]),
+    );
     assert_eq!((result.unrelated, result.plan.changed), (2, 2));
-    assert!(text(&result).starts_with("Nothing changes in RocketMQ's objects.\n"), "{}", text(&result));
+    assert!(plan_text(&result).starts_with("Nothing changes in RocketMQ's objects.\n"), "{}", plan_text(&result));
 }
 
 #[test]
 fn an_equivalent_spelling_is_not_a_change() {
-    check(
-        CHART,
+    check_edit_cases(
+        CHART_MANIFESTS,
         &[
             (&[("memory: 4Gi", "memory: 4096Mi")], None, true, "Nothing changes."),
             (&[("{port: 9876}", "{port: 9876, targetPort: 9876, protocol: TCP}")], None, true, "Nothing changes."),
@@ -159,8 +165,8 @@ fn an_equivalent_spelling_is_not_a_change() {
 #[test]
 fn services_are_followed_to_their_pods() {
     use Severity::{Refused, Stop, Unread};
-    check(
-        CHART,
+    check_edit_cases(
+        CHART_MANIFESTS,
         &[
             (
                 &[("selector: {role: namesrv}", "selector: {role: nameserver}")],
@@ -190,7 +196,7 @@ fn services_are_followed_to_their_pods() {
             ),
             (
                 &[(
-                    END,
+                    END_MARKER,
                     "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: d}\nspec: {podSelector: {}}",
                 )],
                 Some(Stop),
@@ -205,8 +211,8 @@ fn services_are_followed_to_their_pods() {
 fn a_rollout_follows_its_strategy() {
     use Severity::{Behind, Restart, Stop};
     const RESTART: (&str, &str) = ("chart: mq-1", "chart: mq-2");
-    check(
-        CHART,
+    check_edit_cases(
+        CHART_MANIFESTS,
         &[
             (&[("chart: slave-1", "chart: slave-2")], Some(Restart), true, "master keeps accepting"),
             (&[RESTART], Some(Stop), true, "Sending stops while brokers restart"),
@@ -231,29 +237,34 @@ fn a_rollout_follows_its_strategy() {
             ),
         ],
     );
-    let deployment = edited(BY_HAND, &[("type: Recreate", "type: RollingUpdate")]);
-    assert!(text(&after(&deployment, &[])).starts_with("The rollout stalls"), "{}", text(&after(&deployment, &[])));
+    let deployment = apply_replacements(HANDWRITTEN_MANIFESTS, &[("type: Recreate", "type: RollingUpdate")]);
+    assert!(
+        plan_text(&assess_edits(&deployment, &[])).starts_with("The rollout stalls"),
+        "{}",
+        plan_text(&assess_edits(&deployment, &[]))
+    );
     let unavailable = "patches: [{target: {kind: StatefulSet, component: broker}, strategic: {spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 2}}}}}]";
     let result = assess(unavailable, &format!("{unavailable}\ntimezone: Asia/Shanghai"));
-    assert!(text(&result).starts_with("Sending stops"), "{}", text(&result));
+    assert!(plan_text(&result).starts_with("Sending stops"), "{}", plan_text(&result));
 }
 
 #[test]
 fn removed_objects_are_assessed_by_what_needs_them() {
     use Severity::{Loss, Restart, Stop};
-    let without =
-        |name: &str| CHART.split("---\n").filter(|object| !object.contains(name)).collect::<Vec<_>>().join("---\n");
+    let without = |name: &str| {
+        CHART_MANIFESTS.split("---\n").filter(|object| !object.contains(name)).collect::<Vec<_>>().join("---\n")
+    };
     for (name, severity, expected) in [
         ("metadata: {name: slave}\nspec:\n", Restart, "replicas are removed"),
         ("metadata: {name: master}\nspec:\n", Stop, "The master is removed"),
         ("metadata: {name: conf}", Stop, "Pods cannot start again"),
         ("metadata: {name: master-store}", Loss, "data on this PVC is lost"),
     ] {
-        let result = assess(CHART, &without(name));
+        let result = assess(CHART_MANIFESTS, &without(name));
         assert!(
-            worst(&result) == Some(severity) && text(&result).lines().next().unwrap().contains(expected),
+            worst_severity(&result) == Some(severity) && plan_text(&result).lines().next().unwrap().contains(expected),
             "{name}: {}",
-            text(&result)
+            plan_text(&result)
         );
     }
 }
@@ -261,8 +272,8 @@ fn removed_objects_are_assessed_by_what_needs_them() {
 #[test]
 fn storage_and_versions_are_assessed() {
     use Severity::{Loss, Refused, Stop, Unread};
-    check(
-        CHART,
+    check_edit_cases(
+        CHART_MANIFESTS,
         &[
             (
                 &[("storageClassName: slow", "storageClassName: fast")],
@@ -281,9 +292,12 @@ fn storage_and_versions_are_assessed() {
             ),
         ],
     );
-    let result = assess(CHART, &edited(CHART, &[("storageClassName: slow", "storageClassName: fast")]));
+    let result = assess(
+        CHART_MANIFESTS,
+        &apply_replacements(CHART_MANIFESTS, &[("storageClassName: slow", "storageClassName: fast")]),
+    );
     assert!(
-        !text(&result).contains("kubectl delete")
+        !plan_text(&result).contains("kubectl delete")
             && result.plan.effects.iter().all(|effect| effect.commands.is_empty())
     );
 }

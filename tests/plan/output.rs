@@ -4,7 +4,7 @@ use rmq::analysis::plan::Plan;
 use rmq::i18n::Language;
 use rmq::output;
 
-use crate::{assess, text};
+use crate::{assess, plan_text};
 
 #[test]
 fn a_pull_request_gets_no_green_mark_for_an_unknown_effect() {
@@ -21,9 +21,11 @@ fn free_text_is_never_printed() {
         )
     };
     let result = assess(&values("hunter2"), &values("correct-horse"));
-    for text in
-        [text(&result), output::assessment::markdown(&result, Language::English), output::assessment::json(&result)]
-    {
+    for text in [
+        plan_text(&result),
+        output::assessment::markdown(&result, Language::English),
+        output::assessment::json(&result),
+    ] {
         assert!(["audit", "env[A]", "annotations.b", "args[-Dc]"].iter().all(|name| text.contains(name)), "{text}");
         assert!(!text.contains("hunter2") && !text.contains("horse"), "{text}");
     }

@@ -37,7 +37,7 @@ fn harmless_verdict(result: &Assessment) -> Option<String> {
 }
 
 /// Compares manifests with each named mutation of them, and returns one line per harmless mutation.
-fn compare(old: &str, mutants: impl Iterator<Item = (String, String)>) -> Vec<String> {
+fn list_harmless_mutations(old: &str, mutants: impl Iterator<Item = (String, String)>) -> Vec<String> {
     let mut sources = Sources::new();
     let file = sources.add("old.yaml", old);
     let old = Side::read(&sources, &[file]).unwrap();
@@ -67,13 +67,13 @@ fn collect_verdicts<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sy
 }
 
 /// Expands every `{a,b}` in a field path, and replaces the placeholders `[]` and `N` with index 0.
-fn expand(path: &str) -> Vec<String> {
+fn expand_braces(path: &str) -> Vec<String> {
     let Some((before, (choices, after))) =
         path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
     else {
         return vec![path.replace("[]", "[0]").replace(".N.", ".0.")];
     };
-    choices.split(',').flat_map(|choice| expand(&format!("{before}{choice}{after}"))).collect()
+    choices.split(',').flat_map(|choice| expand_braces(&format!("{before}{choice}{after}"))).collect()
 }
 
 /// tests/rules/flips.txt lists a changed value for every field. tests/rules/flips.rs keeps that list complete.
@@ -87,7 +87,9 @@ fn every_field_of_the_values_gets_a_verdict() {
         let base_path = format!("tests/rules/bases/{base}.yaml");
         let base =
             read(&if std::path::Path::new(&base_path).is_file() { base_path } else { format!("examples/{base}.yaml") });
-        cases.extend(expand(paths).into_iter().map(|path| (base.clone(), format!("{path}={}", value.trim_start()))));
+        cases.extend(
+            expand_braces(paths).into_iter().map(|path| (base.clone(), format!("{path}={}", value.trim_start()))),
+        );
     }
     assert!(cases.len() > 250, "{}", cases.len());
     cases.sort();
@@ -97,7 +99,7 @@ fn every_field_of_the_values_gets_a_verdict() {
             let mutants = cases
                 .iter()
                 .filter_map(|(base, set)| Some((set.clone(), try_render(base, Some(set)).filter(|new| *new != old)?)));
-            compare(&old, mutants)
+            list_harmless_mutations(&old, mutants)
         };
         cases.chunk_by(|left, right| left.0 == right.0).flat_map(compare_with_base).collect()
     });
@@ -105,7 +107,7 @@ fn every_field_of_the_values_gets_a_verdict() {
 }
 
 /// Collects a mutated copy of `root` for each scalar below `pointer`, and for each line of a config file.
-fn mutate(root: &Value, pointer: &str, mutants: &mut Vec<(String, Value)>) {
+fn collect_mutations(root: &Value, pointer: &str, mutants: &mut Vec<(String, Value)>) {
     let mut push = |name: String, value: Value| {
         let mut mutant = root.clone();
         *mutant.pointer_mut(pointer).unwrap() = value;
@@ -113,9 +115,13 @@ fn mutate(root: &Value, pointer: &str, mutants: &mut Vec<(String, Value)>) {
     };
     match root.pointer(pointer).unwrap() {
         Value::Object(fields) => {
-            fields.keys().for_each(|key| mutate(root, &format!("{pointer}/{}", key.replace('/', "~1")), mutants));
+            fields
+                .keys()
+                .for_each(|key| collect_mutations(root, &format!("{pointer}/{}", key.replace('/', "~1")), mutants));
         }
-        Value::Array(items) => (0..items.len()).for_each(|index| mutate(root, &format!("{pointer}/{index}"), mutants)),
+        Value::Array(items) => {
+            (0..items.len()).for_each(|index| collect_mutations(root, &format!("{pointer}/{index}"), mutants))
+        }
         Value::Bool(flag) => push(pointer.to_owned(), (!flag).into()),
         Value::Number(number) => push(pointer.to_owned(), (number.as_i64().unwrap() + 1).into()),
         Value::String(text) if pointer.contains("-0.conf") || pointer.contains("namesrv.conf") => {
@@ -137,13 +143,13 @@ fn mutate(root: &Value, pointer: &str, mutants: &mut Vec<(String, Value)>) {
 fn every_leaf_of_the_manifests_gets_a_verdict() {
     let mut lines = BTreeSet::new();
     for example in EXAMPLES {
-        let manifests = support::normalize_agent(&render(&read(&format!("examples/{example}.yaml"))));
+        let manifests = support::mask_agent_build(&render(&read(&format!("examples/{example}.yaml"))));
         let objects: Vec<Value> = manifests.split("\n---\n").map(|text| serde_yaml::from_str(text).unwrap()).collect();
         let texts: Vec<String> = objects.iter().map(Value::to_string).collect();
         let mut cases = Vec::new();
         for (index, object) in objects.iter().enumerate() {
             let mut mutants = Vec::new();
-            mutate(object, "", &mut mutants);
+            collect_mutations(object, "", &mut mutants);
             cases.extend(mutants.into_iter().map(|(leaf, mutant)| (index, leaf, mutant.to_string())));
         }
         assert!(cases.len() > 400, "{example}: {}", cases.len());
@@ -155,7 +161,7 @@ fn every_leaf_of_the_manifests_gets_a_verdict() {
             let kind = if leaf.starts_with("/metadata/") { "*" } else { objects[*index]["kind"].as_str().unwrap() };
             (format!("{kind} {}", leaf.replace("~1", "/")), new.join("\n---\n"))
         };
-        lines.extend(collect_verdicts(&cases, |cases| compare(&old, cases.iter().map(mutant))));
+        lines.extend(collect_verdicts(&cases, |cases| list_harmless_mutations(&old, cases.iter().map(mutant))));
     }
     assert_golden("tests/data/plan/harmless-manifests.txt", &lines.into_iter().collect::<String>());
 }

@@ -6,13 +6,13 @@ use rmq::analysis::plan::Severity;
 use rmq::i18n::Language;
 use rmq::output;
 
-use crate::{assert_golden, assess, edited, read, render, text, try_assess, worst};
+use crate::{apply_replacements, assert_golden, assess, plan_text, read, render, try_assess, worst_severity};
 
-const CHANGES: &str = "tests/data/plan/changes.txt";
+const CHANGES_PATH: &str = "tests/data/plan/changes.txt";
 
 #[test]
 fn changes_match_the_case_file() {
-    let file = read(CHANGES);
+    let file = read(CHANGES_PATH);
     let mut cases = file.split("\n== ");
     let mut written = cases.next().unwrap().to_owned();
     for case in cases {
@@ -23,14 +23,14 @@ fn changes_match_the_case_file() {
         let chinese = output::assessment::text(&result, Language::Chinese);
         for effect in &result.plan.effects {
             assert!(!chinese.contains(effect.message.as_str()), "{title}: {chinese}");
-            assert!(effect.commands.is_empty() && !text(&result).contains("kubectl delete"), "{title}");
+            assert!(effect.commands.is_empty() && !plan_text(&result).contains("kubectl delete"), "{title}");
         }
-        write!(written, "\n== {title}\n- {old}\n+ {new}\n> {}\n", text(&result).lines().next().unwrap()).unwrap();
+        write!(written, "\n== {title}\n- {old}\n+ {new}\n> {}\n", plan_text(&result).lines().next().unwrap()).unwrap();
         for effect in &result.plan.effects {
             writeln!(written, "{} | {}", effect.severity.as_str(), effect.objects.join(", ")).unwrap();
         }
     }
-    assert_golden(CHANGES, &written);
+    assert_golden(CHANGES_PATH, &written);
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn ordinary_changes_are_assessed() {
             effect.severity > Severity::Small && !is_rollout
         });
         if !result.not_assessed.is_empty() || is_alarm {
-            failures.push(format!("{base} with {change}:\n{}", text(&result)));
+            failures.push(format!("{base} with {change}:\n{}", plan_text(&result)));
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -72,7 +72,7 @@ fn ordinary_changes_are_assessed() {
 #[test]
 fn the_operational_defaults_are_assessed_for_a_cluster_without_them() {
     let new = render("{proxy: {enabled: true}, broker: {config: {fileReservedTime: 12}}}");
-    let old = edited(
+    let old = apply_replacements(
         &new,
         &[
             ("    timerEnableRetryUntilSuccess=true\n", ""),
@@ -82,17 +82,21 @@ fn the_operational_defaults_are_assessed_for_a_cluster_without_them() {
         ],
     );
     let result = assess(&old, &new);
-    assert!(result.not_assessed.is_empty() && worst(&result) == Some(Severity::Restart), "{}", text(&result));
+    assert!(
+        result.not_assessed.is_empty() && worst_severity(&result) == Some(Severity::Restart),
+        "{}",
+        plan_text(&result)
+    );
     let result = assess(&new, &old);
-    assert!(text(&result).contains("while the disk is full or stalls are discarded"), "{}", text(&result));
-    assert!(text(&result).contains("the roll window exceed the retention"), "{}", text(&result));
+    assert!(plan_text(&result).contains("while the disk is full or stalls are discarded"), "{}", plan_text(&result));
+    assert!(plan_text(&result).contains("the roll window exceed the retention"), "{}", plan_text(&result));
 }
 
 #[test]
 fn evicting_unready_replicas_is_reported() {
     let patch = "{target: {kind: PodDisruptionBudget}, merge: {spec: {unhealthyPodEvictionPolicy: AlwaysAllow}}}";
     let result = assess("{}", &format!("patches: [{patch}]"));
-    assert!(text(&result).contains("can evict unready brokers"), "{}", text(&result));
+    assert!(plan_text(&result).contains("can evict unready brokers"), "{}", plan_text(&result));
 }
 
 #[test]
@@ -109,7 +113,7 @@ fn a_cluster_document_is_expanded_among_the_other_objects() {
     let deny =
         "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny}\nspec: {podSelector: {}}\n";
     let result = assess(&format!("{cluster}{web}"), &format!("{cluster}{web}{deny}"));
-    assert_eq!(worst(&result), Some(Severity::Stop), "{}", text(&result));
+    assert_eq!(worst_severity(&result), Some(Severity::Stop), "{}", plan_text(&result));
 }
 
 #[test]

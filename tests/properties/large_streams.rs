@@ -1,9 +1,9 @@
 //! Large generated third-party streams.
 
-use crate::{FAST, FULL, harden, images, run};
+use crate::{FAST_PATH, FULL_PATH, harden_config, mirror_config, run};
 
 /// Returns large YAML streams that contain no container image, each with a name for failure messages.
-fn streams() -> Vec<(&'static str, String)> {
+fn generate_large_streams() -> Vec<(&'static str, String)> {
     let map = |name: usize, value: &str| {
         format!("---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a{name}\ndata:\n  a: {value}\n")
     };
@@ -29,12 +29,12 @@ fn streams() -> Vec<(&'static str, String)> {
 
 #[test]
 fn third_party_streams_keep_their_bytes() {
-    for (name, stream) in streams() {
-        assert!(run(FAST, &stream, &harden()).as_ref() == Some(&stream), "{name}: fast");
+    for (name, stream) in generate_large_streams() {
+        assert!(run(FAST_PATH, &stream, &harden_config()).as_ref() == Some(&stream), "{name}: fast");
         let is_huge = stream.len() > 600_000;
         if !is_huge {
-            assert!(run(FULL, &stream, &harden()).as_ref() == Some(&stream), "{name}: full");
-            assert!(run(FULL, &stream, &images()).as_ref() == Some(&stream), "{name}: images");
+            assert!(run(FULL_PATH, &stream, &harden_config()).as_ref() == Some(&stream), "{name}: full");
+            assert!(run(FULL_PATH, &stream, &mirror_config()).as_ref() == Some(&stream), "{name}: images");
         }
     }
 }

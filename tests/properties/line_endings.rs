@@ -2,10 +2,10 @@
 
 use proptest::prelude::*;
 
-use crate::{FAST, harden, run};
+use crate::{FAST_PATH, harden_config, run};
 
 /// A broker and its config file. Each line that hardening removes contains `gone`.
-const STREAM: &str = "apiVersion: v1
+const BROKER_MANIFESTS: &str = "apiVersion: v1
 kind: ConfigMap
 metadata: {name: c}
 data:
@@ -45,11 +45,11 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(100) })]
 
     #[test]
-    fn every_unchanged_line_keeps_its_line_ending(crlf_flags in prop::collection::vec(any::<bool>(), STREAM.lines().count())) {
+    fn every_unchanged_line_keeps_its_line_ending(crlf_flags in prop::collection::vec(any::<bool>(), BROKER_MANIFESTS.lines().count())) {
         let ended = |(line, is_crlf): (&str, &bool)| format!("{line}{}", if *is_crlf { "\r\n" } else { "\n" });
-        let mixed: Vec<String> = STREAM.lines().zip(&crlf_flags).map(ended).collect();
-        let hardened = run(FAST, &mixed.concat(), &harden()).unwrap();
-        prop_assert_eq!(Some(hardened.replace('\r', "")), run(FAST, STREAM, &harden()));
+        let mixed: Vec<String> = BROKER_MANIFESTS.lines().zip(&crlf_flags).map(ended).collect();
+        let hardened = run(FAST_PATH, &mixed.concat(), &harden_config()).unwrap();
+        prop_assert_eq!(Some(hardened.replace('\r', "")), run(FAST_PATH, BROKER_MANIFESTS, &harden_config()));
         let mut after = hardened.split_inclusive('\n');
         for line in mixed.iter().filter(|line| !line.contains("gone") || line.contains("comment")) {
             prop_assert!(after.any(|kept| kept == line), "{line:?} in {hardened:?}");

@@ -7,4 +7,4 @@ mod line_endings;
 mod obfuscated;
 mod scalar_styles;
 
-use support::post_render::{FAST, FULL, harden, images, run};
+use support::post_render::{FAST_PATH, FULL_PATH, harden_config, mirror_config, run};

@@ -1,10 +1,10 @@
 //! Manifests that spell RocketMQ commands so that a substring search misses them. `post-render` skips parsing unrelated
 //! documents (its fast path), but must still parse these.
 
-use crate::{FAST, FULL, harden, run};
+use crate::{FAST_PATH, FULL_PATH, harden_config, run};
 
 /// Returns a Deployment with one container, given as a flow mapping. Its store is on a PVC.
-fn deployment(container: &str) -> String {
+fn deployment_manifest(container: &str) -> String {
     let mounts = "{volumeMounts: [{name: c, mountPath: /c}, {name: store, mountPath: /home/rocketmq/store}], ";
     let container = container.replacen('{', mounts, 1);
     format!(
@@ -18,27 +18,29 @@ fn deployment(container: &str) -> String {
 #[test]
 fn no_spelling_hides_a_component_from_the_fast_path() {
     let settings = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata:\n  a: |\n    ";
-    let mounting = deployment("{name: broker, image: a}");
+    let mounting = deployment_manifest("{name: broker, image: a}");
     for stream in [
-        deployment("{name: a, image: a, command: [sh, -c, 'm\"\"qbroker']}"),
-        deployment("{name: a, image: a, command: [sh, -c, 'm\\qbroker']}"),
-        deployment("{name: a, image: a, command: [sh, -c, 'mq\"broker\"']}"),
-        deployment("{name: a, image: a, command: [sh, -c, \"cd /a\\nmqbroker\"]}"),
-        deployment("{name: a, image: a, command: [\"\\x2fmqbroker\"]}"),
-        deployment("{name: a, image: a, command: [\"mqbr\\u006fker\"]}"),
-        deployment("{name: a, image: a, command: [\"m\\\n          qbroker\"]}"),
-        deployment("{name: a, image: a, command: [$(A)broker], env: [{name: A, value: mq}]}"),
-        deployment("{name: a, image: a, command: [m$(A)], env: [{name: A, value: qbroker}]}"),
-        deployment("{name: a, image: a, command: [$(A)qbroker], env: [{name: A, value: m}]}"),
-        deployment("{name: a, image: a, command: [$(A)$(B)broker], env: [{name: A, value: m}, {name: B, value: q}]}"),
-        deployment("{name: a, image: a, command: [!!binary bXFicm9rZXI=]}"),
-        deployment("{name: a, image: a, command: [!!%62inary bXFicm9rZXI=]}"),
-        deployment("{name: a, image: a, command: [!<tag:yaml.org,2002:binary> bXFicm9rZXI=]}"),
+        deployment_manifest("{name: a, image: a, command: [sh, -c, 'm\"\"qbroker']}"),
+        deployment_manifest("{name: a, image: a, command: [sh, -c, 'm\\qbroker']}"),
+        deployment_manifest("{name: a, image: a, command: [sh, -c, 'mq\"broker\"']}"),
+        deployment_manifest("{name: a, image: a, command: [sh, -c, \"cd /a\\nmqbroker\"]}"),
+        deployment_manifest("{name: a, image: a, command: [\"\\x2fmqbroker\"]}"),
+        deployment_manifest("{name: a, image: a, command: [\"mqbr\\u006fker\"]}"),
+        deployment_manifest("{name: a, image: a, command: [\"m\\\n          qbroker\"]}"),
+        deployment_manifest("{name: a, image: a, command: [$(A)broker], env: [{name: A, value: mq}]}"),
+        deployment_manifest("{name: a, image: a, command: [m$(A)], env: [{name: A, value: qbroker}]}"),
+        deployment_manifest("{name: a, image: a, command: [$(A)qbroker], env: [{name: A, value: m}]}"),
+        deployment_manifest(
+            "{name: a, image: a, command: [$(A)$(B)broker], env: [{name: A, value: m}, {name: B, value: q}]}",
+        ),
+        deployment_manifest("{name: a, image: a, command: [!!binary bXFicm9rZXI=]}"),
+        deployment_manifest("{name: a, image: a, command: [!!%62inary bXFicm9rZXI=]}"),
+        deployment_manifest("{name: a, image: a, command: [!<tag:yaml.org,2002:binary> bXFicm9rZXI=]}"),
         format!("{mounting}{settings}brokerName=a\n    brokerId=0\n"),
         format!("{mounting}{settings}deleteWhen=04\n    slaveReadEnable=true\n"),
     ] {
-        let full = run(FULL, &stream, &harden());
+        let full = run(FULL_PATH, &stream, &harden_config());
         assert!(full.as_ref() != Some(&stream), "nothing is found in {stream}");
-        assert_eq!(run(FAST, &stream, &harden()), full, "{stream}");
+        assert_eq!(run(FAST_PATH, &stream, &harden_config()), full, "{stream}");
     }
 }

@@ -2,10 +2,10 @@
 
 use proptest::prelude::*;
 
-use crate::{FAST, FULL, harden, images, run};
+use crate::{FAST_PATH, FULL_PATH, harden_config, mirror_config, run};
 
 /// Returns a text in one scalar style, as the value of a key that is indented by eight spaces.
-fn scalar(text: &str, style: u8) -> String {
+fn format_scalar(text: &str, style: u8) -> String {
     let escaped = |write: fn(u32) -> String| text.chars().map(|c| write(u32::from(c))).collect::<String>();
     match style {
         0 => text.to_owned(),
@@ -25,18 +25,18 @@ fn scalar(text: &str, style: u8) -> String {
 }
 
 /// Returns a `CustomResourceDefinition` with the text as the value of a key that is indented by eight spaces.
-fn definition(text: &str) -> String {
+fn crd_manifest(text: &str) -> String {
     format!(
         "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata:\n  name: a.b.c\nspec:\n  \
          group: b.c\n  versions:\n  - schema:\n      containers:\n        description: {text}\n"
     )
 }
 
-fn document() -> impl Strategy<Value = String> {
+fn any_document() -> impl Strategy<Value = String> {
     let image = prop::sample::select(vec!["apache/rocketmq:5.3.3", "nginx:1", "Apache/RocketMQ:4.9.7", "busybox"]);
     let command = prop::sample::select(vec!["mqnamesrv", "mqbroker", "sleep"]);
     (image, command, 0..13_u8, 0..13_u8, 0..9_u8).prop_map(|(image, command, image_style, command_style, shape)| {
-        let (image_text, command_text) = (scalar(image, image_style), scalar(command, if command_style == 10 || command_style == 11 { 0 } else { command_style }));
+        let (image_text, command_text) = (format_scalar(image, image_style), format_scalar(command, if command_style == 10 || command_style == 11 { 0 } else { command_style }));
         let text = format!(
             "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: a}}\nspec:\n  selector: {{matchLabels: {{a: b}}}}\n  template:\n    metadata: {{labels: {{a: b}}}}\n    spec:\n      containers:\n      - name: a\n        image: {image_text}\n        command:\n        - sh\n        - {command_text}\n"
         );
@@ -46,18 +46,18 @@ fn document() -> impl Strategy<Value = String> {
             2 => text.replace("image:", "image: old\n        image:"),
             3 => text.replace("      containers:", "      ? containers\n      :"),
             4 => text + "...\n",
-            5 => definition(&image_text),
-            6 => definition(&image_text).replace("  group", "  template: {spec: {containers: [{name: a, image: b}]}}\n  group"),
+            5 => crd_manifest(&image_text),
+            6 => crd_manifest(&image_text).replace("  group", "  template: {spec: {containers: [{name: a, image: b}]}}\n  group"),
             7 => format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a}}\ndata:\n  containers: {command_text}\n"),
             _ => text,
         }
     })
 }
 
-fn stream() -> impl Strategy<Value = String> {
+fn any_stream() -> impl Strategy<Value = String> {
     let separator =
         prop::sample::select(vec!["---\n", "--- # comment\n", "---\n# Source: a/templates/b.yaml\n", "---\n---\n"]);
-    let part = (separator, document()).prop_map(|(separator, document)| format!("{separator}{document}"));
+    let part = (separator, any_document()).prop_map(|(separator, document)| format!("{separator}{document}"));
     (any::<bool>(), prop::collection::vec(part, 1..4))
         .prop_map(|(has_bom, parts)| if has_bom { format!("\u{feff}{}", parts.concat()) } else { parts.concat() })
 }
@@ -66,12 +66,12 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(150) })]
 
     #[test]
-    fn the_fast_path_equals_the_full_path_and_is_idempotent(stream in stream()) {
-        for config in [images(), harden()] {
-            let once = run(FAST, &stream, &config);
-            prop_assert_eq!(&once, &run(FULL, &stream, &config));
+    fn the_fast_path_equals_the_full_path_and_is_idempotent(stream in any_stream()) {
+        for config in [mirror_config(), harden_config()] {
+            let once = run(FAST_PATH, &stream, &config);
+            prop_assert_eq!(&once, &run(FULL_PATH, &stream, &config));
             if let Some(once) = once {
-                prop_assert_eq!(run(FAST, &once, &config), Some(once));
+                prop_assert_eq!(run(FAST_PATH, &once, &config), Some(once));
             }
         }
     }

@@ -8,8 +8,8 @@ use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::diagnostic::{Code, Diagnostic};
 use support::chinese::assert_translated;
 
-use crate::call::{names, path, read};
-use crate::fixtures::{RULES_DIRECTORY, directory, render_bad_fixtures};
+use crate::call::{list_file_names, project_path, read};
+use crate::fixtures::{RULES_DIRECTORY, render_bad_fixtures, rule_directory};
 
 const MANIFEST_RULE_FILES: [&str; 3] = ["doc.md", "doc.zh.md", "mod.rs"];
 const MODEL_RULE_FILES: [&str; 6] = ["mod.rs", "doc.md", "doc.zh.md", "bad.yaml", "bad.snap", "good.yaml"];
@@ -37,16 +37,22 @@ fn codes_ascend_and_no_number_or_name_is_used_twice() {
 
 #[test]
 fn every_directory_is_a_rule_and_has_its_files() {
-    let directories: BTreeSet<String> =
-        names(RULES_DIRECTORY).into_iter().filter(|name| path(RULES_DIRECTORY).join(name).is_dir()).collect();
+    let directories: BTreeSet<String> = list_file_names(RULES_DIRECTORY)
+        .into_iter()
+        .filter(|name| project_path(RULES_DIRECTORY).join(name).is_dir())
+        .collect();
     let rules: BTreeSet<String> = rule_codes().map(|code| code.name.replace('-', "_")).collect();
     assert_eq!(directories, rules);
     for code in CODES {
-        assert_eq!(names(&format!("{RULES_DIRECTORY}/{}", code.name.replace('-', "_"))), MANIFEST_RULE_FILES, "{code}");
+        assert_eq!(
+            list_file_names(&format!("{RULES_DIRECTORY}/{}", code.name.replace('-', "_"))),
+            MANIFEST_RULE_FILES,
+            "{code}"
+        );
     }
     for rule in MODEL_RULES {
-        let directory = directory(rule);
-        let names = names(&directory);
+        let directory = rule_directory(rule);
+        let names = list_file_names(&directory);
         for file in MODEL_RULE_FILES {
             assert!(names.iter().any(|name| name == file), "{directory}/{file} is missing");
         }
@@ -64,17 +70,21 @@ fn every_directory_is_a_rule_and_has_its_files() {
 #[test]
 fn pages_have_the_same_form_in_both_languages() {
     for rule in MODEL_RULES {
-        let directory = directory(rule);
+        let directory = rule_directory(rule);
         let (english, chinese) = (read(&format!("{directory}/doc.md")), read(&format!("{directory}/doc.zh.md")));
         assert_eq!(headings(&english), HEADINGS, "{directory}/doc.md");
         assert_eq!(headings(&chinese), HEADINGS_ZH, "{directory}/doc.zh.md");
-        assert_eq!(shape(&english), shape(&chinese), "{directory}: sentences of each section");
-        for line in english.lines().filter(|line| is_sentence(line)) {
+        assert_eq!(
+            section_line_counts(&english),
+            section_line_counts(&chinese),
+            "{directory}: sentences of each section"
+        );
+        for line in english.lines().filter(|line| is_prose_line(line)) {
             assert!(line.ends_with(['.', ':']), "{directory}/doc.md: {line}");
             let inner = line.split(". ").skip(1).any(|rest| rest.starts_with(|c: char| c.is_uppercase()));
             assert!(!inner, "{directory}/doc.md has two sentences in a line: {line}");
         }
-        for line in chinese.lines().filter(|line| is_sentence(line)) {
+        for line in chinese.lines().filter(|line| is_prose_line(line)) {
             assert!(line.ends_with(['。', '：']), "{directory}/doc.zh.md: {line}");
             assert!(line.matches('。').count() <= 1, "{directory}/doc.zh.md has two sentences in a line: {line}");
         }
@@ -85,13 +95,13 @@ fn headings(page: &str) -> Vec<&str> {
     page.lines().filter(|line| line.starts_with('#')).collect()
 }
 
-fn is_sentence(line: &str) -> bool {
+fn is_prose_line(line: &str) -> bool {
     !line.is_empty() && !line.starts_with('#')
 }
 
 /// The number of lines in each section.
-fn shape(page: &str) -> Vec<usize> {
-    let section = |section: &str| section.lines().filter(|line| is_sentence(line)).count();
+fn section_line_counts(page: &str) -> Vec<usize> {
+    let section = |section: &str| section.lines().filter(|line| is_prose_line(line)).count();
     page.split("## ").map(section).collect()
 }
 
@@ -100,14 +110,14 @@ fn findings_are_well_formed() {
     for rule in MODEL_RULES {
         for (name, outcome) in render_bad_fixtures(rule) {
             for finding in outcome.diagnostics.iter() {
-                assert_form(finding, &format!("{}/{name}", directory(rule)));
+                assert_finding_style(finding, &format!("{}/{name}", rule_directory(rule)));
             }
         }
     }
 }
 
 /// Asserts the style of a finding: lower-case start, no final period, no code, a help text, and a Chinese translation.
-pub(crate) fn assert_form(finding: &Diagnostic, case: &str) {
+pub(crate) fn assert_finding_style(finding: &Diagnostic, case: &str) {
     assert_translated(finding);
     let help = finding.help.as_deref().unwrap_or_else(|| panic!("{case}: no help: {}", finding.message));
     for text in finding.notes.iter().chain([&finding.message]).map(String::as_str).chain([help]) {

@@ -3,10 +3,10 @@
 
 use std::fmt::Write;
 
-use crate::call::{path, read, render, values_files};
-use crate::contract::assert_form;
+use crate::call::{project_path, read, render, values_files};
+use crate::contract::assert_finding_style;
 
-const FINDINGS: &str = "tests/data/findings/examples.findings";
+const FINDINGS_PATH: &str = "tests/data/findings/examples.findings";
 
 #[test]
 fn examples_render_with_the_findings_that_are_listed() {
@@ -16,12 +16,12 @@ fn examples_render_with_the_findings_that_are_listed() {
         assert!(outcome.manifests.is_some(), "{name} does not render");
         let _ = writeln!(actual, "{name}");
         for finding in outcome.diagnostics.iter() {
-            assert_form(finding, &name);
-            let _ = writeln!(actual, "  {}", outcome.concise(finding));
+            assert_finding_style(finding, &name);
+            let _ = writeln!(actual, "  {}", outcome.format_concise(finding));
         }
     }
     if std::env::var_os("RMQ_BLESS").is_some() {
-        std::fs::write(path(FINDINGS), &actual).unwrap();
+        std::fs::write(project_path(FINDINGS_PATH), &actual).unwrap();
     }
-    assert_eq!(actual, read(FINDINGS));
+    assert_eq!(actual, read(FINDINGS_PATH));
 }

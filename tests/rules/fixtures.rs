@@ -9,17 +9,17 @@ use std::collections::BTreeSet;
 use rmq::analysis::lint::{MODEL_RULES, ModelRule};
 use rmq::diagnostic::Severity;
 
-use crate::call::{Outcome, path, read, render, values_files};
+use crate::call::{RenderResult, project_path, read, render, values_files};
 
 pub(crate) const RULES_DIRECTORY: &str = "src/analysis/lint/rules";
 
-pub(crate) fn directory(rule: &ModelRule) -> String {
+pub(crate) fn rule_directory(rule: &ModelRule) -> String {
     format!("{RULES_DIRECTORY}/{}", rule.code.name.replace('-', "_"))
 }
 
 /// Renders each `bad*.yaml` of a rule, and returns the file names with the results.
-pub(crate) fn render_bad_fixtures(rule: &ModelRule) -> Vec<(String, Outcome)> {
-    let directory = directory(rule);
+pub(crate) fn render_bad_fixtures(rule: &ModelRule) -> Vec<(String, RenderResult)> {
+    let directory = rule_directory(rule);
     let names = values_files(&directory, "bad");
     names
         .into_iter()
@@ -28,7 +28,7 @@ pub(crate) fn render_bad_fixtures(rule: &ModelRule) -> Vec<(String, Outcome)> {
 }
 
 /// Returns the annotated codes of a fixture, each with its line number.
-fn expected(text: &str) -> BTreeSet<(Option<usize>, String)> {
+fn annotated_codes(text: &str) -> BTreeSet<(Option<usize>, String)> {
     let mut expected = BTreeSet::new();
     for (index, line) in text.lines().enumerate() {
         let Some((_, comment)) = line.rsplit_once("# ") else { continue };
@@ -46,14 +46,21 @@ fn expected(text: &str) -> BTreeSet<(Option<usize>, String)> {
 fn bad_values_have_their_annotated_findings() {
     for rule in MODEL_RULES {
         for (name, outcome) in render_bad_fixtures(rule) {
-            let text = read(&format!("{}/{name}", directory(rule)));
-            let actual: BTreeSet<_> =
-                outcome.diagnostics.iter().map(|finding| (outcome.line(finding), finding.code.to_string())).collect();
-            let all: Vec<String> = outcome.diagnostics.iter().map(|finding| outcome.concise(finding)).collect();
-            assert_eq!(actual, expected(&text), "{}/{name}\n{}", directory(rule), all.join("\n"));
-            assert!(outcome.diagnostics.iter().any(|finding| finding.code == rule.code), "{}/{name}", directory(rule));
+            let text = read(&format!("{}/{name}", rule_directory(rule)));
+            let actual: BTreeSet<_> = outcome
+                .diagnostics
+                .iter()
+                .map(|finding| (outcome.line_number(finding), finding.code.to_string()))
+                .collect();
+            let all: Vec<String> = outcome.diagnostics.iter().map(|finding| outcome.format_concise(finding)).collect();
+            assert_eq!(actual, annotated_codes(&text), "{}/{name}\n{}", rule_directory(rule), all.join("\n"));
+            assert!(
+                outcome.diagnostics.iter().any(|finding| finding.code == rule.code),
+                "{}/{name}",
+                rule_directory(rule)
+            );
             for finding in outcome.diagnostics.iter().filter(|finding| finding.code != rule.code) {
-                assert_ne!(finding.severity, Severity::Error, "{}/{name}: {}", directory(rule), finding.message);
+                assert_ne!(finding.severity, Severity::Error, "{}/{name}: {}", rule_directory(rule), finding.message);
             }
         }
     }
@@ -64,9 +71,9 @@ fn findings_match_their_snapshots() {
     for rule in MODEL_RULES {
         for (name, outcome) in render_bad_fixtures(rule) {
             let findings = outcome.diagnostics.iter().filter(|finding| finding.code == rule.code);
-            let text: String = findings.map(|finding| outcome.explained(finding)).collect();
+            let text: String = findings.map(|finding| outcome.format_detailed(finding)).collect();
             let mut settings = insta::Settings::clone_current();
-            settings.set_snapshot_path(path(&directory(rule)));
+            settings.set_snapshot_path(project_path(&rule_directory(rule)));
             settings.set_prepend_module_to_snapshot(false);
             settings.set_omit_expression(true);
             settings.bind(|| insta::assert_snapshot!(name.trim_end_matches(".yaml"), text));
@@ -77,9 +84,9 @@ fn findings_match_their_snapshots() {
 #[test]
 fn good_values_render_without_any_finding() {
     for rule in MODEL_RULES {
-        let outcome = render("good.yaml", &read(&format!("{}/good.yaml", directory(rule))), None, &[]);
-        let findings: Vec<String> = outcome.diagnostics.iter().map(|finding| outcome.concise(finding)).collect();
-        assert!(findings.is_empty(), "{}: {findings:?}", directory(rule));
-        assert!(outcome.manifests.is_some_and(|manifests| !manifests.objects.is_empty()), "{}", directory(rule));
+        let outcome = render("good.yaml", &read(&format!("{}/good.yaml", rule_directory(rule))), None, &[]);
+        let findings: Vec<String> = outcome.diagnostics.iter().map(|finding| outcome.format_concise(finding)).collect();
+        assert!(findings.is_empty(), "{}: {findings:?}", rule_directory(rule));
+        assert!(outcome.manifests.is_some_and(|manifests| !manifests.objects.is_empty()), "{}", rule_directory(rule));
     }
 }

@@ -12,24 +12,24 @@ use rmq::render::install_notes::ApplyCommands;
 use rmq::values::ROOT;
 use rmq::values::schema::{Field, Kind};
 
-use crate::call::{Outcome, path, read, render};
-use crate::contract::assert_form;
+use crate::call::{RenderResult, project_path, read, render};
+use crate::contract::assert_finding_style;
 
-struct Row {
+struct FieldMutation {
     base: &'static str,
     is_rejected: bool,
     value: &'static str,
 }
 
-const TABLE: &str = include_str!("flips.txt");
+const MUTATION_TABLE: &str = include_str!("flips.txt");
 
 #[test]
 fn every_value_has_an_effect() {
-    let rows = rows();
-    let (leaves, listed): (BTreeSet<String>, BTreeSet<String>) = (leaves(), rows.keys().cloned().collect());
+    let rows = parse_mutation_table();
+    let (leaves, listed): (BTreeSet<String>, BTreeSet<String>) = (leaf_field_paths(), rows.keys().cloned().collect());
     let differences: Vec<_> = leaves.symmetric_difference(&listed).collect();
     assert!(differences.is_empty(), "leaves without a row, or rows without a leaf: {differences:?}");
-    let failures: Vec<String> = rows.iter().filter_map(|(path, row)| failure(path, row)).collect();
+    let failures: Vec<String> = rows.iter().filter_map(|(path, row)| describe_failure(path, row)).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
@@ -37,27 +37,28 @@ fn every_value_has_an_effect() {
 fn a_value_without_effect_is_reported() {
     let mut silent = BTreeSet::new();
     for name in ["minimal", "everything"] {
-        let base = base(name);
+        let base = read_base_values(name);
         let before = render_with_smoke_test(&base, None);
-        for (path, row) in rows().iter().filter(|(_, row)| !row.is_rejected) {
-            let after = render_with_smoke_test(&base, Some(&expression(path, row)));
+        for (path, row) in parse_mutation_table().iter().filter(|(_, row)| !row.is_rejected) {
+            let after = render_with_smoke_test(&base, Some(&set_json_arg(path, row)));
             let is_named = |finding: &Diagnostic| {
-                finding.code == code::IGNORED_KEY && finding.path.as_ref().is_some_and(|named| covers(named, path))
+                finding.code == code::IGNORED_KEY
+                    && finding.path.as_ref().is_some_and(|named| is_path_prefix(named, path))
             };
             let is_reported = after.iter().flat_map(|outcome| outcome.diagnostics.iter()).any(is_named);
-            if effect(&before) == effect(&after) && !is_reported {
+            if observable_output(&before) == observable_output(&after) && !is_reported {
                 silent.insert(format!("{path} in `{name}`"));
             }
         }
     }
     let silent: Vec<&String> =
-        silent.iter().filter(|case| !MAY_BE_SILENT.iter().any(|start| case.starts_with(start))).collect();
+        silent.iter().filter(|case| !NO_WARNING_NEEDED.iter().any(|start| case.starts_with(start))).collect();
     assert!(silent.is_empty(), "{silent:#?}");
 }
 
 /// Fields whose change may have no effect without a warning: an unused opt-in, disabling a component that is absent
 /// anyway, or a value that the base values already have.
-const MAY_BE_SILENT: &[&str] = &[
+const NO_WARNING_NEEDED: &[&str] = &[
     "acceptKnownDataLoss in",
     "acl.enabled in",
     "broker.groups in `everything`",
@@ -72,14 +73,14 @@ const MAY_BE_SILENT: &[&str] = &[
 
 /// Returns each valid change in `flips.txt` as the text of its base values and a `--set-json` expression.
 pub(crate) fn mutations() -> Vec<(String, String)> {
-    rows()
+    parse_mutation_table()
         .iter()
         .filter(|(_, row)| !row.is_rejected)
-        .map(|(path, row)| (base(row.base), expression(path, row)))
+        .map(|(path, row)| (read_base_values(row.base), set_json_arg(path, row)))
         .collect()
 }
 
-fn covers(named: &str, path: &str) -> bool {
+fn is_path_prefix(named: &str, path: &str) -> bool {
     let path = concrete_path(path);
     path == named || path.strip_prefix(named).is_some_and(|rest| rest.starts_with(['.', '[']))
 }
@@ -97,7 +98,7 @@ fn labels_and_annotations_reach_every_object_of_a_component() {
     ] {
         for field in ["labels", "annotations"] {
             let set = format!("{value}.{field}={{\"example.com/team\": \"mq\"}}");
-            let manifests = render("base.yaml", &base(values), Some(&set), &[name]).manifests.unwrap();
+            let manifests = render("base.yaml", &read_base_values(values), Some(&set), &[name]).manifests.unwrap();
             for object in manifests.objects.iter().filter(|object| object.component.matches(name)) {
                 assert!(object.text.contains("example.com/team: mq"), "{set}: {}/{}", object.kind, object.name);
             }
@@ -106,33 +107,34 @@ fn labels_and_annotations_reach_every_object_of_a_component() {
 }
 
 /// Returns a failure message if the change in a row of `flips.txt` is rejected or has no effect.
-fn failure(path: &str, row: &Row) -> Option<String> {
-    let base = base(row.base);
-    let set = expression(path, row);
+fn describe_failure(path: &str, row: &FieldMutation) -> Option<String> {
+    let base = read_base_values(row.base);
+    let set = set_json_arg(path, row);
     let (before, after) = (render_with_smoke_test(&base, None), render_with_smoke_test(&base, Some(&set)));
     for finding in after.iter().flat_map(|outcome| outcome.diagnostics.iter()) {
-        assert_form(finding, &set);
+        assert_finding_style(finding, &set);
         if finding.code.number < 100 && finding.code != code::IGNORED_KEY && !row.is_rejected {
             return Some(format!("{set} is not accepted in `{}`: {}", row.base, finding.message));
         }
     }
-    (effect(&before) == effect(&after)).then(|| format!("{set} changes nothing in `{}`", row.base))
+    (observable_output(&before) == observable_output(&after))
+        .then(|| format!("{set} changes nothing in `{}`", row.base))
 }
 
 fn concrete_path(path: &str) -> String {
     path.replace("[]", "[0]").replace(".N.", ".0.")
 }
 
-fn expression(path: &str, row: &Row) -> String {
+fn set_json_arg(path: &str, row: &FieldMutation) -> String {
     format!("{}={}", concrete_path(path), row.value)
 }
 
-fn render_with_smoke_test(base: &str, set: Option<&str>) -> [Outcome; 2] {
+fn render_with_smoke_test(base: &str, set: Option<&str>) -> [RenderResult; 2] {
     [render("base.yaml", base, set, &[]), render("base.yaml", base, set, &["smoke-test"])]
 }
 
 /// Returns all output that a change can affect, except the warning about an ineffective key.
-fn effect(outcomes: &[Outcome; 2]) -> Vec<String> {
+fn observable_output(outcomes: &[RenderResult; 2]) -> Vec<String> {
     let mut effect = Vec::new();
     for outcome in outcomes {
         let findings = outcome.diagnostics.iter().filter(|finding| finding.code != code::IGNORED_KEY);
@@ -144,48 +146,51 @@ fn effect(outcomes: &[Outcome; 2]) -> Vec<String> {
     effect
 }
 
-fn base(name: &str) -> String {
+fn read_base_values(name: &str) -> String {
     let local_path = format!("tests/rules/bases/{name}.yaml");
-    if path(&local_path).is_file() { read(&local_path) } else { read(&format!("examples/{name}.yaml")) }
+    if project_path(&local_path).is_file() { read(&local_path) } else { read(&format!("examples/{name}.yaml")) }
 }
 
-fn rows() -> BTreeMap<String, Row> {
+fn parse_mutation_table() -> BTreeMap<String, FieldMutation> {
     let mut rows = BTreeMap::new();
-    for line in TABLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+    for line in MUTATION_TABLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let (paths, rest) = line.split_once(' ').unwrap();
         let (base, value) = rest.trim_start().split_once(' ').unwrap();
         let value = value.trim_start();
-        for path in expand(paths) {
+        for path in expand_braces(paths) {
             let (is_rejected, value) = value.strip_prefix("refused ").map_or((false, value), |value| (true, value));
-            assert!(rows.insert(path.clone(), Row { base, is_rejected, value }).is_none(), "{path} stands twice");
+            assert!(
+                rows.insert(path.clone(), FieldMutation { base, is_rejected, value }).is_none(),
+                "{path} stands twice"
+            );
         }
     }
     rows
 }
 
 /// Expands every `{a,b}` in a path.
-fn expand(path: &str) -> Vec<String> {
+fn expand_braces(path: &str) -> Vec<String> {
     let Some((before, (choices, after))) =
         path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
     else {
         return vec![path.to_owned()];
     };
-    choices.split(',').flat_map(|name| expand(&format!("{before}{name}{after}"))).collect()
+    choices.split(',').flat_map(|name| expand_braces(&format!("{before}{name}{after}"))).collect()
 }
 
-fn leaves() -> BTreeSet<String> {
+fn leaf_field_paths() -> BTreeSet<String> {
     let mut leaves = BTreeSet::new();
-    walk("", ROOT, &mut leaves);
+    collect_leaf_paths("", ROOT, &mut leaves);
     leaves
 }
 
-fn walk(path: &str, fields: &[&'static [Field]], leaves: &mut BTreeSet<String>) {
+fn collect_leaf_paths(path: &str, fields: &[&'static [Field]], leaves: &mut BTreeSet<String>) {
     for field in fields.iter().copied().flatten() {
         let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
         match &field.kind {
-            Kind::Section(fields) => walk(&path, fields, leaves),
-            Kind::Rows(fields) => walk(&format!("{path}[]"), fields, leaves),
-            Kind::Table { fields, .. } => walk(&format!("{path}.N"), fields, leaves),
+            Kind::Section(fields) => collect_leaf_paths(&path, fields, leaves),
+            Kind::Rows(fields) => collect_leaf_paths(&format!("{path}[]"), fields, leaves),
+            Kind::Table { fields, .. } => collect_leaf_paths(&format!("{path}.N"), fields, leaves),
             _ => {
                 leaves.insert(path);
             }

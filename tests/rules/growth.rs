@@ -7,14 +7,14 @@ use proptest::prelude::*;
 use crate::call::render;
 use rmq::values::Mode;
 
-const EXTERNAL: &str = "external: {type: nodePort, advertise: name}\nnodes:\n";
+const NODE_PORT_VALUES: &str = "external: {type: nodePort, advertise: name}\nnodes:\n";
 
 /// Returns the port lines of each rendered object.
-fn ports(mode: Mode, is_external: bool, groups: u32, replicas: u32) -> BTreeMap<String, BTreeSet<String>> {
+fn render_ports(mode: Mode, is_external: bool, groups: u32, replicas: u32) -> BTreeMap<String, BTreeSet<String>> {
     let size = format!("groups: {groups}, replicas: {replicas}, groupPortStride: 40");
     let mut values = format!("mode: {}\nbroker: {{{size}}}\n", mode.as_str());
     if is_external {
-        values.push_str(EXTERNAL);
+        values.push_str(NODE_PORT_VALUES);
         values.extend((0..replicas).map(|node| format!("- {{name: node{node}, address: 192.168.1.{}}}\n", node + 1)));
     }
     let outcome = render("values.yaml", &values, None, &[]);
@@ -58,8 +58,8 @@ proptest! {
     ) {
         let sizes = if mode == Mode::Standalone { [1; 5] } else { [3, 3, 5, 7, 9] };
         let (small, large) = (sizes[replicas], sizes[(replicas + more_replicas).min(4)]);
-        let before = ports(mode, is_external, groups, small);
-        let after = ports(mode, is_external, groups + more_groups, large);
+        let before = render_ports(mode, is_external, groups, small);
+        let after = render_ports(mode, is_external, groups + more_groups, large);
         for (object, ports) in before {
             let Some(grown) = after.get(&object) else { return Err(TestCaseError::fail(format!("{object} is gone"))) };
             let lost: Vec<_> = ports.difference(grown).collect();

@@ -12,14 +12,14 @@ use rmq::pipeline::{self, LintReport};
 use rmq::render;
 use rmq::values::{self, Input};
 
-use crate::call::{path, read, values_files};
-use crate::contract::assert_form;
-use crate::fixtures::directory;
+use crate::call::{project_path, read, values_files};
+use crate::contract::assert_finding_style;
+use crate::fixtures::rule_directory;
 
-const FINDINGS: &str = "tests/data/findings/manifests.findings";
+const FINDINGS_PATH: &str = "tests/data/findings/manifests.findings";
 
 /// The `bad*.yaml` fixtures whose problem `lint` does not report in the rendered manifests, each with the reason.
-const UNDETECTED: [(&str, &str); 10] = [
+const UNDETECTED_FIXTURES: [(&str, &str); 10] = [
     ("heap-above-limit/bad-topics-job.yaml", "lint checks the containers of servers, not Jobs"),
     ("advertise-mismatch/bad-load-balancer.yaml", "such names may lead to load balancers that others have made"),
     ("advertise-mismatch/bad-no-node-ports.yaml", "the Services with node ports can stand in a file that nobody gave"),
@@ -33,7 +33,7 @@ const UNDETECTED: [(&str, &str); 10] = [
 ];
 
 /// Renders values without running the lint rules.
-fn manifests(text: &str) -> String {
+fn render_without_lint(text: &str) -> String {
     let mut sources = Sources::new();
     let inputs = [Input::File(sources.add("values.yaml", text))];
     let loaded = values::load(&sources, &inputs).value.unwrap();
@@ -55,30 +55,30 @@ pub(crate) fn lint(text: String) -> LintRun {
 }
 
 impl LintRun {
-    pub(crate) fn line(&self, finding: &Diagnostic) -> &str {
+    pub(crate) fn source_line(&self, finding: &Diagnostic) -> &str {
         let location = finding.location.unwrap_or_else(|| panic!("no place: {}", finding.message));
         let source = self.sources.get(location.source).unwrap();
         source.text.lines().nth(source.position(location.span.start).line - 1).unwrap().trim()
     }
 
-    fn report(&self) -> String {
+    fn format_findings(&self) -> String {
         let mut report = String::new();
         for finding in self.linted.findings.iter() {
-            assert_form(finding, "manifests");
+            assert_finding_style(finding, "manifests");
             let _ = writeln!(
                 report,
                 "  {}[{}] {} | {}",
                 finding.severity.as_str(),
                 finding.code,
                 finding.message,
-                self.line(finding)
+                self.source_line(finding)
             );
         }
         report
     }
 }
 
-fn is_for_manifests(rule: &ModelRule) -> bool {
+fn applies_to_manifests(rule: &ModelRule) -> bool {
     matches!(rule.rule, ModelCheck::Model(_) | ModelCheck::Both(..))
 }
 
@@ -86,38 +86,42 @@ fn is_for_manifests(rule: &ModelRule) -> bool {
 fn manifests_have_the_findings_of_their_values() {
     let mut report = String::new();
     let mut missing = Vec::new();
-    for rule in MODEL_RULES.iter().filter(|rule| is_for_manifests(rule)) {
-        let directory = directory(rule);
+    for rule in MODEL_RULES.iter().filter(|rule| applies_to_manifests(rule)) {
+        let directory = rule_directory(rule);
         for name in values_files(&directory, "bad") {
-            let run = lint(manifests(&read(&format!("{directory}/{name}"))));
+            let run = lint(render_without_lint(&read(&format!("{directory}/{name}"))));
             let case = format!("{}/{name}", rule.code.name);
-            let _ = write!(report, "{case}\n{}", run.report());
+            let _ = write!(report, "{case}\n{}", run.format_findings());
             let is_found = run.linted.findings.iter().any(|finding| finding.code == rule.code);
-            let is_listed = UNDETECTED.iter().any(|(known, _)| *known == case);
+            let is_listed = UNDETECTED_FIXTURES.iter().any(|(known, _)| *known == case);
             if is_found == is_listed {
                 missing.push(case);
             }
         }
     }
     for name in values_files("examples", "") {
-        let _ = write!(report, "examples/{name}\n{}", lint(manifests(&read(&format!("examples/{name}")))).report());
+        let _ = write!(
+            report,
+            "examples/{name}\n{}",
+            lint(render_without_lint(&read(&format!("examples/{name}")))).format_findings()
+        );
     }
     if std::env::var_os("RMQ_BLESS").is_some() {
-        std::fs::write(path(FINDINGS), &report).unwrap();
+        std::fs::write(project_path(FINDINGS_PATH), &report).unwrap();
     }
     assert!(missing.is_empty(), "{missing:#?}\n{report}");
-    assert_eq!(report, read(FINDINGS));
+    assert_eq!(report, read(FINDINGS_PATH));
 }
 
 #[test]
 fn manifests_of_good_values_have_no_findings() {
     let mut unexpected = String::new();
     for rule in MODEL_RULES {
-        let directory = directory(rule);
-        let run = lint(manifests(&read(&format!("{directory}/good.yaml"))));
+        let directory = rule_directory(rule);
+        let run = lint(render_without_lint(&read(&format!("{directory}/good.yaml"))));
         assert!(run.linted.seen > 0, "{directory}: nothing was recognised");
         if !run.linted.findings.is_empty() {
-            let _ = write!(unexpected, "{directory}\n{}", run.report());
+            let _ = write!(unexpected, "{directory}\n{}", run.format_findings());
         }
     }
     assert!(unexpected.is_empty(), "{unexpected}");

@@ -11,7 +11,7 @@ use support::chinese::assert_translated;
 use crate::call::read;
 
 /// Returns each finding as `LINE SEVERITY[CODE] MESSAGE; NOTES; HELP`.
-pub(crate) fn findings(files: &[(&str, &str)]) -> Vec<String> {
+pub(crate) fn lint_findings(files: &[(&str, &str)]) -> Vec<String> {
     let mut sources = Sources::new();
     let files: Vec<_> = files.iter().map(|(name, text)| sources.add(*name, *text)).collect();
     let linted = pipeline::lint(&sources, &files);
@@ -25,7 +25,7 @@ pub(crate) fn findings(files: &[(&str, &str)]) -> Vec<String> {
     lines.collect()
 }
 
-fn edited(name: &str, edits: &[(&str, &str)]) -> String {
+fn edit_fixture(name: &str, edits: &[(&str, &str)]) -> String {
     edits.iter().fold(read(&format!("tests/data/lint/{name}.yaml")), |text, (old, new)| {
         assert!(text.contains(old), "{old}");
         text.replace(old, new)
@@ -34,7 +34,7 @@ fn edited(name: &str, edits: &[(&str, &str)]) -> String {
 
 #[track_caller]
 fn assert_findings(name: &str, text: &str, want: &[&str]) {
-    let actual = findings(&[(name, text)]);
+    let actual = lint_findings(&[(name, text)]);
     let is_same = actual.len() == want.len() && actual.iter().zip(want).all(|(actual, want)| actual.contains(want));
     assert!(is_same, "want {want:#?}, got {actual:#?}");
 }
@@ -59,7 +59,7 @@ fn messages_quote_the_figures_of_the_input() {
             "uses 3 GiB, and the memory limit is 2048 MiB",
         ),
     ] {
-        assert_findings("mq.yaml", &edited("healthy", edits), &[want]);
+        assert_findings("mq.yaml", &edit_fixture("healthy", edits), &[want]);
     }
 }
 
@@ -70,8 +70,8 @@ fn each_renamed_key_on_one_line_gets_its_new_name() {
     assert_findings("proxy.json", &format!(r#"{{"rocketMQClusterName": "shop", {keys}}}"#), &want);
     let with = |version: &str, keys: &str| {
         let cluster = format!("{keys}, \"rocketMQClusterName\"");
-        let text = edited("healthy-outside", &[("\"rocketMQClusterName\"", &cluster), ("5.3.0", version)]);
-        findings(&[("mq.yaml", &text)]).into_iter().filter(|line| line.contains("ls")).collect::<String>()
+        let text = edit_fixture("healthy-outside", &[("\"rocketMQClusterName\"", &cluster), ("5.3.0", version)]);
+        lint_findings(&[("mq.yaml", &text)]).into_iter().filter(|line| line.contains("ls")).collect::<String>()
     };
     assert!(!with("5.0.0", keys).contains("Tls"));
     assert!(with("5.0.0", r#""tlsKeyPath": "/k""#).contains("its name is `grpcTlsKeyPath`"));
@@ -97,7 +97,7 @@ fn config_files_are_recognised_when_most_keys_are_wrong() {
     assert_findings("mq.yaml", &map.replace("rmq-proxy", "other"), &[]);
     assert_findings("broker.conf", "brokerName=a\nfirst=1\nsecond=2\n", &["`first`", "`second`"]);
     assert!(
-        !findings(&[("broker.conf", "clusterName=a\nbrokerServicePort=6650\nwebServicePort=80\n")])
+        !lint_findings(&[("broker.conf", "clusterName=a\nbrokerServicePort=6650\nwebServicePort=80\n")])
             .concat()
             .contains("RMQ302")
     );
@@ -107,7 +107,7 @@ fn config_files_are_recognised_when_most_keys_are_wrong() {
 fn findings_in_an_acl_file_point_at_their_own_line() {
     let tab = "accounts:\n- accessKey: rocketmq\n  admin: true\n\tsecretKey: abcdefgh\n";
     assert_findings("acl.yml", tab, &["4 error[RMQ706]"]);
-    assert!(findings(&[("acl.yml", tab)]).concat().contains("tab"));
+    assert!(lint_findings(&[("acl.yml", tab)]).concat().contains("tab"));
     let names = "accounts:\n- accessKey: operator\n  secretKey: long-enough\n  admin: true\n- accessKey: admin\n  secretKey: long-enough\n";
     assert_findings("acl.yml", names, &["5 error[RMQ706]"]);
     let map = format!("apiVersion: v1\nkind: ConfigMap\ndata:\n  acl.yml: |\n    {}", names.replace('\n', "\n    "));
@@ -119,7 +119,7 @@ fn findings_about_lines_do_not_quote_values() {
     for line in
         ["brokerIP2=a$MARKER", "brokerIP2=a # MARKER", "brokerIP2=a brokerId=MARKER", "brokerIP1=a MARKER", "a＝MARKER"]
     {
-        let actual = findings(&[("broker.conf", &format!("brokerName=a\nbrokerId=0\n{line}\n"))]);
+        let actual = lint_findings(&[("broker.conf", &format!("brokerName=a\nbrokerId=0\n{line}\n"))]);
         assert!(actual.len() == 1 && !actual.concat().contains("MARKER"), "{actual:?}");
     }
 }
@@ -130,7 +130,7 @@ fn a_policy_finding_lists_ports_and_connections() {
         "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: p}\nspec: {podSelector: {}}\n";
     let want =
         "needs: 9876, 10911; the broker cannot reach the name server on port 9876; no client can reach the name server";
-    assert_findings("mq.yaml", &(edited("healthy", &[]) + policy), &[want]);
+    assert_findings("mq.yaml", &(edit_fixture("healthy", &[]) + policy), &[want]);
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn clients_cannot_connect_to_an_address_that_is_not_a_host() {
     for (address, works) in
         [("192.0.2.11", true), ("$(hostname -i)", false), ("192.0.2.11 # public", false), ("a\\nb", false)]
     {
-        let text = edited("healthy-outside", &[("brokerIP1=192.0.2.11", &format!("brokerIP1={address}"))]);
+        let text = edit_fixture("healthy-outside", &[("brokerIP1=192.0.2.11", &format!("brokerIP1={address}"))]);
         let mut sources = Sources::new();
         let input = Input::File(sources.add("mq.yaml", text));
         let report = pipeline::connectivity(&sources, &[input], &RequestedRelease::default());

@@ -3,13 +3,13 @@
 use rmq::output::manifest;
 
 use crate::call::{read, render};
-use crate::messages::findings;
+use crate::messages::lint_findings;
 
 const NODES: &str =
     "nodes: [{name: n1, address: 192.0.2.1}, {name: n2, address: 192.0.2.2}, {name: n3, address: 192.0.2.3}]";
 
 /// Returns a `RocketMQCluster` whose ports start at `first` times 1000.
-fn document(name: &str, exposure: &str, first: u16) -> String {
+fn cluster_document(name: &str, exposure: &str, first: u16) -> String {
     let ports =
         format!("broker: {{port: {first}011, persistence: {{type: local}}}}, namesrv: {{nodePort: {first}001}}");
     let spec = format!("{{external: {{type: {exposure}}}, {NODES}, {ports}}}");
@@ -18,29 +18,29 @@ fn document(name: &str, exposure: &str, first: u16) -> String {
     )
 }
 
-fn rendered(document: &str) -> String {
+fn render_document(document: &str) -> String {
     manifest::yaml(&render("cluster.yaml", document, None, &[]).manifests.unwrap().objects)
 }
 
 /// Returns the severity and the code of each port clash.
-fn clashes(files: &[&str]) -> Vec<String> {
+fn port_clash_codes(files: &[&str]) -> Vec<String> {
     let files: Vec<_> = files.iter().map(|text| ("mq.yaml", *text)).collect();
-    let heads = findings(&files).into_iter().filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()));
+    let heads = lint_findings(&files).into_iter().filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()));
     heads.filter(|head| head.contains("RMQ504") || head.contains("RMQ521")).collect()
 }
 
 #[test]
 fn two_clusters_with_the_same_node_ports_get_one_finding() {
-    let [first, second] = ["a", "b"].map(|name| document(name, "nodePort", 30));
-    let moved = document("b", "nodePort", 31);
-    for input in [&first, &rendered(&first)] {
-        for other in [&second, &rendered(&second)] {
-            assert_eq!(clashes(&[&format!("{input}{other}")]), ["error[RMQ504]"]);
+    let [first, second] = ["a", "b"].map(|name| cluster_document(name, "nodePort", 30));
+    let moved = cluster_document("b", "nodePort", 31);
+    for input in [&first, &render_document(&first)] {
+        for other in [&second, &render_document(&second)] {
+            assert_eq!(port_clash_codes(&[&format!("{input}{other}")]), ["error[RMQ504]"]);
         }
-        assert_eq!(clashes(&[input, &second]), ["warning[RMQ504]"]);
-        assert_eq!(clashes(&[input, &rendered(&moved)]), [""; 0]);
+        assert_eq!(port_clash_codes(&[input, &second]), ["warning[RMQ504]"]);
+        assert_eq!(port_clash_codes(&[input, &render_document(&moved)]), [""; 0]);
     }
-    assert_eq!(clashes(&[&first, &rendered(&first)]), [""; 0], "a document and its own output");
+    assert_eq!(port_clash_codes(&[&first, &render_document(&first)]), [""; 0], "a document and its own output");
 }
 
 #[test]
@@ -51,33 +51,33 @@ fn a_service_of_another_application_can_clash() {
         )
     };
     let cluster = read("tests/data/lint/healthy-outside.yaml");
-    assert_eq!(clashes(&[&(cluster.clone() + &service("web", 30911))]), ["error[RMQ504]"]);
-    assert_eq!(clashes(&[&(service("web", 30911) + "---\n" + &cluster)]), ["error[RMQ504]"]);
-    assert_eq!(clashes(&[&(cluster + &service("web", 30500) + &service("shop", 30500))]), [""; 0]);
+    assert_eq!(port_clash_codes(&[&(cluster.clone() + &service("web", 30911))]), ["error[RMQ504]"]);
+    assert_eq!(port_clash_codes(&[&(service("web", 30911) + "---\n" + &cluster)]), ["error[RMQ504]"]);
+    assert_eq!(port_clash_codes(&[&(cluster + &service("web", 30500) + &service("shop", 30500))]), [""; 0]);
 }
 
 #[test]
 fn the_host_network_clashes_only_on_shared_nodes() {
-    let on_host = |text: &[&str]| clashes(text).contains(&"warning[RMQ521]".to_owned());
-    let [first, second] = ["a", "b"].map(|name| document(name, "hostNetwork", 30));
-    assert!(on_host(&[&first, &second]) && on_host(&[&rendered(&first), &second]));
-    assert!(on_host(&[&first, &document("b", "nodePort", 30)]), "a node port is open on every node");
+    let on_host = |text: &[&str]| port_clash_codes(text).contains(&"warning[RMQ521]".to_owned());
+    let [first, second] = ["a", "b"].map(|name| cluster_document(name, "hostNetwork", 30));
+    assert!(on_host(&[&first, &second]) && on_host(&[&render_document(&first), &second]));
+    assert!(on_host(&[&first, &cluster_document("b", "nodePort", 30)]), "a node port is open on every node");
     assert!(!on_host(&[&first, &second.replace("{name: n", "{name: other")]));
-    assert!(!on_host(&[&first, &rendered(&first)]));
+    assert!(!on_host(&[&first, &render_document(&first)]));
 }
 
 #[test]
 fn host_ports_clash_between_clusters_and_on_one_node() {
     let pair = read("tests/data/lint/healthy-pair.yaml")
         .replace("        command:", "        ports: [{containerPort: 10911, hostPort: 10911}]\n        command:");
-    assert_eq!(clashes(&[&pair]), [""; 0]);
-    assert_eq!(clashes(&[&pair.replace("node-2", "node-1")]), ["warning[RMQ521]"]);
+    assert_eq!(port_clash_codes(&[&pair]), [""; 0]);
+    assert_eq!(port_clash_codes(&[&pair.replace("node-2", "node-1")]), ["warning[RMQ521]"]);
     let unpinned = pair.replace("nodeName: node-1", "").replace("nodeName: node-2", "");
-    assert_eq!(clashes(&[&unpinned]), [""; 0], "the scheduler spreads the replicas of one cluster");
+    assert_eq!(port_clash_codes(&[&unpinned]), [""; 0], "the scheduler spreads the replicas of one cluster");
     let cluster = |namespace: &str, pool: &str| {
         let text = unpinned.replace("metadata: {name:", &format!("metadata: {{namespace: {namespace}, name:"));
         text.replace("      containers:", &format!("      nodeSelector: {{pool: {pool}}}\n      containers:"))
     };
-    assert_eq!(clashes(&[&cluster("a", "mq"), &cluster("b", "mq")]), ["warning[RMQ521]"]);
-    assert_eq!(clashes(&[&cluster("a", "mq"), &cluster("b", "other")]), [""; 0]);
+    assert_eq!(port_clash_codes(&[&cluster("a", "mq"), &cluster("b", "mq")]), ["warning[RMQ521]"]);
+    assert_eq!(port_clash_codes(&[&cluster("a", "mq"), &cluster("b", "other")]), [""; 0]);
 }

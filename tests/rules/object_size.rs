@@ -5,7 +5,7 @@ use support::chinese::assert_translated;
 use crate::call::render;
 
 /// Renders values, and returns the severity of RMQ023 (object too large) and whether manifests were rendered.
-fn outcome(values: &str, only: &[&str]) -> (Option<&'static str>, bool) {
+fn render_size_verdict(values: &str, only: &[&str]) -> (Option<&'static str>, bool) {
     let outcome = render("values.yaml", values, None, only);
     let finding = outcome.diagnostics.iter().find(|finding| finding.code.number == 23);
     (
@@ -21,10 +21,10 @@ fn a_job_is_rejected_only_if_etcd_cannot_store_it() {
         let names: Vec<String> = (0..count).map(|number| format!("{{name: t{number:099}}}")).collect();
         format!("topics: [{}]", names.join(", "))
     };
-    assert_eq!(outcome(&topics(11_000), &[]), (None, true));
-    assert_eq!(outcome(&topics(12_800), &[]), (Some("warning"), true));
-    assert_eq!(outcome(&topics(14_000), &[]), (Some("error"), false));
-    assert_eq!(outcome(&topics(14_000), &["broker"]), (None, true));
+    assert_eq!(render_size_verdict(&topics(11_000), &[]), (None, true));
+    assert_eq!(render_size_verdict(&topics(12_800), &[]), (Some("warning"), true));
+    assert_eq!(render_size_verdict(&topics(14_000), &[]), (Some("error"), false));
+    assert_eq!(render_size_verdict(&topics(14_000), &["broker"]), (None, true));
 }
 
 #[test]
@@ -33,6 +33,6 @@ fn a_patch_can_make_a_config_map_too_large() {
         let target = "{kind: ConfigMap, component: namesrv}";
         format!("patches: [{{target: {target}, merge: {{data: {{large: {}}}}}}}]", "x".repeat(size))
     };
-    assert_eq!(outcome(&patch(1_000_000), &[]), (None, true));
-    assert_eq!(outcome(&patch(1 << 20), &[]), (Some("error"), false));
+    assert_eq!(render_size_verdict(&patch(1_000_000), &[]), (None, true));
+    assert_eq!(render_size_verdict(&patch(1 << 20), &[]), (Some("error"), false));
 }

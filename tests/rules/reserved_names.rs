@@ -9,7 +9,7 @@ use crate::call::{read, render};
 
 /// Returns a values list and an item for it (such as an `extraEnv` entry) for each name that the rendered Pod or its
 /// first container already uses.
-fn items(pod: &Node) -> Vec<(&'static str, String)> {
+fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     let container = &pod.get("containers").unwrap().as_sequence().unwrap()[0];
     let texts = |node: &Node, list: &str, key: &str| -> Vec<String> {
         let items = node.get(list).and_then(Node::as_sequence).unwrap_or_default();
@@ -31,22 +31,22 @@ fn items(pod: &Node) -> Vec<(&'static str, String)> {
     items
 }
 
-fn read_object(text: &str) -> Node {
+fn parse_object(text: &str) -> Node {
     yaml::parse(Sources::new().add("object.yaml", text), text, Span::new(0, text.len()), Duplicates::Refuse).unwrap()
 }
 
 /// An example with ACL and TLS.
-const ACCOUNTS: &str = "examples/accounts.yaml";
+const ACCOUNTS_EXAMPLE_PATH: &str = "examples/accounts.yaml";
 
 #[test]
 fn rendered_names_cannot_be_reused() {
     for role in Role::ALL {
         // No mode has both controllers and an exporter.
         let bases: &[&str] = match role {
-            Role::Controller => &["examples/minimal.yaml", ACCOUNTS],
-            Role::Proxy | Role::Topics => &["examples/proxies.yaml", ACCOUNTS],
+            Role::Controller => &["examples/minimal.yaml", ACCOUNTS_EXAMPLE_PATH],
+            Role::Proxy | Role::Topics => &["examples/proxies.yaml", ACCOUNTS_EXAMPLE_PATH],
             Role::Exporter => &["tests/rules/bases/everything.yaml"],
-            _ => &["tests/rules/bases/everything.yaml", ACCOUNTS],
+            _ => &["tests/rules/bases/everything.yaml", ACCOUNTS_EXAMPLE_PATH],
         };
         for base in bases {
             assert_names_are_rejected(*role, &read(base));
@@ -60,9 +60,9 @@ fn assert_names_are_rejected(role: Role, base: &str) {
     let workloads = manifests.objects.iter().filter(|object| object.text.contains("containers:"));
     let texts: Vec<&str> = workloads.map(|object| object.text.as_str()).collect();
     assert_eq!(texts.len(), 1, "{field}");
-    let workload = read_object(texts[0]);
+    let workload = parse_object(texts[0]);
     let pod = ["spec", "template", "spec"].iter().fold(&workload, |node, name| node.get(name).unwrap());
-    for (list, item) in items(pod) {
+    for (list, item) in colliding_values_items(pod) {
         let set = format!("{field}.{list}=[{item}]");
         let outcome = render("base.yaml", base, Some(&set), &[]);
         let invalid = outcome.diagnostics.iter().find(|finding| finding.code == code::INVALID_VALUE);

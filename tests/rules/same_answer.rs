@@ -16,7 +16,7 @@ use crate::call::{read, render, values_files};
 use crate::flips::mutations;
 
 /// Values that change a cluster's fault tolerance, or that trigger lint rules which check only manifests.
-const CASES: &[&str] = &[
+const VALUES_CASES: &[&str] = &[
     "broker: {config: {transientStorePoolEnable: true}}",
     "{version: 5.3.3, mode: standalone, broker: {config: {aclEnable: true}}}",
     "broker: {configUnchecked: {flushDiskType: SYNC_FLUSH, noSuchKey: 1}, antiAffinity: none}",
@@ -48,10 +48,10 @@ const PATCHES: &[(&str, &str)] = &[
 ];
 
 /// Returns pairs of valid values and their manifests, including every `step`th change in `flips.txt`.
-fn inputs(step: usize) -> Vec<(String, String)> {
+fn values_with_manifests(step: usize) -> Vec<(String, String)> {
     let example = |name: &str| read(&format!("examples/{name}"));
     let mut all: Vec<String> = values_files("examples", "").iter().map(|name| example(name)).collect();
-    all.extend(CASES.iter().map(|case| (*case).to_owned()));
+    all.extend(VALUES_CASES.iter().map(|case| (*case).to_owned()));
     for base in ["minimal.yaml", "laptop.yaml", "replicated.yaml"] {
         all.extend(PATCHES.iter().map(|(component, spec)| {
             let target = format!("{{kind: StatefulSet, component: {component}}}");
@@ -62,14 +62,14 @@ fn inputs(step: usize) -> Vec<(String, String)> {
         |values: &String| Some(manifest::yaml(&render("values.yaml", values, None, &[]).manifests?.objects));
     let mut all: Vec<_> =
         all.iter().map(|values| (values.clone(), manifests(values).unwrap_or_else(|| panic!("{values}")))).collect();
-    let mutated = mutations().into_iter().step_by(step).filter_map(|(base, set)| merged(&base, &set));
+    let mutated = mutations().into_iter().step_by(step).filter_map(|(base, set)| apply_set_json(&base, &set));
     all.extend(mutated.filter_map(|values| Some((values.clone(), manifests(&values)?))));
     assert!(all.len() > 50 + 200 / step, "{}", all.len());
     all
 }
 
 /// Returns values with a `--set-json` expression applied: `lint` reads only files.
-fn merged(base: &str, set: &str) -> Option<String> {
+fn apply_set_json(base: &str, set: &str) -> Option<String> {
     let mut sources = Sources::new();
     let inputs = [Input::File(sources.add("base.yaml", base)), Input::SetJson(sources.add("--set-json[0]", set))];
     Some(write::document(&rmq::values::load(&sources, &inputs).value?.tree))
@@ -86,7 +86,7 @@ fn lint(text: &str) -> BTreeSet<(u16, Severity)> {
 }
 
 /// Returns whether a lint code may be reported only for values, because manifests lack the necessary information.
-fn needs_values(code: u16) -> bool {
+fn is_values_only_code(code: u16) -> bool {
     let is_model_rule = |rule: &&ModelRule| rule.code.number == code && matches!(rule.rule, ModelCheck::Model(_));
     // RMQ402 needs the address of each broker, RMQ405 also warns of untested versions, RMQ501 and RMQ502 need
     // `external`.
@@ -100,15 +100,16 @@ fn lint_differences(values: &str, manifests: &str) -> Vec<String> {
     };
     let missing =
         from_manifests.iter().filter(|(code, level)| !has(&from_values, *code, *level.min(&Severity::Warning)));
-    let surplus =
-        from_values.iter().filter(|(code, _)| !has(&from_manifests, *code, Severity::Info) && !needs_values(*code));
+    let surplus = from_values
+        .iter()
+        .filter(|(code, _)| !has(&from_manifests, *code, Severity::Info) && !is_values_only_code(*code));
     let errors = from_values.iter().filter(|(_, severity)| *severity == Severity::Error);
     let missing = missing.map(|finding| format!("only the manifests have {finding:?}"));
     let surplus = surplus.map(|finding| format!("only the values have {finding:?}"));
     missing.chain(surplus).chain(errors.map(|finding| format!("the values render, but have {finding:?}"))).collect()
 }
 
-fn setup(text: &str) -> Setup {
+fn load_failure_setup(text: &str) -> Setup {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("input.yaml", text));
     pipeline::setup(&sources, &[input], &RequestedRelease::default()).value.unwrap_or_else(|| panic!("{text}"))
@@ -118,12 +119,12 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("values.yaml", values));
     let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
-    let (from_values, mut others) = (setup(values), vec![]);
+    let (from_values, mut others) = (load_failure_setup(values), vec![]);
     // Only values list the nodes, which determine the addresses of external clients and whether each broker has a node.
     let model = from_values.model();
     let has_external_proxy = model.proxies.iter().any(|proxies| proxies.entrance.is_some());
     if !has_external_proxy && !(1..*cluster.brokers.replicas as usize).contains(&model.nodes.len()) {
-        others.push(("manifests", setup(manifests)));
+        others.push(("manifests", load_failure_setup(manifests)));
     }
     // The web UI reads values without rendering them, so it ignores patches and says so.
     if cluster.patches.is_empty() {
@@ -151,7 +152,7 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
 fn values_and_their_manifests_get_the_same_answer() {
     let step = if std::env::var_os("RMQ_ALL_CASES").is_some() { 1 } else { 11 };
     let mut failures = Vec::new();
-    for (values, manifests) in inputs(step) {
+    for (values, manifests) in values_with_manifests(step) {
         let differences = [lint_differences(&values, &manifests), survival_differences(&values, &manifests)].concat();
         failures.extend((!differences.is_empty()).then(|| format!("{values}\n=> {}\n", differences.join("\n=> "))));
     }

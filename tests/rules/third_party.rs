@@ -1,23 +1,23 @@
 //! Cases that occur only in third-party manifests, never in values. Each test has a minimal input.
 
-use crate::contract::assert_form;
+use crate::contract::assert_finding_style;
 use crate::manifests::lint;
 
 /// Returns the messages of one code, each with the line that it points at.
-fn findings(code: &str, manifests: String) -> Vec<String> {
+fn findings_with_code(code: &str, manifests: String) -> Vec<String> {
     let run = lint(manifests);
     assert!(run.linted.seen > 0, "nothing was recognised");
     let findings = run.linted.findings.iter().filter(|finding| finding.code.to_string() == code);
     findings
         .map(|finding| {
-            assert_form(finding, code);
-            format!("{} {} | {}", finding.severity.as_str(), finding.message, run.line(finding))
+            assert_finding_style(finding, code);
+            format!("{} {} | {}", finding.severity.as_str(), finding.message, run.source_line(finding))
         })
         .collect()
 }
 
 /// Returns a StatefulSet of two brokers that mount `config` at `/c/b.conf`.
-fn brokers(config: &str, command: &str) -> String {
+fn broker_manifests(config: &str, command: &str) -> String {
     let config = config.replace(' ', "\n    ");
     format!(
         "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: c}}\ndata:\n  b.conf: |\n    {config}\n---\napiVersion: \
@@ -48,7 +48,7 @@ fn pods_that_share_a_config_file_clash_unless_they_get_distinct_identities() {
         // Each broker has its own name server.
         ("brokerName=a", "[sh, -c, 'sh mqnamesrv & sh mqbroker -c /c/b.conf']", &[]),
     ] {
-        assert_eq!(findings("RMQ311", brokers(config, command)), want, "{config}, {command}");
+        assert_eq!(findings_with_code("RMQ311", broker_manifests(config, command)), want, "{config}, {command}");
     }
 }
 
@@ -68,7 +68,7 @@ fn every_way_to_require_a_dashboard_login_is_recognised() {
              apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: d}}\nspec: {{template: {{metadata: {{labels: {{app: \
              d}}}}, spec: {{containers: [{{image: apacherocketmq/rocketmq-dashboard, env: [{entry}]}}]}}}}}}\n"
         );
-        assert_eq!(findings("RMQ701", manifests), want, "{entry}");
+        assert_eq!(findings_with_code("RMQ701", manifests), want, "{entry}");
     }
 }
 
@@ -87,7 +87,7 @@ fn a_small_java_process_fits_into_a_small_container() {
              \x20     - command: [sh, mqnamesrv]\n        env: [{{name: JAVA_OPT_EXT, value: -Xmx{heap}}}]\n        \
              resources: {{limits: {{memory: {limit}}}}}\n"
         );
-        let findings = findings("RMQ306", manifests);
+        let findings = findings_with_code("RMQ306", manifests);
         assert_eq!(findings.first().and_then(|line| line.split(' ').next()), want, "{heap} in {limit}: {findings:?}");
     }
 }
@@ -120,7 +120,7 @@ fn controllers_are_counted_from_replicas_autoscaler_or_operator_resource() {
         (resource(2), two("size")),
         (resource(1), one("size: 1")),
     ] {
-        assert_eq!(findings("RMQ401", manifests.clone()), want, "{manifests}");
+        assert_eq!(findings_with_code("RMQ401", manifests.clone()), want, "{manifests}");
     }
 }
 
@@ -154,7 +154,8 @@ fn a_store_is_found_in_images_under_any_name() {
              persistentVolumeClaim: {{claimName: a}}}}\n      containers:\n      - image: registry.example/mq:5.5.0\n        \
              command: {command}\n        volumeMounts: [{mounts}]\n"
         );
-        let actual = ["RMQ601", "RMQ602"].into_iter().find(|code| !findings(code, manifests.clone()).is_empty());
+        let actual =
+            ["RMQ601", "RMQ602"].into_iter().find(|code| !findings_with_code(code, manifests.clone()).is_empty());
         assert_eq!(actual, want, "{command}, {mounts}");
     }
 }
@@ -168,7 +169,7 @@ fn a_pvc_size_without_a_suffix_is_reported_in_bytes() {
              volumeMounts: [{{name: store, mountPath: /home/rocketmq/store}}]\n  volumeClaimTemplates:\n  \
              - {{metadata: {{name: store}}, spec: {{resources: {{requests: {{storage: '{size}'}}}}}}}}\n"
         );
-        let findings = findings("RMQ604", manifests).concat();
+        let findings = findings_with_code("RMQ604", manifests).concat();
         assert!(findings.contains(want), "{size}: {findings}");
     }
 }

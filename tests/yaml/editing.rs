@@ -9,28 +9,28 @@ use serde_json::Value as Json;
 const ERROR_PREFIX: &str = "cannot: ";
 
 fn cases() -> Vec<Case> {
-    casebook::read(&crate::file("editing.txt")).unwrap()
+    casebook::read(&crate::fixture_path("editing.txt")).unwrap()
 }
 
-fn changes(case: &Case) -> Vec<Change> {
-    case.results.iter().filter(|line| !line.starts_with(ERROR_PREFIX)).map(|line| change(line)).collect()
+fn parse_changes(case: &Case) -> Vec<Change> {
+    case.results.iter().filter(|line| !line.starts_with(ERROR_PREFIX)).map(|line| parse_change(line)).collect()
 }
 
 #[test]
 fn edits_match_the_case_file() {
     let edited = cases().into_iter().map(|mut case| {
-        let outcome = edit::apply_changes(&case.text, &changes(&case));
+        let outcome = edit::apply_changes(&case.text, &parse_changes(&case));
         case.results.retain(|line| !line.starts_with(ERROR_PREFIX));
         case.results.extend(outcome.as_ref().err().map(|reason| format!("{ERROR_PREFIX}{reason}")));
         Case { after: outcome.unwrap_or_default(), ..case }
     });
-    casebook::assert_matches(&crate::file("editing.txt"), &edited.collect::<Vec<_>>());
+    casebook::assert_matches(&crate::fixture_path("editing.txt"), &edited.collect::<Vec<_>>());
 }
 
 #[test]
 fn a_second_edit_changes_nothing() {
     for case in cases() {
-        let idempotent: Vec<Change> = changes(&case).into_iter().filter(is_idempotent).collect();
+        let idempotent: Vec<Change> = parse_changes(&case).into_iter().filter(is_idempotent).collect();
         if let Ok(once) = edit::apply_changes(&case.text, &idempotent) {
             assert_eq!(edit::apply_changes(&once, &idempotent).as_ref(), Ok(&once), "{}", case.name);
         }
@@ -49,59 +49,59 @@ fn is_idempotent(change: &Change) -> bool {
 #[test]
 fn most_objects_of_the_reading_cases_accept_an_annotation() {
     // About half of the cases in reading.txt are lists or invalid YAML, and cannot be annotated.
-    assert!(annotated().len() > 100, "{}", annotated().len());
+    assert!(annotated_documents().len() > 100, "{}", annotated_documents().len());
 }
 
 /// Returns all edited texts. Kubernetes must parse them to the same values as rmq.
-pub(crate) fn edited() -> Vec<String> {
-    let edited = cases().into_iter().filter_map(|case| edit::apply_changes(&case.text, &changes(&case)).ok());
-    edited.chain(annotated()).collect()
+pub(crate) fn edited_texts() -> Vec<String> {
+    let edited = cases().into_iter().filter_map(|case| edit::apply_changes(&case.text, &parse_changes(&case)).ok());
+    edited.chain(annotated_documents()).collect()
 }
 
-fn annotated() -> Vec<String> {
+fn annotated_documents() -> Vec<String> {
     let path = FieldPath::from(["metadata", "annotations", "example.com/on"]);
     let change = [Change::Set(path, Node::generated("on"))];
     let agreed = crate::cases().iter().filter(|case| !crate::reading::is_deviation(&case.name));
-    let parts = agreed.flat_map(|case| crate::documents(&case.text));
+    let parts = agreed.flat_map(|case| crate::split_documents(&case.text));
     parts.filter_map(|part| edit::apply_changes(part, &change).ok()).collect()
 }
 
-fn change(line: &str) -> Change {
+fn parse_change(line: &str) -> Change {
     let (verb, rest) = line.split_once(' ').unwrap();
     let mut values = serde_json::Deserializer::from_str(rest).into_iter::<Json>().map(Result::unwrap);
-    let path = path(&values.next().unwrap());
+    let path = path_from_json(&values.next().unwrap());
     let mut value = || values.next().unwrap();
     match verb {
-        "set" => Change::Set(path, node(&value())),
-        "insert" => Change::Insert(path, node(&value())),
-        "replace" => Change::Replace(path, nodes(&value())),
-        "follow" => Change::Follow(path, nodes(&value())),
+        "set" => Change::Set(path, node_from_json(&value())),
+        "insert" => Change::Insert(path, node_from_json(&value())),
+        "replace" => Change::Replace(path, nodes_from_json(&value())),
+        "follow" => Change::Follow(path, nodes_from_json(&value())),
         _ => Change::Remove(path),
     }
 }
 
-fn path(json: &Json) -> FieldPath {
+fn path_from_json(json: &Json) -> FieldPath {
     json.as_array().unwrap().iter().fold(FieldPath::root(), |path, step| match step {
         Json::Number(index) => path.index(usize::try_from(index.as_u64().unwrap()).unwrap()),
         name => path.key(name.as_str().unwrap()),
     })
 }
 
-fn nodes(json: &Json) -> Vec<Node> {
-    json.as_array().unwrap().iter().map(node).collect()
+fn nodes_from_json(json: &Json) -> Vec<Node> {
+    json.as_array().unwrap().iter().map(node_from_json).collect()
 }
 
-fn node(json: &Json) -> Node {
+fn node_from_json(json: &Json) -> Node {
     Node::generated(match json {
         Json::Null => Value::Null,
         Json::Bool(flag) => Value::Bool(*flag),
         Json::Number(number) => Value::Int(number.as_i64().unwrap()),
         Json::String(text) => Value::String(text.clone()),
-        Json::Array(items) => Value::Sequence(items.iter().map(node).collect()),
+        Json::Array(items) => Value::Sequence(items.iter().map(node_from_json).collect()),
         Json::Object(members) => {
             let mut mapping = Mapping::new();
             for (key, value) in members {
-                mapping.insert(Entry { key: key.clone(), key_location: None, value: node(value) });
+                mapping.insert(Entry { key: key.clone(), key_location: None, value: node_from_json(value) });
             }
             Value::Mapping(mapping)
         }

@@ -4,12 +4,12 @@
 //! Kubernetes does.
 
 use serde_json::Value as Json;
-use support::yaml_oracle::is_same;
+use support::yaml_oracle::is_same_json;
 
 use crate::reading::kubernetes_result;
 
 #[derive(Default)]
-struct Tally {
+struct ComparisonCounts {
     same: usize,
     different: Vec<&'static str>,
     rejected: usize,
@@ -17,7 +17,7 @@ struct Tally {
 
 #[test]
 fn serde_yaml_silently_returns_other_values() {
-    let mut tally = Tally::default();
+    let mut tally = ComparisonCounts::default();
     for case in crate::cases() {
         let theirs = kubernetes_result(case);
         if theirs.error.is_some() || theirs.documents.is_empty() {
@@ -26,10 +26,10 @@ fn serde_yaml_silently_returns_other_values() {
         let parsed: Result<Vec<Json>, _> = theirs.documents.iter().map(|text| serde_json::from_str(text)).collect();
         // The cases with deep nesting exceed the depth limit of serde_json too.
         let Ok(expected) = parsed else { continue };
-        match read(&case.text) {
+        match parse_with_serde_yaml(&case.text) {
             None => tally.rejected += 1,
             Some(actual)
-                if actual.len() == expected.len() && actual.iter().zip(&expected).all(|(a, b)| is_same(a, b)) =>
+                if actual.len() == expected.len() && actual.iter().zip(&expected).all(|(a, b)| is_same_json(a, b)) =>
             {
                 tally.same += 1;
             }
@@ -47,8 +47,8 @@ fn serde_yaml_silently_returns_other_values() {
 }
 
 /// Parses every non-null document with `serde_yaml`.
-fn read(text: &str) -> Option<Vec<Json>> {
-    let documents = crate::documents(text).map(|document| serde_yaml::from_str::<Json>(document).ok());
+fn parse_with_serde_yaml(text: &str) -> Option<Vec<Json>> {
+    let documents = crate::split_documents(text).map(|document| serde_yaml::from_str::<Json>(document).ok());
     let values = documents.collect::<Option<Vec<Json>>>()?;
     Some(values.into_iter().filter(|value| !value.is_null()).collect())
 }

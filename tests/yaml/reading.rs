@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use casebook::Case;
-use support::yaml_oracle::{Deviation, ParseResult, difference};
+use support::yaml_oracle::{Deviation, ParseResult, compare_results};
 
 /// The cases for which rmq's parser may differ from Kubernetes' parser, each with the reason.
 const DEVIATIONS: &[(&str, Deviation, &str)] = &[
@@ -35,7 +35,7 @@ fn cases_are_parsed_as_kubernetes_parses_them() {
     let mut failures = String::new();
     for case in crate::cases() {
         let (name, theirs, ours) = (&case.name, kubernetes_result(case), ParseResult::from_rmq(&case.text));
-        let actual = difference(&ours, &theirs);
+        let actual = compare_results(&ours, &theirs);
         let expected = DEVIATIONS.iter().find(|(case, ..)| case == name).map(|(_, deviation, _)| Ok(*deviation));
         if actual != expected {
             writeln!(failures, "{name}: {actual:?}, expected {expected:?}\n  ours   {ours:?}\n  theirs {theirs:?}")

@@ -6,10 +6,10 @@ use rmq::yaml::edit::Change;
 use rmq::yaml::{self, Duplicates, Entry, FieldPath, Mapping, Node, Value};
 use serde_json::Value as Json;
 
-use crate::file;
+use crate::fixture_path;
 
 /// Strings that a parser misreads unless they are quoted or escaped.
-const HOSTILE: &[&str] = &[
+const TRICKY_STRINGS: &[&str] = &[
     "",
     " ",
     "  a",
@@ -225,11 +225,11 @@ fn mapping(entries: impl IntoIterator<Item = Entry>) -> Node {
 }
 
 /// Returns the documents that must survive the round trip.
-fn documents() -> Vec<Node> {
+fn round_trip_documents() -> Vec<Node> {
     let long = "k".repeat(1100);
     let escaped = "\u{85}".repeat(300);
     let mut documents = Vec::new();
-    for text in HOSTILE.iter().copied().chain([long.as_str(), &escaped]) {
+    for text in TRICKY_STRINGS.iter().copied().chain([long.as_str(), &escaped]) {
         let items =
             vec![Node::generated(text), Node::generated(vec![Node::generated(text)]), mapping([entry("k", text)])];
         documents.push(mapping([entry("value", text), entry("items", items.clone())]));
@@ -249,7 +249,7 @@ fn documents() -> Vec<Node> {
 }
 
 /// Returns the document written in each style.
-fn styles(node: &Node) -> Vec<String> {
+fn write_in_all_styles(node: &Node) -> Vec<String> {
     let mut styles = vec![
         yaml::write::document(node),
         format!("root:\n{}\n", yaml::write::block(node, 4)),
@@ -276,27 +276,30 @@ fn expected_values(node: &Node) -> Vec<Json> {
 
 #[test]
 fn kubernetes_reads_back_what_is_written() {
-    let nodes = documents();
-    let edited = crate::editing::edited();
-    let written: Vec<String> = nodes.iter().flat_map(styles).chain(edited.iter().cloned()).collect();
-    let path = file("written/streams.json");
+    let nodes = round_trip_documents();
+    let edited = crate::editing::edited_texts();
+    let written: Vec<String> = nodes.iter().flat_map(write_in_all_styles).chain(edited.iter().cloned()).collect();
+    let path = fixture_path("written/streams.json");
     if std::env::var_os("RMQ_BLESS").is_some() {
         std::fs::write(&path, serde_json::to_string_pretty(&written).unwrap() + "\n").unwrap();
     }
     let recorded: Vec<String> = serde_json::from_str(&std::fs::read_to_string(&path).unwrap()).unwrap();
     assert!(recorded == written, "the writer changed: run with RMQ_BLESS=1, then `cargo xtask go-oracle --bless`");
     let results: Vec<String> =
-        serde_json::from_str(&std::fs::read_to_string(file("written/answers.json")).unwrap()).unwrap();
-    let edited = edited.iter().map(|text| serde_json::to_value(read(text)).unwrap());
+        serde_json::from_str(&std::fs::read_to_string(fixture_path("written/answers.json")).unwrap()).unwrap();
+    let edited = edited.iter().map(|text| serde_json::to_value(parse_yaml(text)).unwrap());
     let expected: Vec<Json> = nodes.iter().flat_map(expected_values).chain(edited).collect();
     assert_eq!(results.len(), written.len());
     for ((result, written), expected) in results.iter().zip(&written).zip(&expected) {
         let read = result.strip_prefix("document ").and_then(|json| serde_json::from_str::<Json>(json).ok());
-        assert!(read.as_ref().is_some_and(|read| support::yaml_oracle::is_same(read, expected)), "{written}\n{result}");
+        assert!(
+            read.as_ref().is_some_and(|read| support::yaml_oracle::is_same_json(read, expected)),
+            "{written}\n{result}"
+        );
     }
 }
 
-fn read(text: &str) -> Node {
+fn parse_yaml(text: &str) -> Node {
     let source = Sources::new().add("written", text);
     yaml::parse(source, text, Span::new(0, text.len()), Duplicates::LastWins)
         .unwrap_or_else(|error| panic!("{text}\n{error:?}"))
@@ -304,16 +307,16 @@ fn read(text: &str) -> Node {
 
 #[test]
 fn rmq_reads_back_what_is_written() {
-    for node in documents() {
-        for (style, expected) in styles(&node).iter().zip(expected_values(&node)) {
-            assert_eq!(serde_json::to_value(read(style)).unwrap(), expected, "{style}");
+    for node in round_trip_documents() {
+        for (style, expected) in write_in_all_styles(&node).iter().zip(expected_values(&node)) {
+            assert_eq!(serde_json::to_value(parse_yaml(style)).unwrap(), expected, "{style}");
         }
     }
 }
 
 fn any_text() -> impl Strategy<Value = String> {
     prop_oneof![
-        prop::sample::select(HOSTILE).prop_map(str::to_owned),
+        prop::sample::select(TRICKY_STRINGS).prop_map(str::to_owned),
         any::<String>(),
         "[a-c \\n\\t#:-]{0,12}",
         "[\u{1}-\u{2100}]{0,6}",
@@ -344,7 +347,7 @@ proptest! {
     fn writing_then_reading_changes_nothing(node in any_node()) {
         let node = mapping([entry("root", node.value)]);
         for text in [yaml::write::document(&node), yaml::write::flow(&node)] {
-            prop_assert!(read(&text).is_same(&node), "{}", text);
+            prop_assert!(parse_yaml(&text).is_same(&node), "{}", text);
         }
     }
 
@@ -358,7 +361,7 @@ proptest! {
         }
         broken.insert_str(offset, &junk);
         let source = Sources::new().add("broken", broken.as_str());
-        for document in crate::documents(&broken) {
+        for document in crate::split_documents(&broken) {
             let change = Change::Set(FieldPath::from(["metadata", "labels", "on"]), Node::generated(junk.as_str()));
             let _ = yaml::edit::apply_changes(document, &[change, Change::Remove(FieldPath::from(["metadata"]))]);
         }

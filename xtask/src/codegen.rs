@@ -23,7 +23,7 @@ use rmq::values::Input;
 use crate::process::project_root;
 
 /// The Helm plugin manifests in the repository.
-const HELM_PLUGINS: [&str; 2] = ["plugin.yaml", "packaging/helm-4/plugin.yaml"];
+const HELM_PLUGIN_MANIFESTS: [&str; 2] = ["plugin.yaml", "packaging/helm-4/plugin.yaml"];
 
 /// The content of generated files, by their path in the repository.
 type GeneratedFiles = BTreeMap<String, String>;
@@ -35,7 +35,7 @@ pub fn run(args: &[String]) -> Result<()> {
     let orphans = orphaned_pages(&root, &files)?;
     match args {
         [] => write(&root, &files, &orphans),
-        [flag] if flag == "--check" => check(&root, &files, &orphans),
+        [flag] if flag == "--check" => check_up_to_date(&root, &files, &orphans),
         _ => bail!("usage: cargo xtask codegen [--check]"),
     }
 }
@@ -51,7 +51,7 @@ fn write(root: &Path, files: &GeneratedFiles, orphans: &[String]) -> Result<()> 
         .try_for_each(|path| fs::remove_file(root.join(path)).with_context(|| format!("cannot remove {path}")))
 }
 
-fn check(root: &Path, files: &GeneratedFiles, orphans: &[String]) -> Result<()> {
+fn check_up_to_date(root: &Path, files: &GeneratedFiles, orphans: &[String]) -> Result<()> {
     let is_stale = |(path, text): &(&String, &String)| fs::read_to_string(root.join(path)).ok().as_ref() != Some(*text);
     let stale: Vec<&str> = files
         .iter()
@@ -83,13 +83,13 @@ fn orphaned_pages(root: &Path, files: &GeneratedFiles) -> Result<Vec<String>> {
 fn generate(root: &Path) -> Result<GeneratedFiles> {
     let mut files = chart::generate(root)?;
     files.extend(rules::generate(root)?);
-    for plugin in HELM_PLUGINS {
+    for plugin in HELM_PLUGIN_MANIFESTS {
         files.insert(plugin.to_owned(), with_version(&fs::read_to_string(root.join(plugin))?));
     }
     for language in [Language::English, Language::Chinese] {
         files.insert(language.pick("docs/map.svg", "docs/zh/map.svg").to_owned(), cluster_diagram(root, language)?);
         let values = language.pick("docs/values.md", "docs/zh/values.md");
-        files.insert(values.to_owned(), format!("{}\n", reference::reference(language).trim_end()));
+        files.insert(values.to_owned(), format!("{}\n", reference::render_values_reference(language).trim_end()));
     }
     Ok(files)
 }

@@ -8,7 +8,7 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use crate::conformance::clients::CLUSTERS;
+use crate::conformance::clients::CLIENT_TEST_CLUSTERS;
 use crate::dist;
 use crate::prerequisites::{self, Prerequisite};
 use crate::process::{self, cargo};
@@ -43,45 +43,45 @@ pub const REAL_NODE_PREREQUISITES: &[Prerequisite] = &[
 ];
 
 /// The RocketMQ version that is downloaded for every run.
-const DEFAULT_VERSION: &str = rocketmq::SERVERS[0];
+const DEFAULT_ROCKETMQ_VERSION: &str = rocketmq::E2E_SERVER_VERSIONS[0];
 
 /// Replaces this process with the e2e runner, so that signals from the terminal go only to the runner.
 pub fn run(args: &[String]) -> Result<()> {
     let lists = args.iter().any(|arg| arg == "--list");
-    let mut program = if lists { Command::new(build_runner()?) } else { prepare(args)? };
+    let mut program = if lists { Command::new(build_runner()?) } else { prepare_runner_command(args)? };
     Err(program.args(args).exec()).context("cannot start the e2e runner")
 }
 
 /// Runs the e2e runner as a child process. `args` names scenarios or `--all`; if empty, the default scenarios run.
-pub fn prove(args: &[&str]) -> Result<()> {
+pub fn run_scenarios(args: &[&str]) -> Result<()> {
     let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
-    process::run(prepare(&args)?.args(&args))
+    process::run(prepare_runner_command(&args)?.args(&args))
 }
 
 /// Applies manifest files to an empty API server, and runs the commands in a directory with a shell.
-pub fn apply(files: &[PathBuf], commands: &Path) -> Result<()> {
+pub fn apply_manifests(files: &[PathBuf], commands: &Path) -> Result<()> {
     let mut args = vec!["manifests", "commands", "--commands"];
     args.push(commands.to_str().context("a path is not valid UTF-8")?);
     for file in files {
         args.extend(["--manifests", file.to_str().context("a path is not valid UTF-8")?]);
     }
-    prove(&args)
+    run_scenarios(&args)
 }
 
 /// Downloads and builds the tools that every scenario needs.
-pub fn fetch() -> Result<()> {
+pub fn fetch_tools() -> Result<()> {
     kubernetes::build()?;
-    crds::all()?;
-    rocketmq::SERVERS.iter().try_for_each(|version| rocketmq::driver(version).map(drop))
+    crds::download_all()?;
+    rocketmq::E2E_SERVER_VERSIONS.iter().try_for_each(|version| rocketmq::compile_e2e_client(version).map(drop))
 }
 
 /// Builds the e2e runner and the tools that `args` needs. Returns the runner's command, without `args` applied.
-fn prepare(args: &[String]) -> Result<Command> {
+fn prepare_runner_command(args: &[String]) -> Result<Command> {
     prerequisites::require(PREREQUISITES)?;
     let program = build_runner()?;
     let needed = String::from_utf8(process::output(Command::new(&program).arg("--tools").args(args))?)?;
     let mut command = Command::new(program);
-    command.env("RMQ_E2E_TOOLS", tools(&needed)?.to_string());
+    command.env("RMQ_E2E_TOOLS", build_tools(&needed)?.to_string());
     Ok(command)
 }
 
@@ -94,8 +94,8 @@ fn build_runner() -> Result<PathBuf> {
 
 /// Returns the paths of the tools, as the JSON that tests/e2e/src/tools.rs reads. `needed` lists the optional tools
 /// that the selected scenarios use, one per line.
-fn tools(needed: &str) -> Result<serde_json::Value> {
-    let rmq = build::native("rmq", Profile::Dev)?;
+fn build_tools(needed: &str) -> Result<serde_json::Value> {
+    let rmq = build::native_binary("rmq", Profile::Dev)?;
     let has = |tool: &str| needed.lines().any(|line| line == tool);
     let is_real = has("real-nodes");
     if is_real {
@@ -104,34 +104,36 @@ fn tools(needed: &str) -> Result<serde_json::Value> {
     let versions = needed.lines().filter_map(|line| line.strip_prefix("rocketmq "));
     let mut servers = BTreeMap::new();
     let mut drivers = BTreeMap::new();
-    for version in versions.chain([DEFAULT_VERSION]) {
-        servers.insert(version, rocketmq::servers(version)?);
-        drivers.insert(version, rocketmq::driver(version)?);
+    for version in versions.chain([DEFAULT_ROCKETMQ_VERSION]) {
+        servers.insert(version, rocketmq::fetch_server_jars(version)?);
+        drivers.insert(version, rocketmq::compile_e2e_client(version)?);
     }
     Ok(json!({
         "project": process::project_root(),
-        "kubernetes": if is_real { nodes::control_plane()? } else { kubernetes::build()? },
-        "nodes": if is_real { nodes::tools()? } else { Value::Null },
-        "types": crds::all()?,
-        "prometheus": if has("prometheus") { Some(prometheus::programs()?) } else { None },
+        "kubernetes": if is_real { nodes::link_control_plane()? } else { kubernetes::build()? },
+        "nodes": if is_real { nodes::fetch_node_tools()? } else { Value::Null },
+        "types": crds::download_all()?,
+        "prometheus": if has("prometheus") { Some(prometheus::find_bin_dir()?) } else { None },
         "helm": if has("helm") { helm_paths()? } else { Value::Null },
         "javaHome": java_home()?,
         "rocketmq": servers,
         "driver": drivers,
-        "clients": if has("clients") { clients(&rmq)? } else { BTreeMap::new() },
+        "clients": if has("clients") { build_client_programs(&rmq)? } else { BTreeMap::new() },
         "rmq": rmq,
     }))
 }
 
 fn helm_paths() -> Result<Value> {
     let helm = |module| go::ensure_installed("helm", module, BuildMode::Unoptimised);
-    let post_renderer = dist::unpacked("rmq-post-renderer", Profile::Dev, "e2e")?;
-    Ok(json!({"three": helm(go::HELM[0])?, "four": helm(go::HELM[1])?, "postRenderer": post_renderer}))
+    let post_renderer = dist::build_and_unpack("rmq-post-renderer", Profile::Dev, "e2e")?;
+    Ok(
+        json!({"three": helm(go::HELM_PACKAGES[0])?, "four": helm(go::HELM_PACKAGES[1])?, "postRenderer": post_renderer}),
+    )
 }
 
-fn clients(rmq: &Path) -> Result<BTreeMap<String, Program>> {
+fn build_client_programs(rmq: &Path) -> Result<BTreeMap<String, Program>> {
     let mut programs = BTreeMap::new();
-    for (cluster, arguments, languages) in CLUSTERS {
+    for (cluster, arguments, languages) in CLIENT_TEST_CLUSTERS {
         for location in ["other-namespace", "outside"] {
             for language in languages {
                 let program = build_client(rmq, arguments, location, language)?;
@@ -144,7 +146,7 @@ fn clients(rmq: &Path) -> Result<BTreeMap<String, Program>> {
 
 /// Returns the home directory of the JDK whose `javac` is on the PATH.
 fn java_home() -> Result<PathBuf> {
-    let javac = process::find("javac").context("no javac on the PATH")?;
+    let javac = process::find_program("javac").context("no javac on the PATH")?;
     let javac = javac.canonicalize().with_context(|| format!("cannot follow {}", javac.display()))?;
     let home = javac.parent().and_then(Path::parent).filter(|home| home.join("bin/java").is_file());
     Ok(home.with_context(|| format!("no bin/java next to {}", javac.display()))?.to_owned())

@@ -21,7 +21,7 @@ const TARGETS: &[(&str, &str)] = &[
     ("values", "values: rendering yields manifests or located errors, and no string injects YAML"),
 ];
 
-const SECONDS: u32 = 600;
+const DEFAULT_FUZZ_SECONDS: u32 = 600;
 
 const USAGE: &str = "\
 usage: cargo xtask fuzz TARGET [SECONDS]   searches for an input that violates a property (default: 600 seconds)
@@ -29,7 +29,7 @@ usage: cargo xtask fuzz TARGET [SECONDS]   searches for an input that violates a
        cargo xtask fuzz TARGET keep        updates tests/fuzz/corpus to a minimal set of inputs with the same coverage";
 
 /// The rustc flags that add coverage instrumentation for libFuzzer.
-const COVERAGE: &str = "--cfg fuzzing -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
+const COVERAGE_RUSTFLAGS: &str = "--cfg fuzzing -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
                         -Cllvm-args=-sanitizer-coverage-inline-8bit-counters \
                         -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares \
                         -Ccodegen-units=1";
@@ -46,10 +46,10 @@ pub fn run(args: &[String]) -> Result<()> {
     let known = TARGETS.iter().any(|(target, _)| target == name);
     ensure!(known, "no target `{name}`; `cargo xtask fuzz` lists them");
     match rest {
-        [] => Target::build(name)?.search(SECONDS),
+        [] => Target::build(name)?.fuzz_for(DEFAULT_FUZZ_SECONDS),
         [arg] if arg == "keep" => Target::build(name)?.update_corpus(),
         [arg] => match arg.parse() {
-            Ok(seconds) => Target::build(name)?.search(seconds),
+            Ok(seconds) => Target::build(name)?.fuzz_for(seconds),
             Err(_) => Target::build(name)?.replay(Path::new(arg)),
         },
         _ => bail!("{USAGE}"),
@@ -76,14 +76,14 @@ impl Target {
         let mut cargo = process::cargo();
         cargo.args(["build", "--release", "--target", "host-tuple", "--bin", name]);
         cargo.arg("--manifest-path").arg(sources.join("Cargo.toml")).arg("--target-dir").arg(&target);
-        process::step("build the target", || process::run(cargo.env("RUSTFLAGS", COVERAGE)))?;
+        process::timed_step("build the target", || process::run(cargo.env("RUSTFLAGS", COVERAGE_RUSTFLAGS)))?;
         let oracle = if name == "reader" {
             prerequisites::require(&[Prerequisite::Go])?;
             Some(go_oracle::build()?)
         } else {
             None
         };
-        let program = target.join(host()?).join("release").join(name);
+        let program = target.join(host_target_triple()?).join("release").join(name);
         let dir = target.join("inputs").join(name);
         std::fs::create_dir_all(dir.join("new"))?;
         Ok(Self { name: name.to_owned(), program, oracle, corpus: sources.join(format!("corpus/{name}.txt")), dir })
@@ -98,14 +98,14 @@ impl Target {
 
     /// Writes the committed corpus to a directory, one file per input, as libFuzzer expects.
     fn unpack_corpus(&self) -> Result<PathBuf> {
-        let dir = empty(self.dir.join("committed"))?;
+        let dir = recreate_empty_dir(self.dir.join("committed"))?;
         for input in casebook::read(&self.corpus)? {
             std::fs::write(dir.join(input.name), input.text)?;
         }
         Ok(dir)
     }
 
-    fn search(&self, seconds: u32) -> Result<()> {
+    fn fuzz_for(&self, seconds: u32) -> Result<()> {
         let failing_input = self.dir.join("broken");
         let _ = std::fs::remove_file(&failing_input);
         let mut command = self.command();
@@ -126,7 +126,7 @@ impl Target {
     }
 
     fn update_corpus(&self) -> Result<()> {
-        let kept = empty(self.dir.join("kept"))?;
+        let kept = recreate_empty_dir(self.dir.join("kept"))?;
         let mut merge = self.command();
         merge.args(["-set_cover_merge=1", "-use_counters=0"]);
         process::run(merge.arg(&kept).arg(self.unpack_corpus()?).arg(self.dir.join("new")))?;
@@ -146,7 +146,7 @@ impl Target {
 }
 
 /// Empties or creates a directory, and returns it.
-fn empty(dir: PathBuf) -> Result<PathBuf> {
+fn recreate_empty_dir(dir: PathBuf) -> Result<PathBuf> {
     let _ = std::fs::remove_dir_all(&dir);
     std::fs::create_dir_all(&dir)?;
     Ok(dir)
@@ -162,7 +162,7 @@ fn copy_lockfile(ours: &Path, copy: &Path) -> Result<()> {
 }
 
 /// Returns rustc's host target triple.
-fn host() -> Result<String> {
+fn host_target_triple() -> Result<String> {
     let printed =
         process::output(Command::new("rustc").arg("--print").arg("host-tuple").current_dir(process::project_root()))?;
     Ok(String::from_utf8(printed)?.trim().to_owned())

@@ -9,26 +9,26 @@ use rmq::rocketmq::Version;
 use crate::process;
 use crate::tools::rocketmq::Release;
 
-const DATA: &str = "src/rocketmq/keys/data";
+const KEY_TABLES_DIR: &str = "src/rocketmq/keys/data";
 
 /// A config class: the name of its data file, its Java names across versions, and the artifact that contains it.
-struct Class {
+struct ConfigClass {
     name: &'static str,
     java: &'static [&'static str],
     artifact: &'static str,
 }
 
-const CLASSES: [Class; 10] = [
-    Class { name: "AuthConfig", java: &["auth.config.AuthConfig"], artifact: "auth" },
-    Class { name: "BrokerConfig", java: &["common.BrokerConfig"], artifact: "common" },
-    Class { name: "ControllerConfig", java: &["common.ControllerConfig"], artifact: "common" },
-    Class { name: "JraftConfig", java: &["common.JraftConfig"], artifact: "common" },
-    Class { name: "MessageStoreConfig", java: &["store.config.MessageStoreConfig"], artifact: "store" },
-    Class { name: "NamesrvConfig", java: &["common.namesrv.NamesrvConfig"], artifact: "common" },
-    Class { name: "NettyClientConfig", java: &["remoting.netty.NettyClientConfig"], artifact: "remoting" },
-    Class { name: "NettyServerConfig", java: &["remoting.netty.NettyServerConfig"], artifact: "remoting" },
-    Class { name: "ProxyConfig", java: &["proxy.config.ProxyConfig"], artifact: "proxy" },
-    Class {
+const CONFIG_CLASSES: [ConfigClass; 10] = [
+    ConfigClass { name: "AuthConfig", java: &["auth.config.AuthConfig"], artifact: "auth" },
+    ConfigClass { name: "BrokerConfig", java: &["common.BrokerConfig"], artifact: "common" },
+    ConfigClass { name: "ControllerConfig", java: &["common.ControllerConfig"], artifact: "common" },
+    ConfigClass { name: "JraftConfig", java: &["common.JraftConfig"], artifact: "common" },
+    ConfigClass { name: "MessageStoreConfig", java: &["store.config.MessageStoreConfig"], artifact: "store" },
+    ConfigClass { name: "NamesrvConfig", java: &["common.namesrv.NamesrvConfig"], artifact: "common" },
+    ConfigClass { name: "NettyClientConfig", java: &["remoting.netty.NettyClientConfig"], artifact: "remoting" },
+    ConfigClass { name: "NettyServerConfig", java: &["remoting.netty.NettyServerConfig"], artifact: "remoting" },
+    ConfigClass { name: "ProxyConfig", java: &["proxy.config.ProxyConfig"], artifact: "proxy" },
+    ConfigClass {
         name: "TieredStoreConfig",
         java: &["tieredstore.MessageStoreConfig", "tieredstore.common.TieredMessageStoreConfig"],
         artifact: "tiered-store",
@@ -36,7 +36,7 @@ const CLASSES: [Class; 10] = [
 ];
 
 /// Keys that default to an IP address or the host name. They vary by machine, but not between two dumps on one machine.
-const ADDRESSES: [&str; 5] = ["brokerIP1", "brokerIP2", "brokerName", "localServeAddr", "proxyName"];
+const HOST_DEPENDENT_KEYS: [&str; 5] = ["brokerIP1", "brokerIP2", "brokerName", "localServeAddr", "proxyName"];
 
 /// Type and default of a key in one version.
 type KeyDefinition = (String, String);
@@ -46,7 +46,7 @@ type KeyTable = BTreeMap<String, BTreeMap<usize, KeyDefinition>>;
 
 /// What to do with the generated tables.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Tables {
+pub enum OutputMode {
     /// Write them into the source tree.
     Write,
     /// Fail if a table in the source tree differs.
@@ -54,30 +54,36 @@ pub enum Tables {
 }
 
 /// Generates the data files from the jars.
-pub fn generate(mode: Tables) -> Result<()> {
-    let releases = Release::all()?;
-    emit(&releases, &tables(&releases, |_| true)?, mode)
+pub fn generate(mode: OutputMode) -> Result<()> {
+    let releases = Release::read_all()?;
+    write_or_check_tables(&releases, &build_key_tables(&releases, |_| true)?, mode)
 }
 
 /// Adds a version to the data files, from its jars.
-pub fn add(version: &str) -> Result<()> {
+pub fn add_version(version: &str) -> Result<()> {
     ensure!(Version::parse(version).is_some(), "`{version}` is not a version");
-    let mut releases = Release::all()?;
+    let mut releases = Release::read_all()?;
     ensure!(releases.iter().all(|release| release.version != version), "RocketMQ {version} already has a key table");
-    releases.push(Release::published(version)?);
+    releases.push(Release::query_maven(version)?);
     releases.sort_by_key(|release| Version::parse(&release.version));
-    let tables = tables(&releases, |release| release.version == version)?;
-    emit(&releases, &tables, Tables::Write)?;
+    let tables = build_key_tables(&releases, |release| release.version == version)?;
+    write_or_check_tables(&releases, &tables, OutputMode::Write)?;
     Release::save_all(&releases)?;
-    println!("the keys of RocketMQ {version} are in {DATA}; `git diff` shows the added and removed keys");
+    println!("the keys of RocketMQ {version} are in {KEY_TABLES_DIR}; `git diff` shows the added and removed keys");
     Ok(())
 }
 
 /// Returns the keys of every class. Data files supply those of unpublished artifacts and releases that `is_read` skips.
-fn tables(releases: &[Release], is_read: impl Fn(&Release) -> bool) -> Result<BTreeMap<&'static str, KeyTable>> {
-    let mut tables: BTreeMap<&str, KeyTable> = CLASSES.iter().map(|class| (class.name, KeyTable::new())).collect();
+fn build_key_tables(
+    releases: &[Release],
+    is_read: impl Fn(&Release) -> bool,
+) -> Result<BTreeMap<&'static str, KeyTable>> {
+    let mut tables: BTreeMap<&str, KeyTable> =
+        CONFIG_CLASSES.iter().map(|class| (class.name, KeyTable::new())).collect();
     for (number, release) in releases.iter().enumerate().filter(|(_, release)| is_read(release)) {
-        for (class, key, definition) in process::step(&format!("keys of {}", release.version), || dump(release))? {
+        for (class, key, definition) in
+            process::timed_step(&format!("keys of {}", release.version), || dump_config_keys(release))?
+        {
             let definitions = tables.entry(class).or_default().entry(key).or_default();
             ensure!(
                 definitions.insert(number, definition).is_none(),
@@ -86,21 +92,21 @@ fn tables(releases: &[Release], is_read: impl Fn(&Release) -> bool) -> Result<BT
             );
         }
     }
-    for class in &CLASSES {
+    for class in &CONFIG_CLASSES {
         let is_kept = |release: &Release| !(is_read(release) && release.has_published(class.artifact));
-        carry_over(class.name, releases, is_kept, tables.entry(class.name).or_default())?;
+        copy_existing_definitions(class.name, releases, is_kept, tables.entry(class.name).or_default())?;
     }
     Ok(tables)
 }
 
-fn path(class: &str) -> PathBuf {
-    process::project_root().join(DATA).join(format!("{class}.txt"))
+fn table_path(class: &str) -> PathBuf {
+    process::project_root().join(KEY_TABLES_DIR).join(format!("{class}.txt"))
 }
 
-fn emit(releases: &[Release], tables: &BTreeMap<&str, KeyTable>, mode: Tables) -> Result<()> {
+fn write_or_check_tables(releases: &[Release], tables: &BTreeMap<&str, KeyTable>, mode: OutputMode) -> Result<()> {
     for (class, table) in tables {
-        let (path, text) = (path(class), text(releases, table));
-        if mode == Tables::Write {
+        let (path, text) = (table_path(class), format_key_table(releases, table));
+        if mode == OutputMode::Write {
             std::fs::write(&path, text).with_context(|| format!("cannot write {}", path.display()))?;
             continue;
         }
@@ -114,23 +120,27 @@ fn emit(releases: &[Release], tables: &BTreeMap<&str, KeyTable>, mode: Tables) -
 }
 
 /// Dumps a release's keys with two JVM and environment settings. A default that differs is marked `computed`.
-fn dump(release: &Release) -> Result<Vec<(&'static str, String, KeyDefinition)>> {
-    let first = dump_in(release, "first", &["-XX:ActiveProcessorCount=1", "-Xmx128m"])?;
-    let second = dump_in(release, "second", &["-XX:ActiveProcessorCount=64", "-Xmx256m"])?;
+fn dump_config_keys(release: &Release) -> Result<Vec<(&'static str, String, KeyDefinition)>> {
+    let first = dump_keys_in_environment(release, "first", &["-XX:ActiveProcessorCount=1", "-Xmx128m"])?;
+    let second = dump_keys_in_environment(release, "second", &["-XX:ActiveProcessorCount=64", "-Xmx256m"])?;
     ensure!(first.keys().eq(second.keys()), "the keys depend on the machine");
     let definition = |((class, key), (kind, default)): ((&'static str, String), KeyDefinition)| {
         let is_computed = second.get(&(class, key.clone())).is_none_or(|other| other.1 != default);
-        let is_computed = is_computed || ADDRESSES.contains(&key.as_str());
+        let is_computed = is_computed || HOST_DEPENDENT_KEYS.contains(&key.as_str());
         (class, key, (kind, if is_computed { "computed".to_owned() } else { default }))
     };
     Ok(first.into_iter().map(definition).collect())
 }
 
-fn dump_in(release: &Release, home: &str, options: &[&str]) -> Result<BTreeMap<(&'static str, String), KeyDefinition>> {
+fn dump_keys_in_environment(
+    release: &Release,
+    home: &str,
+    options: &[&str],
+) -> Result<BTreeMap<(&'static str, String), KeyDefinition>> {
     let user_home = format!("-Duser.home=/{home}");
-    let mut java = release.java("KeyDump", &[options, &[user_home.as_str()]].concat())?;
+    let mut java = release.java_command("KeyDump", &[options, &[user_home.as_str()]].concat())?;
     java.env("ROCKETMQ_HOME", format!("/{home}/rocketmq")).env("NAMESRV_ADDR", format!("{home}:1"));
-    for class in CLASSES.iter().filter(|class| release.has_published(class.artifact)) {
+    for class in CONFIG_CLASSES.iter().filter(|class| release.has_published(class.artifact)) {
         let json = if class.artifact == "proxy" { "json:" } else { "" };
         java.args(class.java.iter().map(|java| format!("{json}org.apache.rocketmq.{java}")));
     }
@@ -141,22 +151,24 @@ fn parse_dump_line(line: &str) -> Result<((&'static str, String), KeyDefinition)
     let fields: Vec<&str> = line.split('\t').collect();
     let [java, key, kind, default] = fields[..] else { bail!("the key dump printed: {line}") };
     let java = java.trim_start_matches("org.apache.rocketmq.");
-    let class =
-        CLASSES.iter().find(|class| class.java.contains(&java)).context("the key dump names an unknown class")?;
+    let class = CONFIG_CLASSES
+        .iter()
+        .find(|class| class.java.contains(&java))
+        .context("the key dump names an unknown class")?;
     Ok(((class.name, key.to_owned()), (kind.to_owned(), default.to_owned())))
 }
 
 /// Copies the definitions of the releases that `is_kept` selects from the current data file.
-fn carry_over(
+fn copy_existing_definitions(
     class: &str,
     releases: &[Release],
     is_kept: impl Fn(&Release) -> bool,
     table: &mut KeyTable,
 ) -> Result<()> {
-    for line in std::fs::read_to_string(path(class))?.lines() {
+    for line in std::fs::read_to_string(table_path(class))?.lines() {
         let fields: Vec<&str> = line.split('\t').collect();
         let [key, kind, versions, default] = fields[..] else { bail!("{class}.txt: {line}") };
-        for number in range(releases, versions)?.filter(|number| is_kept(&releases[*number])) {
+        for number in parse_version_range(releases, versions)?.filter(|number| is_kept(&releases[*number])) {
             let definition = (kind.to_owned(), default.to_owned());
             table.entry(key.to_owned()).or_default().insert(number, definition);
         }
@@ -164,7 +176,7 @@ fn carry_over(
     Ok(())
 }
 
-fn range(releases: &[Release], text: &str) -> Result<std::ops::RangeInclusive<usize>> {
+fn parse_version_range(releases: &[Release], text: &str) -> Result<std::ops::RangeInclusive<usize>> {
     let number = |version: &str| {
         let index = releases.iter().position(|release| release.version == version);
         index.with_context(|| format!("no release {version}"))
@@ -176,20 +188,20 @@ fn range(releases: &[Release], text: &str) -> Result<std::ops::RangeInclusive<us
 }
 
 /// Formats one line per key and range of versions in which its type and default stay the same.
-fn text(releases: &[Release], table: &KeyTable) -> String {
+fn format_key_table(releases: &[Release], table: &KeyTable) -> String {
     let mut lines = Vec::new();
     for (key, definitions) in table {
         let definitions: Vec<(usize, &KeyDefinition)> =
             definitions.iter().map(|(number, definition)| (*number, definition)).collect();
         for run in definitions.chunk_by(|(a, definition), (b, next)| a + 1 == *b && definition == next) {
             let ((first, (kind, default)), (last, _)) = (run[0], run[run.len() - 1]);
-            lines.push(format!("{key}\t{kind}\t{}\t{default}\n", range_text(releases, first, last)));
+            lines.push(format!("{key}\t{kind}\t{}\t{default}\n", format_version_range(releases, first, last)));
         }
     }
     lines.concat()
 }
 
-fn range_text(releases: &[Release], first: usize, last: usize) -> String {
+fn format_version_range(releases: &[Release], first: usize, last: usize) -> String {
     let (oldest, newest) = (0, releases.len() - 1);
     if first == last && first != oldest && last != newest {
         return releases[first].version.clone();

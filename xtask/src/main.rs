@@ -43,31 +43,31 @@ fn run(args: &[String]) -> anyhow::Result<()> {
     let (task, rest) = args.split_first().map_or(("", args), |(task, rest)| (task.as_str(), rest));
     let flag = rest.first().map(String::as_str);
     match task {
-        "test" => test::test(rest),
-        "prove" => test::prove(rest),
+        "test" => test::run_test_suite(rest),
+        "prove" => test::run_prove_suite(rest),
         "web" => web::run(rest),
         "dist" => dist::run(rest),
         "release" => dist::release::run(rest),
-        "launcher" => launch(rest),
+        "launcher" => build_launcher(rest),
         "bench" => bench::run(rest),
         "codegen" => codegen::run(rest),
         "judges" => tools::run(rest),
         "e2e" => e2e::run(rest),
         "fuzz" => fuzz::run(rest),
-        "go-oracle" => tools::go_oracle::check(match flag {
-            Some("--bless") => tools::go_oracle::Goldens::Bless,
-            _ => tools::go_oracle::Goldens::Check,
+        "go-oracle" => tools::go_oracle::check_golden_files(match flag {
+            Some("--bless") => tools::go_oracle::GoldenMode::Bless,
+            _ => tools::go_oracle::GoldenMode::Check,
         }),
         "keys" => keys::generate(match flag {
-            Some("--check") => keys::Tables::Check,
-            _ => keys::Tables::Write,
+            Some("--check") => keys::OutputMode::Check,
+            _ => keys::OutputMode::Write,
         }),
-        "rocketmq" => keys::add(flag.context("rocketmq takes a version")?),
+        "rocketmq" => keys::add_version(flag.context("rocketmq takes a version")?),
         _ => anyhow::bail!("no task `{task}`; `cargo xtask help` lists them"),
     }
 }
 
-fn launch(args: &[String]) -> anyhow::Result<()> {
+fn build_launcher(args: &[String]) -> anyhow::Result<()> {
     let profile = match args {
         [] => Profile::Dist,
         [profile] if profile == "release" => Profile::Release,

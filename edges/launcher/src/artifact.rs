@@ -12,10 +12,10 @@ use std::path::Path;
 use twox_hash::XxHash3_64;
 use wasmtime::{Engine, Module};
 
-use crate::error::{LaunchError, one_line};
+use crate::error::{LaunchError, format_on_one_line};
 
 /// The file name of the precompiled module.
-pub const NAME: &str = "rmq.cwasm";
+pub const FILE_NAME: &str = "rmq.cwasm";
 
 /// The version of `rmq` that this launcher runs.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -56,12 +56,13 @@ pub fn load(engine: &Engine, path: &Path) -> Result<Module, LaunchError> {
         ErrorKind::NotFound => load_error(path, "is missing"),
         _ => load_error(path, &format!("cannot be read: {error}")),
     })?;
-    check(&mut file).map_err(|reason| load_error(path, &reason))?;
-    map(engine, file).map_err(|error| load_error(path, &format!("does not fit this program: {}", one_line(&error))))
+    verify_file(&mut file).map_err(|reason| load_error(path, &reason))?;
+    map_module(engine, file)
+        .map_err(|error| load_error(path, &format!("does not fit this program: {}", format_on_one_line(&error))))
 }
 
 #[expect(unsafe_code, reason = "wasmtime cannot prove that machine code is what its compiler made")]
-fn map(engine: &Engine, file: File) -> wasmtime::Result<Module> {
+fn map_module(engine: &Engine, file: File) -> wasmtime::Result<Module> {
     // SAFETY: the checksum shows that these bytes are the output of Wasmtime's compiler in our build. Installers
     // replace the file instead of writing to it, so the mapped bytes do not change.
     unsafe { Module::deserialize_open_file(engine, file) }
@@ -84,7 +85,7 @@ fn load_error(path: &Path, reason: &str) -> LaunchError {
 }
 
 /// Validates the footer and the checksum. The error is a phrase that follows the file name.
-fn check(file: &mut File) -> Result<(), String> {
+fn verify_file(file: &mut File) -> Result<(), String> {
     let unreadable = |error: std::io::Error| format!("cannot be read: {error}");
     let mut footer = [0; FOOTER_LENGTH];
     let length = file.seek(SeekFrom::End(0)).map_err(unreadable)?;

@@ -18,7 +18,7 @@ impl LaunchError {
 
     /// Creates an error for a Wasmtime failure during startup.
     pub(crate) fn from_engine(error: &wasmtime::Error) -> Self {
-        Self(format!("the sandbox does not start on this machine: {}; use the native `rmq`", one_line(error)))
+        Self(format!("the sandbox does not start on this machine: {}; use the native `rmq`", format_on_one_line(error)))
     }
 
     /// Prints the error to stderr. A failed write is ignored, because it cannot be reported.
@@ -34,6 +34,6 @@ impl fmt::Display for LaunchError {
 }
 
 /// Formats an error and its causes on one line.
-pub(crate) fn one_line(error: &wasmtime::Error) -> String {
+pub(crate) fn format_on_one_line(error: &wasmtime::Error) -> String {
     format!("{error:#}").split_whitespace().collect::<Vec<_>>().join(" ")
 }

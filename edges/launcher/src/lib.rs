@@ -52,26 +52,27 @@ fn launch(args: Vec<OsString>) -> Result<u8, LaunchError> {
 impl Invocation {
     /// Adds the subcommand that the program name implies, and the environment variables that `rmq` reads.
     fn from_process(mut args: Vec<OsString>) -> Self {
-        let is_post_renderer = args.first().is_some_and(|arg| stem(arg) == Some(POST_RENDERER));
-        if is_post_renderer && args.get(1).is_none_or(|arg| arg != POST_RENDER) {
-            args.insert(1, POST_RENDER.into());
+        let is_post_renderer = args.first().is_some_and(|arg| program_stem(arg) == Some(POST_RENDERER_PROGRAM));
+        if is_post_renderer && args.get(1).is_none_or(|arg| arg != POST_RENDER_SUBCOMMAND) {
+            args.insert(1, POST_RENDER_SUBCOMMAND.into());
         }
-        let environment = args::variables().filter_map(|name| Some((name.into(), std::env::var_os(name)?))).collect();
+        let environment =
+            args::env_variable_names().filter_map(|name| Some((name.into(), std::env::var_os(name)?))).collect();
         Self { words: args, environment }
     }
 }
 
 /// The program name under which Helm runs the post-renderer.
-const POST_RENDERER: &str = "rmq-post-renderer";
-const POST_RENDER: &str = "post-render";
+const POST_RENDERER_PROGRAM: &str = "rmq-post-renderer";
+const POST_RENDER_SUBCOMMAND: &str = "post-render";
 
-fn stem(arg: &OsStr) -> Option<&str> {
+fn program_stem(arg: &OsStr) -> Option<&str> {
     Path::new(arg).file_stem().and_then(OsStr::to_str)
 }
 
 /// Returns the command as the user types it, such as `kubectl rmq`.
 fn display_name(arg: &OsStr) -> String {
-    let stem = stem(arg).unwrap_or("rmq");
+    let stem = program_stem(arg).unwrap_or("rmq");
     stem.strip_prefix("kubectl-").map_or_else(|| stem.to_owned(), |plugin| format!("kubectl {plugin}"))
 }
 
@@ -79,7 +80,7 @@ fn display_name(arg: &OsStr) -> String {
 fn artifact_path() -> Result<PathBuf, LaunchError> {
     let program = std::env::current_exe().and_then(std::fs::canonicalize);
     let program = program.map_err(|error| LaunchError::new(format!("cannot tell where this program lies: {error}")))?;
-    Ok(program.with_file_name(artifact::NAME))
+    Ok(program.with_file_name(artifact::FILE_NAME))
 }
 
 #[cfg(test)]
@@ -105,7 +106,7 @@ mod tests {
 
     #[test]
     fn errors_use_the_name_that_the_user_typed() {
-        for (arg, expected) in [("/a/kubectl-rmq", "kubectl rmq"), ("rmq-post-renderer", POST_RENDERER)] {
+        for (arg, expected) in [("/a/kubectl-rmq", "kubectl rmq"), ("rmq-post-renderer", POST_RENDERER_PROGRAM)] {
             assert_eq!(display_name(OsStr::new(arg)), expected);
         }
     }

@@ -18,7 +18,7 @@ use rmq::sys::atomic_write::{is_temp_file, parent_dir};
 
 /// All preopens of the guest.
 #[derive(Debug, Default)]
-pub(crate) struct View(Vec<Preopen>);
+pub(crate) struct FilesystemView(Vec<Preopen>);
 
 /// A path on the command line, with its permissions.
 #[derive(Debug)]
@@ -29,7 +29,7 @@ pub(crate) struct Preopen {
 
 /// The host path that a guest path resolves to.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Target<'a> {
+pub(crate) enum ResolvedPath<'a> {
     /// The preopened path itself.
     Root(&'a Path),
     /// A file directly in an output directory, or a temporary file next to an output file.
@@ -38,7 +38,7 @@ pub(crate) enum Target<'a> {
     Descendant(PathBuf),
 }
 
-impl View {
+impl FilesystemView {
     /// Creates a preopen for each distinct path.
     ///
     /// wasi-libc ignores a leading `/` or `./` when it matches preopens, so `/a` together with `a` is an error.
@@ -55,17 +55,18 @@ impl View {
         for PathArg { path, permission } in
             paths.into_iter().chain(parents).chain(readable).filter(|arg| !arg.path.is_empty())
         {
-            match view.0.iter_mut().find(|preopen| normalize(&preopen.name) == normalize(&path)) {
+            match view.0.iter_mut().find(|preopen| strip_leading_slashes(&preopen.name) == strip_leading_slashes(&path))
+            {
                 None => view.0.push(Preopen { name: path, permissions: vec![permission] }),
                 Some(same) if is_absolute(&same.name) == is_absolute(&path) => same.permissions.push(permission),
-                Some(other) => return Err(ambiguous_paths(&other.name, &path)),
+                Some(other) => return Err(ambiguous_paths_error(&other.name, &path)),
             }
         }
         Ok(view)
     }
 
     /// Returns the number of preopens.
-    pub(crate) fn count(&self) -> usize {
+    pub(crate) fn preopen_count(&self) -> usize {
         self.0.len()
     }
 
@@ -76,15 +77,15 @@ impl View {
 
 impl Preopen {
     /// Resolves a guest path that is relative to this preopen.
-    pub(crate) fn resolve(&self, rest: &[u8]) -> Result<Target<'_>, Errno> {
+    pub(crate) fn resolve(&self, rest: &[u8]) -> Result<ResolvedPath<'_>, Errno> {
         match std::str::from_utf8(rest) {
-            Ok("" | ".") => Ok(Target::Root(Path::new(&self.name))),
+            Ok("" | ".") => Ok(ResolvedPath::Root(Path::new(&self.name))),
             Ok(name)
                 if is_file_name(name)
                     && (self.allows(Permission::WriteDirectory)
                         || self.allows(Permission::TempFiles) && is_temp_file(name)) =>
             {
-                Ok(Target::Child(Path::new(&self.name).join(name)))
+                Ok(ResolvedPath::Child(Path::new(&self.name).join(name)))
             }
             Ok(path)
                 if self.allows(Permission::ReadTree)
@@ -95,7 +96,11 @@ impl Preopen {
                 // Reject symlinks that leave the directory.
                 let resolved = |path: &Path| path.canonicalize().map_err(|error| errno::from_io_error(&error));
                 let (root, target) = (resolved(Path::new(&self.name))?, resolved(&target)?);
-                if target.starts_with(root) { Ok(Target::Descendant(target)) } else { Err(wasi::ERRNO_NOTCAPABLE) }
+                if target.starts_with(root) {
+                    Ok(ResolvedPath::Descendant(target))
+                } else {
+                    Err(wasi::ERRNO_NOTCAPABLE)
+                }
             }
             _ => Err(wasi::ERRNO_NOTCAPABLE),
         }
@@ -116,7 +121,7 @@ fn is_absolute(path: &OsString) -> bool {
 }
 
 /// Strips the leading `/` and `./`, as wasi-libc does.
-fn normalize(path: &OsString) -> &[u8] {
+fn strip_leading_slashes(path: &OsString) -> &[u8] {
     let mut bytes = path.as_encoded_bytes();
     loop {
         bytes = match bytes {
@@ -127,7 +132,7 @@ fn normalize(path: &OsString) -> &[u8] {
     }
 }
 
-fn ambiguous_paths(first: &OsString, second: &OsString) -> LaunchError {
+fn ambiguous_paths_error(first: &OsString, second: &OsString) -> LaunchError {
     let (first, second) = (Path::new(first).display(), Path::new(second).display());
     LaunchError::new(format!(
         "the sandbox cannot tell `{first}` from `{second}`; name both from the root, or use the native `rmq`"
@@ -138,8 +143,8 @@ fn ambiguous_paths(first: &OsString, second: &OsString) -> LaunchError {
 mod tests {
     use super::*;
 
-    fn view(paths: &[(&str, Permission)]) -> Result<View, LaunchError> {
-        View::new(
+    fn view(paths: &[(&str, Permission)]) -> Result<FilesystemView, LaunchError> {
+        FilesystemView::new(
             paths.iter().map(|(path, permission)| PathArg { path: path.into(), permission: *permission }).collect(),
         )
     }
@@ -148,7 +153,7 @@ mod tests {
     fn file_argument_exposes_only_that_file() {
         let view = view(&[("conf/a.yaml", Permission::Read)]).unwrap();
         let file = view.get(0).unwrap();
-        assert_eq!(file.resolve(b"."), Ok(Target::Root(Path::new("conf/a.yaml"))));
+        assert_eq!(file.resolve(b"."), Ok(ResolvedPath::Root(Path::new("conf/a.yaml"))));
         for path in ["b.yaml", "..", "../a", "/etc/passwd", "./.", "a.yaml/."] {
             assert_eq!(file.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
         }
@@ -172,7 +177,7 @@ mod tests {
         for path in ["a/b.yaml", "in/b.yaml"] {
             assert_eq!(
                 preopen.resolve(path.as_bytes()),
-                Ok(Target::Descendant(directory.join("a/b.yaml").canonicalize().unwrap()))
+                Ok(ResolvedPath::Descendant(directory.join("a/b.yaml").canonicalize().unwrap()))
             );
         }
         for path in ["..", "a/../../x", "/etc/passwd", "a//b"] {
@@ -186,7 +191,7 @@ mod tests {
     fn output_directory_exposes_only_direct_children() {
         let view = view(&[("out", Permission::WriteDirectory)]).unwrap();
         let directory = view.get(0).unwrap();
-        assert_eq!(directory.resolve(b"service-a.yaml"), Ok(Target::Child(PathBuf::from("out/service-a.yaml"))));
+        assert_eq!(directory.resolve(b"service-a.yaml"), Ok(ResolvedPath::Child(PathBuf::from("out/service-a.yaml"))));
         for path in ["..", "../a", "a/b", "/a", "a\\b", "c:", "a/..", "\u{0}", "./a"] {
             assert_eq!(directory.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
         }
@@ -198,7 +203,7 @@ mod tests {
         let view = view(&[("conf/a.yaml", Permission::Write)]).unwrap();
         let directory = view.get(1).unwrap();
         assert_eq!(directory.name, "conf");
-        assert_eq!(directory.resolve(b".1.rmq-part"), Ok(Target::Child(PathBuf::from("conf/.1.rmq-part"))));
+        assert_eq!(directory.resolve(b".1.rmq-part"), Ok(ResolvedPath::Child(PathBuf::from("conf/.1.rmq-part"))));
         for path in ["a.yaml", "b.yaml", "..", "./.1.rmq-part", ".x/.1.rmq-part", "1.rmq-part"] {
             assert_eq!(directory.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
         }

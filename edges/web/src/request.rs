@@ -34,14 +34,14 @@ pub(crate) struct Cluster {
 }
 
 /// A flag's name, its arguments, and the `Input` variant for them.
-type Flag = (&'static str, Vec<String>, fn(rmq::diagnostic::source::SourceId) -> Input);
+type SetFlag = (&'static str, Vec<String>, fn(rmq::diagnostic::source::SourceId) -> Input);
 
 impl Cluster {
     /// Adds the inputs to `sources`, and returns them in Helm's order of precedence, with the requested release.
     pub(crate) fn load(self, sources: &mut Sources) -> (Vec<Input>, RequestedRelease) {
         let mut inputs: Vec<Input> =
             self.values.into_iter().map(|file| Input::File(sources.add(file.name, file.text))).collect();
-        let flags: [Flag; 3] = [
+        let flags: [SetFlag; 3] = [
             ("--set-json", self.set_json, Input::SetJson),
             ("--set", self.set, Input::Set),
             ("--set-string", self.set_string, Input::SetString),

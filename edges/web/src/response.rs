@@ -61,7 +61,7 @@ pub(crate) fn serve<Q: DeserializeOwned, T: Serialize>(
     diagnostics.sort();
     let exit_code = if value.is_some() && !diagnostics.has_errors() { 0 } else { 2 };
     let value = value.filter(|_| exit_code == 0 || on_error != OnError::Drop);
-    serde_json::to_string(&Response { value, diagnostics: findings(&sources, &diagnostics), exit_code })
+    serde_json::to_string(&Response { value, diagnostics: findings_with_ranges(&sources, &diagnostics), exit_code })
 }
 
 #[cfg(test)]
@@ -72,7 +72,7 @@ pub(crate) fn respond<Q: DeserializeOwned, T: Serialize>(
     serve(request, handler, OnError::Drop)
 }
 
-fn findings<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {
+fn findings_with_ranges<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {
     let indexes: Vec<Utf16Index<'_>> = sources.iter().map(|source| Utf16Index::new(&source.text)).collect();
     let range = |location: Location| {
         let index = sources

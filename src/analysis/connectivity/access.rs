@@ -1,10 +1,10 @@
 //! Builds [`Access`] from manifests, and records what had to be assumed.
 
-use super::endpoints::Endpoints;
+use super::endpoints::EndpointBuilder;
 use super::route::Kind;
 use super::server::Server;
 use super::topology::Topology;
-use crate::analysis::discovery::{Image, is_rendered};
+use crate::analysis::discovery::{Image, is_rendered_by_rmq};
 use crate::clients::connectivity::Assumptions;
 use crate::cluster::model::ModelSource;
 use crate::cluster::reach::{Access, Endpoint, Tls};
@@ -12,7 +12,7 @@ use crate::cluster::{Advertised, External, Fact, Listener, Release, Role, naming
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::PortRange;
 use crate::k8s::documents::{self, Object};
-use crate::k8s::view::{Container, POD_SPEC, PodSpec};
+use crate::k8s::view::{Container, POD_SPEC_PATH, PodSpec};
 use crate::rocketmq::Version;
 use crate::values::{DnsStrategy, Exposure, LoadBalancer, StringMap, TrafficPolicy};
 use crate::yaml::Node;
@@ -27,40 +27,40 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         .filter(|component| component.role == Role::Broker)
         .find_map(|component| inventory.workload(component))?;
     let mut assumptions = Assumptions::default();
-    let (named, domain) = dns_suffix(topology);
+    let (named, domain) = infer_namespace_and_domain(topology);
     let namespace = workload.identity.namespace.as_deref().or(namespace).or(named.as_deref()).unwrap_or_else(|| {
         let message = "assuming the namespace `default`: these manifests do not name one";
-        assumptions.dns.push(assumption(message.into()).help("pass the namespace with `-n`"));
+        assumptions.dns.push(assumption_warning(message.into()).help("pass the namespace with `-n`"));
         "default"
     });
     let cluster_domain = domain.unwrap_or_else(|| {
         let message = "assuming the cluster domain `cluster.local`: these manifests do not show it";
         assumptions
             .dns
-            .push(assumption(message.into()).help("if your cluster uses another domain, edit the addresses"));
+            .push(assumption_warning(message.into()).help("if your cluster uses another domain, edit the addresses"));
         "cluster.local".to_owned()
     });
-    let builder = Endpoints { topology, namespace, cluster_domain: &cluster_domain };
-    let (endpoints, services) = (builder.servers(), builder.services());
+    let builder = EndpointBuilder { topology, namespace, cluster_domain: &cluster_domain };
+    let (endpoints, services) = (builder.core_endpoints(), builder.auxiliary_endpoints());
     let instance = workload.labels.get("app.kubernetes.io/instance");
-    let instance = instance.filter(|_| topology.object(&workload.place).is_some_and(is_rendered));
+    let instance = instance.filter(|_| topology.object(&workload.place).is_some_and(is_rendered_by_rmq));
     let name = instance.unwrap_or(&workload.identity.name).clone();
     let rendered: Vec<Object<'_>> =
-        topology.trees.iter().flat_map(documents::objects).filter(|object| is_rendered(object.node)).collect();
-    let cluster_name = topology.with_role(Role::Broker).find_map(|broker| broker.setting("brokerClusterName"));
+        topology.trees.iter().flat_map(documents::objects).filter(|object| is_rendered_by_rmq(object.node)).collect();
+    let cluster_name = topology.servers_with_role(Role::Broker).find_map(|broker| broker.setting("brokerClusterName"));
     let has_assigned_port =
-        |server| topology.external(server, Listener::Main).is_some_and(|route| route.port.is_none());
+        |server| topology.external_route(server, Listener::Main).is_some_and(|route| route.port.is_none());
     let access = Access {
         road: ModelSource::Manifests,
         cluster_name: cluster_name.unwrap_or_else(|| "DefaultCluster".to_owned()),
         // Manifests show neither the DNS strategy nor the addresses of nodes, so these are placeholders.
-        dns_strategy: fact("dns.strategy", DnsStrategy::Hosts),
-        nodes: fact("nodes", Vec::new()),
-        external: external(topology, &endpoints),
-        has_chosen_ports: topology.with_role(Role::NameServer).any(has_assigned_port),
+        dns_strategy: fact_without_location("dns.strategy", DnsStrategy::Hosts),
+        nodes: fact_without_location("nodes", Vec::new()),
+        external: infer_external_access(topology, &endpoints),
+        has_chosen_ports: topology.servers_with_role(Role::NameServer).any(has_assigned_port),
         has_toolbox: rendered.iter().any(|object| object.identity.name == naming::toolbox(&name)),
         has_accounts: requires_credentials(topology, &mut assumptions.security),
-        tls: tls(topology, &mut assumptions.security),
+        tls: infer_tls_mode(topology, &mut assumptions.security),
         topic: rendered.iter().find_map(first_topic),
         release: Release { name, namespace: namespace.to_owned() },
         cluster_domain,
@@ -70,16 +70,16 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
     Some((access, assumptions))
 }
 
-fn assumption(message: Message) -> Diagnostic {
+fn assumption_warning(message: Message) -> Diagnostic {
     Diagnostic::warning(code::OUTCOME_UNKNOWN, message)
 }
 
-fn fact<T>(field: &str, value: T) -> Fact<T> {
+fn fact_without_location<T>(field: &str, value: T) -> Fact<T> {
     Fact { value, field: field.to_owned(), location: None, section: None }
 }
 
 /// Returns the namespace and the cluster domain in the `.svc` names that servers are configured with.
-fn dns_suffix(topology: &Topology<'_>) -> (Option<String>, Option<String>) {
+fn infer_namespace_and_domain(topology: &Topology<'_>) -> (Option<String>, Option<String>) {
     let (mut namespace, mut domain) = (None, None);
     for server in &topology.servers {
         let keys = ["brokerIP1", "brokerIP2", "controllerAddr", "dLegerPeers"];
@@ -97,7 +97,7 @@ fn dns_suffix(topology: &Topology<'_>) -> (Option<String>, Option<String>) {
     (namespace, domain)
 }
 
-fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
+fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
     let brokers = || endpoints.iter().filter(|endpoint| endpoint.role == Role::Broker);
     let may_be_exposed = |broker: &Server<'_>| {
         let has_host_port =
@@ -108,17 +108,18 @@ fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
     };
     let is_exposed = |broker: &Server<'_>| {
         if broker.is_config_known {
-            topology.external(broker, Listener::Main).is_some_and(|route| route.port.is_some())
+            topology.external_route(broker, Listener::Main).is_some_and(|route| route.port.is_some())
         } else {
             broker.ordinal > 0 || may_be_exposed(broker)
         }
     };
     // Other charts often expose only their masters.
-    let is_optional = |broker: &Server<'_>| broker.is_slave() && !broker.is_elected() && !topology.is_rendered(broker);
-    let required = || topology.with_role(Role::Broker).filter(|broker| !is_optional(broker));
-    let first = required().next().or_else(|| topology.with_role(Role::Broker).next());
+    let is_optional =
+        |broker: &Server<'_>| broker.is_slave() && !broker.has_master_election() && !topology.is_rendered(broker);
+    let required = || topology.servers_with_role(Role::Broker).filter(|broker| !is_optional(broker));
+    let first = required().next().or_else(|| topology.servers_with_role(Role::Broker).next());
     let is_exposed = first.is_some_and(is_exposed) && required().all(is_exposed);
-    let route = first.and_then(|broker| topology.external(broker, Listener::Main));
+    let route = first.and_then(|broker| topology.external_route(broker, Listener::Main));
     let exposure = match route.map(|route| route.kind) {
         _ if !is_exposed => Exposure::Inside,
         _ if first.is_some_and(|broker| broker.workload.is_on_host_network) => Exposure::HostNetwork,
@@ -132,14 +133,18 @@ fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
         None => Advertised::Service,
     };
     let service = route.filter(|route| route.kind == Kind::LoadBalancer).and_then(|route| route.service);
-    let is_local = service.is_some_and(|service| topology.is_local(service, "externalTrafficPolicy"));
-    let class = service.and_then(|service| topology.spec(service, "loadBalancerClass")?.scalar_to_string());
+    let is_local = service.is_some_and(|service| topology.is_traffic_policy_local(service, "externalTrafficPolicy"));
+    let class =
+        service.and_then(|service| topology.service_spec_field(service, "loadBalancerClass")?.scalar_to_string());
     External {
-        exposure: fact("external.type", exposure),
-        advertise: fact("external.advertise", advertise),
-        domain: fact("external.domain", name.and_then(|name| name.split_once('.')).map_or("", |it| it.1).to_owned()),
+        exposure: fact_without_location("external.type", exposure),
+        advertise: fact_without_location("external.advertise", advertise),
+        domain: fact_without_location(
+            "external.domain",
+            name.and_then(|name| name.split_once('.')).map_or("", |it| it.1).to_owned(),
+        ),
         // The default node port range of kube-apiserver. No result for manifests depends on this value.
-        node_port_range: fact("external.nodePortRange", PortRange { first: 30_000, last: 32_767 }),
+        node_port_range: fact_without_location("external.nodePortRange", PortRange { first: 30_000, last: 32_767 }),
         load_balancer: LoadBalancer {
             // The load balancer addresses are stored in the `Endpoint`s instead.
             addresses: StringMap::new(),
@@ -152,7 +157,7 @@ fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
 }
 
 fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> bool {
-    let servers = || topology.with_role(Role::Broker).chain(topology.with_role(Role::Proxy));
+    let servers = || topology.servers_with_role(Role::Broker).chain(topology.servers_with_role(Role::Proxy));
     let has_acl = |server: &Server<'_>| {
         let reads_file = server.component.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
         let key = if server.role() == Role::Proxy { "enableACL" } else { "aclEnable" };
@@ -162,18 +167,18 @@ fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) 
     if let Some(server) = servers().find(|server| !is_required && !server.has_readable_config()) {
         let message = msg!("assuming that ACL is off: the config file of {} is unknown", server.workload.identity);
         let help = "if ACL is on, add credentials to the program";
-        assumptions.push(assumption(message).at(server.workload.location).help(help));
+        assumptions.push(assumption_warning(message).at(server.workload.location).help(help));
     }
     is_required
 }
 
 /// Returns whether the servers require or offer TLS.
 /// RocketMQ's default, `permissive` with a self-signed certificate, counts as no TLS: clients cannot verify it.
-fn tls(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
+fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
     let is_dialled = |server: &&Server<'_>| matches!(server.role(), Role::NameServer | Role::Broker | Role::Proxy);
     // All Pods of a workload have the same JVM options.
     let servers = || topology.servers.iter().filter(|server| server.ordinal == 0).filter(is_dialled);
-    let mode = |server: &Server<'_>| server.property("tls.server.mode=").map(|mode| mode.to_ascii_lowercase());
+    let mode = |server: &Server<'_>| server.jvm_property("tls.server.mode=").map(|mode| mode.to_ascii_lowercase());
     if servers().any(|server| mode(server).as_deref() == Some("enforcing")) {
         return Tls::Required;
     }
@@ -188,11 +193,11 @@ fn tls(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
         let identity = &server.workload.identity;
         let message = msg!("assuming that TLS is optional: the JVM options of {} are unknown", identity);
         let help = "if `tls.server.mode` is `enforcing`, enable TLS in the program";
-        assumptions.push(assumption(message).at(server.workload.location).help(help));
+        assumptions.push(assumption_warning(message).at(server.workload.location).help(help));
     }
     let has_certificate = |server: &Server<'_>| {
         let is_configured =
-            ["tls.server.certPath=", "tls.config.file="].iter().any(|key| server.property(key).is_some());
+            ["tls.server.certPath=", "tls.config.file="].iter().any(|key| server.jvm_property(key).is_some());
         is_configured && mode(server).as_deref() != Some("disabled")
     };
     if servers().next().is_some() && servers().all(has_certificate) { Tls::Offered } else { Tls::Nowhere }
@@ -200,7 +205,7 @@ fn tls(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
 
 /// Returns the first topic for normal messages in the arguments of the topics Job: `topic NAME QUEUES TYPE`.
 fn first_topic(object: &Object<'_>) -> Option<String> {
-    let (_, pod) = PodSpec::find_at(object.node, &[&POD_SPEC]).filter(|_| object.identity.kind == "Job")?;
+    let (_, pod) = PodSpec::find_at(object.node, &[&POD_SPEC_PATH]).filter(|_| object.identity.kind == "Job")?;
     let arguments = pod.containers().flat_map(Container::args);
     arguments.filter_map(Node::as_str).find_map(|argument| {
         let mut fields = argument.strip_prefix("topic ")?.split(' ');

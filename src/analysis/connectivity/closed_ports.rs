@@ -15,12 +15,12 @@ pub(crate) struct ClosedPort {
     pub(crate) policy: Identity,
 }
 
-pub(super) fn all(topology: &Topology<'_>, policies: &Policies) -> Vec<ClosedPort> {
-    topology.servers.iter().filter_map(|server| server_ports(topology, policies, server)).flatten().collect()
+pub(super) fn find_all(topology: &Topology<'_>, policies: &Policies) -> Vec<ClosedPort> {
+    topology.servers.iter().filter_map(|server| closed_server_ports(topology, policies, server)).flatten().collect()
 }
 
 /// Returns the ports of a server if all of them are closed: a proxy needs only one of its two protocols.
-fn server_ports(topology: &Topology<'_>, policies: &Policies, server: &Server<'_>) -> Option<Vec<ClosedPort>> {
+fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Server<'_>) -> Option<Vec<ClosedPort>> {
     let mut components = topology.inventory.components_of(server.workload);
     let has_proxy = components.any(|component| {
         component.role == Role::Proxy || component.program().is_some_and(Program::is_broker_with_proxy)
@@ -36,7 +36,7 @@ fn server_ports(topology: &Topology<'_>, policies: &Policies, server: &Server<'_
         let port = server.port(*listener)?;
         let peers = [Peer::SameNamespace, Peer::OtherNamespace, Peer::External];
         let [Decision::Denied(policy), Decision::Denied(_), Decision::Denied(_)] =
-            peers.map(|peer| policies.ingress(&pod, peer, Some(port)))
+            peers.map(|peer| policies.decide_ingress(&pod, peer, Some(port)))
         else {
             return None;
         };

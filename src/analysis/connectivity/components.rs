@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::obstacles::{Check, all, blocks, unknown};
+use super::obstacles::{Check, blocked_by, combine_checks, maybe_blocked_by};
 use super::reasons;
 use super::route::AdvertisedHost;
 use super::server::Server;
@@ -12,51 +12,52 @@ use crate::yaml::Value;
 
 impl<'a> Topology<'a> {
     /// Checks that the workloads of a role have replicas and, if they are live objects, at least one ready Pod each.
-    pub(super) fn running(&self, role: Role) -> Check {
+    pub(super) fn check_running(&self, role: Role) -> Check {
         let inventory = self.inventory;
         let first = inventory
             .parts
             .iter()
             .filter(|component| component.role == role)
             .find_map(|component| inventory.workload(component))?;
-        if self.with_role(role).next().is_none() {
-            return Some(blocks(reasons::NO_REPLICAS, &first.identity));
+        if self.servers_with_role(role).next().is_none() {
+            return Some(blocked_by(reasons::NO_REPLICAS, &first.identity));
         }
-        all(self.with_role(role).map(|server| {
+        combine_checks(self.servers_with_role(role).map(|server| {
             let status = self.object(&server.workload.place)?.get("status")?;
             let has = |field| status.get(field).is_some_and(|count| matches!(count.value, Value::Int(1..)));
-            (has("replicas") && !has("readyReplicas")).then(|| unknown(reasons::NOT_READY, &server.workload.identity))
+            (has("replicas") && !has("readyReplicas"))
+                .then(|| maybe_blocked_by(reasons::NOT_READY, &server.workload.identity))
         }))
     }
 
     /// Checks that the name server list of a broker or proxy leads to a name server.
-    pub(super) fn registration(&self, server: &Server<'a>) -> Check {
+    pub(super) fn check_name_server_list(&self, server: &Server<'a>) -> Check {
         let identity = &server.workload.identity;
         let Some(list) = server.name_server_list() else {
             let is_complete = server.has_readable_config() && !server.environment()?.has_more;
-            return is_complete.then(|| unknown(reasons::NO_NAME_SERVER_LIST, identity));
+            return is_complete.then(|| maybe_blocked_by(reasons::NO_NAME_SERVER_LIST, identity));
         };
         if !self.has_name_servers {
             return None;
         }
         if self.is_unreachable(server, &list, Role::NameServer) {
-            return Some(blocks(reasons::DEAD_NAME_SERVER_LIST, identity));
+            return Some(blocked_by(reasons::DEAD_NAME_SERVER_LIST, identity));
         }
         if server.role() == Role::Broker && self.misses_name_servers(server, &list) {
-            return Some(unknown(reasons::PARTIAL_NAME_SERVER_LIST, identity));
+            return Some(maybe_blocked_by(reasons::PARTIAL_NAME_SERVER_LIST, identity));
         }
         // On the host network, the default `dnsPolicy` uses the resolver of the node.
         let host = list.split(':').next()?;
         let has_node_dns = server.workload.is_on_host_network && server.workload.has_cluster_dns;
-        (has_node_dns && self.cluster_name(host, server.namespace()).is_some())
-            .then(|| unknown(reasons::NODE_DNS, identity))
+        (has_node_dns && self.parse_cluster_dns_name(host, server.namespace()).is_some())
+            .then(|| maybe_blocked_by(reasons::USES_NODE_DNS, identity))
     }
 
     /// Checks that the controller list of a broker leads to a controller. Without one, no broker becomes master.
-    pub(super) fn election(&self, broker: &Server<'a>) -> Check {
+    pub(super) fn check_controller_list(&self, broker: &Server<'a>) -> Check {
         let list = broker.setting("controllerAddr").filter(|_| broker.is_enabled("enableControllerMode"))?;
         self.is_unreachable(broker, &list, Role::Controller)
-            .then(|| unknown(reasons::DEAD_CONTROLLER_LIST, &broker.workload.identity))
+            .then(|| maybe_blocked_by(reasons::DEAD_CONTROLLER_LIST, &broker.workload.identity))
     }
 
     /// Returns true if a broker lists fewer name servers than there are Pods. It must register with each of them.
@@ -86,10 +87,10 @@ impl<'a> Topology<'a> {
     }
 
     /// Checks that no two broker Pods register the same address.
-    pub(super) fn shared_address(&self) -> Check {
+    pub(super) fn check_unique_addresses(&self) -> Check {
         let mut seen = BTreeSet::new();
-        self.with_role(Role::Broker).find_map(|broker| {
-            let (host, namespace) = match self.advertised(broker) {
+        self.servers_with_role(Role::Broker).find_map(|broker| {
+            let (host, namespace) = match self.advertised_host(broker) {
                 AdvertisedHost::Cluster(host, _) => (host, broker.namespace()),
                 AdvertisedHost::External(host) => (host, None),
                 AdvertisedHost::Unknown | AdvertisedHost::PodIp => return None,
@@ -97,7 +98,7 @@ impl<'a> Topology<'a> {
             let has_identical_replicas = !broker.workload.is_stateful() && broker.workload.count() > 1;
             let is_shared = has_identical_replicas
                 || !seen.insert(format!("{namespace:?} {host}:{}", broker.port(Listener::Main)?));
-            is_shared.then(|| unknown(reasons::SHARED_ADDRESS, &broker.workload.identity))
+            is_shared.then(|| maybe_blocked_by(reasons::SHARED_ADDRESS, &broker.workload.identity))
         })
     }
 }

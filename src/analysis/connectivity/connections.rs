@@ -45,7 +45,7 @@ struct Link {
 
 /// Indexes of servers that other servers connect to.
 #[derive(Default)]
-struct Directory<'a> {
+struct ServerIndex<'a> {
     name_servers: BTreeMap<Option<&'a str>, Vec<usize>>,
     /// Brokers by the name server workload that they register with.
     registered: BTreeMap<&'a ObjectPath, BTreeSet<usize>>,
@@ -53,16 +53,16 @@ struct Directory<'a> {
 }
 
 /// Returns the denied connections, one for each pair of workloads and port.
-pub(super) fn blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<BlockedConnection> {
+pub(super) fn find_blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<BlockedConnection> {
     if policies.is_empty() {
         return Vec::new();
     }
-    let directory = Directory::new(topology);
+    let directory = ServerIndex::new(topology);
     let pods: Vec<Pod<'_>> = topology.servers.iter().map(Pod::new).collect();
     let (mut blocked, mut seen) = (Vec::new(), BTreeSet::new());
     for (from, source) in topology.servers.iter().zip(&pods) {
-        let dns = policies.dns(source);
-        for link in directory.links(topology, from) {
+        let dns = policies.decide_dns(source);
+        for link in directory.required_links(topology, from) {
             let Some((to, destination)) = topology.servers.get(link.to).zip(pods.get(link.to)) else { continue };
             // Policies do not apply inside a Pod.
             if from.component.workload == to.component.workload && from.ordinal == to.ordinal {
@@ -91,10 +91,10 @@ pub(super) fn blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<Block
 
 /// Returns the pairs of workloads that belong to one cluster, because a server of the first connects to the second.
 pub(super) fn workload_links(topology: &Topology<'_>) -> Vec<[usize; 2]> {
-    let (directory, mut pairs) = (Directory::new(topology), Vec::new());
+    let (directory, mut pairs) = (ServerIndex::new(topology), Vec::new());
     // One dashboard or exporter can serve several clusters.
     for from in topology.servers.iter().filter(|server| !matches!(server.role(), Role::Console | Role::Exporter)) {
-        let links = directory.links(topology, from);
+        let links = directory.required_links(topology, from);
         let targets = links.iter().filter_map(|link| topology.servers.get(link.to));
         pairs.extend(targets.map(|to| [from.component.workload, to.component.workload]));
     }
@@ -104,14 +104,14 @@ pub(super) fn workload_links(topology: &Topology<'_>) -> Vec<[usize; 2]> {
 /// Returns the workloads with the role `from` that NetworkPolicies cut off from every server with the role `to`.
 ///
 /// The map goes from the workload's [`Identity::key`] to a policy that denies its connections.
-pub(super) fn cut_off<'b>(
+pub(super) fn cut_off_workloads<'b>(
     topology: &Topology<'_>,
     blocked: &'b [BlockedConnection],
     from: Role,
     to: Role,
 ) -> BTreeMap<String, &'b Identity> {
     let mut targets = BTreeSet::new();
-    targets.extend(topology.with_role(to).map(|server| {
+    targets.extend(topology.servers_with_role(to).map(|server| {
         let default = if to == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
         format!("{} {}", server.workload.identity.key(), server.port(Listener::Main).unwrap_or(default))
     }));
@@ -130,16 +130,18 @@ pub(super) fn cut_off<'b>(
 }
 
 fn decide<'p>(policies: &'p Policies, from: &Pod<'_>, to: &Pod<'_>, link: &Link) -> Decision<'p> {
-    let (egress, ingress) =
-        (policies.egress(from, Peer::Pod(to), link.port), policies.ingress(to, Peer::Pod(from), link.port));
+    let (egress, ingress) = (
+        policies.decide_egress(from, Peer::Pod(to), link.port),
+        policies.decide_ingress(to, Peer::Pod(from), link.port),
+    );
     if !link.is_translated {
         return egress.and(ingress);
     }
-    let egress = egress.either(&policies.egress(from, Peer::Address, link.port));
-    egress.and(ingress.either(&policies.ingress(to, Peer::Address, link.port)))
+    let egress = egress.merge_alternative(&policies.decide_egress(from, Peer::Address, link.port));
+    egress.and(ingress.merge_alternative(&policies.decide_ingress(to, Peer::Address, link.port)))
 }
 
-impl<'a> Directory<'a> {
+impl<'a> ServerIndex<'a> {
     fn new(topology: &Topology<'a>) -> Self {
         let mut directory = Self::default();
         let with_role = |role| topology.servers.iter().enumerate().filter(move |(_, server)| server.role() == role);
@@ -158,18 +160,18 @@ impl<'a> Directory<'a> {
         directory
     }
 
-    fn links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
+    fn required_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
         let peers = |key: &str, role| {
             let list = from.setting(key).unwrap_or_default();
             // A Raft peer is `ID-HOST:PORT`.
             let addresses = list.split(';').filter_map(|peer| Some(peer.split_once('-')?.1));
-            resolved(topology, from, addresses, role)
+            resolve_links(topology, from, addresses, role)
         };
         match from.role() {
             Role::Broker => {
                 let mut links = self.name_server_links(topology, from);
                 if let Some(list) = from.setting("controllerAddr").filter(|_| from.is_enabled("enableControllerMode")) {
-                    links.extend(resolved(topology, from, list.split(';'), Role::Controller));
+                    links.extend(resolve_links(topology, from, list.split(';'), Role::Controller));
                 }
                 if from.is_enabled("enableDLegerCommitLog") {
                     links.extend(peers("dLegerPeers", Role::Broker));
@@ -184,8 +186,9 @@ impl<'a> Directory<'a> {
                 let first = links.first().and_then(|link| Some((topology.servers.get(link.to)?, link.is_certain)));
                 let Some((name_server, is_certain)) = first else { return links };
                 let brokers = self.registered.get(&name_server.workload.place).into_iter().flatten();
-                let to_brokers =
-                    brokers.take(8 * MAX_FAN_OUT).filter_map(|to| advertised(topology, *to, Listener::Main));
+                let to_brokers = brokers
+                    .take(8 * MAX_FAN_OUT)
+                    .filter_map(|to| advertised_address_link(topology, *to, Listener::Main));
                 links.extend(to_brokers.map(|link| Link { is_certain, ..link }));
                 links
             }
@@ -195,7 +198,7 @@ impl<'a> Directory<'a> {
 
     fn name_server_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
         let list = from.name_server_list().unwrap_or_default();
-        let links = resolved(topology, from, list.split(';'), Role::NameServer);
+        let links = resolve_links(topology, from, list.split(';'), Role::NameServer);
         if !links.is_empty() || ["localhost", "127."].iter().any(|host| list.starts_with(host)) {
             return links;
         }
@@ -210,7 +213,7 @@ impl<'a> Directory<'a> {
 
     /// A slave replicates messages from its master's HA port, and topics from its VIP port.
     fn replication_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
-        let is_elected = from.is_elected();
+        let is_elected = from.has_master_election();
         let group = group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.groups.get(&key));
         let mut links = Vec::new();
         for to in group.into_iter().flatten().take(MAX_FAN_OUT).copied() {
@@ -222,7 +225,7 @@ impl<'a> Directory<'a> {
             if port.is_some() || !master.is_config_known {
                 links.push(Link { to, role: Role::Broker, port, is_by_name, is_translated: false, is_certain: true });
             }
-            links.extend(advertised(topology, to, Listener::Vip));
+            links.extend(advertised_address_link(topology, to, Listener::Vip));
         }
         links
     }
@@ -237,7 +240,7 @@ fn group_key(broker: &Server<'_>) -> Option<String> {
     ))
 }
 
-fn resolved<'a, 't>(
+fn resolve_links<'a, 't>(
     topology: &Topology<'a>,
     from: &Server<'a>,
     addresses: impl Iterator<Item = &'t str>,
@@ -253,9 +256,9 @@ fn resolved<'a, 't>(
 }
 
 /// Returns the link to a broker at the address that it registers.
-fn advertised(topology: &Topology<'_>, to: usize, listener: Listener) -> Option<Link> {
+fn advertised_address_link(topology: &Topology<'_>, to: usize, listener: Listener) -> Option<Link> {
     let broker = topology.servers.get(to)?;
-    let (is_by_name, is_translated) = match topology.advertised(broker) {
+    let (is_by_name, is_translated) = match topology.advertised_host(broker) {
         AdvertisedHost::Unknown | AdvertisedHost::PodIp => (false, false),
         AdvertisedHost::Cluster(..) => (true, false),
         AdvertisedHost::External(host) => (host.parse::<IpAddr>().is_err(), true),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::route::{AdvertisedHost, Exposed, Kind, is_host};
+use super::route::{AdvertisedHost, ExternalRoute, Kind, is_host};
 use super::server::Server;
 use super::topology::Topology;
 use crate::analysis::discovery::Service;
@@ -11,39 +11,39 @@ use crate::cluster::{Listener, Role, naming};
 use crate::rocketmq::ports;
 use crate::yaml::Node;
 
-pub(super) struct Endpoints<'t, 'a> {
+pub(super) struct EndpointBuilder<'t, 'a> {
     pub(super) topology: &'t Topology<'a>,
     /// The default namespace for objects without `metadata.namespace`.
     pub(super) namespace: &'t str,
     pub(super) cluster_domain: &'t str,
 }
 
-impl<'a> Endpoints<'_, 'a> {
+impl<'a> EndpointBuilder<'_, 'a> {
     /// Returns the endpoints of the name servers, then those of the brokers whose addresses are known.
-    pub(super) fn servers(&self) -> Vec<Endpoint> {
-        let brokers = self.topology.with_role(Role::Broker).filter(|broker| broker.is_config_known);
+    pub(super) fn core_endpoints(&self) -> Vec<Endpoint> {
+        let brokers = self.topology.servers_with_role(Role::Broker).filter(|broker| broker.is_config_known);
         let brokers: Vec<Endpoint> = brokers.filter_map(|broker| self.endpoint(broker, Listener::Main)).collect();
-        let mut name_servers = self.all(Role::NameServer, &[Listener::Main]);
-        if self.topology.with_role(Role::NameServer).all(|server| self.topology.is_rendered(server)) {
-            complete_name_servers(&mut name_servers, &brokers);
+        let mut name_servers = self.role_endpoints(Role::NameServer, &[Listener::Main]);
+        if self.topology.servers_with_role(Role::NameServer).all(|server| self.topology.is_rendered(server)) {
+            fill_name_server_addresses(&mut name_servers, &brokers);
         }
         [name_servers, brokers].concat()
     }
 
     /// Returns the endpoints of the controllers, the proxies, RocketMQ Dashboard and the metrics.
-    pub(super) fn services(&self) -> Vec<Endpoint> {
+    pub(super) fn auxiliary_endpoints(&self) -> Vec<Endpoint> {
         let all = [
-            self.all(Role::Controller, &[Listener::Controller]),
-            self.all(Role::Proxy, &[Listener::Grpc, Listener::Main]),
-            self.all(Role::Console, &[Listener::Main]),
-            self.all(Role::Exporter, &[Listener::Main]),
-            self.broker_metrics(),
+            self.role_endpoints(Role::Controller, &[Listener::Controller]),
+            self.role_endpoints(Role::Proxy, &[Listener::Grpc, Listener::Main]),
+            self.role_endpoints(Role::Console, &[Listener::Main]),
+            self.role_endpoints(Role::Exporter, &[Listener::Main]),
+            self.broker_metrics_endpoints(),
         ];
         all.concat()
     }
 
-    fn all(&self, role: Role, listeners: &[Listener]) -> Vec<Endpoint> {
-        let servers = self.topology.with_role(role);
+    fn role_endpoints(&self, role: Role, listeners: &[Listener]) -> Vec<Endpoint> {
+        let servers = self.topology.servers_with_role(role);
         servers.flat_map(|server| listeners.iter().filter_map(|listener| self.endpoint(server, *listener))).collect()
     }
 
@@ -55,7 +55,7 @@ impl<'a> Endpoints<'_, 'a> {
         let (role, port) = (server.role(), server.port(listener)?);
         let (host, service_port) = self.internal_address(server, port);
         let pod = server.pod_name().unwrap_or_else(|| host.clone());
-        let route = self.topology.external(server, listener);
+        let route = self.topology.external_route(server, listener);
         let service = route.and_then(|route| route.service).map(|service| &service.identity.name);
         let is_inner = |(other, _): &&(Listener, u16)| {
             *other != listener && (other.is_internal() || *other == Listener::Vip) && !self.is_single_replica(server)
@@ -66,14 +66,14 @@ impl<'a> Endpoints<'_, 'a> {
         if role == Role::Proxy && (listener == Listener::Grpc) != (service_port == ports::PROXY_GRPC) {
             inner.push((listener, u32::from(service_port)));
         }
-        let ingress = || self.ingress(server).filter(|_| role == Role::Console);
+        let ingress = || self.ingress_endpoint(server).filter(|_| role == Role::Console);
         Some(Endpoint {
             role,
             service: service.unwrap_or(&pod).clone(),
             fqdn: self.fqdn(server, &host),
             port: u32::from(service_port),
             inner,
-            outside: ingress().or_else(|| self.outside(server, listener, &route?)),
+            outside: ingress().or_else(|| self.external_endpoint(server, listener, &route?)),
             pod,
         })
     }
@@ -86,10 +86,10 @@ impl<'a> Endpoints<'_, 'a> {
 
     /// Returns the in-cluster host of a server, as `SERVICE` or `POD.SERVICE`, and the port that clients connect to.
     fn internal_address(&self, server: &Server<'a>, port: u16) -> (String, u16) {
-        let (workload, route) = (server.workload, self.topology.internal(server, port));
+        let (workload, route) = (server.workload, self.topology.internal_route(server, port));
         let name = |service: &Service| service.identity.name.clone();
         if server.role() == Role::Broker
-            && let AdvertisedHost::Cluster(host, advertised) = self.topology.advertised(server)
+            && let AdvertisedHost::Cluster(host, advertised) = self.topology.advertised_host(server)
             && let Some(service) = advertised.service.filter(|_| host.contains('.') && advertised.pod.is_none())
         {
             return (name(service), port);
@@ -107,7 +107,12 @@ impl<'a> Endpoints<'_, 'a> {
         }
     }
 
-    fn outside(&self, server: &Server<'a>, listener: Listener, route: &Exposed<'a>) -> Option<ExternalEndpoint> {
+    fn external_endpoint(
+        &self,
+        server: &Server<'a>,
+        listener: Listener,
+        route: &ExternalRoute<'a>,
+    ) -> Option<ExternalEndpoint> {
         let is_node = matches!(route.kind, Kind::Host | Kind::NodePort);
         let (ip, dns_name) = (self.topology.assigned_ip(route), self.topology.assigned_name(route));
         let assigned = || {
@@ -115,13 +120,13 @@ impl<'a> Endpoints<'_, 'a> {
             ip.clone().or_else(|| dns_name.clone()).unwrap_or_else(|| placeholder.to_owned())
         };
         // A proxy's gRPC and remoting ports share one external address, unless different Services expose them.
-        let same_route = |other: Exposed<'a>| {
+        let same_route = |other: ExternalRoute<'a>| {
             other.kind == route.kind
                 && other.service.map(|service| &service.place) == route.service.map(|service| &service.place)
         };
         let is_advertised = match server.role() {
             Role::Proxy if listener == Listener::Grpc => {
-                self.topology.external(server, Listener::Main).is_some_and(same_route)
+                self.topology.external_route(server, Listener::Main).is_some_and(same_route)
             }
             role => matches!(role, Role::Broker | Role::Proxy),
         };
@@ -130,7 +135,7 @@ impl<'a> Endpoints<'_, 'a> {
             let is_own = server.pod_name().is_some_and(|pod| host.split('.').next() == Some(&pod));
             is_own && self.topology.is_rendered(server) && dns_name.as_deref() != Some(host)
         };
-        let (name, address) = match self.topology.advertised(server) {
+        let (name, address) = match self.topology.advertised_host(server) {
             AdvertisedHost::Cluster(host, _) if server.role() == Role::Broker => (Some(host), assigned()),
             AdvertisedHost::External(host) if is_pod_name(&host) => (Some(host), assigned()),
             AdvertisedHost::External(host) if is_advertised && is_host(&host) => (None, host),
@@ -152,7 +157,7 @@ impl<'a> Endpoints<'_, 'a> {
     }
 
     /// Returns the host of the first rule of an Ingress that routes to a server.
-    fn ingress(&self, server: &Server<'a>) -> Option<ExternalEndpoint> {
+    fn ingress_endpoint(&self, server: &Server<'a>) -> Option<ExternalEndpoint> {
         let service = self.topology.inventory.ingress_to(server.workload)?;
         let mut ingresses = self.topology.inventory.ingresses.iter().take(super::topology::MAX_FAN_OUT);
         let ingress = ingresses.find(|ingress| ingress.services.first().is_some_and(|first| first == service))?;
@@ -163,7 +168,7 @@ impl<'a> Endpoints<'_, 'a> {
     }
 
     /// Returns the Services that target the metrics port of brokers.
-    fn broker_metrics(&self) -> Vec<Endpoint> {
+    fn broker_metrics_endpoints(&self) -> Vec<Endpoint> {
         let mut seen = BTreeSet::new();
         let endpoint = |broker: &Server<'a>| {
             let port = broker.port(Listener::Metrics)?;
@@ -183,12 +188,12 @@ impl<'a> Endpoints<'_, 'a> {
                 outside: None,
             })
         };
-        self.topology.with_role(Role::Broker).filter_map(endpoint).collect()
+        self.topology.servers_with_role(Role::Broker).filter_map(endpoint).collect()
     }
 }
 
 /// Fills in the external names and node addresses of name servers that `rmq` rendered, from those of the brokers.
-fn complete_name_servers(name_servers: &mut [Endpoint], brokers: &[Endpoint]) {
+fn fill_name_server_addresses(name_servers: &mut [Endpoint], brokers: &[Endpoint]) {
     let exposed = brokers.iter().filter_map(|broker| Some((broker, broker.outside.as_ref()?)));
     let suffix = exposed.clone().find_map(|(broker, outside)| outside.name.as_ref()?.strip_prefix(&broker.pod));
     let mut seen = BTreeSet::new();

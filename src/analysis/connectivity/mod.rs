@@ -25,7 +25,9 @@ pub(crate) use connections::BlockedConnection;
 pub(crate) use policy::DNS_PORT;
 
 use crate::analysis::discovery::Inventory;
-use crate::clients::connectivity::{Assumptions, Connectivity, Effect, Obstacle, Obstacles, POSITIONS};
+use crate::clients::connectivity::{
+    Assumptions, CLIENT_POSITIONS, Connectivity, Obstacle, ObstacleEffect, RouteObstacles,
+};
 use crate::cluster::Role;
 use crate::cluster::reach::{Access, Reach};
 use crate::yaml::Node;
@@ -40,8 +42,12 @@ pub(crate) fn connectivity(inventory: &Inventory, trees: &[Node], namespace: Opt
     let topology = Topology::new(inventory, trees);
     let (access, assumptions) = access::build(&topology, namespace)?;
     let policies = Policies::new(trees, topology.servers.len());
-    let checks = Checks::new(&topology, &policies, &connections::blocked(&topology, &policies));
-    Some(Connectivity { access, obstacles: POSITIONS.map(|position| checks.at(position)), assumptions })
+    let checks = Checks::new(&topology, &policies, &connections::find_blocked(&topology, &policies));
+    Some(Connectivity {
+        access,
+        obstacles: CLIENT_POSITIONS.map(|position| checks.obstacles_from(position)),
+        assumptions,
+    })
 }
 
 /// Returns the workload indexes of each independent cluster. Empty unless there are several clusters.
@@ -62,8 +68,10 @@ pub(crate) fn access(inventory: &Inventory, trees: &[Node], namespace: Option<&s
 /// `rendered` comes from the cluster's manifests, if they render. `unpatched` comes from the manifests before patches.
 pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpatched: Option<Access>) -> Connectivity {
     let Some(rendered) = rendered else {
-        let unknown = || Some(Obstacle { effect: Effect::Unknown, reason: reasons::NOT_RENDERED, objects: Vec::new() });
-        let obstacles = POSITIONS.map(|_| Obstacles { brokers: unknown(), remoting: unknown(), grpc: unknown() });
+        let unknown =
+            || Some(Obstacle { effect: ObstacleEffect::Unknown, reason: reasons::NOT_RENDERED, objects: Vec::new() });
+        let obstacles =
+            CLIENT_POSITIONS.map(|_| RouteObstacles { brokers: unknown(), remoting: unknown(), grpc: unknown() });
         return Connectivity { access: declared, obstacles, assumptions: Assumptions::default() };
     };
     let unpatched = unpatched.unwrap_or_else(|| rendered.access.clone());
@@ -78,20 +86,20 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
 }
 
 /// Returns what `rmq addresses --from` answers for each position; `None` if there is no broker.
-pub(crate) fn verdicts(inventory: &Inventory, trees: &[Node]) -> Option<Vec<Reach>> {
+pub(crate) fn reachability_by_position(inventory: &Inventory, trees: &[Node]) -> Option<Vec<Reach>> {
     let connectivity = connectivity(inventory, trees, None)?;
-    Some(POSITIONS.map(|position| connectivity.answer(position).reach).into())
+    Some(CLIENT_POSITIONS.map(|position| connectivity.answer(position).reach).into())
 }
 
 /// Returns the connections between RocketMQ's components that the NetworkPolicies in the input deny, or may deny.
 pub(crate) fn blocked_connections(inventory: &Inventory, trees: &[Node]) -> Vec<BlockedConnection> {
     let topology = Topology::new(inventory, trees);
-    connections::blocked(&topology, &Policies::new(trees, topology.servers.len()))
+    connections::find_blocked(&topology, &Policies::new(trees, topology.servers.len()))
 }
 
 /// Returns what [`blocked_connections`] returns, and the ports that are closed to all clients.
 pub(crate) fn denied_traffic(inventory: &Inventory, trees: &[Node]) -> (Vec<BlockedConnection>, Vec<ClosedPort>) {
     let topology = Topology::new(inventory, trees);
     let policies = Policies::new(trees, topology.servers.len());
-    (connections::blocked(&topology, &policies), closed_ports::all(&topology, &policies))
+    (connections::find_blocked(&topology, &policies), closed_ports::find_all(&topology, &policies))
 }

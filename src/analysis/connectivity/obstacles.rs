@@ -2,14 +2,14 @@
 
 use std::net::IpAddr;
 
-use super::connections::{BlockedConnection, cut_off};
+use super::connections::{BlockedConnection, cut_off_workloads};
 use super::policy::{Decision, Peer, Pod, Policies};
 use super::reasons;
-use super::route::{AdvertisedHost, Exposed, Kind, is_host};
+use super::route::{AdvertisedHost, ExternalRoute, Kind, is_host};
 use super::server::Server;
-use super::topology::{ClusterName, Topology};
+use super::topology::{ClusterDnsName, Topology};
 use crate::analysis::discovery::Service;
-use crate::clients::connectivity::{AllowedSource, Effect, Obstacle, Obstacles, Reason};
+use crate::clients::connectivity::{AllowedSource, Obstacle, ObstacleEffect, ObstacleReason, RouteObstacles};
 use crate::cluster::reach::Position;
 use crate::cluster::{Listener, Role};
 use crate::k8s::documents::Identity;
@@ -23,7 +23,7 @@ enum Hop<'a> {
     /// The client uses the name of a headless Service, which resolves to all its Pods.
     Headless(&'a Service),
     ClusterIp(&'a Service),
-    Exposed(Exposed<'a>),
+    Exposed(ExternalRoute<'a>),
     /// The Pod is not exposed to this network position. The endpoints in `Access` already show that.
     Absent,
 }
@@ -38,27 +38,27 @@ pub(super) struct Checks<'t, 'a> {
     proxy_upstreams: Check,
 }
 
-pub(super) fn blocks(reason: Reason, object: &Identity) -> Obstacle {
-    Obstacle { effect: Effect::Blocks, reason, objects: vec![object.to_string()] }
+pub(super) fn blocked_by(reason: ObstacleReason, object: &Identity) -> Obstacle {
+    Obstacle { effect: ObstacleEffect::Blocks, reason, objects: vec![object.to_string()] }
 }
 
-pub(super) fn unknown(reason: Reason, object: &Identity) -> Obstacle {
-    Obstacle { effect: Effect::Unknown, ..blocks(reason, object) }
+pub(super) fn maybe_blocked_by(reason: ObstacleReason, object: &Identity) -> Obstacle {
+    Obstacle { effect: ObstacleEffect::Unknown, ..blocked_by(reason, object) }
 }
 
 /// Combines checks that must all pass.
-pub(super) fn all(checks: impl IntoIterator<Item = Check>) -> Check {
-    checks.into_iter().flatten().reduce(Obstacle::and)
+pub(super) fn combine_checks(checks: impl IntoIterator<Item = Check>) -> Check {
+    checks.into_iter().flatten().reduce(Obstacle::merge_worst)
 }
 
 /// Combines the checks of the Pods of one role. If only some Pods are unreachable, clients may still work.
-fn across(checks: impl Iterator<Item = Check>) -> Check {
+fn combine_pod_checks(checks: impl Iterator<Item = Check>) -> Check {
     let mut is_partial = false;
-    let worst =
-        all(checks
-            .inspect(|check| is_partial |= check.as_ref().is_none_or(|obstacle| obstacle.effect != Effect::Blocks)))?;
-    Some(if is_partial && worst.effect == Effect::Blocks {
-        Obstacle { effect: Effect::BlocksSome, ..worst }
+    let worst = combine_checks(checks.inspect(|check| {
+        is_partial |= check.as_ref().is_none_or(|obstacle| obstacle.effect != ObstacleEffect::Blocks)
+    }))?;
+    Some(if is_partial && worst.effect == ObstacleEffect::Blocks {
+        Obstacle { effect: ObstacleEffect::BlocksSome, ..worst }
     } else {
         worst
     })
@@ -66,43 +66,51 @@ fn across(checks: impl Iterator<Item = Check>) -> Check {
 
 impl<'t, 'a> Checks<'t, 'a> {
     pub(super) fn new(topology: &'t Topology<'a>, policies: &'t Policies, blocked: &[BlockedConnection]) -> Self {
-        let has_exposed_broker =
-            topology.with_role(Role::Broker).any(|broker| topology.external(broker, Listener::Main).is_some());
+        let has_exposed_broker = topology
+            .servers_with_role(Role::Broker)
+            .any(|broker| topology.external_route(broker, Listener::Main).is_some());
         let mut checks = Self { topology, policies, has_exposed_broker, cluster: None, proxy_upstreams: None };
         let denied = |roles: &[Role]| {
             let outgoing = blocked.iter().filter(|connection| roles.contains(&connection.from_role));
-            all(outgoing.map(|connection| Some(unknown(reasons::POLICY_BETWEEN_COMPONENTS, &connection.policy))))
+            combine_checks(
+                outgoing
+                    .map(|connection| Some(maybe_blocked_by(reasons::POLICY_BETWEEN_COMPONENTS, &connection.policy))),
+            )
         };
         let registration = |role: Role| {
-            let cut_off = cut_off(topology, blocked, role, Role::NameServer);
-            across(topology.with_role(role).map(|server| {
+            let cut_off = cut_off_workloads(topology, blocked, role, Role::NameServer);
+            combine_pod_checks(topology.servers_with_role(role).map(|server| {
                 let policy = cut_off.get(&server.workload.identity.key());
-                all([
-                    topology.registration(server),
-                    policy.map(|policy| blocks(reasons::POLICY_BEFORE_NAME_SERVERS, policy)),
+                combine_checks([
+                    topology.check_name_server_list(server),
+                    policy.map(|policy| blocked_by(reasons::POLICY_BLOCKS_NAME_SERVERS, policy)),
                 ])
             }))
         };
-        let cluster = all([
-            topology.running(Role::Broker),
-            topology.running(Role::NameServer),
-            topology.running(Role::Controller).map(|obstacle| Obstacle { effect: Effect::Unknown, ..obstacle }),
+        let cluster = combine_checks([
+            topology.check_running(Role::Broker),
+            topology.check_running(Role::NameServer),
+            topology
+                .check_running(Role::Controller)
+                .map(|obstacle| Obstacle { effect: ObstacleEffect::Unknown, ..obstacle }),
             registration(Role::Broker),
-            across(topology.with_role(Role::Broker).map(|broker| topology.election(broker))),
-            topology.shared_address(),
+            combine_pod_checks(
+                topology.servers_with_role(Role::Broker).map(|broker| topology.check_controller_list(broker)),
+            ),
+            topology.check_unique_addresses(),
             denied(&[Role::Broker, Role::NameServer, Role::Controller]),
         ]);
-        let to_brokers = across(topology.with_role(Role::Broker).map(|broker| {
+        let to_brokers = combine_pod_checks(topology.servers_with_role(Role::Broker).map(|broker| {
             checks
-                .hop(broker, Listener::Main, Position::SameNamespace)
-                .map_or_else(Some, |hop| checks.service(broker, &hop, true))
+                .resolve_hop(broker, Listener::Main, Position::SameNamespace)
+                .map_or_else(Some, |hop| checks.check_service(broker, &hop, true))
         }));
-        let without_brokers = cut_off(topology, blocked, Role::Proxy, Role::Broker);
-        let forwarding = across(topology.with_role(Role::Proxy).map(|proxy| {
-            Some(blocks(reasons::POLICY_BEFORE_BROKERS, without_brokers.get(&proxy.workload.identity.key())?))
+        let without_brokers = cut_off_workloads(topology, blocked, Role::Proxy, Role::Broker);
+        let forwarding = combine_pod_checks(topology.servers_with_role(Role::Proxy).map(|proxy| {
+            Some(blocked_by(reasons::POLICY_BLOCKS_BROKERS, without_brokers.get(&proxy.workload.identity.key())?))
         }));
-        let proxy_upstreams = all([
-            topology.running(Role::Proxy),
+        let proxy_upstreams = combine_checks([
+            topology.check_running(Role::Proxy),
             registration(Role::Proxy),
             forwarding,
             to_brokers,
@@ -112,18 +120,19 @@ impl<'t, 'a> Checks<'t, 'a> {
         checks
     }
 
-    pub(super) fn at(&self, position: Position) -> Obstacles {
+    pub(super) fn obstacles_from(&self, position: Position) -> RouteObstacles {
         let to = |role: Role, listener| {
-            let servers = self.topology.with_role(role);
-            across(servers.map(|server| self.connection(server, listener, position)))
+            let servers = self.topology.servers_with_role(role);
+            combine_pod_checks(servers.map(|server| self.check_connection(server, listener, position)))
         };
-        let mut brokers = self.topology.with_role(Role::Broker);
+        let mut brokers = self.topology.servers_with_role(Role::Broker);
         let no_name_server = brokers.next().filter(|_| !self.topology.has_name_servers);
-        let no_name_server = no_name_server.map(|broker| unknown(reasons::NO_NAME_SERVER, &broker.workload.identity));
+        let no_name_server =
+            no_name_server.map(|broker| maybe_blocked_by(reasons::NO_NAME_SERVER, &broker.workload.identity));
         let through_proxies =
-            |listener| all([to(Role::Proxy, listener), self.cluster.clone(), self.proxy_upstreams.clone()]);
-        Obstacles {
-            brokers: all([
+            |listener| combine_checks([to(Role::Proxy, listener), self.cluster.clone(), self.proxy_upstreams.clone()]);
+        RouteObstacles {
+            brokers: combine_checks([
                 to(Role::Broker, Listener::Main),
                 to(Role::NameServer, Listener::Main),
                 self.cluster.clone(),
@@ -134,153 +143,161 @@ impl<'t, 'a> Checks<'t, 'a> {
         }
     }
 
-    fn connection(&self, server: &Server<'a>, listener: Listener, position: Position) -> Check {
+    fn check_connection(&self, server: &Server<'a>, listener: Listener, position: Position) -> Check {
         let port = server.port(listener);
-        match self.hop(server, listener, position) {
+        match self.resolve_hop(server, listener, position) {
             Ok(Hop::Absent) => None,
-            Ok(hop) => {
-                all([self.service(server, &hop, position.is_in_cluster()), self.policy(server, port, &hop, position)])
-            }
+            Ok(hop) => combine_checks([
+                self.check_service(server, &hop, position.is_in_cluster()),
+                self.check_network_policies(server, port, &hop, position),
+            ]),
             // The route is unknown or broken, but a NetworkPolicy that denies every route is still reported.
             Err(obstacle) => {
-                let hop = Hop::Exposed(Exposed { kind: Kind::NodePort, service: None, port });
-                all([Some(obstacle), self.policy(server, port, &hop, position)])
+                let hop = Hop::Exposed(ExternalRoute { kind: Kind::NodePort, service: None, port });
+                combine_checks([Some(obstacle), self.check_network_policies(server, port, &hop, position)])
             }
         }
     }
 
-    fn hop(&self, server: &Server<'a>, listener: Listener, position: Position) -> Result<Hop<'a>, Obstacle> {
+    fn resolve_hop(&self, server: &Server<'a>, listener: Listener, position: Position) -> Result<Hop<'a>, Obstacle> {
         let identity = &server.workload.identity;
         let is_broker = server.role() == Role::Broker;
         let reason = if is_broker { reasons::UNKNOWN_ADDRESS } else { reasons::UNKNOWN_PORT };
-        let port = server.port(listener).ok_or_else(|| unknown(reason, identity))?;
-        let external = self.topology.external(server, listener);
+        let port = server.port(listener).ok_or_else(|| maybe_blocked_by(reason, identity))?;
+        let external = self.topology.external_route(server, listener);
         if is_broker {
-            return self.broker_hop(server, port, external, position);
+            return self.resolve_broker_hop(server, port, external, position);
         }
         if !position.is_in_cluster() {
             return Ok(external.map_or(Hop::Absent, Hop::Exposed));
         }
-        match self.topology.internal(server, port) {
+        match self.topology.internal_route(server, port) {
             Some(route) if route.is_pod_name => Ok(Hop::Direct),
             Some(route) if route.service.is_headless => Ok(Hop::Headless(route.service)),
             Some(route) => Ok(Hop::ClusterIp(route.service)),
             None => Err(match server.services.first() {
-                Some(service) => blocks(reasons::WRONG_TARGET_PORT, &service.identity),
-                None if self.topology.has_services() && external.is_none() => blocks(reasons::NO_SERVICE, identity),
-                None => unknown(reasons::NO_SERVICE, identity),
+                Some(service) => blocked_by(reasons::WRONG_TARGET_PORT, &service.identity),
+                None if self.topology.has_services() && external.is_none() => blocked_by(reasons::NO_SERVICE, identity),
+                None => maybe_blocked_by(reasons::NO_SERVICE, identity),
             }),
         }
     }
 
-    fn broker_hop(
+    fn resolve_broker_hop(
         &self,
         broker: &Server<'a>,
         port: u16,
-        external: Option<Exposed<'a>>,
+        external: Option<ExternalRoute<'a>>,
         position: Position,
     ) -> Result<Hop<'a>, Obstacle> {
         let identity = &broker.workload.identity;
-        match (self.topology.advertised(broker), external) {
-            (AdvertisedHost::Unknown, _) => Err(unknown(reasons::UNKNOWN_ADDRESS, identity)),
+        match (self.topology.advertised_host(broker), external) {
+            (AdvertisedHost::Unknown, _) => Err(maybe_blocked_by(reasons::UNKNOWN_ADDRESS, identity)),
             (AdvertisedHost::External(host), _) if !is_routable(&host) => {
-                Err(blocks(reasons::INVALID_ADDRESS, identity))
+                Err(blocked_by(reasons::INVALID_ADDRESS, identity))
             }
             (AdvertisedHost::PodIp, _) if position.is_in_cluster() => Ok(Hop::Direct),
             (AdvertisedHost::Cluster(_, name), _)
                 if position == Position::SameNamespace || (position.is_in_cluster() && name.namespace.is_some()) =>
             {
-                self.named_hop(broker, port, &name)
+                self.resolve_dns_hop(broker, port, &name)
             }
             (_, Some(route)) => Ok(Hop::Exposed(route)),
             (AdvertisedHost::Cluster(..), None) if position.is_in_cluster() => {
-                Err(blocks(reasons::SHORT_NAME, identity))
+                Err(blocked_by(reasons::NAME_WITHOUT_NAMESPACE, identity))
             }
             (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) if self.has_exposed_broker => {
-                Err(blocks(reasons::INTERNAL_ADDRESS, identity))
+                Err(blocked_by(reasons::INTERNAL_ADDRESS, identity))
             }
             (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) => Ok(Hop::Absent),
             (AdvertisedHost::External(host), None) => {
                 let has_ip = |service: &&&Service| {
-                    self.topology.spec(service, "clusterIP").and_then(|ip| ip.as_str()) == Some(&host)
+                    self.topology.service_spec_field(service, "clusterIP").and_then(|ip| ip.as_str()) == Some(&host)
                 };
                 if let Some(service) = broker.services.iter().find(has_ip) {
-                    let name = ClusterName { service: Some(service), pod: None, namespace: None };
+                    let name = ClusterDnsName { service: Some(service), pod: None, namespace: None };
                     return if position.is_in_cluster() {
-                        self.named_hop(broker, port, &name)
+                        self.resolve_dns_hop(broker, port, &name)
                     } else {
                         Ok(Hop::Absent)
                     };
                 }
                 Err(match broker.services.iter().find(|service| service.external_exposure().is_some()) {
-                    Some(service) => blocks(reasons::WRONG_EXTERNAL_PORT, &service.identity),
-                    None if position.is_in_cluster() => unknown(reasons::NOT_EXPOSED, identity),
-                    None => blocks(reasons::NOT_EXPOSED, identity),
+                    Some(service) => blocked_by(reasons::WRONG_EXTERNAL_PORT, &service.identity),
+                    None if position.is_in_cluster() => maybe_blocked_by(reasons::NOT_EXPOSED, identity),
+                    None => blocked_by(reasons::NOT_EXPOSED, identity),
                 })
             }
         }
     }
 
     /// Checks that the cluster DNS name which a broker registers leads to that broker.
-    fn named_hop(&self, broker: &Server<'a>, port: u16, name: &ClusterName<'a>) -> Result<Hop<'a>, Obstacle> {
+    fn resolve_dns_hop(&self, broker: &Server<'a>, port: u16, name: &ClusterDnsName<'a>) -> Result<Hop<'a>, Obstacle> {
         let identity = &broker.workload.identity;
         let Some(service) = name.service.filter(|service| !service.selector.is_empty()) else {
             let is_missing = name.service.is_none() && self.topology.has_services();
-            return Err(if is_missing { blocks } else { unknown }(reasons::UNRESOLVED_NAME, identity));
+            return Err(if is_missing { blocked_by } else { maybe_blocked_by }(reasons::UNRESOLVED_NAME, identity));
         };
         let is_own_pod = name.pod.is_none()
             || broker.pod_name().is_none()
             || (name.pod == broker.pod_name()
                 && broker.workload.service_name.as_deref() == Some(&service.identity.name));
         if !is_own_pod || !broker.services.iter().any(|selecting| selecting.place == service.place) {
-            return Err(blocks(reasons::UNRESOLVED_NAME, &service.identity));
+            return Err(blocked_by(reasons::UNRESOLVED_NAME, &service.identity));
         }
         if name.pod.is_some() && !service.is_headless {
-            return Err(unknown(reasons::NOT_HEADLESS, &service.identity));
+            return Err(maybe_blocked_by(reasons::NOT_HEADLESS, &service.identity));
         }
         if service.is_headless {
             return Ok(if name.pod.is_some() { Hop::Direct } else { Hop::Headless(service) });
         }
         let has_port = self.topology.service_ports(service, broker, port).iter().any(|mapped| mapped.port == port);
-        if has_port { Ok(Hop::ClusterIp(service)) } else { Err(blocks(reasons::WRONG_TARGET_PORT, &service.identity)) }
+        if has_port {
+            Ok(Hop::ClusterIp(service))
+        } else {
+            Err(blocked_by(reasons::WRONG_TARGET_PORT, &service.identity))
+        }
     }
 
     /// Checks the traffic policies, source ranges and backends of the Service that a connection goes through.
-    fn service(&self, server: &Server<'a>, hop: &Hop<'a>, is_in_cluster: bool) -> Check {
+    fn check_service(&self, server: &Server<'a>, hop: &Hop<'a>, is_in_cluster: bool) -> Check {
         let is_everywhere = server.workload.identity.kind == "DaemonSet";
         let (service, route) = match hop {
             Hop::Headless(service) | Hop::ClusterIp(service) => (*service, None),
             Hop::Exposed(route) => (route.service?, Some(route)),
             Hop::Direct | Hop::Absent => return None,
         };
-        let is_local = |policy| !is_everywhere && self.topology.is_local(service, policy);
-        let check = |is_affected: bool, reason| is_affected.then(|| unknown(reason, &service.identity));
+        let is_local = |policy| !is_everywhere && self.topology.is_traffic_policy_local(service, policy);
+        let check = |is_affected: bool, reason| is_affected.then(|| maybe_blocked_by(reason, &service.identity));
         let route_check = match route.map(|route| route.kind) {
-            None => check(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_LOCAL),
+            None => check(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_TRAFFIC_LOCAL),
             // A broker that is pinned to a node advertises that node, so `externalTrafficPolicy` does not matter.
             Some(Kind::NodePort) if server.role() == Role::Broker && server.is_pinned() => None,
-            Some(Kind::NodePort) => check(is_local("externalTrafficPolicy"), reasons::EXTERNAL_LOCAL),
-            Some(Kind::LoadBalancer) => self.source_ranges(service, is_in_cluster),
+            Some(Kind::NodePort) => check(is_local("externalTrafficPolicy"), reasons::EXTERNAL_TRAFFIC_LOCAL),
+            Some(Kind::LoadBalancer) => self.check_source_ranges(service, is_in_cluster),
             Some(Kind::Host | Kind::ExternalIp) => None,
         };
         let assigned = route.and_then(|route| self.topology.assigned_ip(route));
-        let is_elsewhere = matches!((self.topology.advertised(server), assigned), (AdvertisedHost::External(host), Some(ip))
+        let is_elsewhere = matches!((self.topology.advertised_host(server), assigned), (AdvertisedHost::External(host), Some(ip))
             if server.role() == Role::Broker && host.parse::<IpAddr>().is_ok() && host != ip);
-        all([
+        combine_checks([
             route_check,
-            check(is_elsewhere, reasons::OTHER_IP),
-            check(self.has_other_backends(server, service), reasons::OTHER_BACKENDS),
+            check(is_elsewhere, reasons::BROKER_IP_MISMATCH),
+            check(self.has_other_backends(server, service), reasons::SELECTS_OTHER_PODS),
         ])
     }
 
-    fn source_ranges(&self, service: &Service, is_in_cluster: bool) -> Check {
+    fn check_source_ranges(&self, service: &Service, is_in_cluster: bool) -> Check {
         let ranges = self.topology.source_ranges(service);
         ranges.first()?;
         if is_in_cluster {
-            return Some(unknown(reasons::SOURCE_RANGES_FOR_PODS, &service.identity));
+            return Some(maybe_blocked_by(reasons::SOURCE_RANGES_FOR_PODS, &service.identity));
         }
         let sources = ranges.into_iter().map(|cidr| AllowedSource::Cidr { cidr, except: Vec::new() }).collect();
-        Some(Obstacle { effect: Effect::OnlyFrom(sources), ..unknown(reasons::SOURCE_RANGES, &service.identity) })
+        Some(Obstacle {
+            effect: ObstacleEffect::OnlyFrom(sources),
+            ..maybe_blocked_by(reasons::SOURCE_RANGES_RESTRICT, &service.identity)
+        })
     }
 
     /// Returns true if a Service also sends connections for a server to Pods that cannot replace it.
@@ -297,34 +314,43 @@ impl<'t, 'a> Checks<'t, 'a> {
         })
     }
 
-    fn policy(&self, server: &Server<'a>, port: Option<u16>, hop: &Hop<'a>, position: Position) -> Check {
+    fn check_network_policies(
+        &self,
+        server: &Server<'a>,
+        port: Option<u16>,
+        hop: &Hop<'a>,
+        position: Position,
+    ) -> Check {
         if self.policies.is_empty() {
             return None;
         }
         let pod = Pod::new(server);
-        let from = |peer| self.policies.ingress(&pod, peer, port);
+        let from = |peer| self.policies.decide_ingress(&pod, peer, port);
         let route = if let Hop::Exposed(route) = hop { Some(route) } else { None };
         let client = if position == Position::SameNamespace { Peer::SameNamespace } else { Peer::OtherNamespace };
-        let keeps_source = |route: &Exposed<'_>| {
+        let keeps_source = |route: &ExternalRoute<'_>| {
             route.kind == Kind::Host
-                || route.service.is_some_and(|service| self.topology.is_local(service, "externalTrafficPolicy"))
+                || route
+                    .service
+                    .is_some_and(|service| self.topology.is_traffic_policy_local(service, "externalTrafficPolicy"))
         };
         let mut decision = match route {
             None => from(client),
-            Some(_) if position.is_in_cluster() => from(client).either(&from(Peer::Address)),
+            Some(_) if position.is_in_cluster() => from(client).merge_alternative(&from(Peer::Address)),
             Some(route) if keeps_source(route) => from(Peer::External),
             Some(_) => from(Peer::Address),
         };
         if position == Position::SameNamespace {
-            decision = decision.and(self.policies.client_egress(&pod, port));
+            decision = decision.and(self.policies.decide_client_egress(&pod, port));
         }
         match decision {
             Decision::Allowed => None,
-            Decision::Restricted(policy, sources) => {
-                Some(Obstacle { effect: Effect::OnlyFrom(sources), ..unknown(reasons::POLICY_RESTRICTS, policy) })
-            }
-            Decision::Unknown(policy) => Some(unknown(reasons::POLICY_MAY_DENY, policy)),
-            Decision::Denied(policy) => Some(blocks(reasons::POLICY_DENIES, policy)),
+            Decision::Restricted(policy, sources) => Some(Obstacle {
+                effect: ObstacleEffect::OnlyFrom(sources),
+                ..maybe_blocked_by(reasons::POLICY_RESTRICTS, policy)
+            }),
+            Decision::Unknown(policy) => Some(maybe_blocked_by(reasons::POLICY_MAY_DENY, policy)),
+            Decision::Denied(policy) => Some(blocked_by(reasons::POLICY_DENIES, policy)),
         }
     }
 }

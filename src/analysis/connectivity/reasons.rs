@@ -1,9 +1,9 @@
 //! Why clients cannot connect, or may not, and what to do about it.
 
-use crate::clients::connectivity::Reason;
+use crate::clients::connectivity::ObstacleReason;
 use crate::i18n::Localized;
 
-pub(super) const POLICY_DENIES: Reason = Reason {
+pub(super) const POLICY_DENIES: ObstacleReason = ObstacleReason {
     text: Localized(
         "a NetworkPolicy isolates the Pods, and no rule in the input allows these clients",
         "NetworkPolicy 隔离了相关 Pod，且输入中没有规则放行这些客户端",
@@ -14,12 +14,12 @@ pub(super) const POLICY_DENIES: Reason = Reason {
     )),
 };
 
-pub(super) const POLICY_RESTRICTS: Reason = Reason {
+pub(super) const POLICY_RESTRICTS: ObstacleReason = ObstacleReason {
     text: Localized("a NetworkPolicy allows only these clients", "NetworkPolicy 只放行这些客户端"),
     remedy: None,
 };
 
-pub(super) const POLICY_MAY_DENY: Reason = Reason {
+pub(super) const POLICY_MAY_DENY: ObstacleReason = ObstacleReason {
     text: Localized(
         "a network policy applies, and its effect depends on labels, addresses or the network plugin",
         "存在网络策略，其效果取决于标签、地址或网络插件",
@@ -27,7 +27,7 @@ pub(super) const POLICY_MAY_DENY: Reason = Reason {
     remedy: Some(Localized("test the connections below from a client", "请在客户端上测试下列连接")),
 };
 
-pub(super) const POLICY_BETWEEN_COMPONENTS: Reason = Reason {
+pub(super) const POLICY_BETWEEN_COMPONENTS: ObstacleReason = ObstacleReason {
     text: Localized(
         "a network policy denies, or may deny, a connection between RocketMQ's components",
         "网络策略拒绝或可能拒绝 RocketMQ 组件之间的连接",
@@ -38,7 +38,7 @@ pub(super) const POLICY_BETWEEN_COMPONENTS: Reason = Reason {
     )),
 };
 
-pub(super) const POLICY_BEFORE_NAME_SERVERS: Reason = Reason {
+pub(super) const POLICY_BLOCKS_NAME_SERVERS: ObstacleReason = ObstacleReason {
     text: Localized(
         "a NetworkPolicy keeps brokers or proxies from reaching the name servers",
         "NetworkPolicy 使 Broker 或 Proxy 无法连接 NameServer",
@@ -49,7 +49,7 @@ pub(super) const POLICY_BEFORE_NAME_SERVERS: Reason = Reason {
     )),
 };
 
-pub(super) const SOURCE_RANGES: Reason = Reason {
+pub(super) const SOURCE_RANGES_RESTRICT: ObstacleReason = ObstacleReason {
     text: Localized(
         "the load balancers accept only clients in `loadBalancerSourceRanges`",
         "负载均衡器只接受 `loadBalancerSourceRanges` 范围内的客户端",
@@ -57,7 +57,7 @@ pub(super) const SOURCE_RANGES: Reason = Reason {
     remedy: None,
 };
 
-pub(super) const SOURCE_RANGES_FOR_PODS: Reason = Reason {
+pub(super) const SOURCE_RANGES_FOR_PODS: ObstacleReason = ObstacleReason {
     text: Localized(
         "Pods connect to brokers through load balancers, whose `loadBalancerSourceRanges` may exclude them",
         "Pod 经由负载均衡器连接 Broker，而 `loadBalancerSourceRanges` 可能不包含 Pod 的地址",
@@ -68,7 +68,7 @@ pub(super) const SOURCE_RANGES_FOR_PODS: Reason = Reason {
     )),
 };
 
-pub(super) const EXTERNAL_LOCAL: Reason = Reason {
+pub(super) const EXTERNAL_TRAFFIC_LOCAL: ObstacleReason = ObstacleReason {
     text: Localized(
         "with `externalTrafficPolicy: Local`, a node port works only on nodes that run the Pod",
         "设置 `externalTrafficPolicy: Local` 后，节点端口只在运行该 Pod 的节点上可用",
@@ -79,7 +79,7 @@ pub(super) const EXTERNAL_LOCAL: Reason = Reason {
     )),
 };
 
-pub(super) const INTERNAL_LOCAL: Reason = Reason {
+pub(super) const INTERNAL_TRAFFIC_LOCAL: ObstacleReason = ObstacleReason {
     text: Localized(
         "with `internalTrafficPolicy: Local`, a Service works only for clients on a node that runs one of its Pods",
         "设置 `internalTrafficPolicy: Local` 后，只有与后端 Pod 同节点的客户端才能访问 Service",
@@ -87,7 +87,7 @@ pub(super) const INTERNAL_LOCAL: Reason = Reason {
     remedy: Some(Localized("set `internalTrafficPolicy: Cluster`", "设置 `internalTrafficPolicy: Cluster`")),
 };
 
-pub(super) const NO_SERVICE: Reason = Reason {
+pub(super) const NO_SERVICE: ObstacleReason = ObstacleReason {
     text: Localized(
         "no Service in the input selects the Pods of this workload",
         "输入中没有 Service 选中该工作负载的 Pod",
@@ -98,7 +98,7 @@ pub(super) const NO_SERVICE: Reason = Reason {
     )),
 };
 
-pub(super) const WRONG_TARGET_PORT: Reason = Reason {
+pub(super) const WRONG_TARGET_PORT: ObstacleReason = ObstacleReason {
     text: Localized(
         "the Service does not forward the required TCP port to the port that the server listens on",
         "Service 没有把所需的 TCP 端口转发到服务端监听的端口",
@@ -106,7 +106,7 @@ pub(super) const WRONG_TARGET_PORT: Reason = Reason {
     remedy: Some(Localized("correct `port` and `targetPort` in the Service", "修正 Service 的 `port` 和 `targetPort`")),
 };
 
-pub(super) const WRONG_EXTERNAL_PORT: Reason = Reason {
+pub(super) const WRONG_EXTERNAL_PORT: ObstacleReason = ObstacleReason {
     text: Localized(
         "the Service does not expose the broker on the port that it advertises",
         "Service 没有在 Broker 注册的端口上暴露它",
@@ -117,7 +117,7 @@ pub(super) const WRONG_EXTERNAL_PORT: Reason = Reason {
     )),
 };
 
-pub(super) const NOT_EXPOSED: Reason = Reason {
+pub(super) const NOT_EXPOSED: ObstacleReason = ObstacleReason {
     text: Localized(
         "the broker advertises an external address, but nothing in the input exposes it there",
         "Broker 注册的是集群外地址，但输入中没有对象在该地址上暴露它",
@@ -128,7 +128,7 @@ pub(super) const NOT_EXPOSED: Reason = Reason {
     )),
 };
 
-pub(super) const OTHER_IP: Reason = Reason {
+pub(super) const BROKER_IP_MISMATCH: ObstacleReason = ObstacleReason {
     text: Localized(
         "`brokerIP1` differs from the IP address of the Service that exposes the broker",
         "`brokerIP1` 与暴露该 Broker 的 Service 的 IP 地址不一致",
@@ -139,7 +139,7 @@ pub(super) const OTHER_IP: Reason = Reason {
     )),
 };
 
-pub(super) const OTHER_BACKENDS: Reason = Reason {
+pub(super) const SELECTS_OTHER_PODS: ObstacleReason = ObstacleReason {
     text: Localized(
         "the Service also selects other Pods, so some connections arrive at the wrong server",
         "Service 还选中了其他 Pod，部分连接会到达错误的服务端",
@@ -147,7 +147,7 @@ pub(super) const OTHER_BACKENDS: Reason = Reason {
     remedy: Some(Localized("narrow the selector of the Service", "缩小 Service 选择算符的范围")),
 };
 
-pub(super) const SHARED_ADDRESS: Reason = Reason {
+pub(super) const SHARED_ADDRESS: ObstacleReason = ObstacleReason {
     text: Localized(
         "several brokers advertise the same address, so clients can arrive at the wrong one",
         "多个 Broker 注册了相同的地址，客户端可能连到错误的 Broker",
@@ -158,7 +158,7 @@ pub(super) const SHARED_ADDRESS: Reason = Reason {
     )),
 };
 
-pub(super) const INVALID_ADDRESS: Reason = Reason {
+pub(super) const INVALID_ADDRESS: ObstacleReason = ObstacleReason {
     text: Localized(
         "`brokerIP1` is a loopback address or is not a valid host",
         "`brokerIP1` 是回环地址，或不是有效的主机名",
@@ -169,7 +169,7 @@ pub(super) const INVALID_ADDRESS: Reason = Reason {
     )),
 };
 
-pub(super) const UNRESOLVED_NAME: Reason = Reason {
+pub(super) const UNRESOLVED_NAME: ObstacleReason = ObstacleReason {
     text: Localized(
         "no Service in the input resolves the name in `brokerIP1` to the Pod of that broker",
         "输入中没有 Service 把 `brokerIP1` 中的名称解析到该 Broker 的 Pod",
@@ -180,7 +180,7 @@ pub(super) const UNRESOLVED_NAME: Reason = Reason {
     )),
 };
 
-pub(super) const NOT_HEADLESS: Reason = Reason {
+pub(super) const NOT_HEADLESS: ObstacleReason = ObstacleReason {
     text: Localized(
         "`brokerIP1` is a Pod name, and Kubernetes guarantees DNS records for Pods only with a headless Service",
         "`brokerIP1` 是 Pod 的域名，而 Kubernetes 只保证无头 Service 下的 Pod 有 DNS 记录",
@@ -188,7 +188,7 @@ pub(super) const NOT_HEADLESS: Reason = Reason {
     remedy: Some(Localized("set `clusterIP: None` in the Service", "在 Service 中设置 `clusterIP: None`")),
 };
 
-pub(super) const SHORT_NAME: Reason = Reason {
+pub(super) const NAME_WITHOUT_NAMESPACE: ObstacleReason = ObstacleReason {
     text: Localized(
         "the name in `brokerIP1` has no namespace, so it resolves only in the namespace of the broker",
         "`brokerIP1` 中的名称不含命名空间，只能在 Broker 所在的命名空间中解析",
@@ -196,7 +196,7 @@ pub(super) const SHORT_NAME: Reason = Reason {
     remedy: Some(Localized("append `.NAMESPACE.svc` to the name", "在名称后加上 `.NAMESPACE.svc`")),
 };
 
-pub(super) const UNKNOWN_ADDRESS: Reason = Reason {
+pub(super) const UNKNOWN_ADDRESS: ObstacleReason = ObstacleReason {
     text: Localized(
         "the input does not show which address the broker advertises",
         "无法从输入中确定 Broker 注册的地址",
@@ -207,17 +207,17 @@ pub(super) const UNKNOWN_ADDRESS: Reason = Reason {
     )),
 };
 
-pub(super) const UNKNOWN_PORT: Reason = Reason {
+pub(super) const UNKNOWN_PORT: ObstacleReason = ObstacleReason {
     text: Localized("the input does not show which port this server listens on", "无法从输入中确定该服务端监听的端口"),
     remedy: None,
 };
 
-pub(super) const NO_NAME_SERVER: Reason = Reason {
+pub(super) const NO_NAME_SERVER: ObstacleReason = ObstacleReason {
     text: Localized("the input contains no name server for this broker", "输入中没有该 Broker 所用的 NameServer"),
     remedy: Some(Localized("pass the manifests of the name servers too", "请同时提供 NameServer 的清单")),
 };
 
-pub(super) const NO_NAME_SERVER_LIST: Reason = Reason {
+pub(super) const NO_NAME_SERVER_LIST: ObstacleReason = ObstacleReason {
     text: Localized(
         "the input configures no name server address for this workload",
         "输入中没有为该工作负载配置 NameServer 地址",
@@ -225,7 +225,7 @@ pub(super) const NO_NAME_SERVER_LIST: Reason = Reason {
     remedy: Some(Localized("set `namesrvAddr` or `NAMESRV_ADDR`", "设置 `namesrvAddr` 或 `NAMESRV_ADDR`")),
 };
 
-pub(super) const DEAD_NAME_SERVER_LIST: Reason = Reason {
+pub(super) const DEAD_NAME_SERVER_LIST: ObstacleReason = ObstacleReason {
     text: Localized(
         "no address in the name server list of this workload leads to a name server",
         "该工作负载的 NameServer 列表中，没有地址能到达 NameServer",
@@ -236,17 +236,17 @@ pub(super) const DEAD_NAME_SERVER_LIST: Reason = Reason {
     )),
 };
 
-pub(super) const NO_REPLICAS: Reason = Reason {
+pub(super) const NO_REPLICAS: ObstacleReason = ObstacleReason {
     text: Localized("a required workload has zero replicas", "必需的工作负载副本数为 0"),
     remedy: Some(Localized("set `replicas` to at least 1", "把 `replicas` 设为至少 1")),
 };
 
-pub(super) const NOT_READY: Reason = Reason {
+pub(super) const NOT_READY: ObstacleReason = ObstacleReason {
     text: Localized("the status of a required workload shows no ready Pod", "必需的工作负载的状态显示没有就绪的 Pod"),
     remedy: Some(Localized("check its Pods with `kubectl get pods`", "用 `kubectl get pods` 检查其 Pod")),
 };
 
-pub(super) const NOT_RENDERED: Reason = Reason {
+pub(super) const NOT_RENDERED: ObstacleReason = ObstacleReason {
     text: Localized(
         "the values do not render, so their Services and NetworkPolicies were not checked",
         "values 无法渲染，因此没有检查其中的 Service 和 NetworkPolicy",
@@ -254,7 +254,7 @@ pub(super) const NOT_RENDERED: Reason = Reason {
     remedy: Some(Localized("fix the errors that `rmq render` reports", "修正 `rmq render` 报告的错误")),
 };
 
-pub(super) const INTERNAL_ADDRESS: Reason = Reason {
+pub(super) const INTERNAL_ADDRESS: ObstacleReason = ObstacleReason {
     text: Localized("the broker advertises an address that only Pods can reach", "Broker 注册的地址只有 Pod 才能访问"),
     remedy: Some(Localized(
         "expose every broker, and set its `brokerIP1` to that address",
@@ -262,7 +262,7 @@ pub(super) const INTERNAL_ADDRESS: Reason = Reason {
     )),
 };
 
-pub(super) const DEAD_CONTROLLER_LIST: Reason = Reason {
+pub(super) const DEAD_CONTROLLER_LIST: ObstacleReason = ObstacleReason {
     text: Localized(
         "no address in `controllerAddr` leads to a controller, so no master can be elected",
         "`controllerAddr` 中没有地址能到达控制器，因此无法选出主 Broker",
@@ -273,7 +273,7 @@ pub(super) const DEAD_CONTROLLER_LIST: Reason = Reason {
     )),
 };
 
-pub(super) const NODE_DNS: Reason = Reason {
+pub(super) const USES_NODE_DNS: ObstacleReason = ObstacleReason {
     text: Localized(
         "Pods on the host network use the DNS of the node, which may not resolve the name servers",
         "使用主机网络的 Pod 通过节点的 DNS 解析域名，可能无法解析 NameServer",
@@ -281,7 +281,7 @@ pub(super) const NODE_DNS: Reason = Reason {
     remedy: Some(Localized("set `dnsPolicy: ClusterFirstWithHostNet`", "设置 `dnsPolicy: ClusterFirstWithHostNet`")),
 };
 
-pub(super) const POLICY_BEFORE_BROKERS: Reason = Reason {
+pub(super) const POLICY_BLOCKS_BROKERS: ObstacleReason = ObstacleReason {
     text: Localized(
         "a NetworkPolicy keeps the proxies from reaching the brokers",
         "NetworkPolicy 使 Proxy 无法连接 Broker",
@@ -289,7 +289,7 @@ pub(super) const POLICY_BEFORE_BROKERS: Reason = Reason {
     remedy: Some(Localized("allow connections from the proxies to the brokers", "放行 Proxy 到 Broker 的连接")),
 };
 
-pub(super) const PARTIAL_NAME_SERVER_LIST: Reason = Reason {
+pub(super) const PARTIAL_NAME_SERVER_LIST: ObstacleReason = ObstacleReason {
     text: Localized(
         "the broker registers with only some name servers, so clients that query another one find no route",
         "Broker 只向部分 NameServer 注册，查询其他 NameServer 的客户端得不到路由",

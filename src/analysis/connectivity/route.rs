@@ -3,17 +3,17 @@
 use std::net::IpAddr;
 
 use super::server::{Server, has_placeholder};
-use super::topology::{ClusterName, Topology};
+use super::topology::{ClusterDnsName, Topology};
 use crate::analysis::discovery::Service;
 use crate::cluster::{Listener, Role};
 use crate::yaml::Node;
 
 /// How many source ranges of one Service are read. The limit keeps the analysis linear.
-const MAX_RANGES: usize = 256;
+const MAX_SOURCE_RANGES: usize = 256;
 
 /// A route through the cluster DNS.
 #[derive(Clone, Copy)]
-pub(super) struct Internal<'a> {
+pub(super) struct InternalRoute<'a> {
     pub(super) service: &'a Service,
     /// The port that clients connect to.
     pub(super) port: u16,
@@ -23,7 +23,7 @@ pub(super) struct Internal<'a> {
 
 /// A route from outside the Kubernetes cluster.
 #[derive(Clone, Copy)]
-pub(super) struct Exposed<'a> {
+pub(super) struct ExternalRoute<'a> {
     pub(super) kind: Kind,
     /// The Service; `None` for the host network and for a `hostPort`.
     pub(super) service: Option<&'a Service>,
@@ -46,36 +46,36 @@ pub(super) enum AdvertisedHost<'a> {
     /// The default: the IP of the Pod, which on the host network is that of the node.
     PodIp,
     /// A name of the cluster DNS.
-    Cluster(String, ClusterName<'a>),
+    Cluster(String, ClusterDnsName<'a>),
     /// Any other name or IP address.
     External(String),
 }
 
 impl<'a> Topology<'a> {
     /// Returns the route that clients in the Kubernetes cluster are given for a container port.
-    pub(super) fn internal(&self, server: &Server<'a>, port: u16) -> Option<Internal<'a>> {
+    pub(super) fn internal_route(&self, server: &Server<'a>, port: u16) -> Option<InternalRoute<'a>> {
         let governing = server.workload.service_name.as_ref().filter(|_| server.workload.is_stateful());
         let is_governing = |service: &&&Service| governing.is_some_and(|name| **name == service.identity.name);
         let by_pod = server.services.iter().find(is_governing).filter(|service| service.is_headless);
-        let by_pod = by_pod.map(|service| Internal { service, port, is_pod_name: true });
+        let by_pod = by_pod.map(|service| InternalRoute { service, port, is_pod_name: true });
         let mapped = |service: &&'a Service| {
             let targeting = *self.service_ports(service, server, port).first()?;
             let port = if service.is_headless { port } else { targeting.port };
-            Some(Internal { service, port, is_pod_name: false })
+            Some(InternalRoute { service, port, is_pod_name: false })
         };
         // The name of a headless Service resolves to Pod IPs, so its port list does not matter.
         let headless = || server.services.iter().find(|service| service.is_headless);
         by_pod
             .or_else(|| server.services.iter().find_map(mapped))
-            .or_else(|| headless().map(|service| Internal { service, port, is_pod_name: false }))
+            .or_else(|| headless().map(|service| InternalRoute { service, port, is_pod_name: false }))
     }
 
     /// Returns every route from outside to a container port.
-    pub(super) fn exposures(&self, server: &Server<'a>, port: u16) -> Vec<Exposed<'a>> {
+    pub(super) fn all_external_routes(&self, server: &Server<'a>, port: u16) -> Vec<ExternalRoute<'a>> {
         let mut routes = Vec::new();
         for service in server.services.iter().copied() {
             for targeting in self.service_ports(service, server, port) {
-                let route = |kind, port| Exposed { kind, service: Some(service), port };
+                let route = |kind, port| ExternalRoute { kind, service: Some(service), port };
                 let node_port = targeting.node_port.as_deref().copied();
                 let is_balanced = service.kind.as_str() == "LoadBalancer";
                 routes.extend(is_balanced.then(|| route(Kind::LoadBalancer, Some(targeting.port))));
@@ -87,7 +87,7 @@ impl<'a> Topology<'a> {
         let mut host_ports = server.component.container.iter().flat_map(|container| &container.host_ports);
         let host_port = host_ports.find(|(container_port, _)| *container_port == port).map(|(_, host)| *host);
         let on_host = if server.workload.is_on_host_network { Some(port) } else { host_port };
-        let on_host = on_host.map(|port| Exposed { kind: Kind::Host, service: None, port: Some(port) });
+        let on_host = on_host.map(|port| ExternalRoute { kind: Kind::Host, service: None, port: Some(port) });
         if server.role() == Role::Broker && server.workload.is_on_host_network {
             routes.splice(..0, on_host);
         } else {
@@ -99,15 +99,15 @@ impl<'a> Topology<'a> {
     /// Returns the route that external clients use for a listener.
     ///
     /// Brokers and proxies redirect clients to their advertised address, so the route must match that address.
-    pub(super) fn external(&self, server: &Server<'a>, listener: Listener) -> Option<Exposed<'a>> {
+    pub(super) fn external_route(&self, server: &Server<'a>, listener: Listener) -> Option<ExternalRoute<'a>> {
         let port = server.port(listener)?;
-        let routes = self.exposures(server, port);
+        let routes = self.all_external_routes(server, port);
         let same_port = routes.iter().find(|route| route.port == Some(port)).copied();
         let any_port = || routes.iter().find(|route| route.port.is_some()).or(routes.first()).copied();
         match (server.role(), listener) {
             (Role::Proxy, Listener::Grpc) if server.is_enabled("useEndpointPortFromRequest") => any_port(),
             (Role::Proxy, Listener::Grpc) => same_port,
-            (Role::Broker | Role::Proxy, _) => match self.advertised(server) {
+            (Role::Broker | Role::Proxy, _) => match self.advertised_host(server) {
                 AdvertisedHost::PodIp => same_port.filter(|_| server.workload.is_on_host_network),
                 AdvertisedHost::Cluster(host, _) if host.contains('.') => None,
                 AdvertisedHost::Unknown | AdvertisedHost::Cluster(..) | AdvertisedHost::External(_) => same_port,
@@ -116,13 +116,13 @@ impl<'a> Topology<'a> {
         }
     }
 
-    pub(super) fn advertised(&self, server: &Server<'a>) -> AdvertisedHost<'a> {
+    pub(super) fn advertised_host(&self, server: &Server<'a>) -> AdvertisedHost<'a> {
         let key = if server.role() == Role::Proxy { "remotingAccessAddr" } else { "brokerIP1" };
         match server.setting(key) {
             // Nothing expands a placeholder in a file that the server reads directly.
             Some(host) if has_placeholder(&host) && server.component.files().is_empty() => AdvertisedHost::Unknown,
             _ if server.role() == Role::Broker && !server.is_config_known => AdvertisedHost::Unknown,
-            Some(host) => match self.cluster_name(&host, server.namespace()) {
+            Some(host) => match self.parse_cluster_dns_name(&host, server.namespace()) {
                 Some(name) => AdvertisedHost::Cluster(host, name),
                 None => AdvertisedHost::External(host),
             },
@@ -132,32 +132,39 @@ impl<'a> Topology<'a> {
     }
 
     /// Returns the IP address that a Service requests or has been assigned for a route.
-    pub(super) fn assigned_ip(&self, route: &Exposed<'a>) -> Option<String> {
+    pub(super) fn assigned_ip(&self, route: &ExternalRoute<'a>) -> Option<String> {
         let service = route.service?;
         let address = match route.kind {
             Kind::ExternalIp => service.external.as_deref().map(String::as_str),
-            Kind::LoadBalancer => self.status(service, "ip").or_else(|| self.spec(service, "loadBalancerIP")?.as_str()),
+            Kind::LoadBalancer => self
+                .load_balancer_status(service, "ip")
+                .or_else(|| self.service_spec_field(service, "loadBalancerIP")?.as_str()),
             Kind::Host | Kind::NodePort => None,
         };
         address.filter(|address| address.parse::<IpAddr>().is_ok()).map(str::to_owned)
     }
 
     /// Returns the DNS name of a load balancer, from ExternalDNS or from its status.
-    pub(super) fn assigned_name(&self, route: &Exposed<'a>) -> Option<String> {
+    pub(super) fn assigned_name(&self, route: &ExternalRoute<'a>) -> Option<String> {
         let service = route.service.filter(|_| route.kind == Kind::LoadBalancer)?;
         let keys = ["external-dns.kubernetes.io/hostname", "external-dns.alpha.kubernetes.io/hostname"];
         let names = keys.into_iter().find_map(|key| self.annotation(service, key));
-        let name = names.and_then(|names| names.split(',').next()).or_else(|| self.status(service, "hostname"))?;
+        let name = names
+            .and_then(|names| names.split(',').next())
+            .or_else(|| self.load_balancer_status(service, "hostname"))?;
         Some(name.trim().to_owned()).filter(|name| is_host(name))
     }
 
     /// Returns the client ranges of a load balancer; empty if it accepts all clients.
     pub(super) fn source_ranges(&self, service: &Service) -> Vec<String> {
-        let field = self.spec(service, "loadBalancerSourceRanges").and_then(Node::as_sequence).unwrap_or_default();
-        let mut ranges: Vec<&str> = field.iter().take(MAX_RANGES).filter_map(Node::as_str).collect();
+        let field = self
+            .service_spec_field(service, "loadBalancerSourceRanges")
+            .and_then(Node::as_sequence)
+            .unwrap_or_default();
+        let mut ranges: Vec<&str> = field.iter().take(MAX_SOURCE_RANGES).filter_map(Node::as_str).collect();
         if ranges.is_empty() {
             let annotation = self.annotation(service, "service.beta.kubernetes.io/load-balancer-source-ranges");
-            ranges.extend(annotation.into_iter().flat_map(|list| list.split(',')).take(MAX_RANGES));
+            ranges.extend(annotation.into_iter().flat_map(|list| list.split(',')).take(MAX_SOURCE_RANGES));
         }
         let ranges = ranges.into_iter().map(str::trim).filter(|range| !range.is_empty());
         if ranges.clone().any(|range| range == "0.0.0.0/0") { Vec::new() } else { ranges.map(str::to_owned).collect() }
@@ -167,7 +174,7 @@ impl<'a> Topology<'a> {
         self.object(&service.place)?.get("metadata")?.get("annotations")?.get(key)?.as_str()
     }
 
-    fn status(&self, service: &Service, field: &str) -> Option<&'a str> {
+    fn load_balancer_status(&self, service: &Service, field: &str) -> Option<&'a str> {
         self.object(&service.place)?.get("status")?.get("loadBalancer")?.items("ingress").first()?.get(field)?.as_str()
     }
 }

@@ -97,7 +97,7 @@ impl<'a> Server<'a> {
     }
 
     /// Returns true for a broker whose group elects its master.
-    pub(super) fn is_elected(&self) -> bool {
+    pub(super) fn has_master_election(&self) -> bool {
         ELECTION_KEYS.iter().any(|key| self.is_enabled(key))
     }
 
@@ -123,7 +123,7 @@ impl<'a> Server<'a> {
             let names = ["NAMESRV_ADDR", "ROCKETMQ_CONFIG_NAMESRVADDR"];
             names.into_iter().find_map(|name| Some(environment.get(name)?.text().to_owned()))
         };
-        let property = || self.property("namesrv.addr=").or_else(|| self.property("config.namesrvAddr="));
+        let property = || self.jvm_property("namesrv.addr=").or_else(|| self.jvm_property("config.namesrvAddr="));
         let list = option().or_else(|| self.setting("namesrvAddr")).or_else(variable).or_else(property)?;
         let referenced = list.strip_prefix('$').map(|name| name.trim_matches(['{', '}', '(', ')']));
         Some(
@@ -134,7 +134,7 @@ impl<'a> Server<'a> {
     }
 
     /// Returns the last value of a JVM system property; `prefix` ends with `=`.
-    pub(super) fn property(&self, prefix: &str) -> Option<String> {
+    pub(super) fn jvm_property(&self, prefix: &str) -> Option<String> {
         let environment = self.environment()?;
         let (last, first): (Vec<_>, Vec<_>) =
             environment.variables.iter().partition(|variable| variable.name == "_JAVA_OPTIONS");

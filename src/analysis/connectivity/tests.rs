@@ -5,10 +5,10 @@ use crate::analysis::discovery::Finder;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
 
-const CLUSTER: &str = include_str!("../../../tests/connectivity/cluster.yaml");
+const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/connectivity/cluster.yaml");
 
 /// Returns each denied connection as `FROM>TO:PORT`, with `?` if it is uncertain.
-fn blocked(text: &str) -> Vec<String> {
+fn format_blocked_connections(text: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let file = sources.add("input.yaml", text);
     let (mut finder, mut trees) = (Finder::default(), Vec::new());
@@ -18,7 +18,7 @@ fn blocked(text: &str) -> Vec<String> {
         trees.push(tree);
     }
     let inventory = finder.finish(&mut |number| trees.get(number).cloned());
-    assert_eq!(verdicts(&inventory, &trees).map(|all| all.len()), Some(4));
+    assert_eq!(reachability_by_position(&inventory, &trees).map(|all| all.len()), Some(4));
     let line = |connection: BlockedConnection| {
         let mark = if connection.is_certain { "" } else { "?" };
         format!("{}>{}:{}{mark}", connection.from_role.label(), connection.to_role.label(), connection.port)
@@ -46,7 +46,7 @@ fn a_master_and_its_slave_need_the_name_server_and_replication() {
         ("{policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}]}", "broker>namesrv:53"),
         (&format!("{{policyTypes: [Egress], egress: [{{to: [{{podSelector: {{}}}}]}}, {dns}]}}"), ""),
     ] {
-        assert_eq!(blocked(&with_policy(CLUSTER, spec)).join(" "), expected, "{spec}");
+        assert_eq!(format_blocked_connections(&with_policy(CLUSTER_MANIFESTS, spec)).join(" "), expected, "{spec}");
     }
 }
 
@@ -56,25 +56,25 @@ fn namespace_labels_are_known_only_from_a_namespace_object() {
     let namespace = |team: &str| {
         format!("---\napiVersion: v1\nkind: Namespace\nmetadata: {{name: mq, labels: {{team: {team}}}}}\n")
     };
-    let text = with_policy(CLUSTER, spec);
-    assert_eq!(blocked(&text), ["broker>namesrv:9876?"]);
-    assert_eq!(blocked(&(text.clone() + &namespace("a"))), [""; 0]);
-    assert_eq!(blocked(&(text + &namespace("b"))), ["broker>namesrv:9876"]);
+    let text = with_policy(CLUSTER_MANIFESTS, spec);
+    assert_eq!(format_blocked_connections(&text), ["broker>namesrv:9876?"]);
+    assert_eq!(format_blocked_connections(&(text.clone() + &namespace("a"))), [""; 0]);
+    assert_eq!(format_blocked_connections(&(text + &namespace("b"))), ["broker>namesrv:9876"]);
 }
 
 #[test]
 fn the_host_network_is_left_to_the_network_plugin() {
-    let cluster = CLUSTER.replace("      volumes:", "      hostNetwork: true\n      volumes:");
+    let cluster = CLUSTER_MANIFESTS.replace("      volumes:", "      hostNetwork: true\n      volumes:");
     let open_to_pods = "{podSelector: {matchLabels: {app: namesrv}}, ingress: [{from: [{podSelector: {}}]}]}";
-    assert_eq!(blocked(&with_policy(&cluster, open_to_pods)), ["broker>namesrv:9876?"]);
+    assert_eq!(format_blocked_connections(&with_policy(&cluster, open_to_pods)), ["broker>namesrv:9876?"]);
 }
 
 #[test]
 fn rendered_policies_deny_nothing_and_deny_all_denies_every_link() {
     let rendered = include_str!("../../../tests/data/golden/accounts.yaml");
-    assert_eq!(blocked(rendered), [""; 0]);
+    assert_eq!(format_blocked_connections(rendered), [""; 0]);
     let closed = with_policy(&rendered.replace("kind: NetworkPolicy", "kind: Removed"), "{}");
     let expected = "controller>controller:9878 broker>namesrv:9876 broker>controller:9878 broker>broker:10912 \
                 broker>broker:10909 proxy>namesrv:9876 proxy>broker:10911 console>namesrv:9876 console>broker:10911";
-    assert_eq!(blocked(&closed).join(" "), expected);
+    assert_eq!(format_blocked_connections(&closed).join(" "), expected);
 }

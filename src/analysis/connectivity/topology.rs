@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::server::{Server, has_placeholder};
-use crate::analysis::discovery::{Inventory, ObjectPath, Service, ServicePort, Workload, is_rendered};
+use crate::analysis::discovery::{Inventory, ObjectPath, Service, ServicePort, Workload, is_rendered_by_rmq};
 use crate::cluster::Role;
 use crate::yaml::Node;
 
@@ -27,7 +27,7 @@ pub(super) struct Topology<'a> {
 }
 
 /// A host name that belongs to the cluster DNS.
-pub(super) struct ClusterName<'a> {
+pub(super) struct ClusterDnsName<'a> {
     /// The Service that the host name refers to, if the manifests contain it.
     pub(super) service: Option<&'a Service>,
     /// The Pod that the host name refers to, if the name has the form `POD.SERVICE`.
@@ -56,18 +56,18 @@ impl<'a> Topology<'a> {
             topology.services.entry(&identity.name).or_default().insert(identity.namespace.as_deref(), service);
         }
         for workload in &inventory.workloads {
-            topology.add(workload);
+            topology.add_workload(workload);
         }
         topology
     }
 
-    fn add(&mut self, workload: &'a Workload) {
+    fn add_workload(&mut self, workload: &'a Workload) {
         let inventory = self.inventory;
         let has_ordinals = workload.is_stateful() && self.servers.len() < MAX_SERVERS;
         let count = if has_ordinals { workload.pods() } else { workload.pods().min(1) };
         let (mut own, mut shared) = (BTreeMap::<u32, Vec<&Service>>::new(), Vec::new());
         let limit = MAX_FAN_OUT.saturating_mul(usize::try_from(count).unwrap_or(1));
-        for service in inventory.services_of(workload).take(limit).filter(|service| self.is_effective(service)) {
+        for service in inventory.services_of(workload).take(limit).filter(|service| self.routes_to_pods(service)) {
             let list = service.ordinal(workload).map_or(&mut shared, |ordinal| own.entry(ordinal).or_default());
             list.extend((list.len() < MAX_FAN_OUT).then_some(service));
         }
@@ -87,12 +87,12 @@ impl<'a> Topology<'a> {
     }
 
     /// Returns false for an `ExternalName` Service, and for one that a later document replaces.
-    fn is_effective(&self, service: &Service) -> bool {
+    fn routes_to_pods(&self, service: &Service) -> bool {
         let last = self.service(service.identity.namespace.as_deref(), &service.identity.name);
         service.kind.as_str() != "ExternalName" && last.is_some_and(|last| last.place == service.place)
     }
 
-    pub(super) fn with_role(&self, role: Role) -> impl Iterator<Item = &Server<'a>> + Clone {
+    pub(super) fn servers_with_role(&self, role: Role) -> impl Iterator<Item = &Server<'a>> + Clone {
         self.servers.iter().filter(move |server| server.role() == role)
     }
 
@@ -103,17 +103,17 @@ impl<'a> Topology<'a> {
 
     /// Returns true for a server that `rmq` has rendered.
     pub(super) fn is_rendered(&self, server: &Server<'_>) -> bool {
-        self.object(&server.workload.place).is_some_and(is_rendered)
+        self.object(&server.workload.place).is_some_and(is_rendered_by_rmq)
     }
 
     /// Returns a field of the `spec` of a Service.
-    pub(super) fn spec(&self, service: &Service, field: &str) -> Option<&'a Node> {
+    pub(super) fn service_spec_field(&self, service: &Service, field: &str) -> Option<&'a Node> {
         self.object(&service.place)?.get("spec")?.get(field)
     }
 
     /// Returns true if a traffic policy of a Service is `Local`.
-    pub(super) fn is_local(&self, service: &Service, policy: &str) -> bool {
-        self.spec(service, policy).and_then(Node::as_str) == Some("Local")
+    pub(super) fn is_traffic_policy_local(&self, service: &Service, policy: &str) -> bool {
+        self.service_spec_field(service, policy).and_then(Node::as_str) == Some("Local")
     }
 
     /// Returns a Service by name. An object without a namespace can be in any namespace.
@@ -131,7 +131,7 @@ impl<'a> Topology<'a> {
 
     /// Returns the TCP ports of a Service.
     fn tcp_ports(&self, service: &'a Service) -> impl Iterator<Item = &'a ServicePort> + use<'a> {
-        let nodes = self.spec(service, "ports").and_then(Node::as_sequence).unwrap_or_default();
+        let nodes = self.service_spec_field(service, "ports").and_then(Node::as_sequence).unwrap_or_default();
         let protocol = move |port: &ServicePort| nodes.get(port.index)?.get("protocol")?.as_str();
         service.ports.iter().take(8 * MAX_FAN_OUT).filter(move |port| protocol(port).is_none_or(|name| name == "TCP"))
     }
@@ -142,15 +142,15 @@ impl<'a> Topology<'a> {
     }
 
     /// Parses a host as a Pod in `namespace` would resolve it; `None` if it is not a name of the cluster DNS.
-    pub(super) fn cluster_name(&self, host: &str, namespace: Option<&str>) -> Option<ClusterName<'a>> {
+    pub(super) fn parse_cluster_dns_name(&self, host: &str, namespace: Option<&str>) -> Option<ClusterDnsName<'a>> {
         let labels: Vec<&str> = host.trim_end_matches('.').split('.').collect();
         let svc = labels.iter().skip(2).position(|label| *label == "svc").map(|index| index + 2);
-        let name = |pod: Option<&str>, service: &str, named: Option<&str>| ClusterName {
+        let name = |pod: Option<&str>, service: &str, named: Option<&str>| ClusterDnsName {
             service: self.service(named.or(namespace), service),
             pod: pod.map(str::to_owned),
             namespace: named.map(str::to_owned),
         };
-        let existing = |name: ClusterName<'a>| name.service.is_some().then_some(name);
+        let existing = |name: ClusterDnsName<'a>| name.service.is_some().then_some(name);
         match (svc.and_then(|end| labels.get(..end)).unwrap_or(&labels), svc) {
             ([service, named], Some(_)) => Some(name(None, service, Some(named))),
             ([pod, service, named], Some(_)) => Some(name(Some(pod), service, Some(named))),
@@ -167,7 +167,7 @@ impl<'a> Topology<'a> {
     pub(super) fn resolve(&self, from: &Server<'a>, address: &str) -> Resolution {
         let parsed = address.trim().rsplit_once(':').and_then(|(host, port)| Some((host, port.parse::<u16>().ok()?)));
         let Some((host, port)) = parsed.filter(|_| !has_placeholder(address)) else { return Resolution::Unknown };
-        let Some(name) = self.cluster_name(host, from.namespace()) else { return Resolution::Unknown };
+        let Some(name) = self.parse_cluster_dns_name(host, from.namespace()) else { return Resolution::Unknown };
         let Some(service) = name.service else {
             let is_here = from.namespace().is_some() && name.namespace.as_deref() == from.namespace();
             return if is_here && self.has_services() { Resolution::Nowhere } else { Resolution::Unknown };

@@ -42,13 +42,13 @@ pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Ac
     }
 }
 
-fn key(endpoint: &Endpoint) -> String {
+fn endpoint_key(endpoint: &Endpoint) -> String {
     format!("{} {} {}", endpoint.role.label(), endpoint.pod, endpoint.is_grpc())
 }
 
-fn by_key(endpoints: &[Endpoint]) -> BTreeMap<String, &Endpoint> {
+fn index_endpoints(endpoints: &[Endpoint]) -> BTreeMap<String, &Endpoint> {
     let mut map = BTreeMap::new();
-    map.extend(endpoints.iter().map(|endpoint| (key(endpoint), endpoint)));
+    map.extend(endpoints.iter().map(|endpoint| (endpoint_key(endpoint), endpoint)));
     map
 }
 
@@ -57,9 +57,9 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
     if unpatched == patched {
         return declared;
     }
-    let (from_values, before) = (by_key(&declared), by_key(unpatched));
+    let (from_values, before) = (index_endpoints(&declared), index_endpoints(unpatched));
     let merged = patched.iter().map(|after| {
-        let key = key(after);
+        let key = endpoint_key(after);
         let Some((from_values, before)) = from_values.get(&key).zip(before.get(&key)) else { return after.clone() };
         let outside = match (&from_values.outside, &before.outside, &after.outside) {
             (from_values, before, after) if before == after => from_values.clone(),
@@ -75,13 +75,13 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
         Endpoint { outside, ..after.clone() }
     });
     // Discovery does not recognise a console or exporter with a custom image.
-    let unrecognised = declared.iter().filter(|endpoint| !before.contains_key(&key(endpoint)));
+    let unrecognised = declared.iter().filter(|endpoint| !before.contains_key(&endpoint_key(endpoint)));
     merged.chain(unrecognised.cloned()).collect()
 }
 
 fn add_load_balancers<'e>(endpoints: impl Iterator<Item = &'e mut Endpoint>, discovered: &[Endpoint]) {
-    let discovered = by_key(discovered);
+    let discovered = index_endpoints(discovered);
     for endpoint in endpoints.filter(|endpoint| endpoint.outside.is_none()) {
-        endpoint.outside = discovered.get(&key(endpoint)).and_then(|endpoint| endpoint.outside.clone());
+        endpoint.outside = discovered.get(&endpoint_key(endpoint)).and_then(|endpoint| endpoint.outside.clone());
     }
 }

@@ -3,17 +3,20 @@
 use crate::cluster::naming::{AGENT_DIR, AGENT_JAR};
 
 /// Returns the file name of a path in the agent's directory, which gets a numeric suffix if its default path is taken.
-pub(crate) fn file(path: &str) -> Option<&str> {
+pub(crate) fn mounted_file_name(path: &str) -> Option<&str> {
     let (number, name) = path.strip_prefix(AGENT_DIR)?.split_once('/')?;
     number.chars().all(|ch| ch == '-' || ch.is_ascii_digit()).then_some(name)
 }
 
 /// Returns the JVM option that loads the agent, without its arguments; `None` for any other option.
 pub(crate) fn jvm_option(argument: &str) -> Option<&str> {
-    argument.split('=').next().filter(|option| option.strip_prefix("-javaagent:").and_then(file) == Some(AGENT_JAR))
+    argument
+        .split('=')
+        .next()
+        .filter(|option| option.strip_prefix("-javaagent:").and_then(mounted_file_name) == Some(AGENT_JAR))
 }
 
 /// Returns the agent's arguments, if a container's command and arguments start the agent.
 pub(crate) fn arguments<'a, I: Iterator<Item = &'a str>>(mut words: I) -> Option<I> {
-    (words.next()? == "bash" && file(words.next()?)? == "run.sh").then_some(words)
+    (words.next()? == "bash" && mounted_file_name(words.next()?)? == "run.sh").then_some(words)
 }

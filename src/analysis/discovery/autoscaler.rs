@@ -35,7 +35,7 @@ impl Autoscaler {
 }
 
 /// Links each workload to its autoscaler, and raises its replica count to `minReplicas`.
-pub(super) fn scale<'a>(autoscalers: &[Autoscaler], workloads: impl Iterator<Item = &'a mut Workload>) {
+pub(super) fn apply_to_workloads<'a>(autoscalers: &[Autoscaler], workloads: impl Iterator<Item = &'a mut Workload>) {
     let mut targets = ByNamespace::default();
     for (index, autoscaler) in autoscalers.iter().enumerate() {
         targets.add(autoscaler.identity.namespace.as_deref(), &autoscaler.target.1, index);

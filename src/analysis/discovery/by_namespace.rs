@@ -6,30 +6,30 @@ use std::collections::BTreeMap;
 ///
 /// Most keys occur once, or in one namespace only. Those cases allocate no list and no second map.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ByNamespace(BTreeMap<Box<str>, Indexes>);
+pub(super) struct ByNamespace(BTreeMap<Box<str>, KeyIndexes>);
 
 #[derive(Clone, Debug)]
-struct Indexes {
-    all: List,
-    namespaces: Namespaces,
+struct KeyIndexes {
+    all: IndexList,
+    namespaces: NamespaceScope,
 }
 
 #[derive(Clone, Debug)]
-enum Namespaces {
+enum NamespaceScope {
     /// All indexes under the key have the same namespace, or none of them has a namespace.
     Same(Option<Box<str>>),
-    Mixed(Box<Mixed>),
+    Mixed(Box<IndexesByNamespace>),
 }
 
 #[derive(Clone, Debug, Default)]
-struct Mixed {
+struct IndexesByNamespace {
     /// The indexes without a namespace, which match every namespace.
     unnamed: Vec<usize>,
     named: BTreeMap<String, Vec<usize>>,
 }
 
-impl Mixed {
-    fn list(&mut self, namespace: Option<&str>) -> &mut Vec<usize> {
+impl IndexesByNamespace {
+    fn indexes_mut(&mut self, namespace: Option<&str>) -> &mut Vec<usize> {
         match namespace {
             Some(namespace) => self.named.entry(namespace.to_owned()).or_default(),
             None => &mut self.unnamed,
@@ -39,12 +39,12 @@ impl Mixed {
 
 /// A non-empty list of indexes, which stores a single index without allocating.
 #[derive(Clone, Debug)]
-enum List {
+enum IndexList {
     One(usize),
     Many(Vec<usize>),
 }
 
-impl List {
+impl IndexList {
     fn as_slice(&self) -> &[usize] {
         match self {
             Self::One(index) => std::slice::from_ref(index),
@@ -56,12 +56,12 @@ impl List {
         match self {
             Self::One(first) if *first != index => *self = Self::Many(vec![*first, index]),
             Self::One(_) => {}
-            Self::Many(indexes) => push_once(indexes, index),
+            Self::Many(indexes) => push_unless_last(indexes, index),
         }
     }
 }
 
-fn push_once(indexes: &mut Vec<usize>, index: usize) {
+fn push_unless_last(indexes: &mut Vec<usize>, index: usize) {
     if indexes.last() != Some(&index) {
         indexes.push(index);
     }
@@ -70,20 +70,20 @@ fn push_once(indexes: &mut Vec<usize>, index: usize) {
 impl ByNamespace {
     /// Adds an index under a key. Indexes must be added in ascending order.
     pub(super) fn add(&mut self, namespace: Option<&str>, key: &str, index: usize) {
-        let Some(Indexes { all, namespaces }) = self.0.get_mut(key) else {
-            let namespaces = Namespaces::Same(namespace.map(Box::from));
-            self.0.insert(key.into(), Indexes { all: List::One(index), namespaces });
+        let Some(KeyIndexes { all, namespaces }) = self.0.get_mut(key) else {
+            let namespaces = NamespaceScope::Same(namespace.map(Box::from));
+            self.0.insert(key.into(), KeyIndexes { all: IndexList::One(index), namespaces });
             return;
         };
-        if let Namespaces::Same(same) = namespaces
+        if let NamespaceScope::Same(same) = namespaces
             && same.as_deref() != namespace
         {
-            let mut mixed = Mixed::default();
-            mixed.list(same.as_deref()).extend(all.as_slice());
-            *namespaces = Namespaces::Mixed(Box::new(mixed));
+            let mut mixed = IndexesByNamespace::default();
+            mixed.indexes_mut(same.as_deref()).extend(all.as_slice());
+            *namespaces = NamespaceScope::Mixed(Box::new(mixed));
         }
-        if let Namespaces::Mixed(mixed) = namespaces {
-            push_once(mixed.list(namespace), index);
+        if let NamespaceScope::Mixed(mixed) = namespaces {
+            push_unless_last(mixed.indexes_mut(namespace), index);
         }
         all.push(index);
     }
@@ -94,33 +94,33 @@ impl ByNamespace {
     }
 
     /// Returns the indexes under these keys in ascending order, without those of other namespaces.
-    pub(super) fn get(&self, namespace: Option<&str>, keys: impl IntoIterator<Item = String>) -> Merged<'_> {
+    pub(super) fn get(&self, namespace: Option<&str>, keys: impl IntoIterator<Item = String>) -> MergedIndexes<'_> {
         let mut lists = Vec::new();
         for indexes in keys.into_iter().filter_map(|key| self.0.get(key.as_str())) {
             match (namespace, &indexes.namespaces) {
-                (Some(namespace), Namespaces::Mixed(mixed)) => {
+                (Some(namespace), NamespaceScope::Mixed(mixed)) => {
                     lists.push(mixed.unnamed.as_slice());
                     lists.extend(mixed.named.get(namespace).map(Vec::as_slice));
                 }
-                (Some(namespace), Namespaces::Same(Some(same))) if namespace != &**same => {}
+                (Some(namespace), NamespaceScope::Same(Some(same))) if namespace != &**same => {}
                 _ => lists.push(indexes.all.as_slice()),
             }
         }
-        Merged(lists)
+        MergedIndexes(lists)
     }
 }
 
 /// An iterator that merges sorted lists and removes duplicates.
-pub(super) struct Merged<'a>(Vec<&'a [usize]>);
+pub(super) struct MergedIndexes<'a>(Vec<&'a [usize]>);
 
-impl Merged<'_> {
+impl MergedIndexes<'_> {
     /// Returns the largest index without iterating.
-    pub(super) fn greatest(self) -> Option<usize> {
+    pub(super) fn max_index(self) -> Option<usize> {
         self.0.iter().filter_map(|list| list.last()).max().copied()
     }
 }
 
-impl Iterator for Merged<'_> {
+impl Iterator for MergedIndexes<'_> {
     type Item = usize;
 
     fn next(&mut self) -> Option<usize> {
@@ -152,6 +152,6 @@ mod tests {
         assert_eq!(get(Some("b"), &["x", "y"]), [1, 2]);
         assert_eq!(get(Some("c"), &["x", "z"]), [1]);
         assert_eq!(get(None, &["x", "y", "x"]), [0, 1, 2, 3]);
-        assert_eq!(table.get(Some("a"), ["x".to_owned()]).greatest(), Some(1));
+        assert_eq!(table.get(Some("a"), ["x".to_owned()]).max_index(), Some(1));
     }
 }

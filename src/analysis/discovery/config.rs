@@ -32,12 +32,12 @@ pub struct ConfigText {
     /// The content of the file.
     pub text: Fact<String>,
     /// The parsed text, cached because many rules read it.
-    content: OnceLock<Content>,
+    content: OnceLock<ParsedConfig>,
 }
 
 /// A parsed config file.
 #[derive(Clone, Debug)]
-enum Content {
+enum ParsedConfig {
     /// Java properties.
     Properties(Vec<Setting>),
     /// A JSON object.
@@ -62,7 +62,7 @@ pub struct FileId {
 }
 
 /// The default `broker.conf` in the official images, which is the same in every version.
-static SHIPPED: LazyLock<ConfigText> = LazyLock::new(|| {
+static IMAGE_BROKER_CONF: LazyLock<ConfigText> = LazyLock::new(|| {
     let value = "brokerClusterName = DefaultCluster\nbrokerName = broker-a\nbrokerId = 0\ndeleteWhen = 04\n\
                  fileReservedTime = 48\nbrokerRole = ASYNC_MASTER\nflushDiskType = ASYNC_FLUSH\n";
     let text =
@@ -160,7 +160,8 @@ const MIN_IDENTIFYING_KEYS: usize = 2;
 impl ConfigMap {
     /// Returns true for an object that has the fields of a `ConfigMap`, but no `kind`.
     pub(crate) fn lacks_kind(node: &Node) -> bool {
-        let is_field = |key: &str| ["apiVersion", "kind", "metadata", "data", BINARY, "immutable"].contains(&key);
+        let is_field =
+            |key: &str| ["apiVersion", "kind", "metadata", "data", BINARY_DATA_FIELD, "immutable"].contains(&key);
         let is_text = |entry: &crate::yaml::Entry| entry.value.scalar_to_string().is_some();
         node.get("kind").and_then(Node::as_str).is_none_or(str::is_empty)
             && node.get("data").and_then(Node::as_mapping).is_some_and(|data| data.iter().all(is_text))
@@ -180,20 +181,23 @@ impl ConfigMap {
         // invalid bytes are only in a comment.
         let decoded = |entry: &crate::yaml::Entry| {
             let bytes = from_base64(entry.value.as_str()?).filter(|bytes| !bytes.contains(&0))?;
-            Some(text(BINARY, entry, String::from_utf8_lossy(&bytes).into_owned()))
+            Some(text(BINARY_DATA_FIELD, entry, String::from_utf8_lossy(&bytes).into_owned()))
         };
         let binary = |entry: &crate::yaml::Entry| Some((entry.key.clone(), entry.value.as_str()?.to_owned()));
         Self {
             place,
             identity,
-            entries: entries("data").filter_map(from_data).chain(entries(BINARY).filter_map(decoded)).collect(),
-            binary: entries(BINARY).filter_map(binary).collect(),
+            entries: entries("data")
+                .filter_map(from_data)
+                .chain(entries(BINARY_DATA_FIELD).filter_map(decoded))
+                .collect(),
+            binary: entries(BINARY_DATA_FIELD).filter_map(binary).collect(),
         }
     }
 }
 
 /// The `ConfigMap` field for content that is not UTF-8.
-const BINARY: &str = "binaryData";
+const BINARY_DATA_FIELD: &str = "binaryData";
 
 impl ConfigText {
     /// Creates a config file from its name and its located text.
@@ -201,15 +205,15 @@ impl ConfigText {
         Self { key: key.to_owned(), text, content: OnceLock::new() }
     }
 
-    fn content(&self) -> &Content {
+    fn content(&self) -> &ParsedConfig {
         self.content.get_or_init(|| {
             let text = &self.text.value;
             if text.trim_start().starts_with('{') {
                 let describe =
                     |error: serde_json::Error| JsonError { line: error.line(), is_truncated: error.is_eof() };
-                Content::Json(serde_json::from_str(text).map_err(describe))
+                ParsedConfig::Json(serde_json::from_str(text).map_err(describe))
             } else {
-                Content::Properties(properties::read(text))
+                ParsedConfig::Properties(properties::read(text))
             }
         })
     }
@@ -217,27 +221,27 @@ impl ConfigText {
     /// Returns the entries of a properties file; empty for JSON.
     pub fn settings(&self) -> &[Setting] {
         match self.content() {
-            Content::Properties(settings) => settings,
-            Content::Json(_) => &[],
+            ParsedConfig::Properties(settings) => settings,
+            ParsedConfig::Json(_) => &[],
         }
     }
 
     /// Returns the syntax error of a file that starts like JSON.
     pub(crate) fn json_error(&self) -> Option<JsonError> {
-        if let Content::Json(Err(error)) = self.content() { Some(*error) } else { None }
+        if let ParsedConfig::Json(Err(error)) = self.content() { Some(*error) } else { None }
     }
 
     /// Returns true for a JSON file named `rmq-proxy.json`, RocketMQ's default name for the proxy config.
-    pub(crate) fn has_proxy_name(&self) -> bool {
+    pub(crate) fn is_proxy_json(&self) -> bool {
         let is_template = self.json_error().is_some() && self.text.contains("{{");
-        self.key.ends_with("rmq-proxy.json") && matches!(self.content(), Content::Json(_)) && !is_template
+        self.key.ends_with("rmq-proxy.json") && matches!(self.content(), ParsedConfig::Json(_)) && !is_template
     }
 
     /// Returns the keys, each once.
     pub(crate) fn keys(&self) -> BTreeSet<&str> {
         match self.content() {
-            Content::Properties(settings) => settings.iter().map(|setting| setting.key.as_str()).collect(),
-            Content::Json(node) => {
+            ParsedConfig::Properties(settings) => settings.iter().map(|setting| setting.key.as_str()).collect(),
+            ParsedConfig::Json(node) => {
                 let entries = node.iter().filter_map(Node::as_mapping).flat_map(Mapping::iter);
                 entries.map(|entry| entry.key.as_str()).collect()
             }
@@ -247,13 +251,13 @@ impl ConfigText {
     /// Returns the line number (from 1), the key and the value of each entry.
     pub fn lines(&self) -> Vec<(usize, String, String)> {
         let node = match self.content() {
-            Content::Properties(settings) => {
+            ParsedConfig::Properties(settings) => {
                 return settings
                     .iter()
                     .map(|setting| (setting.line, setting.key.clone(), setting.value.clone()))
                     .collect();
             }
-            Content::Json(node) => node,
+            ParsedConfig::Json(node) => node,
         };
         let mut first_lines = BTreeMap::new();
         for (index, line) in self.text.value.lines().enumerate() {
@@ -270,16 +274,16 @@ impl ConfigText {
     /// Returns the value of a key. The last entry wins, as in RocketMQ.
     fn get(&self, key: &str) -> Option<String> {
         match self.content() {
-            Content::Properties(settings) => {
+            ParsedConfig::Properties(settings) => {
                 settings.iter().rev().find(|setting| setting.key == key).map(|setting| setting.value.clone())
             }
-            Content::Json(node) => node.as_ref().ok()?.get(key)?.scalar_to_string(),
+            ParsedConfig::Json(node) => node.as_ref().ok()?.get(key)?.scalar_to_string(),
         }
     }
 
     /// Returns true if the text was decoded from `binaryData`, which users do not edit by hand.
     pub fn is_binary(&self) -> bool {
-        self.text.field.starts_with(BINARY)
+        self.text.field.starts_with(BINARY_DATA_FIELD)
     }
 
     /// Returns the role that this config file is for, with the keys that identify it.
@@ -298,8 +302,7 @@ impl ConfigText {
         if best.1.len() >= MIN_IDENTIFYING_KEYS || best.1 == ["rocketMQClusterName"] {
             return Some(best);
         }
-        (self.has_proxy_name() && !keys.is_empty())
-            .then(|| (Role::Proxy, keys.into_iter().map(str::to_owned).collect()))
+        (self.is_proxy_json() && !keys.is_empty()).then(|| (Role::Proxy, keys.into_iter().map(str::to_owned).collect()))
     }
 }
 
@@ -312,7 +315,7 @@ impl Inventory {
     /// Returns a config file.
     pub fn file(&self, id: FileId) -> Option<&ConfigText> {
         if id == FileId::SHIPPED {
-            return Some(&SHIPPED);
+            return Some(&IMAGE_BROKER_CONF);
         }
         self.config_maps.get(id.map)?.entries.get(id.entry)
     }
@@ -336,7 +339,7 @@ mod tests {
     use super::*;
     use crate::k8s::documents::{is_unrelated, may_contain_config_file};
 
-    fn identify(text: &str) -> Option<(Role, usize)> {
+    fn identify_config_role(text: &str) -> Option<(Role, usize)> {
         let fact = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
         let identified = ConfigText::new("a", fact).identifying_keys()?;
         Some((identified.0, identified.1.len()))
@@ -354,7 +357,7 @@ mod tests {
             ("server {\n  listen 80;\n}\n", None),
             ("", None),
         ] {
-            assert_eq!(identify(text), want, "{text}");
+            assert_eq!(identify_config_role(text), want, "{text}");
         }
     }
 

@@ -20,7 +20,7 @@ impl Entries {
     }
 
     /// Returns every value of a key, because each Pod can have its own file.
-    pub(crate) fn all(&self, key: &'static str) -> impl Iterator<Item = &Fact<String>> {
+    pub(crate) fn values_of(&self, key: &'static str) -> impl Iterator<Item = &Fact<String>> {
         self.0.iter().filter(move |entry| entry.key.value == key).map(|entry| &entry.value)
     }
 
@@ -42,7 +42,7 @@ impl Entries {
     }
 
     /// Returns true if controllers or DLedger elect the master and decide the replication quorum.
-    pub(crate) fn is_elected(&self) -> bool {
+    pub(crate) fn has_master_election(&self) -> bool {
         ELECTION_KEYS.iter().any(|key| self.is_on(key))
     }
 }
@@ -65,21 +65,25 @@ pub(crate) const ELECTION_KEYS: [&str; 2] = ["enableControllerMode", "enableDLeg
 /// # Errors
 ///
 /// Returns the reason why the config file is unknown, worded to fit into a longer message.
-pub(crate) fn entries(inventory: &Inventory, sources: &Sources, component: &DiscoveredComponent) -> Known<Entries> {
+pub(crate) fn config_entries(
+    inventory: &Inventory,
+    sources: &Sources,
+    component: &DiscoveredComponent,
+) -> Known<Entries> {
     let (files, is_template) = (component.likely_files(), matches!(component.config, Config::Unknown(_)));
     if let (Config::Unknown(why), []) = (&component.config, files) {
         return Err(why.clone());
     }
     let mut seen: BTreeSet<String> = BTreeSet::new();
     let has_placeholder = |value: &str| is_template && value.contains(['{', '$', '<', '%', '@']);
-    let all = files.iter().filter_map(|file| inventory.file(*file)).flat_map(|file| entries_of(sources, file));
+    let all = files.iter().filter_map(|file| inventory.file(*file)).flat_map(|file| file_entries(sources, file));
     let distinct =
         all.filter(|entry| !has_placeholder(&entry.value) && seen.insert(format!("{}={}", *entry.key, *entry.value)));
     Ok(Entries(distinct.collect()))
 }
 
 /// Returns the entries of one config file.
-pub(crate) fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntry> {
+pub(crate) fn file_entries(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntry> {
     let text = &file.text;
     let lines = text.location.map(|text_location| line_locations(sources, text_location)).unwrap_or_default();
     let entry = |(line, key, value): (usize, String, String)| {
@@ -91,13 +95,13 @@ pub(crate) fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntr
 }
 
 /// Translates offsets in the text of a config file to locations in the input that holds the file.
-pub(crate) struct Locator {
+pub(crate) struct ConfigLocator {
     text_location: Option<Location>,
     /// The offset in the text and the input location of each line, after its indentation. Empty for a quoted scalar.
     lines: Vec<(usize, Location)>,
 }
 
-impl Locator {
+impl ConfigLocator {
     pub(crate) fn new(sources: &Sources, file: &ConfigText) -> Self {
         let mut next = 0;
         let starts = file.text.split_inclusive('\n').map(|line| {

@@ -2,7 +2,7 @@
 
 use super::evidence::{self, Evidence, Weight};
 use super::fact::fact;
-use super::files::Files;
+use super::files::ConfigFileIndex;
 use super::home;
 use super::layout;
 use super::shell;
@@ -73,8 +73,8 @@ pub(super) enum ConfigArg {
     Missing(&'static str),
 }
 
-const IN_IMAGE: &str = "it is a file of the image";
-const IN_OTHER_VOLUME: &str = "it lies in a volume that is no ConfigMap, so it is made elsewhere";
+const IN_IMAGE_REASON: &str = "it is a file of the image";
+const OTHER_VOLUME_REASON: &str = "it lies in a volume that is no ConfigMap, so it is made elsewhere";
 
 /// The Pod that a container belongs to.
 #[derive(Clone, Copy)]
@@ -96,7 +96,7 @@ impl Container {
         let start = StartCommand::from_container(&node, |word| variables.expanded(word));
         let mounts = volume::mounts(&node, |text| variables.expanded(text));
         let ports = declared_ports(node, &path);
-        let installed = layout::installed(node, &mounts, image.as_deref());
+        let installed = layout::install_directory(node, &mounts, image.as_deref());
         let home = home::directory(home::run_as_user(node, pod.spec), image.as_deref(), installed.as_deref(), &mounts);
         let from_env = |key| variables.setting(key).filter(|value| !value.is_empty()).map(str::to_owned);
         let broker_name = from_env("brokerName");
@@ -131,14 +131,14 @@ impl Container {
             evidence,
             targets,
         };
-        container.evidence = evidence::in_container(&container, node, pod);
+        container.evidence = evidence::collect_from_container(&container, node, pod);
         if container.image.as_ref().is_some_and(|image| image.is_official()) {
             container.start.apply_entrypoint();
         }
-        let target = |program: &Program| container.target(program, &variables, pod.volumes);
+        let target = |program: &Program| container.resolve_config_arg(program, &variables, pod.volumes);
         let targets: Vec<ConfigArg> = container.start.programs.iter().map(target).collect();
-        container.targets = if targets.is_empty() { vec![container.default_target()] } else { targets };
-        if container.targets.contains(&ConfigArg::Unknown(IN_OTHER_VOLUME)) {
+        container.targets = if targets.is_empty() { vec![container.fallback_config_arg()] } else { targets };
+        if container.targets.contains(&ConfigArg::Unknown(OTHER_VOLUME_REASON)) {
             container.init_mounts =
                 pod.spec.init_containers().flat_map(|init| volume::mounts(&init, str::to_owned)).collect();
         }
@@ -150,14 +150,14 @@ impl Container {
     }
 
     /// Resolves environment variables from `ConfigMaps`, and updates the facts that depend on them.
-    pub(super) fn complete(&mut self, role: Role, workload: &Workload, files: &Files<'_>) {
-        self.environment.complete(workload, files);
+    pub(super) fn resolve_environment(&mut self, role: Role, workload: &Workload, files: &ConfigFileIndex<'_>) {
+        self.environment.resolve_config_maps(workload, files);
         let (environment, image) = (&self.environment, self.image.as_deref());
         self.memory.set_heap(environment.heap_options(role, image));
         if let Some(home) = home::from_jvm_options(environment.java_options(image)) {
             self.home = home.starts_with('/').then(|| home.to_owned());
         }
-        self.asks_for_login |= role == Role::Console && asks_for_login(environment);
+        self.asks_for_login |= role == Role::Console && enables_dashboard_login(environment);
     }
 
     /// Returns the number of the container port with this name.
@@ -191,7 +191,7 @@ impl Container {
     }
 
     /// Returns true if the container may belong to RocketMQ. This is decided before the config files are known.
-    pub(super) fn is_candidate(&self, volumes: &[Volume]) -> bool {
+    pub(super) fn may_be_rocketmq(&self, volumes: &[Volume]) -> bool {
         let is_map = |mount: &Mount| {
             let volume = volumes.iter().find(|volume| volume.name == mount.volume);
             volume.is_some_and(|volume| matches!(volume.source, volume::VolumeSource::ConfigMaps(_)))
@@ -201,12 +201,12 @@ impl Container {
     }
 
     /// Returns true if the image is official and does not contain this path.
-    fn image_lacks(&self, path: &str) -> bool {
-        self.image.as_ref().is_some_and(|image| image.is_official()) && !layout::is_installed(path)
+    fn image_lacks_path(&self, path: &str) -> bool {
+        self.image.as_ref().is_some_and(|image| image.is_official()) && !layout::is_in_install_directory(path)
     }
 
     /// Returns the config argument of a container that starts no known program: the file is unknown.
-    fn default_target(&self) -> ConfigArg {
+    fn fallback_config_arg(&self) -> ConfigArg {
         ConfigArg::Unknown(if self.start.has_command {
             "its command starts no program of RocketMQ that `rmq` knows"
         } else {
@@ -222,7 +222,7 @@ impl Container {
         before.fold(self.starts_in.clone(), |directory, command| volume::directory_after(directory, &command.words))
     }
 
-    fn target(&self, program: &Program, variables: &Variables, volumes: &[Volume]) -> ConfigArg {
+    fn resolve_config_arg(&self, program: &Program, variables: &Variables, volumes: &[Volume]) -> ConfigArg {
         let Some(argument) = program.config_path() else {
             return match program.role {
                 Role::Proxy => ConfigArg::Unknown("the command does not name it, so it is the one in the image"),
@@ -256,12 +256,14 @@ impl Container {
                 let keys = maps.iter().filter_map(|map| Some((map.name.clone(), map.key(&file)?.to_owned())));
                 ConfigArg::Keys(keys.collect())
             }
-            FileSource::Volume(_) => ConfigArg::Unknown(IN_OTHER_VOLUME),
-            FileSource::Image if program.role == Role::Broker && !is_prepared && layout::is_shipped(&path) => {
+            FileSource::Volume(_) => ConfigArg::Unknown(OTHER_VOLUME_REASON),
+            FileSource::Image
+                if program.role == Role::Broker && !is_prepared && layout::is_default_broker_conf(&path) =>
+            {
                 ConfigArg::Shipped
             }
-            FileSource::Image if !is_prepared && self.image_lacks(&path) => ConfigArg::Missing(IN_IMAGE),
-            FileSource::Image => unknown(IN_IMAGE, is_prepared),
+            FileSource::Image if !is_prepared && self.image_lacks_path(&path) => ConfigArg::Missing(IN_IMAGE_REASON),
+            FileSource::Image => unknown(IN_IMAGE_REASON, is_prepared),
         }
     }
 }
@@ -285,7 +287,7 @@ fn host_port(port: &Node) -> Option<(u16, u16)> {
 
 /// Returns true if environment variables or JVM options enable the login of RocketMQ Dashboard.
 /// The Dashboard can also read that setting from a mounted file, which is not checked here.
-fn asks_for_login(environment: &Environment) -> bool {
+fn enables_dashboard_login(environment: &Environment) -> bool {
     // A value that comes from a Secret is unlikely to be `false`.
     let is_on =
         |variable: &Variable| variable.value.as_ref().is_none_or(|flag| flag.trim().eq_ignore_ascii_case("true"));

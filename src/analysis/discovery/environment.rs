@@ -1,6 +1,6 @@
 //! The arguments and environment variables of a container, and the JVM options in both.
 
-use super::files::Files;
+use super::files::ConfigFileIndex;
 use super::{Image, Workload};
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::source::Location;
@@ -77,13 +77,13 @@ impl Environment {
     }
 
     /// Resolves the values that come from `ConfigMaps`.
-    pub(super) fn complete(&mut self, workload: &Workload, files: &Files<'_>) {
+    pub(super) fn resolve_config_maps(&mut self, workload: &Workload, files: &ConfigFileIndex<'_>) {
         for variable in &mut self.variables {
             let Some((map, key)) = &variable.reference else { continue };
-            let text = files.map(workload, map).and_then(|map| map.entries.iter().find(|text| text.key == *key));
+            let text = files.config_map(workload, map).and_then(|map| map.entries.iter().find(|text| text.key == *key));
             variable.value = text.map(|text| text.text.clone());
         }
-        let maps: Vec<_> = self.maps.iter().filter_map(|name| files.map(workload, name)).collect();
+        let maps: Vec<_> = self.maps.iter().filter_map(|name| files.config_map(workload, name)).collect();
         self.has_more |= maps.len() < self.maps.len();
         let from_maps = maps.iter().flat_map(|map| &map.entries).map(|text| Variable {
             name: text.key.clone(),
@@ -117,7 +117,7 @@ impl Environment {
     /// Returns the strings that may contain JVM options. For official images, only variables that reach the JVM count.
     pub(super) fn java_options(&self, image: Option<&Image>) -> impl Iterator<Item = &Fact<String>> {
         let is_any = !image.is_some_and(Image::is_official);
-        self.options(move |name| is_any || JVM_OPTION_VARIABLES.contains(&name))
+        self.option_strings(move |name| is_any || JVM_OPTION_VARIABLES.contains(&name))
     }
 
     /// Returns the arguments and variable values whose JVM heap options take effect.
@@ -126,7 +126,7 @@ impl Environment {
         let is_operator_image = image.is_some_and(|image| image.reference.contains("operator"));
         let reads_heap_opts =
             image.is_some_and(|image| image.is_official() && image.version().is_none_or(Version::has_fixed_heap));
-        self.options(move |name| match name {
+        self.option_strings(move |name| match name {
             "JAVA_OPTS" => role == Role::Console,
             "BROKER_MEM" => is_operator_image,
             "HEAP_OPTS" => reads_heap_opts,
@@ -137,7 +137,7 @@ impl Environment {
     /// Returns the values of the variables that `is_read` selects or the command refers to, followed by the arguments.
     ///
     /// Later strings override earlier ones.
-    fn options(&self, is_read: impl Fn(&str) -> bool) -> impl Iterator<Item = &Fact<String>> {
+    fn option_strings(&self, is_read: impl Fn(&str) -> bool) -> impl Iterator<Item = &Fact<String>> {
         let is_referenced = |name: &str| self.words.iter().any(|word| refers_to(word, name));
         let read =
             self.variables.iter().filter(move |variable| is_read(&variable.name) || is_referenced(&variable.name));

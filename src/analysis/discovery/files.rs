@@ -14,7 +14,7 @@ use crate::diagnostic::msg;
 pub(super) type CandidateFile = (Role, FileId, Vec<String>);
 
 /// An index of `ConfigMaps` by name, with the config files in them.
-pub(super) struct Files<'a> {
+pub(super) struct ConfigFileIndex<'a> {
     pub(super) maps: &'a [ConfigMap],
     pub(super) names: ByNamespace,
     /// The index of each `ConfigMap` entry, keyed by `<ConfigMap index>/<entry key>`.
@@ -27,10 +27,10 @@ pub(super) struct Files<'a> {
 /// The namespace and name of a `ConfigMap`, with the keys that a mount exposes; `None` for all keys.
 type MountedKeys = (Option<String>, String, Option<Vec<String>>);
 
-/// The mounts of a container, with the indexes of its config files in [`Files::candidates`].
+/// The mounts of a container, with the indexes of its config files in [`ConfigFileIndex::candidates`].
 type CachedMounts = (Vec<MountedKeys>, Vec<(usize, usize)>);
 
-impl<'a> Files<'a> {
+impl<'a> ConfigFileIndex<'a> {
     pub(super) fn new(maps: &'a [ConfigMap]) -> Self {
         let (mut names, mut keys) = (ByNamespace::default(), ByNamespace::default());
         for (index, map) in maps.iter().enumerate() {
@@ -56,7 +56,7 @@ impl<'a> Files<'a> {
     }
 
     /// Returns the config files that are mounted in a container.
-    pub(super) fn mounted(&self, container: &Container, workload: &Workload) -> Vec<&CandidateFile> {
+    pub(super) fn mounted_config_files(&self, container: &Container, workload: &Workload) -> Vec<&CandidateFile> {
         let mut mounted: Vec<MountedKeys> = Vec::new();
         for mount in container.mounts.iter().chain(&container.init_mounts) {
             for source in workload.volume(mount).into_iter().flat_map(Volume::config_maps) {
@@ -66,17 +66,17 @@ impl<'a> Files<'a> {
         }
         let mut cache = self.cache.borrow_mut();
         if cache.0 != mounted {
-            let files = self.visible_candidates(&mounted);
+            let files = self.exposed_config_files(&mounted);
             *cache = (mounted, files);
         }
         cache.1.iter().filter_map(|(map, file)| self.candidates.get(*map)?.get(*file)).collect()
     }
 
     /// Returns the config files that these mounts expose, as sorted indexes into `candidates`.
-    fn visible_candidates(&self, mounted: &[MountedKeys]) -> Vec<(usize, usize)> {
+    fn exposed_config_files(&self, mounted: &[MountedKeys]) -> Vec<(usize, usize)> {
         let mut files = BTreeSet::new();
         for (namespace, name, keys) in mounted {
-            if let Some(map) = self.names.get(namespace.as_deref(), [name.clone()]).greatest() {
+            if let Some(map) = self.names.get(namespace.as_deref(), [name.clone()]).max_index() {
                 let is_visible = |entry: usize| {
                     let key = self.maps.get(map).and_then(|map| map.entries.get(entry)).map(|text| &text.key);
                     keys.as_ref().is_none_or(|keys| key.is_some_and(|key| keys.contains(key)))
@@ -91,13 +91,13 @@ impl<'a> Files<'a> {
     }
 
     /// Returns the `ConfigMap` with this name in the workload's namespace. If it is duplicated, the last one wins.
-    pub(super) fn map(&self, workload: &Workload, name: &str) -> Option<&'a ConfigMap> {
-        self.maps.get(self.names.get(workload.identity.namespace.as_deref(), [name.to_owned()]).greatest()?)
+    pub(super) fn config_map(&self, workload: &Workload, name: &str) -> Option<&'a ConfigMap> {
+        self.maps.get(self.names.get(workload.identity.namespace.as_deref(), [name.to_owned()]).max_index()?)
     }
 
-    pub(super) fn file(&self, workload: &Workload, name: &str, key: &str) -> Option<FileId> {
+    pub(super) fn find_file(&self, workload: &Workload, name: &str, key: &str) -> Option<FileId> {
         // Of two objects with the same name, the API server keeps the last.
-        let map = self.names.get(workload.identity.namespace.as_deref(), [name.to_owned()]).greatest()?;
+        let map = self.names.get(workload.identity.namespace.as_deref(), [name.to_owned()]).max_index()?;
         let entry = self.keys.get(None, [format!("{map}/{key}")]).next()?;
         Some(FileId { map, entry })
     }
@@ -119,7 +119,7 @@ impl<'a> Files<'a> {
         let pods = if is_per_pod { workload.pods() } else { 1 };
         let file = |ordinal: u32| {
             let for_pod = |key: &str| key.replace(POD_NAME_PLACEHOLDER, &workload.pod_name(ordinal));
-            keys.iter().find_map(|(map, key)| self.file(workload, map, &for_pod(key)))
+            keys.iter().find_map(|(map, key)| self.find_file(workload, map, &for_pod(key)))
         };
         let missing = || {
             let exists = |(name, _): &&(String, String)| self.names.count(name) > 0;

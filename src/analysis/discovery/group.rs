@@ -10,7 +10,8 @@ use super::{Config, DiscoveredComponent, ELECTION_KEYS, FileId, Inventory, Role,
 /// The namespace and name of a broker group. The name is `None` if it is unknown.
 type GroupKey = (Option<String>, Option<String>);
 
-const SAME_IDENTITY: &str = "its Pods read one file with one `brokerId`, so that none of them stands in for another";
+const SHARED_BROKER_ID_REASON: &str =
+    "its Pods read one file with one `brokerId`, so that none of them stands in for another";
 
 /// A broker group whose replicas are split across several workloads.
 #[derive(Clone, Debug)]
@@ -49,7 +50,7 @@ impl Inventory {
                 [file] => name(file).map_or_else(|| Membership::Each(unnamed()), Membership::Together),
                 files => Membership::Each(files.iter().map(name).collect()),
             },
-            Config::Unknown(why) => match self.name_without_config(broker) {
+            Config::Unknown(why) => match self.infer_broker_name(broker) {
                 Some(name) => Membership::Together(name),
                 None => Membership::Unknown(msg!("the config file with `brokerName` is not known: {}", why)),
             },
@@ -57,7 +58,7 @@ impl Inventory {
     }
 
     /// Returns the `brokerName` from an environment variable or a config template, for an unknown config file.
-    fn name_without_config(&self, broker: &DiscoveredComponent) -> Option<String> {
+    fn infer_broker_name(&self, broker: &DiscoveredComponent) -> Option<String> {
         let container = broker.container.as_ref()?;
         let is_literal =
             |name: &String| !name.is_empty() && !name.contains(['{', '$', '<', '%', '@', POD_NAME_PLACEHOLDER]);
@@ -104,16 +105,16 @@ impl Inventory {
         if self.is_whole_raft_group(broker, workload) {
             return Ok(vec![workload]);
         }
-        Ok(self.members(workload, self.group_name(broker)?))
+        Ok(self.group_workloads(workload, self.broker_group_key(broker)?))
     }
 
     /// Returns a key for the cluster and the group that all Pods of a broker belong to.
-    pub(super) fn group_name(&self, broker: &DiscoveredComponent) -> Result<String, Message> {
+    pub(super) fn broker_group_key(&self, broker: &DiscoveredComponent) -> Result<String, Message> {
         match &broker.config {
             Config::None => Err("no config file sets `brokerName`, so that each Pod is a group of its own".into()),
             Config::Unknown(why) => Err(msg!("the config file with `brokerName` is not known: {}", why)),
             Config::Files(files) => match self.common_setting(broker, "brokerName") {
-                Some(_) if self.shares_one_identity(broker, files) => Err(SAME_IDENTITY.into()),
+                Some(_) if self.pods_share_broker_id(broker, files) => Err(SHARED_BROKER_ID_REASON.into()),
                 Some(name) => Ok(format!("{:?} {name}", self.common_setting(broker, "brokerClusterName"))),
                 None => Err("its Pods do not share one `brokerName`, so that they are no group".into()),
             },
@@ -121,7 +122,7 @@ impl Inventory {
     }
 
     /// Several Pods that share one config file have the same broker identity, unless they elect their master.
-    fn shares_one_identity(&self, broker: &DiscoveredComponent, files: &[FileId]) -> bool {
+    fn pods_share_broker_id(&self, broker: &DiscoveredComponent, files: &[FileId]) -> bool {
         let is_elected =
             ELECTION_KEYS.iter().any(|key| self.common_setting(broker, key).is_some_and(|flag| is_true(&flag)));
         files.len() == 1 && self.workload(broker).is_some_and(|workload| workload.count() > 1) && !is_elected
@@ -138,7 +139,7 @@ impl Inventory {
         // A broker that shares a Pod with a name server may register only with that name server.
         let has_own_name_server = self.components_of(workload).any(|component| component.role == Role::NameServer);
         let has_name = self.common_setting(broker, "brokerName").is_some_and(|name| !name.trim().is_empty());
-        self.shares_one_identity(broker, files) && has_name && is_same_start && !has_own_name_server
+        self.pods_share_broker_id(broker, files) && has_name && is_same_start && !has_own_name_server
     }
 
     /// Returns the broker groups that span several of the matching workloads. A workload can appear in several groups.
@@ -149,7 +150,7 @@ impl Inventory {
         for component in self.parts.iter().filter(|component| self.runs_broker(component)) {
             let Some(workload) = self.workload(component).filter(|workload| matches(workload)) else { continue };
             let namespace = workload.identity.namespace.clone();
-            for name in self.group_names(component, workload) {
+            for name in self.broker_names(component, workload) {
                 groups.entry((namespace.clone(), name)).or_default().push(workload);
             }
         }
@@ -162,7 +163,7 @@ impl Inventory {
     }
 
     /// Returns the `brokerName` of each config file, with `None` for an unknown name.
-    fn group_names(&self, broker: &DiscoveredComponent, workload: &Workload) -> Vec<Option<String>> {
+    fn broker_names(&self, broker: &DiscoveredComponent, workload: &Workload) -> Vec<Option<String>> {
         if self.is_whole_raft_group(broker, workload) {
             return Vec::new();
         }

@@ -13,7 +13,7 @@ use crate::yaml::{Node, Value};
 pub(super) const IMAGE_HOME: &str = "/home/rocketmq";
 pub(super) const ROOT_HOME: &str = "/root";
 /// The UID of the official image's user.
-const IMAGE_USER: i64 = 3000;
+const IMAGE_UID: i64 = 3000;
 
 /// Returns the effective `runAsUser` of a container.
 pub(super) fn run_as_user(container: Container<'_>, pod: PodSpec<'_>) -> Option<i64> {
@@ -31,12 +31,12 @@ pub(super) fn directory(
     let is_official = image.is_some_and(Image::is_official);
     let home = match user {
         Some(0) => ROOT_HOME,
-        None | Some(IMAGE_USER) if is_official => IMAGE_HOME,
+        None | Some(IMAGE_UID) if is_official => IMAGE_HOME,
         // The JVM sets `user.home` to `?` for a UID that is not in `/etc/passwd`. That path matches no volume mount.
         Some(_) if is_official => "?",
         // The default user of another image is inferred from the mounts, or from the layout of an official image.
         None if mounts.iter().any(|mount| Path::new(&mount.path).starts_with(ROOT_HOME)) => ROOT_HOME,
-        None if installed.is_some_and(layout::is_installed) => IMAGE_HOME,
+        None if installed.is_some_and(layout::is_in_install_directory) => IMAGE_HOME,
         _ => return None,
     };
     Some(home.to_owned())

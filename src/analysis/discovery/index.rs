@@ -12,7 +12,7 @@ use crate::k8s::documents::Identity;
 
 /// Lookup tables into [`Inventory`], built on the first query.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Index {
+pub(super) struct InventoryIndex {
     /// Workloads by their [`lookup_keys`].
     workloads: ByNamespace,
     /// Workloads by their broker group. If a workload is defined twice, only the first definition is listed.
@@ -37,11 +37,11 @@ pub(super) struct Index {
     /// Components by the config files that they mount.
     mounted_by: ByNamespace,
     /// For each workload, the workloads and Pods that its `spec.selector` matches.
-    counted: Vec<Selection>,
+    counted: Vec<SelectorMatches>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Selection {
+struct SelectorMatches {
     first: Option<usize>,
     other: Option<usize>,
     pods: u32,
@@ -59,7 +59,7 @@ pub struct SelectedPods<'a> {
 }
 
 /// The index key for selectors without labels. Every workload is indexed under it, as such selectors can match any.
-const ANY: &str = "";
+const MATCH_ALL_KEY: &str = "";
 
 fn label_key(key: &str, value: &str) -> String {
     format!("{key}={value}")
@@ -72,11 +72,11 @@ fn file_key(id: FileId) -> String {
 /// Returns the keys under which a workload is indexed, and under which the objects that select it are looked up.
 fn lookup_keys(workload: &Workload) -> Vec<String> {
     let mut keys: Vec<String> = workload.labels.iter().map(|(key, value)| label_key(key, value)).collect();
-    keys.extend([label_key(POD_NAME, &workload.identity.name), ANY.to_owned()]);
+    keys.extend([label_key(POD_NAME, &workload.identity.name), MATCH_ALL_KEY.to_owned()]);
     keys
 }
 
-impl Index {
+impl InventoryIndex {
     fn new<'a>(inventory: &'a Inventory) -> Self {
         let mut index = Self { mounting: index_by_mounted_map(inventory.workloads.iter()), ..Self::default() };
         for (position, workload) in inventory.workloads.iter().enumerate() {
@@ -84,7 +84,7 @@ impl Index {
                 index.workloads.add(namespace_of(&workload.identity), &key, position);
             }
         }
-        index.add_selectors(inventory);
+        index.add_selecting_objects(inventory);
         for (position, map) in inventory.config_maps.iter().enumerate() {
             index.config_maps.add(namespace_of(&map.identity), &map.identity.name, position);
         }
@@ -93,8 +93,8 @@ impl Index {
             index.add_component(inventory, position, component, &mut seen);
         }
         let mut large_groups = std::mem::take(&mut index.large_groups);
-        large_groups.finish(|namespace, selector| {
-            let candidates = index.workloads.get(namespace.as_deref(), [index.rarest_key(&selector.labels)]);
+        large_groups.prune_and_find_selectors(|namespace, selector| {
+            let candidates = index.workloads.get(namespace.as_deref(), [index.rarest_label_key(&selector.labels)]);
             candidates
                 .filter(|position| {
                     inventory.workloads.get(*position).is_some_and(|workload| selector.matches(&workload.labels))
@@ -104,17 +104,19 @@ impl Index {
         index.large_groups = large_groups;
         let mut cache = BTreeMap::new();
         let count = |workload: &'a Workload| {
-            let Workload { selector: Some(selector), identity, .. } = workload else { return Selection::default() };
+            let Workload { selector: Some(selector), identity, .. } = workload else {
+                return SelectorMatches::default();
+            };
             *cache
                 .entry((namespace_of(identity), selector))
-                .or_insert_with(|| index.count(inventory, workload, selector))
+                .or_insert_with(|| index.count_selected_pods(inventory, workload, selector))
         };
         index.counted = inventory.workloads.iter().map(count).collect();
         index
     }
 
     /// Indexes the Services, Ingresses and `PodDisruptionBudgets`.
-    fn add_selectors(&mut self, inventory: &Inventory) {
+    fn add_selecting_objects(&mut self, inventory: &Inventory) {
         for (position, service) in inventory.services.iter().enumerate() {
             let namespace = namespace_of(&service.identity);
             self.service_names.add(namespace, &service.identity.name, position);
@@ -133,7 +135,7 @@ impl Index {
             let namespace = namespace_of(&budget.identity);
             self.budget_names.add(namespace, &budget.identity.name, position);
             if let Some(selector) = &budget.selector {
-                let key = self.rarest_key(&selector.labels);
+                let key = self.rarest_label_key(&selector.labels);
                 self.budgets.add(namespace, &key, position);
             }
         }
@@ -158,7 +160,7 @@ impl Index {
             }
         }
         let workload = inventory.workload(component).filter(|_| component.role == Role::Broker);
-        if let Some((workload, group)) = workload.zip(inventory.group_name(component).ok())
+        if let Some((workload, group)) = workload.zip(inventory.broker_group_key(component).ok())
             && seen.insert(format!("{} {group}", workload.identity.key()))
         {
             self.groups.add(namespace_of(&workload.identity), &group, component.workload);
@@ -167,9 +169,9 @@ impl Index {
     }
 
     /// Counts the Pods that the selector of a workload matches.
-    fn count(&self, inventory: &Inventory, workload: &Workload, selector: &Selector) -> Selection {
-        let mut selection = Selection::default();
-        for (position, other) in self.selected(inventory, workload, selector) {
+    fn count_selected_pods(&self, inventory: &Inventory, workload: &Workload, selector: &Selector) -> SelectorMatches {
+        let mut selection = SelectorMatches::default();
+        for (position, other) in self.selected_workloads(inventory, workload, selector) {
             selection.first = selection.first.or(Some(position));
             selection.other =
                 selection.other.or_else(|| (other.selector.as_ref() != Some(selector)).then_some(position));
@@ -183,25 +185,26 @@ impl Index {
         // The StatefulSet controller adds the Pod name label, so no Pod template has it.
         match service.selector.get(POD_NAME).and_then(|pod| pod.rsplit_once('-')) {
             Some((workload, _)) => label_key(POD_NAME, workload),
-            None => self.rarest_key(&service.selector),
+            None => self.rarest_label_key(&service.selector),
         }
     }
 
     /// Returns the key of the label that the fewest workloads have.
-    fn rarest_key(&self, labels: &Labels) -> String {
+    fn rarest_label_key(&self, labels: &Labels) -> String {
         let keys = labels.iter().map(|(key, value)| label_key(key, value));
         keys.min_by_key(|key| self.workloads.count(key)).unwrap_or_default()
     }
 
     /// Returns the distinct workloads in the namespace of `workload` that a selector matches, with their indexes.
-    fn selected<'a>(
+    fn selected_workloads<'a>(
         &'a self,
         inventory: &'a Inventory,
         workload: &Workload,
         selector: &'a Selector,
     ) -> impl Iterator<Item = (usize, &'a Workload)> {
         let mut seen: BTreeSet<String> = BTreeSet::new();
-        let candidates = self.workloads.get(namespace_of(&workload.identity), [self.rarest_key(&selector.labels)]);
+        let candidates =
+            self.workloads.get(namespace_of(&workload.identity), [self.rarest_label_key(&selector.labels)]);
         let candidates = candidates.filter_map(|position| Some((position, inventory.workloads.get(position)?)));
         let selected = candidates.filter(|(_, other)| selector.matches(&other.labels));
         selected.filter(move |(_, other)| seen.insert(other.identity.key()))
@@ -213,14 +216,18 @@ fn namespace_of(identity: &Identity) -> Option<&str> {
 }
 
 /// Finds the item for an object path by binary search. `all` must be in input order.
-fn find_at<'a, T>(all: &'a [T], place: &ObjectPath, place_of: impl Fn(&T) -> &ObjectPath) -> Option<(usize, &'a T)> {
+fn find_by_object_path<'a, T>(
+    all: &'a [T],
+    place: &ObjectPath,
+    place_of: impl Fn(&T) -> &ObjectPath,
+) -> Option<(usize, &'a T)> {
     let position = all.partition_point(|item| place_of(item) < place);
     all.get(position).filter(|item| place_of(item) == place).map(|item| (position, item))
 }
 
 impl Inventory {
-    fn index(&self) -> &Index {
-        self.index.get_or_init(|| Index::new(self))
+    fn index(&self) -> &InventoryIndex {
+        self.index.get_or_init(|| InventoryIndex::new(self))
     }
 
     /// Returns true if a document has a RocketMQ workload, a `ConfigMap` that such a workload uses, or a Service that
@@ -237,7 +244,8 @@ impl Inventory {
 
     /// Returns the components of the workload at this position in the input.
     pub fn components_at<'a>(&'a self, place: &ObjectPath) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
-        let position = find_at(&self.workloads, place, |workload| &workload.place).map(|(position, _)| position);
+        let position =
+            find_by_object_path(&self.workloads, place, |workload| &workload.place).map(|(position, _)| position);
         let start = self.parts.partition_point(|component| Some(component.workload) < position);
         let parts = self.parts.get(start..).unwrap_or_default().iter();
         parts.take_while(move |component| Some(component.workload) == position)
@@ -255,20 +263,20 @@ impl Inventory {
         workload: &Workload,
         selector: &'a Selector,
     ) -> impl Iterator<Item = &'a Workload> {
-        self.index().selected(self, workload, selector).map(|(_, workload)| workload)
+        self.index().selected_workloads(self, workload, selector).map(|(_, workload)| workload)
     }
 
     /// Returns the workloads and Pods that the `spec.selector` of a workload matches.
     pub fn selected_pods(&self, workload: &Workload) -> SelectedPods<'_> {
-        let entry = find_at(&self.workloads, &workload.place, |workload| &workload.place);
+        let entry = find_by_object_path(&self.workloads, &workload.place, |workload| &workload.place);
         let selection = entry.and_then(|(position, _)| self.index().counted.get(position));
-        let Selection { first, other, pods } = selection.copied().unwrap_or_default();
+        let SelectorMatches { first, other, pods } = selection.copied().unwrap_or_default();
         let get = |position: Option<usize>| self.workloads.get(position?);
         SelectedPods { first: get(first), other: get(other), pods }
     }
 
     /// Returns the distinct workloads of a broker group in the namespace of `workload`.
-    pub(super) fn members(&self, workload: &Workload, group: String) -> Vec<&Workload> {
+    pub(super) fn group_workloads(&self, workload: &Workload, group: String) -> Vec<&Workload> {
         let members = self.index().groups.get(namespace_of(&workload.identity), [group]);
         members.filter_map(|position| self.workloads.get(position)).collect()
     }
@@ -281,12 +289,12 @@ impl Inventory {
     /// If the `ConfigMap` is defined twice, the last definition wins, as in the API server.
     pub fn config_map(&self, workload: &Workload, name: &str) -> Option<&ConfigMap> {
         let maps = self.index().config_maps.get(namespace_of(&workload.identity), [name.to_owned()]);
-        self.config_maps.get(maps.greatest()?)
+        self.config_maps.get(maps.max_index()?)
     }
 
     /// Returns the `ConfigMap` at this position in the input, with its index in `config_maps`.
     pub fn config_map_at(&self, place: &ObjectPath) -> Option<(usize, &ConfigMap)> {
-        find_at(&self.config_maps, place, |map| &map.place)
+        find_by_object_path(&self.config_maps, place, |map| &map.place)
     }
 
     /// Returns the workloads whose Pods mount a `ConfigMap`.
@@ -309,7 +317,7 @@ impl Inventory {
 
     /// Returns the Service at this position in the input.
     pub fn service_at(&self, place: &ObjectPath) -> Option<&Service> {
-        find_at(&self.services, place, |service| &service.place).map(|(_, service)| service)
+        find_by_object_path(&self.services, place, |service| &service.place).map(|(_, service)| service)
     }
 
     /// Returns the Services that select Pods of the workload.

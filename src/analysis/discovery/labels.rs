@@ -81,7 +81,7 @@ pub(super) fn labels(node: Option<&Node>) -> Labels {
 }
 
 /// Returns true for an object that `rmq` rendered. Its settings come from the user's values, so they are deliberate.
-pub(crate) fn is_rendered(object: &Node) -> bool {
+pub(crate) fn is_rendered_by_rmq(object: &Node) -> bool {
     let labels = object.get("metadata").and_then(|metadata| metadata.get("labels"));
     labels.and_then(|labels| labels.get("app.kubernetes.io/managed-by")?.as_str()) == Some("rmq")
 }

@@ -6,7 +6,7 @@ use super::labels::{Labels, Selector};
 use super::{Inventory, Workload};
 
 /// The most workloads in a broker group that are compared individually. Larger groups are summarized.
-const MAX_SMALL_GROUP: usize = 20;
+const MAX_SMALL_GROUP_WORKLOADS: usize = 20;
 
 /// A summary of a broker group that spans many workloads.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -36,8 +36,8 @@ impl LargeGroups {
 
     /// Drops the small broker groups, and finds a selector for each remaining group.
     /// `count` counts the workloads that a selector matches.
-    pub(super) fn finish(&mut self, count: impl Fn(&Option<String>, &Selector) -> usize) {
-        self.0.retain(|_, (large_group, _)| large_group.workloads > MAX_SMALL_GROUP);
+    pub(super) fn prune_and_find_selectors(&mut self, count: impl Fn(&Option<String>, &Selector) -> usize) {
+        self.0.retain(|_, (large_group, _)| large_group.workloads > MAX_SMALL_GROUP_WORKLOADS);
         for ((namespace, _), (large_group, common)) in &mut self.0 {
             let selector = Selector { labels: std::mem::take(common), expressions: Vec::new() };
             let is_exact = !selector.labels.is_empty() && count(namespace, &selector) == large_group.workloads;
@@ -54,6 +54,6 @@ impl Inventory {
     /// Returns the group of a broker workload if the group is large; `None` otherwise.
     pub fn large_group(&self, workload: &Workload) -> Option<&LargeGroup> {
         let broker = self.components_of(workload).find(|component| self.runs_broker(component))?;
-        self.large_groups().get(workload, self.group_name(broker).ok()?)
+        self.large_groups().get(workload, self.broker_group_key(broker).ok()?)
     }
 }

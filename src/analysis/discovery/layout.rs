@@ -12,31 +12,31 @@ const INSTALL_PREFIX: &str = "/home/rocketmq/rocketmq-";
 const UNKNOWN_VERSION: &str = "?";
 
 /// Returns the installation directory, if the image or the manifest reveals it.
-pub(super) fn installed(container: Container<'_>, mounts: &[Mount], image: Option<&Image>) -> Option<String> {
+pub(super) fn install_directory(container: Container<'_>, mounts: &[Mount], image: Option<&Image>) -> Option<String> {
     let is_official = image.is_some_and(Image::is_official);
     let from_version = image.filter(|_| is_official).and_then(Image::version).map(Version::image_home);
     let mentioned = || {
         launch_strings(container.node())
             .chain(mounts.iter().map(|mount| mount.path.as_str()))
-            .find_map(mentioned_directory)
+            .find_map(find_install_directory)
     };
     from_version.or_else(mentioned).or_else(|| is_official.then(|| format!("{INSTALL_PREFIX}{UNKNOWN_VERSION}")))
 }
 
 /// Returns the installation directory that a string mentions.
-fn mentioned_directory(text: &str) -> Option<String> {
+fn find_install_directory(text: &str) -> Option<String> {
     let (_, rest) = text.split_once(INSTALL_PREFIX)?;
     let end = rest.find(|c: char| !(c.is_ascii_alphanumeric() || ".-_".contains(c))).unwrap_or(rest.len());
     Some(format!("{INSTALL_PREFIX}{}", rest.get(..end)?))
 }
 
 /// Returns true for a path inside the installation directory of an official image.
-pub(super) fn is_installed(path: &str) -> bool {
+pub(super) fn is_in_install_directory(path: &str) -> bool {
     path.starts_with(INSTALL_PREFIX)
 }
 
 /// Returns true for the default `broker.conf` in the official images.
-pub(super) fn is_shipped(path: &str) -> bool {
+pub(super) fn is_default_broker_conf(path: &str) -> bool {
     let file = path.strip_prefix(INSTALL_PREFIX).and_then(|rest| rest.split_once('/'));
     file.is_some_and(|(_, file)| file == "conf/broker.conf")
 }
@@ -61,10 +61,10 @@ mod tests {
             ("/home/rocketmq/conf/broker.conf", false),
             ("/config/broker.conf", false),
         ] {
-            assert_eq!(is_shipped(path), want, "{path}");
+            assert_eq!(is_default_broker_conf(path), want, "{path}");
         }
         assert_eq!(
-            mentioned_directory("cd /home/rocketmq/rocketmq-4.9.4/bin; ls").as_deref(),
+            find_install_directory("cd /home/rocketmq/rocketmq-4.9.4/bin; ls").as_deref(),
             Some("/home/rocketmq/rocketmq-4.9.4")
         );
     }

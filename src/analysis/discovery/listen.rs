@@ -19,7 +19,7 @@ impl Inventory {
         let get = |key: &str| self.pod_setting(component, ordinal, key);
         let is_known = match &component.config {
             Config::None => true,
-            Config::Files(_) => pod_file(component, ordinal)
+            Config::Files(_) => pod_config_file(component, ordinal)
                 .and_then(|id| self.file(id))
                 .is_some_and(|file| file.json_error().is_none()),
             Config::Unknown(_) => false,
@@ -39,7 +39,7 @@ impl Inventory {
 
     /// Returns the value of a key in the config file of one Pod.
     pub fn pod_setting(&self, component: &DiscoveredComponent, ordinal: u32, key: &str) -> Option<String> {
-        self.setting(pod_file(component, ordinal)?, key)
+        self.setting(pod_config_file(component, ordinal)?, key)
     }
 }
 
@@ -54,7 +54,7 @@ impl DiscoveredComponent {
 }
 
 /// Returns the config file of one Pod.
-pub(super) fn pod_file(component: &DiscoveredComponent, ordinal: u32) -> Option<FileId> {
+pub(super) fn pod_config_file(component: &DiscoveredComponent, ordinal: u32) -> Option<FileId> {
     match component.files() {
         [shared] => Some(*shared),
         files => files.get(usize::try_from(ordinal).ok()?).copied(),

@@ -1,13 +1,13 @@
 //! Pods and Nodes as the API server reports them.
 
-use super::workload::owner;
+use super::workload::controlling_owner;
 use crate::analysis::survival::NodeStatus;
 use crate::k8s::documents::Object;
 use crate::yaml::{FieldPath, Node, Value};
 
 /// The Pods and Nodes in the input.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Live {
+pub(super) struct LiveObjects {
     pub(super) pods: Vec<LivePod>,
     pub(super) nodes: Vec<NodeStatus>,
 }
@@ -23,9 +23,9 @@ pub(super) struct LivePod {
     pub(super) is_ready: Option<bool>,
 }
 
-const DOMAINS: [&str; 2] = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
+const FAILURE_DOMAIN_LABELS: [&str; 2] = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
 
-impl Live {
+impl LiveObjects {
     pub(super) fn add(&mut self, Object { identity, node: object, .. }: &Object<'_>) {
         let at = |path: [&str; 2]| object.at(&FieldPath::from(path));
         if identity.is_kind("", "Pod") {
@@ -33,7 +33,7 @@ impl Live {
             self.pods.push(LivePod {
                 namespace: identity.namespace.clone(),
                 name: identity.name.clone(),
-                owner: owner(object),
+                owner: controlling_owner(object),
                 node: at(["spec", "nodeName"]).and_then(Node::scalar_to_string).filter(|name| !name.is_empty()),
                 is_ready: if is_terminating { Some(false) } else { object.get("status").and_then(is_pod_ready) },
             });
@@ -41,7 +41,7 @@ impl Live {
             let label = |key: &&str| at(["metadata", "labels"])?.get(key)?.scalar_to_string();
             self.nodes.push(NodeStatus {
                 name: identity.name.clone(),
-                domains: DOMAINS.iter().filter_map(label).collect(),
+                domains: FAILURE_DOMAIN_LABELS.iter().filter_map(label).collect(),
                 is_cordoned: at(["spec", "unschedulable"]).is_some_and(|flag| flag.value == Value::Bool(true)),
                 is_ready: object.get("status").and_then(ready_condition) != Some(false),
             });
@@ -63,7 +63,7 @@ fn is_pod_ready(status: &Node) -> Option<bool> {
 }
 
 /// Returns the owner of a Pod and, for a `ReplicaSet`, the Deployment after which it is named.
-pub(super) fn owners((kind, name): &(String, String)) -> impl Iterator<Item = (String, String)> {
+pub(super) fn owner_chain((kind, name): &(String, String)) -> impl Iterator<Item = (String, String)> {
     let deployment = name.rsplit_once('-').filter(|_| kind == "ReplicaSet");
     let deployment = deployment.map(|(name, _)| ("Deployment".to_owned(), name.to_owned()));
     std::iter::once((kind.clone(), name.clone())).chain(deployment)

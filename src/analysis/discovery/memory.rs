@@ -12,7 +12,7 @@ impl Memory {
     pub(super) fn from_resources(node: &Node, path: &FieldPath) -> Self {
         let amounts = |name: &str| {
             let path = path.clone().key("resources").key(name);
-            amounts(node.get("resources").and_then(|resources| resources.get(name)), &path)
+            parse_quantities(node.get("resources").and_then(|resources| resources.get(name)), &path)
         };
         Self { resources: Resources { requests: amounts("requests"), limits: amounts("limits") }, jvm: None }
     }
@@ -25,7 +25,7 @@ impl Memory {
     }
 }
 
-fn amounts(node: Option<&Node>, path: &FieldPath) -> BTreeMap<String, Fact<Quantity>> {
+fn parse_quantities(node: Option<&Node>, path: &FieldPath) -> BTreeMap<String, Fact<Quantity>> {
     let mut amounts = BTreeMap::new();
     for entry in node.and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter) {
         let text = match &entry.value.value {

@@ -48,15 +48,15 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use config::{Config, ConfigMap, ConfigText, FileId};
-pub(crate) use config_keys::{ELECTION_KEYS, Entries, Locator, entries, entries_of};
+pub(crate) use config_keys::{ConfigLocator, ELECTION_KEYS, Entries, config_entries, file_entries};
 pub use container::Container;
 pub use environment::{Environment, Variable, refers_to};
 pub use evidence::{Evidence, EvidenceKind};
-pub(crate) use finder::Detail;
+pub(crate) use finder::DetailLevel;
 pub use finder::Finder;
 pub use group::{Membership, SplitGroup};
 pub use index::SelectedPods;
-pub(crate) use labels::is_rendered;
+pub(crate) use labels::is_rendered_by_rmq;
 pub use labels::{Expression, Labels, POD_NAME, Selector, includes};
 pub use large_group::LargeGroup;
 pub use listen::ListenPorts;
@@ -112,11 +112,11 @@ pub struct Inventory {
     pub unmounted: Vec<ObjectPath>,
     /// The node ports in the input, each with the first Service that uses it.
     pub node_ports: BTreeMap<u16, Identity>,
-    node_volumes: pinned::NodeVolumes,
+    node_volumes: pinned::LocalVolumeNodes,
     /// Scheduling constraints and live status of each workload, keyed by its position in the input.
     workload_facts: BTreeMap<ObjectPath, workload_facts::WorkloadFacts>,
-    live: live::Live,
-    index: OnceCell<index::Index>,
+    live: live::LiveObjects,
+    index: OnceCell<index::InventoryIndex>,
 }
 
 /// A RocketMQ component: one program in one container.

@@ -129,7 +129,7 @@ impl Service {
 impl Ingress {
     /// The kinds that route external traffic to Services, in Kubernetes, Gateway API, Traefik, `OpenShift`, Contour and
     /// Istio.
-    pub(super) const KINDS: [&str; 7] =
+    pub(super) const ROUTE_KINDS: [&str; 7] =
         ["Ingress", "HTTPRoute", "GRPCRoute", "IngressRoute", "Route", "HTTPProxy", "VirtualService"];
 
     /// Reads a route. A route that requires authentication does not count as exposing its Services. Each kind of route

@@ -11,10 +11,10 @@ use crate::values::PersistenceType;
 use crate::yaml::{FieldPath, Node, Value};
 
 /// The API group of the RocketMQ operator.
-pub(super) const OPERATOR: &str = "rocketmq.apache.org";
+pub(super) const OPERATOR_API_GROUP: &str = "rocketmq.apache.org";
 
 /// The operator's kinds, each with its role and its image field.
-const KINDS: [(&str, Role, &str); 4] = [
+const RESOURCE_KINDS: [(&str, Role, &str); 4] = [
     ("NameService", Role::NameServer, "nameServiceImage"),
     ("Broker", Role::Broker, "brokerImage"),
     ("Controller", Role::Controller, "controllerImage"),
@@ -44,9 +44,10 @@ pub struct OperatorManaged {
 
 impl OperatorManaged {
     pub(super) fn from_object(object: &Object<'_>) -> Option<Self> {
-        let (_, role, image) = KINDS.into_iter().find(|(kind, ..)| object.identity.is_kind(OPERATOR, kind))?;
+        let (_, role, image) =
+            RESOURCE_KINDS.into_iter().find(|(kind, ..)| object.identity.is_kind(OPERATOR_API_GROUP, kind))?;
         let (path, spec) = (FieldPath::from(["spec"]), object.node.get("spec").unwrap_or(object.node));
-        let number = |key| spec.get(key).and_then(count);
+        let number = |key| spec.get(key).and_then(parse_count);
         let mode = spec.get("storageMode");
         // The operator treats any other mode as `HostPath`.
         let store = match mode.and_then(Node::as_str) {
@@ -76,7 +77,7 @@ impl OperatorManaged {
 }
 
 /// Parses a replica count. A quoted number is accepted too, although the API server rejects it.
-pub(super) fn count(node: &Node) -> Option<u32> {
+pub(super) fn parse_count(node: &Node) -> Option<u32> {
     match &node.value {
         Value::Int(number) => u32::try_from(*number).ok(),
         Value::String(text) => text.trim().parse().ok(),

@@ -8,24 +8,24 @@ use crate::k8s::view::PodSpec;
 use crate::yaml::{FieldPath, Node};
 
 /// The label that holds the name of a node.
-pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
+pub(super) const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// The node of each local `PersistentVolume`, by the namespace and name of the PVC that it is reserved for.
 #[derive(Clone, Debug, Default)]
-pub(super) struct NodeVolumes(BTreeMap<String, String>);
+pub(super) struct LocalVolumeNodes(BTreeMap<String, String>);
 
-impl NodeVolumes {
+impl LocalVolumeNodes {
     /// Records the node of a `PersistentVolume`. Returns `None` if it has no `claimRef` or is not tied to one node.
     pub(super) fn add(&mut self, object: &Node) -> Option<()> {
         let spec = object.get("spec")?;
         let claim = |field| spec.get("claimRef")?.get(field)?.as_str();
-        let node = single(listed_nodes(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?)?;
+        let node = only_node(listed_nodes(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?)?;
         self.0.entry(format!("{}/{}", claim("namespace").unwrap_or(""), claim("name")?)).or_insert(node);
         Some(())
     }
 
     /// A `claimRef` without a namespace matches every namespace.
-    fn node(&self, namespace: Option<&str>, claim: &str) -> Option<&str> {
+    fn node_of_pvc(&self, namespace: Option<&str>, claim: &str) -> Option<&str> {
         namespace
             .into_iter()
             .chain([""])
@@ -35,13 +35,13 @@ impl NodeVolumes {
 }
 
 /// Returns the only node that a Pod spec allows, if there is one.
-pub(super) fn node(spec: PodSpec<'_>) -> Option<String> {
-    let pinned = spec.get("nodeName").or_else(|| spec.get("nodeSelector")?.get(HOSTNAME));
-    pinned.and_then(Node::as_str).map(str::to_owned).or_else(|| single(allowed(spec)?))
+pub(super) fn required_node(spec: PodSpec<'_>) -> Option<String> {
+    let pinned = spec.get("nodeName").or_else(|| spec.get("nodeSelector")?.get(HOSTNAME_LABEL));
+    pinned.and_then(Node::as_str).map(str::to_owned).or_else(|| only_node(allowed_nodes(spec)?))
 }
 
 /// Returns the nodes to which required node affinity restricts Pods by name.
-pub(super) fn allowed(spec: PodSpec<'_>) -> Option<Vec<String>> {
+pub(super) fn allowed_nodes(spec: PodSpec<'_>) -> Option<Vec<String>> {
     listed_nodes(spec.at(&FieldPath::from([
         "affinity",
         "nodeAffinity",
@@ -49,7 +49,7 @@ pub(super) fn allowed(spec: PodSpec<'_>) -> Option<Vec<String>> {
     ]))?)
 }
 
-fn single(mut nodes: Vec<String>) -> Option<String> {
+fn only_node(mut nodes: Vec<String>) -> Option<String> {
     nodes.pop().filter(|_| nodes.is_empty())
 }
 
@@ -57,7 +57,7 @@ fn single(mut nodes: Vec<String>) -> Option<String> {
 fn listed_nodes(selector: &Node) -> Option<Vec<String>> {
     let lists_names = |rule: &&Node| {
         let text = |field| rule.get(field).and_then(Node::as_str);
-        matches!(text("key"), Some(HOSTNAME | "metadata.name")) && text("operator") == Some("In")
+        matches!(text("key"), Some(HOSTNAME_LABEL | "metadata.name")) && text("operator") == Some("In")
     };
     let mut nodes = BTreeSet::new();
     for term in selector.items("nodeSelectorTerms") {
@@ -81,6 +81,6 @@ impl Inventory {
             _ => None,
         };
         let mut claims = workload.volumes.iter().filter_map(claim);
-        claims.find_map(|claim| self.node_volumes.node(workload.identity.namespace.as_deref(), &claim))
+        claims.find_map(|claim| self.node_volumes.node_of_pvc(workload.identity.namespace.as_deref(), &claim))
     }
 }

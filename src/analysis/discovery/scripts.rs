@@ -91,7 +91,7 @@ impl Scripts {
                         echoed_lines(line)
                     }
                 };
-                entries.extend(settings.iter().filter_map(|setting| entry(sources, text, setting)));
+                entries.extend(settings.iter().filter_map(|setting| parse_config_entry(sources, text, setting)));
             }
         }
         entries
@@ -117,7 +117,7 @@ fn echoed_lines(line: &str) -> Vec<String> {
 }
 
 /// Parses `key=value`, and locates it in the script.
-fn entry(sources: &Sources, script: &Fact<String>, line: &str) -> Option<ConfigEntry> {
+fn parse_config_entry(sources: &Sources, script: &Fact<String>, line: &str) -> Option<ConfigEntry> {
     let (key, value) = line.split_once('=').map(|(key, value)| (key.trim(), value.trim()))?;
     if !key.starts_with(|first: char| first.is_ascii_lowercase())
         || !key.bytes().all(|byte| byte.is_ascii_alphanumeric())

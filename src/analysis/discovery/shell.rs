@@ -39,7 +39,7 @@ pub enum Terminator {
 }
 
 /// Words that begin a compound command, or that change signal handling.
-const KEYWORDS: [&str; 18] = [
+const CONTROL_KEYWORDS: [&str; 18] = [
     "if", "then", "else", "elif", "fi", "for", "while", "until", "do", "done", "case", "esac", "function", "trap",
     "wait", "{", "}", "!",
 ];
@@ -48,9 +48,9 @@ const KEYWORDS: [&str; 18] = [
 pub fn read(text: &str) -> Script {
     let mut parser = Parser { text, offset: 0, script: Script { is_plain: true, ..Script::default() }, current: None };
     while let Some(character) = parser.peek() {
-        parser.step(character);
+        parser.parse_token(character);
     }
-    parser.end(Terminator::Line);
+    parser.end_command(Terminator::Line);
     parser.script
 }
 
@@ -88,69 +88,69 @@ impl Parser<'_> {
         self.rest().chars().next()
     }
 
-    fn skip(&mut self, text: &str) -> bool {
+    fn skip_prefix(&mut self, text: &str) -> bool {
         let matches = self.rest().starts_with(text);
         self.offset += if matches { text.len() } else { 0 };
         matches
     }
 
-    fn step(&mut self, character: char) {
+    fn parse_token(&mut self, character: char) {
         match character {
             ' ' | '\t' | '\r' => self.offset += 1,
-            '\\' if self.skip("\\\n") || self.skip("\\\r\n") => {}
+            '\\' if self.skip_prefix("\\\n") || self.skip_prefix("\\\r\n") => {}
             '#' => {
                 let comment = self.rest();
                 self.offset += comment.find('\n').unwrap_or(comment.len());
             }
             '\n' | ';' => {
                 self.offset += 1;
-                self.end(Terminator::Line);
+                self.end_command(Terminator::Line);
             }
-            '&' if self.skip("&&") => self.end(Terminator::Condition),
-            '|' if self.skip("||") => self.end(Terminator::Condition),
+            '&' if self.skip_prefix("&&") => self.end_command(Terminator::Condition),
+            '|' if self.skip_prefix("||") => self.end_command(Terminator::Condition),
             '&' if !self.rest().starts_with("&>") => {
                 self.offset += 1;
-                self.end(Terminator::Background);
+                self.end_command(Terminator::Background);
             }
             '|' => {
                 self.offset += 1;
-                self.end(Terminator::Pipe);
+                self.end_command(Terminator::Pipe);
             }
             '(' | ')' => {
                 self.offset += 1;
                 self.script.is_plain = false;
-                self.end(Terminator::Line);
+                self.end_command(Terminator::Line);
             }
-            _ => self.word(),
+            _ => self.read_word(),
         }
     }
 
-    fn end(&mut self, end: Terminator) {
+    fn end_command(&mut self, end: Terminator) {
         if let Some(command) = self.current.take() {
             self.script.commands.push(Command { end, ..command });
         }
     }
 
-    fn word(&mut self) {
+    fn read_word(&mut self) {
         let start = self.offset;
         let mut word = String::new();
         while let Some(character) = self.peek().filter(|ch| !self.ends_word(*ch)) {
             match character {
-                '\'' => self.single_quoted(&mut word),
-                '"' => self.double_quoted(&mut word),
+                '\'' => self.read_single_quoted(&mut word),
+                '"' => self.read_double_quoted(&mut word),
                 '\\' => {
                     self.offset += 1;
-                    self.consume(&mut word);
+                    self.consume_char(&mut word);
                 }
-                '$' if self.rest().starts_with("$(") => self.substitution(&mut word),
+                '$' if self.rest().starts_with("$(") => self.read_substitution(&mut word),
                 '`' => {
                     self.script.is_plain = false;
-                    self.consume(&mut word);
+                    self.consume_char(&mut word);
                 }
-                _ => self.consume(&mut word),
+                _ => self.consume_char(&mut word),
             }
         }
-        self.push(word, start);
+        self.push_word(word, start);
     }
 
     /// An `&` next to `>` is part of a redirection.
@@ -163,11 +163,11 @@ impl Parser<'_> {
         }
     }
 
-    fn push(&mut self, word: String, start: usize) {
+    fn push_word(&mut self, word: String, start: usize) {
         let end = self.offset;
         self.script.is_plain &= !word.contains("<<");
         let command = self.current.get_or_insert_with(|| Command { range: start..end, ..Command::default() });
-        if command.words.is_empty() && KEYWORDS.contains(&word.as_str()) {
+        if command.words.is_empty() && CONTROL_KEYWORDS.contains(&word.as_str()) {
             self.script.is_plain = false;
         }
         command.words.push(word);
@@ -175,14 +175,14 @@ impl Parser<'_> {
         command.range.end = end;
     }
 
-    fn consume(&mut self, word: &mut String) {
+    fn consume_char(&mut self, word: &mut String) {
         if let Some(character) = self.peek() {
             word.push(character);
             self.offset += character.len_utf8();
         }
     }
 
-    fn single_quoted(&mut self, word: &mut String) {
+    fn read_single_quoted(&mut self, word: &mut String) {
         self.offset += 1;
         let rest = self.text.get(self.offset..).unwrap_or_default();
         let length = rest.find('\'').unwrap_or(rest.len());
@@ -190,7 +190,7 @@ impl Parser<'_> {
         self.offset = (self.offset + length + 1).min(self.text.len());
     }
 
-    fn double_quoted(&mut self, word: &mut String) {
+    fn read_double_quoted(&mut self, word: &mut String) {
         self.offset += 1;
         while let Some(character) = self.peek() {
             match character {
@@ -200,10 +200,10 @@ impl Parser<'_> {
                 }
                 '\\' if self.rest().starts_with(['\\']) && self.is_escape() => {
                     self.offset += 1;
-                    self.consume(word);
+                    self.consume_char(word);
                 }
-                '$' if self.rest().starts_with("$(") => self.substitution(word),
-                _ => self.consume(word),
+                '$' if self.rest().starts_with("$(") => self.read_substitution(word),
+                _ => self.consume_char(word),
             }
         }
     }
@@ -214,11 +214,11 @@ impl Parser<'_> {
     }
 
     /// Consumes `$(…)` verbatim.
-    fn substitution(&mut self, word: &mut String) {
+    fn read_substitution(&mut self, word: &mut String) {
         let mut depth = 0_u32;
         while let Some(character) = self.peek() {
             depth += u32::from(character == '(');
-            self.consume(word);
+            self.consume_char(word);
             if character == ')' {
                 depth = depth.saturating_sub(1);
                 if depth == 0 {
@@ -233,7 +233,7 @@ impl Parser<'_> {
 mod tests {
     use super::*;
 
-    fn summary(text: &str) -> String {
+    fn parse_and_summarize(text: &str) -> String {
         let script = read(text);
         let command = |command: &Command| {
             let end = match command.end {
@@ -266,7 +266,7 @@ mod tests {
             ("a \"b\\\"c\" d\\ e", "a_b\"c_d e"),
             ("a 'open", "a_open"),
         ] {
-            assert_eq!(summary(text), want, "{text:?}");
+            assert_eq!(parse_and_summarize(text), want, "{text:?}");
         }
     }
 

@@ -72,22 +72,22 @@ pub enum LaunchMethod {
 }
 
 const SHELLS: [&str; 4] = ["sh", "bash", "ash", "dash"];
-const WRAPPERS: [&str; 6] = ["nohup", "env", "tini", "dumb-init", "catatonit", "su-exec"];
+const WRAPPER_COMMANDS: [&str; 6] = ["nohup", "env", "tini", "dumb-init", "catatonit", "su-exec"];
 /// Shell keywords that can precede a command.
-const KEYWORDS: [&str; 6] = ["exec", "then", "do", "else", "{", "!"];
-const SCRIPTS: [(&str, Role); 4] = [
+const PREFIX_KEYWORDS: [&str; 6] = ["exec", "then", "do", "else", "{", "!"];
+const START_SCRIPTS: [(&str, Role); 4] = [
     ("mqnamesrv", Role::NameServer),
     ("mqbroker", Role::Broker),
     ("mqcontroller", Role::Controller),
     ("mqproxy", Role::Proxy),
 ];
-const CLASSES: [(&str, Role); 4] = [
+const MAIN_CLASSES: [(&str, Role); 4] = [
     ("org.apache.rocketmq.namesrv.NamesrvStartup", Role::NameServer),
     ("org.apache.rocketmq.broker.BrokerStartup", Role::Broker),
     ("org.apache.rocketmq.controller.ControllerStartup", Role::Controller),
     ("org.apache.rocketmq.proxy.ProxyStartup", Role::Proxy),
 ];
-const JARS: [(&str, Role); 3] =
+const JAR_PREFIXES: [(&str, Role); 3] =
     [("rocketmq-dashboard", Role::Console), ("rocketmq-console", Role::Console), ("rocketmq-exporter", Role::Exporter)];
 
 impl StartCommand {
@@ -121,7 +121,7 @@ impl StartCommand {
             Some(Program { is_last, range: command.range.clone(), behind, ..program.split_arguments() })
         };
         let programs = script.commands.iter().enumerate().filter_map(program).collect();
-        let is_idle = script.is_plain && script.commands.iter().all(|command| is_idle(&command.words));
+        let is_idle = script.is_plain && script.commands.iter().all(|command| is_idle_command(&command.words));
         let line = ShellLine { is_plain: script.is_plain, has_background, ..line };
         Self { programs, line: Some(line), has_command, entrypoint_words: Vec::new(), is_idle }
     }
@@ -147,7 +147,7 @@ impl StartCommand {
             .map(|program| Program { is_last: true, ..program.split_arguments() })
             .into_iter()
             .collect();
-        let is_idle = is_idle(&words);
+        let is_idle = is_idle_command(&words);
         let entrypoint_words = if has_command { Vec::new() } else { words };
         Self { programs, line: None, has_command, entrypoint_words, is_idle }
     }
@@ -244,7 +244,7 @@ fn shell_script(words: &[(FieldPath, String)]) -> Option<ShellLine> {
     Some(ShellLine { field: field.clone(), text: text.clone(), ..ShellLine::default() })
 }
 
-fn is_idle(words: &[String]) -> bool {
+fn is_idle_command(words: &[String]) -> bool {
     words.iter().find(|word| *word != "exec").is_some_and(|word| matches!(basename(word), "sleep" | "tail"))
 }
 
@@ -259,13 +259,14 @@ fn lookup_role(table: &[(&str, Role)], word: &str) -> Option<Role> {
 
 fn parse_program(words: &[String]) -> Option<Program> {
     let is_prefix = |word: &&String| {
-        let is_known = is_shell(word) || WRAPPERS.contains(&basename(word)) || KEYWORDS.contains(&word.as_str());
+        let is_known =
+            is_shell(word) || WRAPPER_COMMANDS.contains(&basename(word)) || PREFIX_KEYWORDS.contains(&word.as_str());
         is_known || is_assignment(word) || word.starts_with('-')
     };
     let prefix_len = words.iter().take_while(is_prefix).count();
     let (before, rest) = words.split_at_checked(prefix_len)?;
     let (first, after) = rest.split_first()?;
-    let is_wrapped = before.iter().any(|word| WRAPPERS.contains(&basename(word)));
+    let is_wrapped = before.iter().any(|word| WRAPPER_COMMANDS.contains(&basename(word)));
     let is_exec = before.iter().any(|word| word == "exec");
     let build = |role, word: &str, before: &[String], arguments: &[String], call| Program {
         role,
@@ -279,7 +280,7 @@ fn parse_program(words: &[String]) -> Option<Program> {
         behind: 0,
         has_assignments: before.iter().any(|word| is_assignment(word)),
     };
-    if let Some(role) = lookup_role(&SCRIPTS, basename(first)) {
+    if let Some(role) = lookup_role(&START_SCRIPTS, basename(first)) {
         return Some(build(role, basename(first), &[], after, LaunchMethod::Script));
     }
     let is_java = basename(first) == "java" || first.starts_with("$JAVA") || first.starts_with("${JAVA");
@@ -295,18 +296,18 @@ fn parse_program(words: &[String]) -> Option<Program> {
 fn role_of_main(word: &str) -> Option<Role> {
     let is_jar =
         |(name, _): &&(&str, Role)| basename(word).starts_with(name) && word.to_ascii_lowercase().ends_with(".jar");
-    lookup_role(&CLASSES, word).or_else(|| JARS.iter().find(is_jar).map(|(_, role)| *role))
+    lookup_role(&MAIN_CLASSES, word).or_else(|| JAR_PREFIXES.iter().find(is_jar).map(|(_, role)| *role))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn start(json: &str) -> StartCommand {
+    fn parse_start_command(json: &str) -> StartCommand {
         StartCommand::from_container(&serde_json::from_str(json).unwrap(), str::to_owned)
     }
 
-    fn summaries(start: &StartCommand) -> Vec<String> {
+    fn program_summaries(start: &StartCommand) -> Vec<String> {
         let flags = |program: &Program| {
             let marks = [(program.is_exec, " exec"), (program.is_last, " last")];
             marks.iter().filter(|(is_set, _)| *is_set).map(|(_, mark)| *mark).collect::<String>()
@@ -345,7 +346,7 @@ mod tests {
             (r#"{"args": ["broker"]}"#, &[]),
             ("{}", &[]),
         ] {
-            assert_eq!(summaries(&start(json)), want, "{json}");
+            assert_eq!(program_summaries(&parse_start_command(json)), want, "{json}");
         }
     }
 
@@ -376,13 +377,13 @@ mod tests {
             ),
             (r#"{"command": ["java", "org.apache.rocketmq.broker.BrokerStartup", "-c /b.conf"]}"#, &["-c /b.conf"]),
         ] {
-            assert_eq!(start(json).programs.first().unwrap().arguments, want, "{json}");
+            assert_eq!(parse_start_command(json).programs.first().unwrap().arguments, want, "{json}");
         }
     }
 
     #[test]
     fn entrypoint_arguments_are_kept() {
-        let parsed = start(r#"{"args": ["broker", "-c", "x"]}"#);
+        let parsed = parse_start_command(r#"{"args": ["broker", "-c", "x"]}"#);
         assert_eq!((parsed.has_command, parsed.entrypoint_words.len()), (false, 3));
     }
 }

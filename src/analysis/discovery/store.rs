@@ -6,7 +6,7 @@
 use super::Image;
 use super::config::is_true;
 use super::home::{IMAGE_HOME, ROOT_HOME};
-use super::listen::pod_file;
+use super::listen::pod_config_file;
 use super::volume::{self, Mount, POD_NAME_PLACEHOLDER, Volume, VolumeSource};
 use super::workload::NodeConstraint;
 use super::{Config, Container, DiscoveredComponent, FileId, Inventory, Role, Workload};
@@ -15,7 +15,7 @@ use crate::rocketmq::Version;
 use crate::values::PersistenceType;
 
 /// The default store directories of a controller, relative to the home directory.
-const CONTROLLER_STORES: [&str; 2] = ["DLedgerController", "jRaftController"];
+const CONTROLLER_STORE_DIRECTORIES: [&str; 2] = ["DLedgerController", "jRaftController"];
 
 /// Directory names that mark a mount as unrelated to the message store.
 const NON_STORE_DIRECTORIES: [&str; 7] = ["conf", "config", "etc", "log", "logs", "rocketmqlogs", "zoneinfo"];
@@ -41,7 +41,7 @@ impl Inventory {
     /// Returns a message that says why a restart loses a broker's messages or a controller's metadata, and the fix.
     ///
     /// Returns `None` if the store is persistent, and for other roles.
-    pub(super) fn loss(&self, component: &DiscoveredComponent, workload: &Workload) -> Option<Message> {
+    pub(super) fn restart_loss_reason(&self, component: &DiscoveredComponent, workload: &Workload) -> Option<Message> {
         let is_controller = !self.runs_broker(component);
         if is_controller && !self.runs_controller(component) {
             return None;
@@ -122,7 +122,7 @@ impl Inventory {
             return Vec::new();
         };
         let store = Store::new(container, workload, false);
-        let file = pod_file(component, ordinal).or(component.templates().first().copied());
+        let file = pod_config_file(component, ordinal).or(component.templates().first().copied());
         let directories = |home| Store { home: Some(home), ..store }.directories(|key| self.setting(file?, key));
         let homes = store.home.map_or_else(|| vec![IMAGE_HOME, ROOT_HOME], |home| vec![home]);
         let all = homes.into_iter().flat_map(directories).flatten();
@@ -147,7 +147,7 @@ impl Inventory {
             return None;
         }
         let is_persistent = |mount: &&Mount| {
-            store.could_be_store(mount) && store.source(mount).is_some_and(VolumeSource::is_persistent)
+            store.could_be_store(mount) && store.volume_source(mount).is_some_and(VolumeSource::is_persistent)
         };
         let mount = container.mounts.iter().find(is_persistent)?;
         volume::mount_of(&container.mounts, &directory).is_none().then_some((mount, root))
@@ -227,7 +227,7 @@ impl<'a> Store<'a> {
 
     /// Returns the default store directories under `/home/rocketmq` and under `/root`.
     fn default_directories(&self) -> Vec<String> {
-        let names: &[&str] = if self.is_controller { &CONTROLLER_STORES } else { &["store"] };
+        let names: &[&str] = if self.is_controller { &CONTROLLER_STORE_DIRECTORIES } else { &["store"] };
         let below = |home| names.iter().map(move |name| format!("{home}/{name}"));
         [IMAGE_HOME, ROOT_HOME].into_iter().flat_map(below).collect()
     }
@@ -311,7 +311,7 @@ impl<'a> Store<'a> {
         let name = &mount.volume;
         let changes_with_pod = mount.sub_path.as_ref().is_some_and(|path| path.contains(POD_NAME_PLACEHOLDER))
             && !self.workload.is_stateful();
-        match self.source(mount)? {
+        match self.volume_source(mount)? {
             VolumeSource::EmptyDir => Some(msg!(
                 "{} lies in volume `{}`, which goes with the Pod; give the store a persistent volume first",
                 directory,
@@ -330,14 +330,14 @@ impl<'a> Store<'a> {
         }
     }
 
-    fn source(&self, mount: &Mount) -> Option<&VolumeSource> {
+    fn volume_source(&self, mount: &Mount) -> Option<&VolumeSource> {
         self.workload.volume(mount).map(|volume| &volume.source)
     }
 
     /// Returns true for a writable mount that could hold messages.
     fn could_be_store(&self, mount: &Mount) -> bool {
         let is_disk =
-            self.source(mount).is_some_and(|source| source.is_persistent() || *source == VolumeSource::EmptyDir);
+            self.volume_source(mount).is_some_and(|source| source.is_persistent() || *source == VolumeSource::EmptyDir);
         let is_other =
             mount.path == "/tmp" || mount.path.split('/').any(|segment| NON_STORE_DIRECTORIES.contains(&segment));
         is_disk && !is_other && !mount.is_read_only

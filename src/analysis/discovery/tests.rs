@@ -15,7 +15,7 @@ fn discover(stream: &str) -> Inventory {
     finder.finish(&mut |number| documents.get(number)?.read().ok())
 }
 
-fn summary(inventory: &Inventory, component: &DiscoveredComponent) -> String {
+fn describe_component(inventory: &Inventory, component: &DiscoveredComponent) -> String {
     let workload = inventory.workload(component).unwrap();
     let kinds: Vec<&str> = component.evidence.iter().map(|evidence| evidence.sign.as_str()).collect();
     format!("{} {}: {}", component.role.as_str(), workload.identity, kinds.join(", "))
@@ -82,7 +82,7 @@ fn components_are_identified_by_what_they_run_not_by_name() {
         ("{name: a, image: apache/rocketmq, command: [sleep, infinity]}".to_owned(), &[]),
     ] {
         let inventory = discover(&(deployment(&container) + BROKER_CONF));
-        let mut lines: Vec<String> = inventory.parts.iter().map(|component| summary(&inventory, component)).collect();
+        let mut lines: Vec<String> = inventory.parts.iter().map(|component| describe_component(&inventory, component)).collect();
         lines.extend(inventory.unsure.iter().map(|unsure| format!("unsure {}", unsure.identity)));
         for line in &mut lines {
             *line = line.replace("port, config", "config, port");
@@ -122,7 +122,7 @@ fn jobs_are_skipped_and_custom_resources_are_found() {
     assert_eq!(discover(custom).parts.len(), 1);
     let operator = "apiVersion: rocketmq.apache.org/v1alpha1\nkind: Broker\nmetadata: {name: b}\nspec: {size: 2}\n";
     let operator = discover(operator);
-    assert_eq!(summary(&operator, &operator.parts[0]), "broker Broker b: resource");
+    assert_eq!(describe_component(&operator, &operator.parts[0]), "broker Broker b: resource");
 }
 
 #[test]

@@ -138,8 +138,8 @@ pub(super) fn volumes(object: &Node, pod: PodSpec<'_>) -> Vec<Volume> {
     });
     let in_spec = pod.volumes().iter().filter_map(|volume| {
         let name = volume.get("name")?.as_str()?.to_owned();
-        let (source, size_limit) = (source(volume), size(volume, &["emptyDir", "sizeLimit"]));
-        let address = if source == VolumeSource::Remote { address(volume) } else { String::new() };
+        let (source, size_limit) = (parse_volume_source(volume), parse_size_at(volume, &["emptyDir", "sizeLimit"]));
+        let address = if source == VolumeSource::Remote { remote_storage_id(volume) } else { String::new() };
         Some(Volume { name, source, size_limit, claim_size: None, address, location: volume.location })
     });
     // Kubernetes prefers a claim template to a volume of the same name.
@@ -148,16 +148,16 @@ pub(super) fn volumes(object: &Node, pod: PodSpec<'_>) -> Vec<Volume> {
 
 /// Returns the storage request in a PVC spec.
 pub(super) fn requested_size(spec: &Node) -> Option<Fact<u64>> {
-    size(spec, &["resources", "requests", "storage"])
+    parse_size_at(spec, &["resources", "requests", "storage"])
 }
 
-fn size(node: &Node, path: &[&str]) -> Option<Fact<u64>> {
+fn parse_size_at(node: &Node, path: &[&str]) -> Option<Fact<u64>> {
     let size = path.iter().try_fold(node, |node, key| node.get(key))?;
     let bytes = Quantity::parse(size.as_str()?)?.units();
     Some(Fact { value: bytes, field: path.join("."), location: size.location, section: None })
 }
 
-fn source(volume: &Node) -> VolumeSource {
+fn parse_volume_source(volume: &Node) -> VolumeSource {
     let text = |node: &Node, key: &str| node.get(key).and_then(Node::as_str).map(str::to_owned);
     if let Some(map) = volume.get("configMap") {
         return VolumeSource::ConfigMaps(ConfigMapSource::from_node(map).into_iter().collect());
@@ -187,7 +187,7 @@ fn source(volume: &Node) -> VolumeSource {
 }
 
 /// Joins the fields that identify external storage. Other fields are ignored, because the API server defaults some.
-fn address(volume: &Node) -> String {
+fn remote_storage_id(volume: &Node) -> String {
     const FIELDS: [&str; 10] =
         ["server", "endpoints", "shareName", "iqn", "lun", "image", "volumeID", "pdName", "diskURI", "path"];
     let sources = volume.as_mapping().into_iter().flat_map(Mapping::iter);

@@ -74,10 +74,10 @@ pub enum NodeConstraint {
 pub const MAX_PODS: u32 = 1000;
 
 /// The path to the Pod spec in a `Console` of the RocketMQ operator.
-const CONSOLE_POD_SPEC: [&str; 5] = ["spec", "consoleDeployment", "spec", "template", "spec"];
+const CONSOLE_POD_SPEC_PATH: [&str; 5] = ["spec", "consoleDeployment", "spec", "template", "spec"];
 
 /// Returns the kind and name of the controlling owner of an object.
-pub(super) fn owner(object: &Node) -> Option<(String, String)> {
+pub(super) fn controlling_owner(object: &Node) -> Option<(String, String)> {
     let owners = object.get("metadata")?.items("ownerReferences");
     let owner = owners.iter().find(|owner| owner.get("controller").is_some_and(|flag| flag.value == true.into()))?;
     Some((owner.get("kind")?.as_str()?.to_owned(), owner.get("name")?.as_str()?.to_owned()))
@@ -103,7 +103,7 @@ impl Workload {
         if matches!(WorkloadKind::from_name(&object.identity.kind), Some(Job | CronJob)) {
             return None;
         }
-        let paths = [Deployment.pod_spec_keys(), Pod.pod_spec_keys(), &CONSOLE_POD_SPEC];
+        let paths = [Deployment.pod_spec_keys(), Pod.pod_spec_keys(), &CONSOLE_POD_SPEC_PATH];
         let (mut path, _) = PodSpec::find_at(object.node, &paths)?;
         path.pop();
         let template = object.node.at(&path)?;
@@ -123,8 +123,8 @@ impl Workload {
         // The operator's `Broker` resource uses `size` for the number of broker groups, not of Pods.
         let has_size = operated.as_ref().is_some_and(|operated| operated.role != Role::Broker);
         let count = if has_size { "size" } else { "replicas" };
-        let replicas =
-            field(count).and_then(|node| Some(fact(operator::count(node)?, &FieldPath::from(["spec", count]), node)));
+        let replicas = field(count)
+            .and_then(|node| Some(fact(operator::parse_count(node)?, &FieldPath::from(["spec", count]), node)));
         let service_name = field("serviceName").and_then(|node| {
             let name = node.as_str().filter(|name| !name.is_empty())?;
             Some(fact(name.to_owned(), &FieldPath::from(["spec", "serviceName"]), node))
@@ -134,7 +134,7 @@ impl Workload {
             place,
             identity: object.identity.clone(),
             location: object.node.at(&FieldPath::from(["metadata", "name"])).and_then(|name| name.location),
-            owner: owner(object.node),
+            owner: controlling_owner(object.node),
             template: None,
             replicas,
             labels: labels::labels(pod.get("metadata").and_then(|metadata| metadata.get("labels"))),
@@ -144,7 +144,7 @@ impl Workload {
             has_cluster_dns: has_cluster_dns(pod),
             volumes,
             variables: Vec::new(),
-            node: pod_spec.and_then(pinned::node),
+            node: pod_spec.and_then(pinned::required_node),
             nodes: if kind == Some(WorkloadKind::DaemonSet) { NodeConstraint::Chosen } else { node_constraint(pod) },
             apart: required_anti_affinity(pod_spec.map(PodSpec::node))
                 .iter()
@@ -155,7 +155,7 @@ impl Workload {
                 .filter_map(|term| anti_affinity_selector(term.get("podAffinityTerm")?))
                 .collect(),
             affinity: pod.at(&FieldPath::from(["spec", "affinity"])).and_then(|affinity| affinity.location),
-            is_reloaded: is_reloaded(object.node) || is_reloaded(pod),
+            is_reloaded: has_reloader_annotation(object.node) || has_reloader_annotation(pod),
             scaler: None,
             operated,
             loss: None,
@@ -251,22 +251,22 @@ fn has_cluster_dns(pod: &Node) -> bool {
 }
 
 /// The annotation prefix of Stakater Reloader, which restarts Pods when their configuration changes.
-const RELOADER: &str = "reloader.stakater.com/";
+const RELOADER_ANNOTATION_PREFIX: &str = "reloader.stakater.com/";
 
-fn is_reloaded(node: &Node) -> bool {
+fn has_reloader_annotation(node: &Node) -> bool {
     let annotations = node.at(&FieldPath::from(["metadata", "annotations"])).and_then(Node::as_mapping);
-    annotations.into_iter().flat_map(Mapping::iter).any(|entry| entry.key.contains(RELOADER))
+    annotations.into_iter().flat_map(Mapping::iter).any(|entry| entry.key.contains(RELOADER_ANNOTATION_PREFIX))
 }
 
 /// Labels that every node has, so selecting by them does not pin a Pod.
-const ON_EVERY_NODE: [&str; 2] = ["kubernetes.io/os", "kubernetes.io/arch"];
+const UNIVERSAL_NODE_LABELS: [&str; 2] = ["kubernetes.io/os", "kubernetes.io/arch"];
 
 fn node_constraint(pod: &Node) -> NodeConstraint {
     let at = |path: &[&str]| pod.at(&path.iter().fold(FieldPath::from(["spec"]), |path, name| path.key(*name)));
     let mut labels = at(&["nodeSelector"]).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
     let rules: [&[&str]; 2] =
         [&["nodeName"], &["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]];
-    let is_restricted = labels.any(|label| !ON_EVERY_NODE.contains(&label.key.as_str()))
+    let is_restricted = labels.any(|label| !UNIVERSAL_NODE_LABELS.contains(&label.key.as_str()))
         || rules.iter().any(|rule| at(rule).is_some_and(|rule| rule.value != Value::Null));
     if is_restricted { NodeConstraint::Chosen } else { NodeConstraint::Any }
 }

@@ -1,7 +1,7 @@
 //! Additional facts about a workload that affect the outcome of a failure.
 
-use super::pinned::{self, HOSTNAME};
-use super::{Inventory, Selector, Workload, agent, is_rendered};
+use super::pinned::{self, HOSTNAME_LABEL};
+use super::{Inventory, Selector, Workload, agent, is_rendered_by_rmq};
 use crate::k8s::view::{Container, PodSpec};
 use crate::rocketmq::Version;
 use crate::yaml::{FieldPath, Node};
@@ -23,13 +23,15 @@ impl WorkloadFacts {
     pub(super) fn new(object: &Node, spec: PodSpec<'_>) -> Self {
         let affinity = spec.at(&FieldPath::from(["affinity", "podAffinity"]));
         let terms = affinity.iter().flat_map(|rules| rules.items("requiredDuringSchedulingIgnoredDuringExecution"));
-        let by_node = terms.filter(|term| term.get("topologyKey").and_then(Node::as_str) == Some(HOSTNAME));
+        let by_node = terms.filter(|term| term.get("topologyKey").and_then(Node::as_str) == Some(HOSTNAME_LABEL));
         let version = object.at(&FieldPath::from(["metadata", "labels", "app.kubernetes.io/version"]));
         Self {
-            allowed_nodes: pinned::allowed(spec),
+            allowed_nodes: pinned::allowed_nodes(spec),
             neighbours: by_node.filter_map(|term| Selector::from_node(term.get("labelSelector")?)).collect(),
             has_coordinator: spec.containers().any(is_coordinator),
-            rendered_version: version.filter(|_| is_rendered(object)).and_then(|label| Version::parse(label.as_str()?)),
+            rendered_version: version
+                .filter(|_| is_rendered_by_rmq(object))
+                .and_then(|label| Version::parse(label.as_str()?)),
             ready: object.get("status").and_then(ready_replicas),
         }
     }

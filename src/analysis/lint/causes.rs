@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::code_sets::{CLIENT_ADDRESSES, REPORTED_TWICE};
+use super::code_sets::{CLIENT_ADDRESS_CODES, DEDUPLICATED_CODES};
 use super::rules::{Suppression, config_line, password_in_config};
 use super::tables::SUPPRESSIONS;
 use crate::diagnostic::source::{Location, SourceId};
@@ -10,41 +10,43 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics};
 
 /// Removes duplicate findings, and those that are only a consequence of another finding.
 pub fn root_causes(findings: &Diagnostics) -> Diagnostics {
-    let is_consequence = is_consequence(findings.iter().map(|finding| (finding.code, finding.location)));
+    let is_consequence = consequence_predicate(findings.iter().map(|finding| (finding.code, finding.location)));
     let mut reported = BTreeSet::new();
     let causes = findings.iter().filter(|&finding| {
         let Diagnostic { code, location, .. } = *finding;
         // Several keys can share a location: a line of JSON, or a whole file in a quoted scalar.
-        let key = if code == password_in_config::CODE { None } else { subject(finding) };
+        let key = if code == password_in_config::CODE { None } else { first_quoted_name(finding) };
         !is_consequence(code, location)
-            && (!REPORTED_TWICE.contains(&code) || location.is_none() || reported.insert((code.number, location, key)))
+            && (!DEDUPLICATED_CODES.contains(&code)
+                || location.is_none()
+                || reported.insert((code.number, location, key)))
     });
     causes.cloned().collect()
 }
 
 /// Returns the first name that a message quotes: for a finding about a config line, its key.
-fn subject(finding: &Diagnostic) -> Option<&str> {
+fn first_quoted_name(finding: &Diagnostic) -> Option<&str> {
     finding.message.split('`').nth(1)
 }
 
 /// Returns true for a finding about the addresses that clients connect to.
 pub(crate) fn is_about_address(finding: &Diagnostic) -> bool {
-    CLIENT_ADDRESSES.contains(&finding.code)
-        || (finding.code == config_line::CODE && subject(finding) == Some("brokerIP1"))
+    CLIENT_ADDRESS_CODES.contains(&finding.code)
+        || (finding.code == config_line::CODE && first_quoted_name(finding) == Some("brokerIP1"))
 }
 
 /// Returns a filter like [`root_causes`] that keeps one finding per code and location. Pass it the findings in order.
 pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl FnMut(Code, Option<Location>) -> bool + use<I> {
-    let (is_consequence, mut reported) = (is_consequence(findings), BTreeSet::new());
+    let (is_consequence, mut reported) = (consequence_predicate(findings), BTreeSet::new());
     move |code, location| {
         !is_consequence(code, location)
-            && (!REPORTED_TWICE.contains(&code) || location.is_none() || reported.insert((code.number, location)))
+            && (!DEDUPLICATED_CODES.contains(&code) || location.is_none() || reported.insert((code.number, location)))
     }
 }
 
-fn is_consequence<I: Iterator<Item = (Code, Option<Location>)>>(
+fn consequence_predicate<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl Fn(Code, Option<Location>) -> bool + use<I> {
     let locations: BTreeSet<(u16, Option<Location>)> =

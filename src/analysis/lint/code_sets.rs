@@ -4,17 +4,18 @@ use super::rules;
 use crate::diagnostic::Code;
 
 /// Manifest rules that report a way to lose acknowledged messages.
-pub(crate) const MESSAGE_LOSS: [Code; 3] =
+pub(crate) const MESSAGE_LOSS_CODES: [Code; 3] =
     [rules::sync_waits_for_nobody::CODE, rules::unclean_master::CODE, rules::store_shared::CODE];
 
 /// Rules whose errors prevent every client from finding a broker.
-pub(crate) const NO_CLIENT_CONNECTS: [Code; 2] = [rules::name_server_address::CODE, rules::loopback_address::CODE];
+pub(crate) const BROKER_UNREACHABLE_CODES: [Code; 2] =
+    [rules::name_server_address::CODE, rules::loopback_address::CODE];
 
 /// Rules about node ports that the API server rejects.
-pub(crate) const REJECTED_NODE_PORTS: [Code; 2] = [rules::node_port_out_of_range::CODE, rules::port_clash::CODE];
+pub(crate) const REJECTED_NODE_PORT_CODES: [Code; 2] = [rules::node_port_out_of_range::CODE, rules::port_clash::CODE];
 
 /// Rules about the addresses that clients connect to.
-pub(super) const CLIENT_ADDRESSES: [Code; 11] = [
+pub(super) const CLIENT_ADDRESS_CODES: [Code; 11] = [
     rules::name_server_address::CODE,
     rules::loopback_address::CODE,
     rules::inside_address::CODE,
@@ -29,7 +30,7 @@ pub(super) const CLIENT_ADDRESSES: [Code; 11] = [
 ];
 
 /// Rules for which a model check and a manifest check can report the same config line.
-pub(super) const REPORTED_TWICE: [Code; 4] = [
+pub(super) const DEDUPLICATED_CODES: [Code; 4] = [
     rules::unknown_broker_key::CODE,
     rules::broker_value_type::CODE,
     rules::ineffective_broker_key::CODE,

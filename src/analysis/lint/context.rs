@@ -121,7 +121,7 @@ impl<'a> LintContext<'a> {
         indexes.into_iter().flatten().filter_map(|index| self.servers.get(*index))
     }
 
-    pub(super) fn with_role(&self, role: Role) -> impl Iterator<Item = &Server<'a>> + Clone {
+    pub(super) fn servers_with_role(&self, role: Role) -> impl Iterator<Item = &Server<'a>> + Clone {
         self.servers_at(self.by_role.get(&role))
     }
 
@@ -132,21 +132,21 @@ impl<'a> LintContext<'a> {
         let servers_in = |namespace| self.servers_at(all.get(&(namespace, role)));
         let servers: Vec<&Server<'a>> = match namespace {
             Some(_) => servers_in(namespace).chain(servers_in(None)).take(MAX_PEERS + 1).collect(),
-            None => self.with_role(role).take(MAX_PEERS + 1).collect(),
+            None => self.servers_with_role(role).take(MAX_PEERS + 1).collect(),
         };
         if servers.len() > MAX_PEERS { Vec::new() } else { servers }
     }
 
     /// Returns the servers that share a Pod with `server`, including itself.
-    pub(super) fn in_same_pod<'s>(
+    pub(super) fn servers_in_pod<'s>(
         &'s self,
         server: &Server<'_>,
     ) -> impl Iterator<Item = &'s Server<'a>> + Clone + use<'s, 'a> {
         self.servers_at(self.by_workload.get(&server.part.workload))
     }
 
-    pub(super) fn has_in_pod(&self, server: &Server<'_>, role: Role) -> bool {
-        self.in_same_pod(server).any(|other| other.role == role)
+    pub(super) fn pod_has_role(&self, server: &Server<'_>, role: Role) -> bool {
+        self.servers_in_pod(server).any(|other| other.role == role)
     }
 
     /// Returns the servers whose Pods a Service selects.

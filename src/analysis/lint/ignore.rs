@@ -3,17 +3,17 @@
 
 use std::collections::BTreeMap;
 
-use super::lookup::{find_code, nearest_name};
+use super::lookup::{find_code, nearest_rule_name};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents::{self, Document};
 
-const COMMENT: &str = "rmq:ignore";
-const ANNOTATION: &str = "rmq.dev/ignore";
+const IGNORE_COMMENT_MARKER: &str = "rmq:ignore";
+const IGNORE_ANNOTATION: &str = "rmq.dev/ignore";
 const EXAMPLE_HELP: &str = "write code and reason: `# rmq:ignore RMQ510 only for tests`";
 
 /// Suppresses the findings of some codes that start within a span.
-struct Ignore<'a> {
+struct IgnoreDirective<'a> {
     codes: Vec<Code>,
     /// Tokens that look like codes but match no rule.
     unknown: Vec<&'a str>,
@@ -41,11 +41,13 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
                 (*flag, is_used) = (true, true);
             }
         }
-        warnings.extend(ignore.unknown.iter().map(|token| unknown_code(token).at(ignore.location)).collect());
+        warnings.extend(ignore.unknown.iter().map(|token| unknown_code_warning(token).at(ignore.location)).collect());
         let (message, help) = match ignore {
             _ if is_used || !ignore.unknown.is_empty() => continue,
-            Ignore { ref codes, .. } if codes.is_empty() => ("this ignores nothing: it names no code", EXAMPLE_HELP),
-            Ignore { has_reason: false, .. } => ("this ignores nothing: it has no reason", EXAMPLE_HELP),
+            IgnoreDirective { ref codes, .. } if codes.is_empty() => {
+                ("this ignores nothing: it names no code", EXAMPLE_HELP)
+            }
+            IgnoreDirective { has_reason: false, .. } => ("this ignores nothing: it has no reason", EXAMPLE_HELP),
             _ => ("nothing is found here any more that this ignores", "take it out"),
         };
         warnings.push(Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).at(ignore.location).help(help));
@@ -55,16 +57,16 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
 }
 
 /// Returns the warning for a suppression that names no existing code.
-pub(crate) fn unknown_code(token: &str) -> Diagnostic {
+pub(crate) fn unknown_code_warning(token: &str) -> Diagnostic {
     let message = msg!("`{}` is neither a code nor a rule name, so it ignores nothing", token);
-    let help = nearest_name(token)
+    let help = nearest_rule_name(token)
         .map_or_else(|| msg!("use a code or name from a finding, such as `RMQ510`"), Message::suggestion);
     Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).help(help)
 }
 
-fn parse_ignores(file: SourceId, text: &str) -> Vec<Ignore<'_>> {
+fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
     let mut all = Vec::new();
-    if !text.contains(COMMENT) && !text.contains(ANNOTATION) {
+    if !text.contains(IGNORE_COMMENT_MARKER) && !text.contains(IGNORE_ANNOTATION) {
         return all;
     }
     let documents: Vec<Span> = documents::split(file, text).iter().flatten().map(Document::span).collect();
@@ -76,20 +78,23 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<Ignore<'_>> {
         if !line.trim_start().starts_with('#') {
             next = Some(line_span);
         }
-        let is_comment = line.contains('#') && line.contains(COMMENT);
-        let Some((before, rest)) = line.split_once(if is_comment { COMMENT } else { ANNOTATION }) else { continue };
+        let is_comment = line.contains('#') && line.contains(IGNORE_COMMENT_MARKER);
+        let Some((before, rest)) = line.split_once(if is_comment { IGNORE_COMMENT_MARKER } else { IGNORE_ANNOTATION })
+        else {
+            continue;
+        };
         let document = || documents.get(documents.partition_point(|span| span.end <= line_span.start)).copied();
         let span = if is_comment { next } else { document() }.unwrap_or(line_span);
         let location = Location { source: file, span: Span::new(start + before.len(), start + line.trim_end().len()) };
-        all.push(parse(rest, span, location));
+        all.push(parse_directive(rest, span, location));
     }
     all.reverse();
     all
 }
 
 /// Parses the codes and the reason of an ignore directive. After the first word, a bare number starts the reason.
-fn parse(text: &str, span: Span, location: Location) -> Ignore<'_> {
-    let mut ignore = Ignore { codes: Vec::new(), unknown: Vec::new(), has_reason: false, span, location };
+fn parse_directive(text: &str, span: Span, location: Location) -> IgnoreDirective<'_> {
+    let mut ignore = IgnoreDirective { codes: Vec::new(), unknown: Vec::new(), has_reason: false, span, location };
     let tokens = text.split([' ', '\t', ',', '，', ':', '：', '"', '\'', '\n', '\r']).filter(|token| !token.is_empty());
     for (index, token) in tokens.enumerate() {
         let number = token.split_at_checked(3).filter(|(prefix, _)| prefix.eq_ignore_ascii_case("rmq"));

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::relevance::has_signature;
+use super::relevance::has_rmq_specific_key;
 use super::settings::config_file_kind;
 use crate::analysis::discovery::{ConfigMap, ConfigText, ObjectPath};
 use crate::cluster::{Fact, Role};
@@ -10,7 +10,7 @@ use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::source::{Location, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents;
-use crate::k8s::view::{Container, POD_SPEC, PodSpec, WorkloadKind};
+use crate::k8s::view::{Container, POD_SPEC_PATH, PodSpec, WorkloadKind};
 use crate::rocketmq::keys::versions_with;
 use crate::values;
 use crate::yaml::{FieldPath, Mapping, Node};
@@ -99,7 +99,7 @@ pub fn is_patch(node: &Node) -> bool {
     let is_workload =
         matches!(kind, Some(WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet));
     let has = |path: &[&str]| path.iter().try_fold(node, |node, key| node.get(key)).is_some();
-    let pod = node.at(&FieldPath::from(POD_SPEC)).map(PodSpec::new);
+    let pod = node.at(&FieldPath::from(POD_SPEC_PATH)).map(PodSpec::new);
     let has_command = |container: Container<'_>| ["command", "args"].iter().any(|field| container.get(field).is_some());
     is_workload
         && !has(&["spec", "selector"])
@@ -115,7 +115,7 @@ pub(super) fn is_third_party_values(fields: &Mapping) -> bool {
     let (known, unknown): (Vec<_>, Vec<_>) = fields.iter().partition(|entry| is_known(&entry.key));
     !unknown.is_empty()
         && unknown.len() >= known.len()
-        && !has_signature(fields)
+        && !has_rmq_specific_key(fields)
         && !unknown.iter().any(|entry| is_typo(&entry.key))
 }
 
@@ -179,12 +179,12 @@ pub(super) fn config_role(text: &ConfigText) -> Option<Role> {
     if is_object || is_nested || content.contains("\"apiVersion\"") {
         None
     } else {
-        text.identifying_keys().map(|(role, _)| role).or_else(|| misspelt_config_role(text))
+        text.identifying_keys().map(|(role, _)| role).or_else(|| guess_config_role(text))
     }
 }
 
 /// Recognises a config file in which most keys are wrong, by its name or by one key that only RocketMQ has.
-fn misspelt_config_role(text: &ConfigText) -> Option<Role> {
+fn guess_config_role(text: &ConfigText) -> Option<Role> {
     const PROXY_KEYS: [&str; 4] =
         ["rocketMQClusterName", "remotingAccessAddr", "remotingListenPort", "useEndpointPortFromRequest"];
     const BROKER_KEYS: [&str; 6] =
@@ -194,7 +194,7 @@ fn misspelt_config_role(text: &ConfigText) -> Option<Role> {
         text.keys().iter().any(|key| known.iter().any(|known_key| known_key.eq_ignore_ascii_case(key)))
     };
     if text.text.trim_start().starts_with('{') {
-        let is_proxy = text.has_proxy_name() || has(&PROXY_KEYS) || (name.contains("proxy") && has(&["namesrvAddr"]));
+        let is_proxy = text.is_proxy_json() || has(&PROXY_KEYS) || (name.contains("proxy") && has(&["namesrvAddr"]));
         return is_proxy.then_some(Role::Proxy);
     }
     // Apache Pulsar has a `broker.conf` too, so the name is not enough.

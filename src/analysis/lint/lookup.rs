@@ -10,17 +10,17 @@ fn all_codes() -> impl Iterator<Item = Code> {
 
 /// Accepts `RMQ510`, `rmq-510`, `510`, `error[RMQ510]`, `loopback-address` and `LOOPBACK_ADDRESS`.
 pub(crate) fn find_code(text: &str) -> Option<Code> {
-    let text = normalize(text);
+    let text = normalize_code_name(text);
     let number = text.trim_start_matches("rmq").trim_start_matches('-').parse::<u16>().ok();
     all_codes().find(|code| Some(code.number) == number || code.name == text)
 }
 
 /// Returns the rule name that `text` is probably a typo of.
-pub(crate) fn nearest_name(text: &str) -> Option<&'static str> {
-    nearest(&normalize(text), all_codes().map(|code| code.name))
+pub(crate) fn nearest_rule_name(text: &str) -> Option<&'static str> {
+    nearest(&normalize_code_name(text), all_codes().map(|code| code.name))
 }
 
-fn normalize(text: &str) -> String {
+fn normalize_code_name(text: &str) -> String {
     let text = text.rsplit('[').next().unwrap_or_default();
     text.trim_matches(|ch: char| !ch.is_alphanumeric()).to_lowercase().replace(['_', ' '], "-")
 }

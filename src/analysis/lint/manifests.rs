@@ -4,7 +4,7 @@ use super::context::LintContext;
 use super::server::Server;
 use super::settings::{Completeness, Settings};
 use super::shared::harmful_setting::HarmfulSetting;
-use super::shared::{SERVERS, per_pod_configs};
+use super::shared::{SERVER_ROLES, per_pod_configs};
 use super::tables::MANIFEST_CHECKS;
 use crate::analysis::discovery::volume::Mount;
 use crate::analysis::discovery::{Service, ServicePort, Variable, Workload};
@@ -39,14 +39,14 @@ pub(super) enum Check {
     Global(fn(&LintContext<'_>, &mut Vec<Diagnostic>)),
 }
 
-const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
+const PROBE_FIELDS: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
 
 /// Runs every check. To limit memory, it reports the findings of each check before the next one runs.
 pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic)) {
     let mut findings = Vec::new();
     let servers = |roles: &'static [Role]| context.servers.iter().filter(|server| roles.contains(&server.role));
-    let settings = || servers(SERVERS).map(|server| &server.settings).chain(context.unattached_files());
-    let per_pod: Vec<Settings> = servers(SERVERS).flat_map(|server| per_pod_configs(context, server)).collect();
+    let settings = || servers(SERVER_ROLES).map(|server| &server.settings).chain(context.unattached_files());
+    let per_pod: Vec<Settings> = servers(SERVER_ROLES).flat_map(|server| per_pod_configs(context, server)).collect();
     // Adjacent `Check::Setting` entries share one pass over the config lines. Any other batch is a single check.
     for batch in MANIFEST_CHECKS.chunk_by(|left, right| matches!((left, right), (Check::Setting(_), Check::Setting(_))))
     {
@@ -65,7 +65,9 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
             Check::Probe(check) => {
                 for server in &context.servers {
                     findings.extend(
-                        PROBES.iter().filter_map(|name| check(context, server, name, server.container_spec.get(name)?)),
+                        PROBE_FIELDS
+                            .iter()
+                            .filter_map(|name| check(context, server, name, server.container_spec.get(name)?)),
                     );
                 }
             }

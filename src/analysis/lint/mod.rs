@@ -35,20 +35,20 @@ use crate::yaml::Node;
 
 pub use causes::root_causes;
 pub(crate) use causes::{is_about_address, root_cause_filter};
-pub(crate) use code_sets::MESSAGE_LOSS;
+pub(crate) use code_sets::MESSAGE_LOSS_CODES;
 use context::LintContext;
 pub use ignore::apply_ignores;
 #[cfg(feature = "cli")]
-pub(crate) use ignore::unknown_code;
+pub(crate) use ignore::unknown_code_warning;
 pub(crate) use kind::is_config_map_without_kind;
 pub use kind::{SkippedFile, decode_file, is_acl_file, is_patch, standalone_config_role};
 #[cfg(feature = "cli")]
-pub(crate) use lookup::{find_code, nearest_name};
+pub(crate) use lookup::{find_code, nearest_rule_name};
 pub use model::{ModelCheck, ModelRule, check_cluster, check_model};
-pub(crate) use relevance::has_signature;
+pub(crate) use relevance::has_rmq_specific_key;
 pub use relevance::is_relevant;
 #[cfg(feature = "cli")]
-pub(crate) use relevance::{Relevance, is_ambiguous, relevance};
+pub(crate) use relevance::{Relevance, classify_relevance, is_ambiguous_values};
 pub use rules::acl_file_unreadable::check_acl_file;
 pub(crate) use rules::broker_value_type::describe_expected;
 pub use rules::object_twice::duplicate_workload_finding;
@@ -82,7 +82,7 @@ pub fn check_manifests(
     let context = LintContext::new(inventory, sources, documents, files);
     let unmounted = context.unmounted.iter().map(|map| map.files.len()).sum();
     let unknown =
-        context.with_role(Role::Broker).filter(|server| server.settings.completeness == Completeness::Unknown);
+        context.servers_with_role(Role::Broker).filter(|server| server.settings.completeness == Completeness::Unknown);
     let unseen = unknown.filter_map(|server| match &server.part.config {
         Config::Unknown(reason) => Some(msg!("{}: {}", server.workload.identity, reason)),
         _ => None,

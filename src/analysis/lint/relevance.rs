@@ -26,10 +26,10 @@ pub(crate) enum Relevance {
 /// Returns true if a file found in a directory should be linted: it mentions RocketMQ, holds `rmq` values, or holds
 /// manifests that may be part of a RocketMQ deployment.
 pub fn is_relevant(text: &str) -> bool {
-    matches!(relevance("", text), Relevance::RocketMq | Relevance::Context)
+    matches!(classify_relevance("", text), Relevance::RocketMq | Relevance::Context)
 }
 
-pub(crate) fn relevance(name: &str, text: &str) -> Relevance {
+pub(crate) fn classify_relevance(name: &str, text: &str) -> Relevance {
     if text.trim().is_empty() {
         return Relevance::Empty;
     }
@@ -77,7 +77,7 @@ fn has_values_keys(text: &str) -> bool {
 
 /// Returns true if `fields` has a key that identifies `rmq` values, so that unknown keys are mistakes rather than a
 /// sign of another chart.
-pub(crate) fn has_signature(fields: &Mapping) -> bool {
+pub(crate) fn has_rmq_specific_key(fields: &Mapping) -> bool {
     /// Keys that other RocketMQ charts have too.
     const COMMON: [&str; 7] = ["broker", "controller", "global", "image", "metrics", "namesrv", "proxy"];
     let mode = fields.get("mode").and_then(|entry| Mode::parse(entry.value.as_str()?));
@@ -94,7 +94,7 @@ fn has_only_values_keys(fields: &Mapping) -> bool {
 
 /// Returns true if the text could be either `rmq` values with mistakes or the values of another RocketMQ chart.
 #[cfg(feature = "cli")]
-pub(crate) fn is_ambiguous(text: &str) -> bool {
+pub(crate) fn is_ambiguous_values(text: &str) -> bool {
     let documents = documents::split(Sources::new().add("", ""), text).unwrap_or_default();
     let is_ambiguous = |fields: &Mapping| {
         has_only_values_keys(fields) && ["broker", "namesrv", "external"].iter().any(|key| fields.get(key).is_some())

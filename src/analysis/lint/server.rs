@@ -4,7 +4,7 @@ use super::settings::Settings;
 use crate::analysis::discovery::volume::{Mount, Volume};
 use crate::analysis::discovery::{
     Container, DiscoveredComponent, Environment, Image, Inventory, LaunchMethod, Program, Scripts, ServicePort,
-    Workload, is_rendered,
+    Workload, is_rendered_by_rmq,
 };
 use crate::cluster::Role;
 use crate::diagnostic::source::{Location, Sources};
@@ -83,8 +83,8 @@ impl<'a> Server<'a> {
 
     /// Returns true if `rmq` rendered the workload. Its values can deliberately choose settings that look like
     /// mistakes.
-    pub(super) fn is_rendered(&self) -> bool {
-        is_rendered(self.object)
+    pub(super) fn is_rendered_by_rmq(&self) -> bool {
+        is_rendered_by_rmq(self.object)
     }
 
     pub(super) fn image(&self) -> Option<&'a Image> {
@@ -105,7 +105,7 @@ impl<'a> Server<'a> {
     }
 
     /// Returns the RocketMQ directory of an official image whose version is known.
-    pub(super) fn home(&self) -> Option<String> {
+    pub(super) fn rocketmq_home(&self) -> Option<String> {
         Some(self.image().filter(|image| image.is_official())?.version()?.image_home())
     }
 

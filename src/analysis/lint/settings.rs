@@ -5,7 +5,8 @@ use std::ops::Deref;
 
 use crate::analysis::discovery::volume::{Mount, Volume};
 use crate::analysis::discovery::{
-    Config, ConfigText, Container, DiscoveredComponent, Entries, Inventory, Locator, Scripts, entries, entries_of,
+    Config, ConfigLocator, ConfigText, Container, DiscoveredComponent, Entries, Inventory, Scripts, config_entries,
+    file_entries,
 };
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::source::{Location, Sources};
@@ -13,7 +14,7 @@ use crate::rocketmq::keys::{self, ConfigFile};
 use crate::rocketmq::{Image, Version};
 
 /// The most config entries that are checked per file. RocketMQ has fewer keys than this.
-const MAX_LINES: usize = 2000;
+const MAX_CONFIG_ENTRIES: usize = 2000;
 
 pub(super) struct Settings {
     pub(super) role: Role,
@@ -42,9 +43,9 @@ pub(super) enum Completeness {
 impl Settings {
     /// Reads a file that no script modifies.
     pub(super) fn from_file(sources: &Sources, role: Role, text: &ConfigText) -> Self {
-        let mut entries = entries_of(sources, text);
-        entries.truncate(MAX_LINES);
-        let json_error = json_error(sources, text);
+        let mut entries = file_entries(sources, text);
+        entries.truncate(MAX_CONFIG_ENTRIES);
+        let json_error = locate_json_error(sources, text);
         Self {
             role,
             version: None,
@@ -63,7 +64,7 @@ impl Settings {
         scripts: &Scripts,
     ) -> Self {
         let (version, known) =
-            (part.image().and_then(Image::likely_version), entries(inventory, sources, part).map(|all| all.0));
+            (part.image().and_then(Image::likely_version), config_entries(inventory, sources, part).map(|all| all.0));
         let has_table = version.is_some_and(|version| keys::for_version(version).table().is_some());
         let mut is_checked_by_model = part.role == Role::Broker
             && has_table
@@ -78,31 +79,31 @@ impl Settings {
                 match known {
                     Err(_) if written.is_empty() => (Vec::new(), Completeness::Unknown),
                     known => (
-                        [apply_scripts(known.unwrap_or_default(), written, scripts), role].concat(),
-                        Completeness::Scripted(key_sources(inventory, part, scripts)),
+                        [apply_script_edits(known.unwrap_or_default(), written, scripts), role].concat(),
+                        Completeness::Scripted(key_source_text(inventory, part, scripts)),
                     ),
                 }
             }
         };
-        entries.truncate(MAX_LINES);
+        entries.truncate(MAX_CONFIG_ENTRIES);
         entries.shrink_to_fit();
-        let json_error = part.files().first().and_then(|id| json_error(sources, inventory.file(*id)?));
+        let json_error = part.files().first().and_then(|id| locate_json_error(sources, inventory.file(*id)?));
         Self { role: part.role, version, entries: Entries(entries), completeness, is_checked_by_model, json_error }
     }
 
     /// Returns true if `key` is certainly unset or empty.
-    pub(super) fn lacks(&self, key: &str) -> bool {
+    pub(super) fn lacks_key(&self, key: &str) -> bool {
         match &self.completeness {
             _ if self.json_error.is_some() => false,
             Completeness::Complete | Completeness::PerPod => self.value(key).is_none_or(str::is_empty),
-            Completeness::Scripted(sources) => sources.as_ref().is_some_and(|text| !text.contains(&normalize(key))),
+            Completeness::Scripted(sources) => sources.as_ref().is_some_and(|text| !text.contains(&normalize_key(key))),
             Completeness::Unknown => false,
         }
     }
 
     /// Returns the value of `key`, `default` if the key is certainly unset, or `None` if the value is unknown.
     pub(super) fn value_or<'s>(&'s self, key: &str, default: &'s str) -> Option<&'s str> {
-        if self.lacks(key) { Some(default) } else { self.value(key) }
+        if self.lacks_key(key) { Some(default) } else { self.value(key) }
     }
 
     pub(super) fn is_complete(&self) -> bool {
@@ -122,9 +123,9 @@ impl Deref for Settings {
     }
 }
 
-fn json_error(sources: &Sources, text: &ConfigText) -> Option<(Option<Location>, bool)> {
+fn locate_json_error(sources: &Sources, text: &ConfigText) -> Option<(Option<Location>, bool)> {
     let error = text.json_error()?;
-    Some((Locator::new(sources, text).line(error.line), error.is_truncated))
+    Some((ConfigLocator::new(sources, text).line(error.line), error.is_truncated))
 }
 
 pub(super) fn config_file_kind(role: Role) -> ConfigFile {
@@ -137,12 +138,12 @@ pub(super) fn config_file_kind(role: Role) -> ConfigFile {
 }
 
 /// Returns true if `text` contains a variable or a template placeholder.
-pub(super) fn is_unexpanded(text: &str) -> bool {
+pub(super) fn has_placeholder(text: &str) -> bool {
     text.contains(['$', '{', '<', '%', '@', '`'])
 }
 
 /// Returns the config entries that no script modifies, plus the entries that scripts write once with a literal value.
-fn apply_scripts(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts: &Scripts) -> Vec<ConfigEntry> {
+fn apply_script_edits(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts: &Scripts) -> Vec<ConfigEntry> {
     let edits: Vec<&str> = scripts.lines().filter(|line| line.contains("sed ")).collect();
     let is_edited = |entry: &ConfigEntry| {
         let value = entry.value.trim();
@@ -154,7 +155,7 @@ fn apply_scripts(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts
         *counts.entry(entry.key.value.clone()).or_default() += 1;
     }
     let is_certain = |entry: &ConfigEntry| {
-        counts.get(&entry.key.value) == Some(&1) && !is_unexpanded(&entry.value) && !is_edited(entry)
+        counts.get(&entry.key.value) == Some(&1) && !has_placeholder(&entry.value) && !is_edited(entry)
     };
     lines.extend(written.into_iter().filter(is_certain));
     lines
@@ -164,14 +165,14 @@ fn apply_scripts(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts
 fn role_from_variables(part: &DiscoveredComponent, scripts: &Scripts) -> Vec<ConfigEntry> {
     let variables = part.container.iter().flat_map(|container| &container.environment.variables);
     let read = variables
-        .filter(|variable| normalize(&variable.name).ends_with("brokerrole") && scripts.mention(&[&variable.name]));
+        .filter(|variable| normalize_key(&variable.name).ends_with("brokerrole") && scripts.mention(&[&variable.name]));
     let values = read.filter_map(|variable| variable.value.clone());
     values.map(|value| ConfigEntry { key: value.with("brokerRole".to_owned()), value }).collect()
 }
 
 /// Returns the normalized text from which a startup script can take config keys: mounted files, scripts and variable
 /// names. Returns `None` if some of that text is not in the input.
-fn key_sources(inventory: &Inventory, part: &DiscoveredComponent, scripts: &Scripts) -> Option<String> {
+fn key_source_text(inventory: &Inventory, part: &DiscoveredComponent, scripts: &Scripts) -> Option<String> {
     const IMAGE_CONFIG_KEYS: &str = "brokerClusterName brokerName brokerId brokerRole";
     let (container, workload) = (part.container.as_ref()?, inventory.workload(part)?);
     let is_persistent = |mount: &Mount| {
@@ -189,10 +190,10 @@ fn key_sources(inventory: &Inventory, part: &DiscoveredComponent, scripts: &Scri
     let image_keys = part.templates().is_empty().then_some(IMAGE_CONFIG_KEYS);
     let all =
         files.filter(|line| !line.trim_start().starts_with('#')).chain(scripts.lines()).chain(names).chain(image_keys);
-    Some(all.map(|line| normalize(line) + "\n").collect())
+    Some(all.map(|line| normalize_key(line) + "\n").collect())
 }
 
 /// Removes case and underscores, because a script can turn `BROKER_IP1` into `brokerIP1`.
-fn normalize(text: &str) -> String {
+fn normalize_key(text: &str) -> String {
     text.replace('_', "").to_ascii_lowercase()
 }

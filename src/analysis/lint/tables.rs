@@ -10,7 +10,7 @@ use super::run_order::RUN_ORDER;
 use crate::diagnostic::Code;
 
 /// The rules that have a model check, in the order of their codes.
-pub const MODEL_RULES: &[&ModelRule] = &MODEL_RULE_VALUES.each_ref();
+pub const MODEL_RULES: &[&ModelRule] = &MODEL_RULE_TABLE.each_ref();
 
 /// The codes of the rules that apply only to manifests and config files.
 pub const CODES: &[Code] = &manifest_only_codes();
@@ -19,15 +19,15 @@ pub const CODES: &[Code] = &manifest_only_codes();
 pub(super) const MANIFEST_CHECKS: &[Check] = &manifest_checks();
 
 /// Each case in which one rule's finding hides another's, with the number of the rule that reports the cause.
-pub(super) const SUPPRESSIONS: &[(u16, Suppression)] = &suppressions();
+pub(super) const SUPPRESSIONS: &[(u16, Suppression)] = &collect_suppressions();
 
-const MODEL_RULE_VALUES: [ModelRule; LENGTHS.model_rules] = model_rules();
-const LENGTHS: Lengths = lengths();
+const MODEL_RULE_TABLE: [ModelRule; TABLE_LENGTHS.model_rules] = model_rules();
+const TABLE_LENGTHS: TableLengths = table_lengths();
 
 /// A placeholder that initializes the rule tables. Every element is overwritten afterwards.
-const NO_CODE: Code = Code { number: 0, name: "" };
+const PLACEHOLDER_CODE: Code = Code { number: 0, name: "" };
 
-struct Lengths {
+struct TableLengths {
     model_rules: usize,
     manifest_checks: usize,
     suppressions: usize,
@@ -44,8 +44,8 @@ macro_rules! const_for {
     };
 }
 
-const fn lengths() -> Lengths {
-    let mut lengths = Lengths { model_rules: 0, manifest_checks: 0, suppressions: 0 };
+const fn table_lengths() -> TableLengths {
+    let mut lengths = TableLengths { model_rules: 0, manifest_checks: 0, suppressions: 0 };
     const_for!(rule in rules::ALL => {
         lengths.model_rules += rule.model.is_some() as usize;
         lengths.manifest_checks += rule.manifests.len();
@@ -54,8 +54,8 @@ const fn lengths() -> Lengths {
     lengths
 }
 
-const fn model_rules() -> [ModelRule; LENGTHS.model_rules] {
-    let (mut table, mut length) = ([ModelRule { code: NO_CODE, rule: ModelCheck::Model(|_, _| ()) }; _], 0);
+const fn model_rules() -> [ModelRule; TABLE_LENGTHS.model_rules] {
+    let (mut table, mut length) = ([ModelRule { code: PLACEHOLDER_CODE, rule: ModelCheck::Model(|_, _| ()) }; _], 0);
     const_for!(rule in rules::ALL => {
         if let Some(check) = rule.model {
             table[length] = ModelRule { code: rule.code, rule: check };
@@ -65,8 +65,8 @@ const fn model_rules() -> [ModelRule; LENGTHS.model_rules] {
     table
 }
 
-const fn manifest_only_codes() -> [Code; rules::ALL.len() - LENGTHS.model_rules] {
-    let (mut table, mut length) = ([NO_CODE; _], 0);
+const fn manifest_only_codes() -> [Code; rules::ALL.len() - TABLE_LENGTHS.model_rules] {
+    let (mut table, mut length) = ([PLACEHOLDER_CODE; _], 0);
     const_for!(rule in rules::ALL => {
         if rule.model.is_none() {
             table[length] = rule.code;
@@ -76,7 +76,7 @@ const fn manifest_only_codes() -> [Code; rules::ALL.len() - LENGTHS.model_rules]
     table
 }
 
-const fn manifest_checks() -> [Check; LENGTHS.manifest_checks] {
+const fn manifest_checks() -> [Check; TABLE_LENGTHS.manifest_checks] {
     let (mut table, mut length) = ([Check::Global(|_, _| ()); _], 0);
     // For each rule number, how many of its checks are already in the table.
     let mut added = [0; 1000];
@@ -99,8 +99,8 @@ const fn manifest_checks() -> [Check; LENGTHS.manifest_checks] {
     table
 }
 
-const fn suppressions() -> [(u16, Suppression); LENGTHS.suppressions] {
-    let (mut table, mut length) = ([(0, Suppression::InFile(NO_CODE)); _], 0);
+const fn collect_suppressions() -> [(u16, Suppression); TABLE_LENGTHS.suppressions] {
+    let (mut table, mut length) = ([(0, Suppression::InFile(PLACEHOLDER_CODE)); _], 0);
     const_for!(rule in rules::ALL => {
         const_for!(suppression in rule.suppresses => {
             table[length] = (rule.code.number, *suppression);

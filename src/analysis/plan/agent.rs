@@ -2,19 +2,20 @@
 
 use serde_json::Value;
 
-use super::comparison::{Pair, View};
-use super::diff::{Change, positional};
+use super::comparison::{ObjectPair, ObjectVersion};
+use super::diff::{Change, positional_arguments};
 use super::json::Lookup;
 use super::verdict::{Verdict, unknown};
 use crate::analysis::discovery::agent;
-use crate::cluster::naming::{AGENT_DIR, AGENT_JAR, AGENT_VOLUME, SCRIPTLESS_SUFFIX};
+use crate::cluster::naming::{AGENT_DIR, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
 use crate::diagnostic::msg;
 use crate::k8s::digest;
 
-const SAME_WORK: &str = "the agent does the work of the scripts";
+const REPLACES_SCRIPTS_REASON: &str = "the agent does the work of the scripts";
 
 /// The shell scripts that earlier `rmq` releases shipped in ConfigMaps, and that the Java agent replaces.
-const SCRIPTS: [&str; 6] = ["broker.sh", "coordinator.sh", "group.sh", "positions.sh", "proxy.sh", "remoting.sh"];
+const LEGACY_SCRIPT_NAMES: [&str; 6] =
+    ["broker.sh", "coordinator.sh", "group.sh", "positions.sh", "proxy.sh", "remoting.sh"];
 
 /// The digest of the script that the last `rmq` release without the agent ran in the init container `join`.
 const JOIN_SCRIPT_DIGEST: &str = "15991987cad89113e4109628629ebca1";
@@ -27,45 +28,49 @@ pub(super) fn is_config_map(object: &Value) -> bool {
 }
 
 /// Assesses a script that leaves or enters a ConfigMap in a switch to or from the agent; `None` for any other file.
-pub(super) fn script(pair: &Pair<'_>, file: &str) -> Option<Verdict> {
-    let [old, new] = [&pair.old, &pair.new].map(|view| view.object.identity.name.ends_with(SCRIPTLESS_SUFFIX));
-    (pair.is_rendered() && old != new && SCRIPTS.contains(&file)).then_some(Verdict::Harmless(SAME_WORK))
+pub(super) fn assess_script(pair: &ObjectPair<'_>, file: &str) -> Option<Verdict> {
+    let [old, new] = [&pair.old, &pair.new].map(|view| view.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
+    (pair.is_rendered_by_rmq() && old != new && LEGACY_SCRIPT_NAMES.contains(&file))
+        .then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON))
 }
 
 /// Assesses a changed field in the Pod spec of a server; `None` if the change is not about `rmq`'s Java agent.
-pub(super) fn pod(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
-    if !pair.is_rendered() {
+pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+    if !pair.is_rendered_by_rmq() {
         return None;
     }
-    let uses_agent = |view: &View<'_>| view.value.pod_spec().to_string().contains(AGENT_DIR);
+    let uses_agent = |view: &ObjectVersion<'_>| view.value.pod_spec().to_string().contains(AGENT_DIR);
     let is_switched = || uses_agent(&pair.old) != uses_agent(&pair.new);
     match path {
         ["volumes", name] if name.starts_with(AGENT_VOLUME) && is_switched() => match change.new.text("configMap.name")
         {
-            Some(config_map) => volume(pair, config_map),
+            Some(config_map) => assess_volume(pair, config_map),
             None => change.is_removal().then_some(Verdict::Harmless("the new Pods do not use the agent")),
         },
-        ["volumes", name, "configMap", "name"] if name.starts_with(AGENT_VOLUME) => volume(pair, change.new.as_str()?),
+        ["volumes", name, "configMap", "name"] if name.starts_with(AGENT_VOLUME) => {
+            assess_volume(pair, change.new.as_str()?)
+        }
         [list @ ("containers" | "initContainers"), name, rest @ ..] => {
             let [old, new] = [&pair.old, &pair.new]
                 .map(|view| view.value.pod_spec().items(list).iter().find(|container| container.at("name") == *name));
             let containers = [old?, new?];
             let is_same_work = || replaces_script(containers, name, rest, change) && is_switched();
-            option(pair, rest, change).or_else(|| is_same_work().then_some(Verdict::Harmless(SAME_WORK)))
+            assess_option(pair, rest, change)
+                .or_else(|| is_same_work().then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON)))
         }
         _ => None,
     }
 }
 
-fn volume(pair: &Pair<'_>, config_map: &str) -> Option<Verdict> {
-    let Some(object) = pair.new.side.named("ConfigMap", config_map).next() else {
+fn assess_volume(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
+    let Some(object) = pair.new.side.objects_named("ConfigMap", config_map).next() else {
         return Some(unknown(msg!("{} `{}` may have changed, and it is not in the input", "ConfigMap", config_map)));
     };
     is_config_map(&object.value()).then_some(Verdict::Harmless("the new Pods run this build of the agent"))
 }
 
 /// Assesses a changed argument of the agent that `rmq` derives from other settings; `None` for any other argument.
-fn option(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
     match path {
         ["args", "--copy-offsets"] => {
             let [_, version] = pair.versions();
@@ -81,7 +86,7 @@ fn option(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict
                     Some("=broker" | "=broker,election")
                 )
             };
-            let elects = |view: &View<'_>| {
+            let elects = |view: &ObjectVersion<'_>| {
                 let mut containers = view.value.pod_spec().items("containers").iter();
                 containers.any(|container| match agent::arguments(command_line(container)) {
                     Some(mut arguments) => arguments.nth(1).is_some_and(|off| !off.contains("election")),
@@ -100,9 +105,12 @@ fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &
     match path {
         ["volumeMounts", directory] => directory.starts_with(AGENT_DIR),
         ["args", option] if *option == "--copy-offsets" || agent::jvm_option(option).is_some() => true,
-        [.., "exec", "command"] => check(change.old).is_some() && check(change.old) == check(change.new),
+        [.., "exec", "command"] => {
+            probe_check_name(change.old).is_some() && probe_check_name(change.old) == probe_check_name(change.new)
+        }
         ["command", "1"] => change.values().iter().flatten().all(|script| {
-            agent::file(script) == Some("run.sh") || ["/etc/rocketmq/coordinator.sh", "-c"].contains(&script.as_str())
+            agent::mounted_file_name(script) == Some("run.sh")
+                || ["/etc/rocketmq/coordinator.sh", "-c"].contains(&script.as_str())
         }),
         ["args", "0"] if name == "join" => {
             let is_known = |text: &String| text == "join" || digest::hex(text.as_bytes()) == JOIN_SCRIPT_DIGEST;
@@ -111,7 +119,7 @@ fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &
         // Earlier releases started the proxy's JVM from a script. Without it, every positional argument shifts.
         ["args"] | ["args" | "command", _] if name == "proxy" => {
             let [old, new] = containers.map(|container| {
-                let all = ["command", "args"].into_iter().flat_map(|list| positional(container.items(list)));
+                let all = ["command", "args"].into_iter().flat_map(|list| positional_arguments(container.items(list)));
                 let all: Vec<&str> = all.collect();
                 all.strip_prefix(&["bash", "/etc/rocketmq/proxy.sh", "start"]).unwrap_or(&all).to_vec()
             });
@@ -126,13 +134,13 @@ pub(super) fn command_line(container: &Value) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the check that a probe or hook command runs, by its name in `probe.sh`.
-fn check(command: &Value) -> Option<&str> {
+fn probe_check_name(command: &Value) -> Option<&str> {
     let args: Vec<&str> = command.as_array()?.iter().filter_map(Value::as_str).collect();
     match args.as_slice() {
         ["sh", "-c", "! cat /tmp/must-restart 2> /dev/null"] => Some("live"),
         ["bash", script, check]
             if ["/etc/rocketmq/broker.sh", "/etc/rocketmq/proxy.sh"].contains(script)
-                || agent::file(script) == Some("probe.sh") =>
+                || agent::mounted_file_name(script) == Some("probe.sh") =>
         {
             Some(if *check == "ready" { "in-sync" } else { check })
         }

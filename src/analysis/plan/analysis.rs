@@ -20,10 +20,10 @@ pub(super) struct Analysis {
     /// What the failure of any one node does; `None` if the manifests do not determine it.
     pub(super) node_failure: Option<Outcome>,
     /// Whether clients can connect from each network position, such as another namespace or outside Kubernetes.
-    pub(super) access: Vec<Access>,
+    pub(super) access: Vec<ClientReachability>,
     /// The connections between components that NetworkPolicies deny.
     pub(super) blocked: Vec<BlockedConnection>,
-    pub(super) groups: Vec<Group>,
+    pub(super) groups: Vec<ReplicaGroup>,
     /// The index in `groups` of each broker Pod, by [`pod_key`].
     membership: BTreeMap<String, usize>,
     /// The index in `groups` by Pod name alone, because the old or the new manifests may omit the namespace.
@@ -32,19 +32,19 @@ pub(super) struct Analysis {
     pub(super) is_measured: bool,
     /// How many dashboards require no login.
     pub(super) open_dashboards: usize,
-    pub(super) counts: Counts,
+    pub(super) counts: ObjectCounts,
 }
 
 /// The number of objects in a set of manifests, used to preallocate vectors.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Counts {
+pub(super) struct ObjectCounts {
     pub(super) objects: usize,
     pub(super) workloads: usize,
     pub(super) services: usize,
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Access {
+pub(super) struct ClientReachability {
     pub(super) position: Position,
     pub(super) verdict: Verdict,
     pub(super) is_uncertain: bool,
@@ -52,7 +52,7 @@ pub(super) struct Access {
 
 /// Brokers that replicate the same messages.
 #[derive(Clone)]
-pub(super) struct Group {
+pub(super) struct ReplicaGroup {
     pub(super) namespace: Option<String>,
     /// The names of the Pods. Without elections, the first is the master.
     pub(super) pods: Vec<String>,
@@ -61,7 +61,7 @@ pub(super) struct Group {
     pub(super) quorum: u32,
 }
 
-impl Group {
+impl ReplicaGroup {
     pub(super) fn size(&self) -> u32 {
         u32::try_from(self.pods.len()).unwrap_or(u32::MAX)
     }
@@ -71,7 +71,7 @@ impl Group {
     }
 
     /// Returns true if the group cannot accept messages without this Pod, however many replicas run.
-    pub(super) fn depends_on(&self, pod: &str) -> bool {
+    pub(super) fn is_static_master(&self, pod: &str) -> bool {
         !self.has_failover() && self.pods.first().is_some_and(|master| master == pod)
     }
 }
@@ -85,13 +85,17 @@ impl Analysis {
     pub(super) fn new(inventory: &Inventory, sources: &Sources, trees: Vec<Node>) -> Self {
         let mut findings = Collector::default();
         lint::for_each_finding(inventory, sources, &trees, &mut |finding| findings.add(&finding));
-        let reaches = connectivity::verdicts(inventory, &trees).into_iter().flatten();
+        let reaches = connectivity::reachability_by_position(inventory, &trees).into_iter().flatten();
         let mut analysis = Self {
             access: reaches
-                .map(|reach| Access { position: reach.position, verdict: reach.verdict, is_uncertain: reach.is_unsure })
+                .map(|reach| ClientReachability {
+                    position: reach.position,
+                    verdict: reach.verdict,
+                    is_uncertain: reach.is_unsure,
+                })
                 .collect(),
             blocked: connectivity::blocked_connections(inventory, &trees),
-            counts: Counts {
+            counts: ObjectCounts {
                 objects: trees.len(),
                 workloads: inventory.workloads.len(),
                 services: inventory.services.len(),
@@ -134,13 +138,18 @@ impl Analysis {
                 self.membership.extend(pod_group.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
                 self.by_pod.extend(pod_group.pods.iter().map(|pod| (pod.clone(), self.groups.len())));
                 let namespace = workload.identity.namespace.clone();
-                self.groups.push(Group { namespace, pods: pod_group.pods.clone(), mode: *mode, quorum: quorum.needs });
+                self.groups.push(ReplicaGroup {
+                    namespace,
+                    pods: pod_group.pods.clone(),
+                    mode: *mode,
+                    quorum: quorum.needs,
+                });
             }
         }
     }
 
     /// Returns the broker group of a Pod. `workload` comes from the other set of manifests in the comparison.
-    pub(super) fn counterpart(&self, workload: &Workload, pod: &str) -> Option<&Group> {
+    pub(super) fn find_matching_group(&self, workload: &Workload, pod: &str) -> Option<&ReplicaGroup> {
         let index = match workload.identity.namespace {
             None => self.by_pod.get(pod),
             Some(_) => self.membership.get(&pod_key(workload, pod)).or_else(|| self.membership.get(&format!("/{pod}"))),
@@ -149,7 +158,7 @@ impl Analysis {
     }
 
     /// Returns the broker group of a Pod in the namespace of a workload, with its index.
-    pub(super) fn group(&self, workload: &Workload, pod: &str) -> Option<(usize, &Group)> {
+    pub(super) fn group_of_pod(&self, workload: &Workload, pod: &str) -> Option<(usize, &ReplicaGroup)> {
         let index = *self.membership.get(&pod_key(workload, pod))?;
         Some((index, self.groups.get(index)?))
     }

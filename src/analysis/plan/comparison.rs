@@ -4,11 +4,11 @@ use std::cell::OnceCell;
 
 use serde_json::Value;
 
-use super::config::WRITE;
+use super::config::PERM_WRITE;
 use super::diff::{self, Change};
 use super::live;
 use super::side::{Object, Side};
-use crate::analysis::discovery::{DiscoveredComponent, Entries, Image, Workload, entries};
+use crate::analysis::discovery::{DiscoveredComponent, Entries, Image, Workload, config_entries};
 use crate::cluster::Role;
 use crate::k8s::schema;
 use crate::rocketmq::Version;
@@ -21,17 +21,17 @@ pub(super) struct Comparison<'a> {
 }
 
 /// The old or the new version of a Kubernetes object, parsed as JSON.
-pub(super) struct View<'a> {
+pub(super) struct ObjectVersion<'a> {
     pub(super) side: &'a Side<'a>,
     pub(super) object: &'a Object,
     pub(super) value: Value,
 }
 
 /// The old and the new version of a Kubernetes object.
-pub(super) struct Pair<'a> {
+pub(super) struct ObjectPair<'a> {
     pub(super) sides: &'a Comparison<'a>,
-    pub(super) old: View<'a>,
-    pub(super) new: View<'a>,
+    pub(super) old: ObjectVersion<'a>,
+    pub(super) new: ObjectVersion<'a>,
 }
 
 impl<'a> Comparison<'a> {
@@ -40,27 +40,27 @@ impl<'a> Comparison<'a> {
     }
 
     /// Returns the new objects in the order in which they are applied, each with its old version.
-    pub(super) fn applied(&self) -> impl Iterator<Item = (Option<&'a Object>, &'a Object)> + use<'a> {
+    pub(super) fn objects_to_apply(&self) -> impl Iterator<Item = (Option<&'a Object>, &'a Object)> + use<'a> {
         let (old, new) = (self.old, self.new);
         let is_last = move |object: &&Object| {
-            new.counterpart(&object.identity)
+            new.find_matching_object(&object.identity)
                 .is_none_or(|last| std::ptr::eq(last, *object) || last.identity.namespace != object.identity.namespace)
         };
-        new.objects.iter().filter(is_last).map(move |object| (old.counterpart(&object.identity), object))
+        new.objects.iter().filter(is_last).map(move |object| (old.find_matching_object(&object.identity), object))
     }
 
-    pub(super) fn removed(&self) -> impl Iterator<Item = &'a Object> + use<'a> {
+    pub(super) fn removed_objects(&self) -> impl Iterator<Item = &'a Object> + use<'a> {
         let new = self.new;
-        self.old.objects.iter().filter(move |object| new.counterpart(&object.identity).is_none())
+        self.old.objects.iter().filter(move |object| new.find_matching_object(&object.identity).is_none())
     }
 
     /// Returns the new version of an old workload.
-    pub(super) fn successor(&self, old: &Workload) -> Option<&'a Workload> {
-        self.new.workload(self.new.counterpart(&old.identity)?)
+    pub(super) fn new_version_of(&self, old: &Workload) -> Option<&'a Workload> {
+        self.new.workload(self.new.find_matching_object(&old.identity)?)
     }
 
     /// Returns true if the live objects were listed without this kind, so that its old state is unknown.
-    pub(super) fn is_unlisted(&self, kind: &str) -> bool {
+    pub(super) fn live_objects_omit_kind(&self, kind: &str) -> bool {
         // `kubectl get all` includes these kinds and Services, so a Service suggests that these kinds were listed too.
         let is_in_all = matches!(kind, "DaemonSet" | "Deployment" | "Job" | "CronJob" | "HorizontalPodAutoscaler");
         self.old.is_live && !self.old.kinds.contains(kind) && !(is_in_all && self.old.kinds.contains("Service"))
@@ -73,17 +73,18 @@ impl<'a> Comparison<'a> {
             let can_be_master = self
                 .new
                 .analysis
-                .group(workload, &pod)
-                .is_some_and(|(_, group)| group.has_failover() || group.depends_on(&pod));
-            let permission =
-                |config: Entries| config.number("brokerPermission").is_none_or(|bits| u64::from(bits) & WRITE != 0);
-            can_be_master && entries(&self.new.inventory, self.new.sources, component).is_ok_and(permission)
+                .group_of_pod(workload, &pod)
+                .is_some_and(|(_, group)| group.has_failover() || group.is_static_master(&pod));
+            let permission = |config: Entries| {
+                config.number("brokerPermission").is_none_or(|bits| u64::from(bits) & PERM_WRITE != 0)
+            };
+            can_be_master && config_entries(&self.new.inventory, self.new.sources, component).is_ok_and(permission)
         };
-        *self.has_writable_group.get_or_init(|| self.new.servers(Role::Broker).any(is_writable))
+        *self.has_writable_group.get_or_init(|| self.new.workloads_with_role(Role::Broker).any(is_writable))
     }
 
     /// Returns `Some(true)` if the change enables ACL on the brokers, `Some(false)` if it disables ACL, or else `None`.
-    pub(super) fn acl_switch(&self) -> Option<bool> {
+    pub(super) fn changed_acl_requirement(&self) -> Option<bool> {
         match *self.requires_acl.get_or_init(|| [self.old, self.new].map(requires_acl)) {
             [Some(old), Some(new)] if old != new => Some(new),
             _ => None,
@@ -94,9 +95,9 @@ impl<'a> Comparison<'a> {
 /// Returns whether any broker authenticates clients; `None` if a config file that could enable it is unknown.
 fn requires_acl(side: &Side<'_>) -> Option<bool> {
     let mut required = Some(false);
-    for (_, component) in side.servers(Role::Broker) {
+    for (_, component) in side.workloads_with_role(Role::Broker) {
         let reads_acl_file = component.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
-        match entries(&side.inventory, side.sources, component) {
+        match config_entries(&side.inventory, side.sources, component) {
             Ok(config) if config.is_on("authenticationEnabled") || (reads_acl_file && config.is_on("aclEnable")) => {
                 return Some(true);
             }
@@ -107,7 +108,7 @@ fn requires_acl(side: &Side<'_>) -> Option<bool> {
     required
 }
 
-impl<'a> View<'a> {
+impl<'a> ObjectVersion<'a> {
     pub(super) fn new(side: &'a Side<'a>, object: &'a Object) -> Self {
         Self { side, object, value: object.value() }
     }
@@ -144,9 +145,9 @@ impl<'a> View<'a> {
     }
 }
 
-impl<'a> Pair<'a> {
+impl<'a> ObjectPair<'a> {
     pub(super) fn new(sides: &'a Comparison<'a>, old: &'a Object, new: &'a Object) -> Self {
-        Self { sides, old: View::new(sides.old, old), new: View::new(sides.new, new) }
+        Self { sides, old: ObjectVersion::new(sides.old, old), new: ObjectVersion::new(sides.new, new) }
     }
 
     /// Returns the fields that applying the new version changes.
@@ -156,7 +157,7 @@ impl<'a> Pair<'a> {
             || !identity.group().contains('.')
             || identity.group().ends_with(".k8s.io");
         let mut changes = diff::changes(&identity.kind, is_built_in, &self.old.value, &self.new.value);
-        live::retain_applied(&mut changes, &self.old.value, [self.sides.old.is_live, self.sides.new.is_live]);
+        live::retain_effective_changes(&mut changes, &self.old.value, [self.sides.old.is_live, self.sides.new.is_live]);
         changes
     }
 
@@ -168,7 +169,7 @@ impl<'a> Pair<'a> {
         Some([self.old.component(role)?, self.new.component(role)?])
     }
 
-    pub(super) fn is_rendered(&self) -> bool {
+    pub(super) fn is_rendered_by_rmq(&self) -> bool {
         self.old.component_label().is_some() && self.new.component_label().is_some()
     }
 

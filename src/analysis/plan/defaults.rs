@@ -5,7 +5,7 @@
 
 use serde_json::Value;
 
-use super::json::{Lookup, scalar};
+use super::json::{Lookup, scalar_to_string};
 
 /// Returns true for an entry of a free-form map, such as a label. It has no default, and `""` differs from absence.
 pub(super) fn is_free_form(path: &[&str]) -> bool {
@@ -19,20 +19,20 @@ pub(super) fn is_free_form(path: &[&str]) -> bool {
 }
 
 /// Returns the default of the field at `path`. `parent` is the mapping that lacks the field.
-pub(super) fn default(kind: &str, path: &[&str], parent: &Value) -> Option<String> {
+pub(super) fn field_default(kind: &str, path: &[&str], parent: &Value) -> Option<String> {
     if is_free_form(path) {
         return None;
     }
     match path {
-        [.., "ports", _, "targetPort"] => scalar(parent.at("port")),
-        [.., "spec", "serviceAccount"] => scalar(parent.at("serviceAccountName")),
-        [.., "spec", "serviceAccountName"] => scalar(parent.at("serviceAccount")),
-        [.., "imagePullPolicy"] => Some(pull_policy(parent.text("image")?).to_owned()),
+        [.., "ports", _, "targetPort"] => scalar_to_string(parent.at("port")),
+        [.., "spec", "serviceAccount"] => scalar_to_string(parent.at("serviceAccountName")),
+        [.., "spec", "serviceAccountName"] => scalar_to_string(parent.at("serviceAccount")),
+        [.., "imagePullPolicy"] => Some(default_pull_policy(parent.text("image")?).to_owned()),
         _ => object_default(kind, path).or_else(|| pod_default(path)).map(str::to_owned),
     }
 }
 
-fn pull_policy(image: &str) -> &'static str {
+fn default_pull_policy(image: &str) -> &'static str {
     let name = image.rsplit('/').next().unwrap_or(image);
     if name.ends_with(":latest") || !name.contains([':', '@']) { "Always" } else { "IfNotPresent" }
 }

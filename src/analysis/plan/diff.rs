@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::defaults::{default, is_free_form};
-use super::json::{ABSENT, Lookup, scalar};
+use super::defaults::{field_default, is_free_form};
+use super::json::{ABSENT, Lookup, scalar_to_string};
 use crate::analysis::discovery::agent;
 use crate::diagnostic::redact::{self, TextKind, hide};
 use crate::k8s::Quantity;
-use crate::k8s::view::POD_SPEC;
+use crate::k8s::view::POD_SPEC_PATH;
 
 /// Fields whose presence matters even if they are empty.
-const SIGNIFICANT_IF_EMPTY: [&str; 5] =
+const FIELDS_SIGNIFICANT_IF_EMPTY: [&str; 5] =
     ["emptyDir", "labelSelector", "namespaceSelector", "selector", "storageClassName"];
 
 /// Options whose value is the next argument.
@@ -20,7 +20,7 @@ const OPTIONS_WITH_VALUE: [&str; 6] = ["-c", "-classpath", "-cp", "-n", "-pc", "
 
 /// One segment of the path of a change.
 #[derive(Clone, Debug)]
-pub(super) struct Step<'a> {
+pub(super) struct PathSegment<'a> {
     /// A field name, or the key of a list item: its name if it has one, and otherwise its index.
     pub(super) key: String,
     /// The old version of the list item; `None` if this segment is a field name.
@@ -30,7 +30,7 @@ pub(super) struct Step<'a> {
 /// One changed, added or removed field.
 #[derive(Clone, Debug)]
 pub(super) struct Change<'a> {
-    pub(super) steps: Vec<Step<'a>>,
+    pub(super) steps: Vec<PathSegment<'a>>,
     pub(super) old: &'a Value,
     pub(super) new: &'a Value,
     /// The API server's default for the field, which applies to the version that omits it.
@@ -56,21 +56,21 @@ impl Change<'_> {
 
     /// Returns the effective old and new value of a scalar field.
     pub(super) fn values(&self) -> [Option<String>; 2] {
-        [self.old, self.new].map(|value| if value.is_null() { self.default.clone() } else { scalar(value) })
+        [self.old, self.new].map(|value| if value.is_null() { self.default.clone() } else { scalar_to_string(value) })
     }
 
     /// Returns the old and new value of a number or quantity, in thousandths.
-    pub(super) fn amounts(&self) -> [Option<u64>; 2] {
+    pub(super) fn milli_quantities(&self) -> [Option<u64>; 2] {
         self.values().map(|text| Some(Quantity::parse(&text?)?.milli()))
     }
 
     /// Returns true if the field is removed, or set to one of these values.
-    pub(super) fn is_one_of(&self, valid: &[&str]) -> bool {
+    pub(super) fn is_unset_or_in(&self, valid: &[&str]) -> bool {
         self.is_removal() || self.new.as_str().is_some_and(|value| valid.contains(&value))
     }
 
     pub(super) fn is_raised(&self) -> bool {
-        matches!(self.amounts(), [Some(old), Some(new)] if new > old)
+        matches!(self.milli_quantities(), [Some(old), Some(new)] if new > old)
     }
 
     /// Returns true if the new list of scalars contains every item of the old one.
@@ -87,17 +87,17 @@ impl Change<'_> {
         }
         let fields: Vec<&str> = self.steps.iter().filter(|step| step.item.is_none()).map(|step| &*step.key).collect();
         let is_known = match fields.as_slice() {
-            [.., map, _] if redact::is_public_map(map) => true,
-            [.., field] => redact::is_public_field(field) || value.is_number() || value.is_boolean(),
+            [.., map, _] if redact::is_non_secret_map(map) => true,
+            [.., field] => redact::is_non_secret_field(field) || value.is_number() || value.is_boolean(),
             [] => false,
         };
-        self.is_built_in && is_known && !fields.into_iter().any(redact::is_free_text)
+        self.is_built_in && is_known && !fields.into_iter().any(redact::is_free_text_field)
     }
 
     /// Returns the change as one line, without secrets.
     pub(super) fn text(&self) -> String {
         let path = self.path();
-        let prefixes: [&[&str]; 3] = [&POD_SPEC, &["spec", "template"], &["spec"]];
+        let prefixes: [&[&str]; 3] = [&POD_SPEC_PATH, &["spec", "template"], &["spec"]];
         let is_prefix = |prefix: &&&[&str]| path.len() > prefix.len() && path.starts_with(prefix);
         let mut name = String::new();
         for step in self.steps.iter().skip(prefixes.iter().find(is_prefix).map_or(0, |prefix| prefix.len())) {
@@ -111,7 +111,7 @@ impl Change<'_> {
             None if value.is_null() => None,
             _ => Some(None),
         };
-        describe(
+        format_change(
             &name,
             show(old, self.old).as_ref().map(Option::as_deref),
             show(new, self.new).as_ref().map(Option::as_deref),
@@ -121,7 +121,7 @@ impl Change<'_> {
 
 /// Formats a change. `old` and `new` are each absent (`None`), present but not printable (`Some(None)`), or a value.
 #[expect(clippy::option_option, reason = "the three cases are documented")]
-pub(super) fn describe(name: &str, old: Option<Option<&str>>, new: Option<Option<&str>>) -> String {
+pub(super) fn format_change(name: &str, old: Option<Option<&str>>, new: Option<Option<&str>>) -> String {
     let is_secret = name.rsplit('.').next().is_some_and(|key| redact::is_secret_name(key) && key != "secretName");
     let show = |value: Option<&str>| value.filter(|_| !is_secret).map(|text| abbreviate(&hide(text, TextKind::Value)));
     match (old.map(show), new.map(show)) {
@@ -154,7 +154,7 @@ pub(super) fn changes<'a>(kind: &str, is_built_in: bool, old: &'a Value, new: &'
 struct Differ<'a, 'k> {
     kind: &'k str,
     is_built_in: bool,
-    steps: Vec<Step<'a>>,
+    steps: Vec<PathSegment<'a>>,
     changes: Vec<Change<'a>>,
 }
 
@@ -164,8 +164,10 @@ impl<'a> Differ<'a, '_> {
             return;
         }
         let is_one_sided = old.is_null() || new.is_null();
-        let is_atomic =
-            self.steps.last().is_some_and(|step| step.item.is_some() || SIGNIFICANT_IF_EMPTY.contains(&&*step.key));
+        let is_atomic = self
+            .steps
+            .last()
+            .is_some_and(|step| step.item.is_some() || FIELDS_SIGNIFICANT_IF_EMPTY.contains(&&*step.key));
         match (old, new) {
             _ if is_one_sided && is_atomic => self.push([old, new], None, false),
             (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
@@ -174,7 +176,7 @@ impl<'a> Differ<'a, '_> {
                     [old, new].into_iter().filter_map(Value::as_object).flat_map(|map| map.keys().map(String::as_str)),
                 );
                 for key in keys {
-                    self.steps.push(Step { key: key.to_owned(), item: None });
+                    self.steps.push(PathSegment { key: key.to_owned(), item: None });
                     self.compare([old.field(key), new.field(key)], [old, new]);
                     self.steps.pop();
                 }
@@ -188,12 +190,15 @@ impl<'a> Differ<'a, '_> {
         let path: Vec<&str> = self.steps.iter().map(|step| step.key.as_str()).collect();
         let is_unset = |value: &Value| value.is_null() || (value.as_str() == Some("") && !is_free_form(&path));
         let parent = if is_unset(old) { Some(old_parent) } else { is_unset(new).then_some(new_parent) };
-        let default = parent.filter(|_| self.is_built_in).and_then(|parent| default(self.kind, &path, parent));
+        let default = parent.filter(|_| self.is_built_in).and_then(|parent| field_default(self.kind, &path, parent));
         let is_quantity =
             matches!(path.as_slice(), [.., "requests" | "limits" | "capacity" | "hard", _] | [.., "sizeLimit"]);
         let [before, after] = [old, new].map(|value| {
-            let text =
-                if is_unset(value) { default.clone() } else { scalar(value).or_else(|| Some(value.to_string())) };
+            let text = if is_unset(value) {
+                default.clone()
+            } else {
+                scalar_to_string(value).or_else(|| Some(value.to_string()))
+            };
             let amount = text.as_deref().filter(|_| is_quantity).and_then(Quantity::parse);
             amount.map(|amount| amount.milli().to_string()).or(text)
         });
@@ -214,7 +219,7 @@ impl<'a> Differ<'a, '_> {
             return;
         }
         let [before, after] =
-            [before, after].map(|items| if is_command { arguments(items) } else { keyed(list, items) });
+            [before, after].map(|items| if is_command { key_arguments(items) } else { key_list_items(list, items) });
         let mut pairs: BTreeMap<&str, [&Value; 2]> = BTreeMap::new();
         for (key, item) in &before {
             pairs.insert(key, [item, &ABSENT]);
@@ -229,7 +234,7 @@ impl<'a> Differ<'a, '_> {
             self.push([old, new], None, true);
         }
         for (key, [old, new]) in pairs {
-            self.steps.push(Step { key: key.to_owned(), item: Some(old) });
+            self.steps.push(PathSegment { key: key.to_owned(), item: Some(old) });
             self.compare([old, new], [&ABSENT; 2]);
             self.steps.pop();
         }
@@ -248,7 +253,7 @@ impl<'a> Differ<'a, '_> {
 }
 
 /// Returns the items of a list with the keys that identify them across versions.
-fn keyed<'a>(list: &str, items: &'a [Value]) -> Vec<(String, &'a Value)> {
+fn key_list_items<'a>(list: &str, items: &'a [Value]) -> Vec<(String, &'a Value)> {
     let key = |(index, item): (usize, &'a Value)| {
         let name = match list {
             "volumeMounts" => item.text("mountPath"),
@@ -257,11 +262,11 @@ fn keyed<'a>(list: &str, items: &'a [Value]) -> Vec<(String, &'a Value)> {
         };
         (name.map_or_else(|| index.to_string(), str::to_owned), item)
     };
-    numbered(items.iter().enumerate().map(key))
+    make_keys_unique(items.iter().enumerate().map(key))
 }
 
 /// Returns command-line arguments, each keyed by its option or else by its position among the positional arguments.
-fn arguments(items: &[Value]) -> Vec<(String, &Value)> {
+fn key_arguments(items: &[Value]) -> Vec<(String, &Value)> {
     let (mut keyed, mut position, mut rest) = (Vec::new(), 0.., items.iter());
     let mut is_secret = false;
     while let Some(item) = rest.next() {
@@ -276,12 +281,15 @@ fn arguments(items: &[Value]) -> Vec<(String, &Value)> {
             (None, None) => (position.next().unwrap_or(usize::MAX).to_string(), item),
         });
     }
-    numbered(keyed.into_iter())
+    make_keys_unique(keyed.into_iter())
 }
 
 /// Returns the positional arguments of a command line, without the options and their values.
-pub(super) fn positional(items: &[Value]) -> impl Iterator<Item = &str> {
-    arguments(items).into_iter().filter(|(key, _)| key.parse::<usize>().is_ok()).filter_map(|(_, item)| item.as_str())
+pub(super) fn positional_arguments(items: &[Value]) -> impl Iterator<Item = &str> {
+    key_arguments(items)
+        .into_iter()
+        .filter(|(key, _)| key.parse::<usize>().is_ok())
+        .filter_map(|(_, item)| item.as_str())
 }
 
 /// Returns a JVM option or long option without its value.
@@ -295,7 +303,7 @@ pub(super) fn option_name(argument: &str) -> Option<&str> {
 }
 
 /// Makes repeated keys unique by appending `#2`, `#3` and so on.
-fn numbered<'a>(items: impl Iterator<Item = (String, &'a Value)>) -> Vec<(String, &'a Value)> {
+fn make_keys_unique<'a>(items: impl Iterator<Item = (String, &'a Value)>) -> Vec<(String, &'a Value)> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     let unique = |(key, item): (String, &'a Value)| {
         let count = counts.entry(key.clone()).or_default();

@@ -14,7 +14,7 @@ pub(super) fn for_each_object(
 ) -> Result<(), Diagnostics> {
     for file in files {
         for document in documents::split(*file, sources.text(*file))? {
-            for object in flatten(document.read()?) {
+            for object in flatten_lists(document.read()?) {
                 visit(&document, object);
             }
         }
@@ -29,7 +29,7 @@ pub(super) fn remove_status(object: &mut Node) {
 }
 
 /// Returns the objects of a document, which may be a list of lists, without copying them.
-fn flatten(document: Node) -> Vec<Node> {
+fn flatten_lists(document: Node) -> Vec<Node> {
     let (mut objects, mut pending) = (Vec::new(), vec![document]);
     while let Some(mut node) = pending.pop() {
         let yaml::Value::Mapping(fields) = &mut node.value else { continue };

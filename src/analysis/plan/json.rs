@@ -44,7 +44,7 @@ impl Lookup for Value {
 }
 
 /// Returns a string, number or boolean as text.
-pub(super) fn scalar(value: &Value) -> Option<String> {
+pub(super) fn scalar_to_string(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.clone()),
         Value::Number(_) | Value::Bool(_) => Some(value.to_string()),
@@ -52,44 +52,49 @@ pub(super) fn scalar(value: &Value) -> Option<String> {
     }
 }
 
-pub(super) fn count(value: &Value) -> Option<u32> {
+pub(super) fn to_u32(value: &Value) -> Option<u32> {
     u32::try_from(value.as_u64()?).ok()
 }
 
 /// Resolves a number or a percentage of `total`. Kubernetes rounds some fields up and others down.
-pub(super) fn share(value: &Value, total: u32, rounds_up: bool) -> Option<u32> {
-    let Some(text) = value.as_str() else { return count(value) };
+pub(super) fn resolve_int_or_percent(value: &Value, total: u32, rounds_up: bool) -> Option<u32> {
+    let Some(text) = value.as_str() else { return to_u32(value) };
     let hundredths = text.strip_suffix('%')?.parse::<u32>().ok()?.checked_mul(total)?;
     Some(if rounds_up { hundredths.div_ceil(100) } else { hundredths / 100 })
 }
 
 /// Calls `visit` with the key and value of every field, at any depth.
-pub(super) fn walk<'a>(value: &'a Value, visit: &mut dyn FnMut(&'a str, &'a Value)) {
+pub(super) fn visit_fields<'a>(value: &'a Value, visit: &mut dyn FnMut(&'a str, &'a Value)) {
     for item in value.as_array().into_iter().flatten() {
-        walk(item, visit);
+        visit_fields(item, visit);
     }
     for (key, field) in value.as_object().into_iter().flatten() {
         visit(key, field);
-        walk(field, visit);
+        visit_fields(field, visit);
     }
 }
 
-pub(super) fn labels(value: &Value) -> Labels {
+pub(super) fn parse_labels(value: &Value) -> Labels {
     let mut labels = Labels::new();
-    labels
-        .extend(value.as_object().into_iter().flatten().filter_map(|(key, value)| Some((key.clone(), scalar(value)?))));
+    labels.extend(
+        value
+            .as_object()
+            .into_iter()
+            .flatten()
+            .filter_map(|(key, value)| Some((key.clone(), scalar_to_string(value)?))),
+    );
     labels
 }
 
 /// Reads a Kubernetes `LabelSelector`.
-pub(super) fn selector(value: &Value) -> Selector {
+pub(super) fn parse_selector(value: &Value) -> Selector {
     let expression = |rule: &Value| {
         Some(Expression {
             key: rule.text("key")?.to_owned(),
             operator: rule.text("operator")?.to_owned(),
-            values: rule.items("values").iter().filter_map(scalar).collect(),
+            values: rule.items("values").iter().filter_map(scalar_to_string).collect(),
         })
     };
     let expressions = value.items("matchExpressions").iter().filter_map(expression).collect();
-    Selector { labels: labels(value.at("matchLabels")), expressions }
+    Selector { labels: parse_labels(value.at("matchLabels")), expressions }
 }

@@ -21,25 +21,25 @@ pub(super) enum Rank {
 }
 
 /// An effect, with the objects and changes that it already lists.
-struct Entry {
+struct RankedEffect {
     effect: Effect,
     rank: Rank,
     listed: BTreeSet<String>,
 }
 
 #[derive(Default)]
-pub(super) struct Ledger {
+pub(super) struct EffectCollector {
     /// The assessment so far. Its effects are added at the end, after they are sorted.
     pub(super) result: Assessment,
     /// The changed objects, as `KIND NAME`.
     pub(super) changed: Vec<String>,
     /// How many objects are removed or could not be compared.
     pub(super) other_differences: usize,
-    entries: Vec<Entry>,
+    entries: Vec<RankedEffect>,
     index: BTreeMap<(Severity, Message, Option<&'static str>), usize>,
 }
 
-impl Ledger {
+impl EffectCollector {
     pub(super) fn has_differences(&self) -> bool {
         self.changed.len() + self.result.plan.added + self.other_differences > 0
     }
@@ -64,24 +64,24 @@ impl Ledger {
         let key = (effect.severity, effect.message.clone(), effect.guide);
         let number = *self.index.entry(key).or_insert(self.entries.len());
         if number == self.entries.len() {
-            self.entries.push(Entry { effect, rank, listed: BTreeSet::new() });
+            self.entries.push(RankedEffect { effect, rank, listed: BTreeSet::new() });
         }
-        let Some(Entry { effect, listed, .. }) = self.entries.get_mut(number) else { return };
+        let Some(RankedEffect { effect, listed, .. }) = self.entries.get_mut(number) else { return };
         let mut is_new = |text: &String| !text.is_empty() && listed.insert(text.clone());
         effect.objects.extend(Some(object.to_owned()).filter(&mut is_new));
         effect.changes.extend(changes.into_iter().filter(is_new));
     }
 
     /// Returns the highest severity so far.
-    pub(super) fn worst(&self) -> Option<Severity> {
+    pub(super) fn worst_severity(&self) -> Option<Severity> {
         self.entries.iter().map(|entry| entry.effect.severity).max()
     }
 
-    pub(super) fn finish(mut self) -> Assessment {
+    pub(super) fn into_assessment(mut self) -> Assessment {
         self.entries.sort_by_key(|entry| (Reverse(entry.effect.severity), entry.rank));
-        let is_routine = |entry: &Entry| entry.rank >= Rank::BrokerRollout;
+        let is_routine = |entry: &RankedEffect| entry.rank >= Rank::BrokerRollout;
         if self.entries.first().is_some_and(is_routine) {
-            let is_notable = |entry: &Entry| !is_routine(entry) && entry.effect.severity > Severity::Small;
+            let is_notable = |entry: &RankedEffect| !is_routine(entry) && entry.effect.severity > Severity::Small;
             self.result.notable = self.entries.iter().position(is_notable);
         }
         let named: BTreeSet<&String> = self.entries.iter().flat_map(|entry| &entry.effect.objects).collect();

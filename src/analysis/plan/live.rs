@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::diff::{Change, Step};
-use super::json::{Lookup, count, scalar};
+use super::diff::{Change, PathSegment};
+use super::json::{Lookup, scalar_to_string, to_u32};
 use crate::k8s::Quantity;
 use crate::k8s::documents::Identity;
 
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+const LAST_APPLIED_ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// Prefixes of labels and annotations that controllers and tools add to live objects.
-const FOREIGN_KEYS: [&str; 18] = [
+const TOOL_KEY_PREFIXES: [&str; 18] = [
     "argocd.argoproj.io/tracking-id",
     "batch.kubernetes.io/",
     "cattle.io/",
@@ -52,13 +52,16 @@ pub(super) struct Status {
 }
 
 impl Status {
-    pub(super) fn observe(&mut self, identity: &Identity, object: &Value) {
+    pub(super) fn record_object(&mut self, identity: &Identity, object: &Value) {
         match identity.kind.as_str() {
             "Node" if object.at("spec.unschedulable") == true => drop(self.cordoned.insert(identity.name.clone())),
             "Node" => {
                 self.schedulable += 1;
                 for (resource, amount) in object.at("status.allocatable").as_object().into_iter().flatten() {
-                    let amount = scalar(amount).as_deref().and_then(Quantity::parse).map_or(0, |amount| amount.milli());
+                    let amount = scalar_to_string(amount)
+                        .as_deref()
+                        .and_then(Quantity::parse)
+                        .map_or(0, |amount| amount.milli());
                     let max = self.allocatable.entry(resource.clone()).or_default();
                     *max = amount.max(*max);
                 }
@@ -68,13 +71,13 @@ impl Status {
                     .extend(object.text("spec.nodeName").map(|node| (identity.name.clone(), node.to_owned())));
             }
             "Service" => {
-                let ports = object.items("spec.ports").iter().filter_map(|port| count(port.at("nodePort")));
+                let ports = object.items("spec.ports").iter().filter_map(|port| to_u32(port.at("nodePort")));
                 self.node_ports.extend(ports.map(|port| (port, identity.clone())));
             }
             "StatefulSet" | "Deployment" => {
                 // The API server omits `readyReplicas` when it is 0.
-                let has_pods = count(object.at("status.replicas")).is_some_and(|pods| pods > 0);
-                let ready = count(object.at("status.readyReplicas")).or(has_pods.then_some(0));
+                let has_pods = to_u32(object.at("status.replicas")).is_some_and(|pods| pods > 0);
+                let ready = to_u32(object.at("status.readyReplicas")).or(has_pods.then_some(0));
                 self.ready.extend(ready.map(|ready| (identity.clone(), ready)));
                 if object.at("status.currentRevision") != object.at("status.updateRevision") {
                     self.outdated.insert(identity.clone());
@@ -85,7 +88,7 @@ impl Status {
     }
 
     /// Returns how many of a workload's Pods are reported as not ready.
-    pub(super) fn unready(&self, workload: &Identity, replicas: u32) -> u32 {
+    pub(super) fn unready_pod_count(&self, workload: &Identity, replicas: u32) -> u32 {
         self.ready.get(workload).map_or(0, |ready| replicas.saturating_sub(*ready))
     }
 
@@ -107,7 +110,7 @@ pub(super) fn is_generated(kind: &str, object: &Value, is_live: bool) -> bool {
 
 /// Returns true if the metadata of a live object shows that kubectl, Helm, Argo CD or Flux applied it.
 pub(super) fn was_applied(object: &Value) -> bool {
-    let marks = [LAST_APPLIED, "meta.helm.sh/release-name", "argocd.argoproj.io/tracking-id"];
+    let marks = [LAST_APPLIED_ANNOTATION, "meta.helm.sh/release-name", "argocd.argoproj.io/tracking-id"];
     let is_apply = |entry: &Value| entry.text("operation") == Some("Apply");
     marks.iter().any(|mark| object.annotation(mark).is_some())
         || object.items("metadata.managedFields").iter().any(is_apply)
@@ -115,9 +118,13 @@ pub(super) fn was_applied(object: &Value) -> bool {
 }
 
 /// Removes the differences that an apply would not change: fields that the API server or another field manager sets.
-pub(super) fn retain_applied(changes: &mut Vec<Change<'_>>, old: &Value, [is_old_live, is_new_live]: [bool; 2]) {
+pub(super) fn retain_effective_changes(
+    changes: &mut Vec<Change<'_>>,
+    old: &Value,
+    [is_old_live, is_new_live]: [bool; 2],
+) {
     let kind = old.text("kind").unwrap_or("");
-    let owner = Owner::new(old);
+    let owner = FieldOwnership::new(old);
     changes.retain(|change| {
         let path = change.path();
         let is_only_live = if change.is_removal() { is_old_live } else { change.is_addition() && is_new_live };
@@ -126,12 +133,14 @@ pub(super) fn retain_applied(changes: &mut Vec<Change<'_>>, old: &Value, [is_old
             && (is_old_live || is_new_live);
         // The API server returns its preferred version, whichever one was applied.
         let is_converted = path == ["apiVersion"] && (is_old_live || is_new_live);
-        let is_ignored =
-            is_server_field(&path) || is_helm || is_converted || (is_only_live && is_assigned(kind, &path, change));
+        let is_ignored = is_server_field(&path)
+            || is_helm
+            || is_converted
+            || (is_only_live && is_server_assigned(kind, &path, change));
         !is_ignored
             && (!is_only_live
                 || (change.is_removal() && owner.owns(old, change))
-                || change.is_addition() && !is_foreign(old, &path))
+                || change.is_addition() && !is_managed_by_others(old, &path))
     });
 }
 
@@ -142,7 +151,9 @@ fn is_server_field(path: &[&str]) -> bool {
             | [
                 "metadata",
                 "annotations",
-                LAST_APPLIED | "deployment.kubernetes.io/revision" | "deprecated.daemonset.template.generation"
+                LAST_APPLIED_ANNOTATION
+                    | "deployment.kubernetes.io/revision"
+                    | "deprecated.daemonset.template.generation"
             ]
             | [.., "metadata", "creationTimestamp"]
             | ["spec", "volumeClaimTemplates", _, "status", ..]
@@ -151,7 +162,7 @@ fn is_server_field(path: &[&str]) -> bool {
 }
 
 /// Returns true for a field that the API server or a controller assigns if the manifest omits it.
-fn is_assigned(kind: &str, path: &[&str], change: &Change<'_>) -> bool {
+fn is_server_assigned(kind: &str, path: &[&str], change: &Change<'_>) -> bool {
     match (kind, path) {
         ("Service", ["spec", "clusterIP"]) => change.old != "None" && change.new != "None",
         (_, ["metadata", "finalizers" | "ownerReferences", ..])
@@ -168,29 +179,29 @@ fn is_assigned(kind: &str, path: &[&str], change: &Change<'_>) -> bool {
         | ("Namespace", ["spec", "finalizers"])
         | ("Job", ["spec", "selector", ..]) => true,
         ("PodMonitor" | "ServiceMonitor", [.., "action"]) => change.old == "replace" || change.new == "replace",
-        ("Job", ["spec", "template", "metadata", "labels", key]) => is_foreign_key(key),
+        ("Job", ["spec", "template", "metadata", "labels", key]) => is_tool_key(key),
         _ => false,
     }
 }
 
-fn is_foreign_key(key: &str) -> bool {
-    FOREIGN_KEYS.iter().any(|prefix| key.starts_with(prefix))
+fn is_tool_key(key: &str) -> bool {
+    TOOL_KEY_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
 }
 
 /// Decides, without ownership records, whether a field that only the live object has belongs to another manager.
-fn is_foreign(object: &Value, path: &[&str]) -> bool {
+fn is_managed_by_others(object: &Value, path: &[&str]) -> bool {
     // Annotations configure load balancers and ingress controllers, so their removal must be reported.
     let is_configured = object.text("spec.type") == Some("LoadBalancer") || object.text("kind") == Some("Ingress");
     match path {
-        ["metadata", "annotations", key] if is_configured => is_foreign_key(key),
+        ["metadata", "annotations", key] if is_configured => is_tool_key(key),
         ["metadata", ..] | ["spec", "replicas"] => true,
-        [.., "metadata", "labels" | "annotations", key] => is_foreign_key(key),
+        [.., "metadata", "labels" | "annotations", key] => is_tool_key(key),
         _ => false,
     }
 }
 
 /// The record of the fields that the last apply set. The next apply removes only those.
-enum Owner<'a> {
+enum FieldOwnership<'a> {
     /// The `fieldsV1` of the applying manager.
     ManagedFields(&'a Value),
     LastApplied(Value),
@@ -198,9 +209,11 @@ enum Owner<'a> {
     Unrecorded,
 }
 
-impl<'a> Owner<'a> {
+impl<'a> FieldOwnership<'a> {
     fn new(object: &'a Value) -> Self {
-        if let Some(applied) = object.annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok()) {
+        if let Some(applied) =
+            object.annotation(LAST_APPLIED_ANNOTATION).and_then(|text| serde_json::from_str(text).ok())
+        {
             return Self::LastApplied(applied);
         }
         // The applying manager is the one that owns the most fields.
@@ -212,7 +225,7 @@ impl<'a> Owner<'a> {
     fn owns(&self, object: &Value, change: &Change<'_>) -> bool {
         let path = change.path();
         match self {
-            Self::Unrecorded => !is_foreign(object, &path),
+            Self::Unrecorded => !is_managed_by_others(object, &path),
             _ if matches!(path.as_slice(), [.., "labels" | "annotations", key] if key.starts_with("meta.helm.sh/")) => {
                 false
             }
@@ -222,7 +235,7 @@ impl<'a> Owner<'a> {
     }
 }
 
-fn managed_field<'a>(fields: &'a Value, step: &Step<'_>) -> Option<&'a Value> {
+fn managed_field<'a>(fields: &'a Value, step: &PathSegment<'_>) -> Option<&'a Value> {
     let entries = fields.as_object()?;
     // An empty entry owns an atomic list or map with all that it contains.
     if entries.is_empty() {
@@ -238,7 +251,7 @@ fn managed_field<'a>(fields: &'a Value, step: &Step<'_>) -> Option<&'a Value> {
     entries.iter().find(|(key, _)| is_item(key)).map(|(_, fields)| fields)
 }
 
-fn applied_field<'a>(applied: &'a Value, step: &Step<'_>) -> Option<&'a Value> {
+fn applied_field<'a>(applied: &'a Value, step: &PathSegment<'_>) -> Option<&'a Value> {
     match step.item.map(|item| item.text("name").or_else(|| item.text("metadata.name"))) {
         None if applied.is_array() => Some(applied),
         None => applied.get(&step.key),

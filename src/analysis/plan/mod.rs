@@ -36,7 +36,7 @@ use crate::diagnostic::Message;
 use crate::macros::string_enum;
 
 use comparison::Comparison;
-use ledger::Ledger;
+use ledger::EffectCollector;
 pub use side::Side;
 
 string_enum! {
@@ -152,7 +152,7 @@ pub fn plan(old: &Side<'_>, new: &Side<'_>) -> Plan {
 pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     let restricted = old.restricted_to(new);
     let sides = Comparison::new(restricted.as_ref().unwrap_or(old), new);
-    let mut ledger = Ledger::default();
+    let mut ledger = EffectCollector::default();
     let mut transition = workload::assess(&sides, &mut ledger);
     routing::assess(&sides, &mut transition, &mut ledger);
     objects::assess(&sides, &mut transition, &mut ledger);
@@ -162,5 +162,5 @@ pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
         outcome::assess(&sides, &transition, &mut ledger);
     }
     rollout::assess(&sides, &transition.rollouts, &mut ledger);
-    ledger.finish()
+    ledger.into_assessment()
 }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::comparison::{Comparison, View};
+use super::comparison::{Comparison, ObjectVersion};
 use super::findings::Finding;
-use super::ledger::{Ledger, Rank};
+use super::ledger::{EffectCollector, Rank};
 use super::side::{Object, Side, label};
 use super::transition::Transition;
 use super::verdict::{Verdict, unknown};
@@ -15,31 +15,32 @@ use crate::cluster::Role;
 use crate::cluster::reach::{self, Position};
 use crate::diagnostic::{Message, msg};
 
-pub(super) fn assess(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
-    connections(sides, ledger);
+pub(super) fn assess(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut EffectCollector) {
+    report_blocked_connections(sides, ledger);
     // If the live objects omit ConfigMaps or Services, the old state is incomplete and would show false regressions.
-    if ["ConfigMap", "Service"].iter().any(|kind| sides.is_unlisted(kind) && sides.new.kinds.contains(*kind)) {
+    if ["ConfigMap", "Service"].iter().any(|kind| sides.live_objects_omit_kind(kind) && sides.new.kinds.contains(*kind))
+    {
         return;
     }
-    authentication(sides, ledger);
-    lint(sides, transition, ledger);
-    access(sides, ledger);
+    report_authentication_changes(sides, ledger);
+    report_new_findings(sides, transition, ledger);
+    report_lost_access(sides, ledger);
     if transition.rejected.is_empty() {
-        node_failure(sides, ledger);
+        report_lost_fault_tolerance(sides, ledger);
     }
 }
 
-fn add_for_brokers(sides: &Comparison<'_>, rank: Rank, effect: &Effect, ledger: &mut Ledger) {
-    for (workload, _) in sides.new.servers(Role::Broker) {
+fn record_on_all_brokers(sides: &Comparison<'_>, rank: Rank, effect: &Effect, ledger: &mut EffectCollector) {
+    for (workload, _) in sides.new.workloads_with_role(Role::Broker) {
         ledger.add(rank, &label(&workload.identity.kind, &workload.identity.name), effect.clone());
     }
 }
 
-fn authentication(sides: &Comparison<'_>, ledger: &mut Ledger) {
-    if let Some(is_required) = sides.acl_switch() {
+fn report_authentication_changes(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
+    if let Some(is_required) = sides.changed_acl_requirement() {
         let effect = if is_required {
             Effect::new(Severity::Stop, msg!("Clients without ACL credentials can no longer send or receive"))
-                .guide("renew.md")
+                .with_guide("renew.md")
         } else {
             Effect::new(
                 Severity::Stop,
@@ -47,11 +48,11 @@ fn authentication(sides: &Comparison<'_>, ledger: &mut Ledger) {
             )
             .help(msg!("Set `authenticationEnabled=true` and `authorizationEnabled=true`, with their providers"))
         };
-        add_for_brokers(sides, Rank::Direct, &effect, ledger);
+        record_on_all_brokers(sides, Rank::Direct, &effect, ledger);
     }
-    let had_login = sides.old.servers(Role::Console).count() > sides.old.analysis.open_dashboards;
+    let had_login = sides.old.workloads_with_role(Role::Console).count() > sides.old.analysis.open_dashboards;
     if had_login && sides.new.analysis.open_dashboards > sides.old.analysis.open_dashboards {
-        for (workload, _) in sides.new.servers(Role::Console) {
+        for (workload, _) in sides.new.workloads_with_role(Role::Console) {
             let effect = Effect::new(
                 Severity::Stop,
                 msg!("The dashboard no longer requires a login: anyone who reaches it can delete topics"),
@@ -71,7 +72,7 @@ fn finding_key<'a>(side: &'a Side<'_>, finding: &'a Finding) -> FindingKey<'a> {
     (finding.code.number, identity.map(|identity| [identity.kind.as_str(), identity.name.as_str()]), cause)
 }
 
-fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
+fn report_new_findings(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut EffectCollector) {
     let (mut known, mut codes) = (BTreeSet::new(), BTreeSet::new());
     for finding in &sides.old.analysis.findings {
         known.insert(finding_key(sides.old, finding));
@@ -81,7 +82,7 @@ fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger
         let holder = finding.object.and_then(|index| sides.new.objects.get(index));
         // A finding in a new object is no regression if the old manifests already had a finding with the same code.
         let is_repeated = codes.contains(&finding.code.number)
-            && holder.is_none_or(|holder| sides.old.counterpart(&holder.identity).is_none());
+            && holder.is_none_or(|holder| sides.old.find_matching_object(&holder.identity).is_none());
         // Lint cannot attribute config files to a workload without Pods.
         let is_scaled_to_zero =
             holder.and_then(|holder| sides.new.workload(holder)).is_some_and(|workload| workload.count() == 0);
@@ -92,7 +93,7 @@ fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger
         {
             continue;
         }
-        let is_auxiliary = holder.is_some_and(|holder| View::new(sides.new, holder).is_auxiliary());
+        let is_auxiliary = holder.is_some_and(|holder| ObjectVersion::new(sides.new, holder).is_auxiliary());
         let message = if finding.is_error {
             msg!("New lint error {}: {}", finding.code, *finding.message)
         } else {
@@ -104,7 +105,7 @@ fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger
     }
 }
 
-fn clients_at(position: Position) -> Message {
+fn describe_clients(position: Position) -> Message {
     match position {
         Position::SameNamespace => msg!("Clients in the same namespace"),
         Position::OtherNamespace => msg!("Clients in other namespaces"),
@@ -113,12 +114,12 @@ fn clients_at(position: Position) -> Message {
     }
 }
 
-fn access(sides: &Comparison<'_>, ledger: &mut Ledger) {
+fn report_lost_access(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
     use reach::Verdict::{Fails, Works, WorksWithNames};
     let positions = sides.old.analysis.access.iter().zip(&sides.new.analysis.access);
     // Other Kubernetes clusters are skipped: the result for external clients covers them.
     for (old, new) in positions.filter(|(old, _)| old.position != Position::OtherCluster && old.verdict != Fails) {
-        let clients = clients_at(new.position);
+        let clients = describe_clients(new.position);
         let help = msg!("`rmq addresses --from {}` gives the reason", new.position.as_str());
         let message = match (old.verdict, new.verdict) {
             (_, Fails) => msg!("{} can no longer connect", clients),
@@ -129,12 +130,12 @@ fn access(sides: &Comparison<'_>, ledger: &mut Ledger) {
             }
             _ => continue,
         };
-        add_for_brokers(sides, Rank::Regression, &Effect::new(Severity::Stop, message).help(help), ledger);
+        record_on_all_brokers(sides, Rank::Regression, &Effect::new(Severity::Stop, message).help(help), ledger);
     }
 }
 
 /// Reports the connections between components that a NetworkPolicy newly denies.
-fn connections(sides: &Comparison<'_>, ledger: &mut Ledger) {
+fn report_blocked_connections(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
     let describe =
         |blocked: &BlockedConnection| format!("{} → {}:{}", blocked.from.name, blocked.to.name, blocked.port);
     let mut known = BTreeSet::new();
@@ -165,16 +166,16 @@ fn connections(sides: &Comparison<'_>, ledger: &mut Ledger) {
     }
 }
 
-fn node_failure(sides: &Comparison<'_>, ledger: &mut Ledger) {
+fn report_lost_fault_tolerance(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
     let Some(old) = &sides.old.analysis.node_failure else { return };
     let Some(new) = &sides.new.analysis.node_failure else {
-        if sides.new.servers(Role::Broker).any(|(workload, _)| workload.count() > 0) {
+        if sides.new.workloads_with_role(Role::Broker).any(|(workload, _)| workload.count() > 0) {
             ledger.record("", String::new(), unknown(msg!("the new manifests do not show what a node failure does")));
         }
         return;
     };
     // Newly added proxies have no clients yet, so their failure is no regression.
-    let had_proxies = sides.old.servers(Role::Proxy).next().is_some();
+    let had_proxies = sides.old.workloads_with_role(Role::Proxy).next().is_some();
     let is_newly_cut_off = |reason| {
         !old.cut_off.contains(reason) && (had_proxies || !matches!(reason, CutOff::NoProxy | CutOff::AtProxies))
     };
@@ -193,7 +194,7 @@ fn node_failure(sides: &Comparison<'_>, ledger: &mut Ledger) {
         }
         _ => return,
     };
-    add_for_brokers(
+    record_on_all_brokers(
         sides,
         Rank::Regression,
         &Effect::new(Severity::Restart, message).help(msg!("`rmq survives` gives the reason")),

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use super::comparison::{Pair, View};
+use super::comparison::{ObjectPair, ObjectVersion};
 use super::diff::Change;
-use super::json::{Lookup, count};
+use super::json::{Lookup, to_u32};
 use super::{Effect, Severity};
 use crate::diagnostic::msg;
 use crate::k8s::documents::Identity;
 
 /// The mutable fields of a StatefulSet's spec.
-const MUTABLE: [&str; 7] = [
+const MUTABLE_STATEFULSET_FIELDS: [&str; 7] = [
     "minReadySeconds",
     "ordinals",
     "persistentVolumeClaimRetentionPolicy",
@@ -21,10 +21,10 @@ const MUTABLE: [&str; 7] = [
 ];
 
 /// Returns true for a change of an immutable field.
-pub(super) fn is_rejected(pair: &Pair<'_>, change: &Change<'_>) -> bool {
+pub(super) fn is_rejected(pair: &ObjectPair<'_>, change: &Change<'_>) -> bool {
     let (old, new) = (&pair.old.value, &pair.new.value);
     match (pair.new.kind(), change.path().as_slice()) {
-        ("StatefulSet", ["spec", field, ..]) => !MUTABLE.contains(field),
+        ("StatefulSet", ["spec", field, ..]) => !MUTABLE_STATEFULSET_FIELDS.contains(field),
         ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => !change.is_raised(),
         ("PersistentVolumeClaim", ["spec", field, ..]) => *field != "volumeAttributesClassName",
         ("PersistentVolume", ["spec", field, ..]) => !matches!(
@@ -70,7 +70,7 @@ pub(super) fn is_rejected(pair: &Pair<'_>, change: &Change<'_>) -> bool {
 
 /// Returns the effect of changing immutable fields.
 /// The help never suggests deleting the object, which can delete messages or orphan Pods.
-pub(super) fn explain(pair: &Pair<'_>, rejected: &[Change<'_>]) -> Effect {
+pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>]) -> Effect {
     let rejection =
         |message| Effect::new(Severity::Refused, message).with_changes(rejected.iter().map(Change::text).collect());
     let is_size = |change: &Change<'_>| change.path().ends_with(&["requests", "storage"]);
@@ -80,7 +80,7 @@ pub(super) fn explain(pair: &Pair<'_>, rejected: &[Change<'_>]) -> Effect {
             rejection(msg!("Kubernetes will reject this: a PVC cannot shrink")).help(msg!("Keep the current size"))
         }
         "StatefulSet" if rejected.iter().all(is_size) => {
-            rejection(msg!("Kubernetes will reject this: a StatefulSet does not resize its PVCs")).guide("grow-volume.md")
+            rejection(msg!("Kubernetes will reject this: a StatefulSet does not resize its PVCs")).with_guide("grow-volume.md")
         }
         "StatefulSet" | "Deployment" | "DaemonSet" if touches("selector") => {
             rejection(msg!("Kubernetes will reject this: the selector of a workload is immutable")).help(msg!(
@@ -90,20 +90,20 @@ pub(super) fn explain(pair: &Pair<'_>, rejected: &[Change<'_>]) -> Effect {
         "StatefulSet" if touches("volumeClaimTemplates") => {
             rejection(msg!("Kubernetes will reject this: the PVC templates of a StatefulSet are immutable"))
                 .help(msg!("Existing PVCs keep their storage, and no message moves. To change the storage, migrate to a new cluster"))
-                .guide("move.md")
+                .with_guide("move.md")
         }
         "PersistentVolumeClaim" => rejection(msg!("Kubernetes will reject this: the spec of a PVC is immutable"))
             .help(msg!("Keep the PVC: deleting it deletes its data")),
         "PersistentVolume" if touches("nodeAffinity") && !touches("local") => rejection(msg!("Kubernetes will reject this: the node of a PersistentVolume is immutable"))
             .help(msg!("No message moves with a volume. Replace at most one node at a time, and only while its groups have other in-sync replicas"))
-            .guide("replace-node.md"),
+            .with_guide("replace-node.md"),
         "PersistentVolume" => rejection(msg!("Kubernetes will reject this: the source of a PersistentVolume is immutable")).help(msg!("Keep the current path: the data is stored there")),
         _ => rejection(msg!("Kubernetes will reject this: these fields are immutable")),
     }
 }
 
 /// Returns the rejection of an object that newly violates the schema of its kind.
-pub(super) fn schema(old: Option<&View<'_>>, new: &View<'_>) -> Option<Effect> {
+pub(super) fn find_schema_violation(old: Option<&ObjectVersion<'_>>, new: &ObjectVersion<'_>) -> Option<Effect> {
     let error = new
         .object
         .schema_error
@@ -117,12 +117,12 @@ pub(super) struct NodePorts(pub(super) BTreeMap<u32, Identity>);
 
 impl NodePorts {
     /// Applies a Service, and returns its rejection if another Service still holds one of its node ports.
-    pub(super) fn apply(&mut self, old: Option<&View<'_>>, new: &View<'_>) -> Option<Effect> {
-        let ports = |view: &View<'_>| -> Vec<u32> {
+    pub(super) fn apply(&mut self, old: Option<&ObjectVersion<'_>>, new: &ObjectVersion<'_>) -> Option<Effect> {
+        let ports = |view: &ObjectVersion<'_>| -> Vec<u32> {
             view.value
                 .items("spec.ports")
                 .iter()
-                .filter_map(|port| count(port.at("nodePort")))
+                .filter_map(|port| to_u32(port.at("nodePort")))
                 .filter(|port| *port > 0)
                 .collect()
         };

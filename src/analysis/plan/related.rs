@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::agent;
-use super::json::{self, Lookup, walk};
+use super::json::{self, Lookup, visit_fields};
 use super::side::{Object, Side, label};
 use crate::analysis::discovery::{Selector, Workload, includes};
 
 /// Kinds that apply to Pods without naming them.
-const AMBIENT_KINDS: [&str; 9] = [
+const IMPLICITLY_APPLIED_KINDS: [&str; 9] = [
     "LimitRange",
     "MutatingWebhookConfiguration",
     "Namespace",
@@ -50,13 +50,13 @@ impl References {
             side.objects.iter().filter(|object| !matches!(object.identity.kind.as_str(), "ConfigMap" | "Secret"))
         {
             let value = object.value();
-            walk(value.at("spec"), &mut |key, field| match key {
-                "matchLabels" | "selector" => all.selector_keys.extend(json::labels(field).into_keys()),
+            visit_fields(value.at("spec"), &mut |key, field| match key {
+                "matchLabels" | "selector" => all.selector_keys.extend(json::parse_labels(field).into_keys()),
                 "key" => all.selector_keys.extend(field.as_str().map(str::to_owned)),
                 _ => {}
             });
             let Some(workload) = side.workload(object) else { continue };
-            for (kind, name) in needed(&value) {
+            for (kind, name) in required_objects(&value) {
                 all.objects.insert(label(kind, name));
                 all.names.insert(name.to_owned());
             }
@@ -101,21 +101,21 @@ impl References {
     }
 
     /// Returns true for a PVC that RocketMQ Pods mount.
-    pub(super) fn is_mounted(&self, claim: &str) -> bool {
+    pub(super) fn is_pvc_mounted(&self, claim: &str) -> bool {
         self.objects.contains(&label("PersistentVolumeClaim", claim))
             || claim.rsplit_once('-').is_some_and(|(prefix, _)| self.claim_prefixes.contains(prefix))
     }
 
     /// Returns true if a configured `HOST:PORT` can refer to a Service of this name.
-    pub(super) fn is_dialled(&self, service: &str) -> bool {
+    pub(super) fn is_configured_host(&self, service: &str) -> bool {
         self.hosts.contains(service)
     }
 }
 
 /// Returns the kind and name of each object that the Pods of a workload need.
-pub(super) fn needed(workload: &Value) -> Vec<(&'static str, &str)> {
+pub(super) fn required_objects(workload: &Value) -> Vec<(&'static str, &str)> {
     let mut needed = Vec::new();
-    walk(workload.at("spec"), &mut |key, field| {
+    visit_fields(workload.at("spec"), &mut |key, field| {
         let kind = match key {
             "configMap" | "configMapRef" | "configMapKeyRef" => "ConfigMap",
             "secret" | "secretRef" | "secretKeyRef" | "secretName" | "imagePullSecrets" => "Secret",
@@ -146,28 +146,32 @@ pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> boo
         return true;
     }
     match kind {
-        "Service" => references.names.contains(name) || references.is_dialled(name),
-        "Endpoints" | "EndpointSlice" => references.is_dialled(name),
+        "Service" => references.names.contains(name) || references.is_configured_host(name),
+        "Endpoints" | "EndpointSlice" => references.is_configured_host(name),
         "ConfigMap" => name.contains("coredns") || references.has_operator || agent::is_config_map(value),
         "Secret" | "ServiceAccount" => false,
-        "PersistentVolumeClaim" => references.is_mounted(name),
-        "PersistentVolume" => value.text("spec.claimRef.name").is_none_or(|claim| references.is_mounted(claim)),
+        "PersistentVolumeClaim" => references.is_pvc_mounted(name),
+        "PersistentVolume" => value.text("spec.claimRef.name").is_none_or(|claim| references.is_pvc_mounted(claim)),
         "StorageClass" => value.annotation("storageclass.kubernetes.io/is-default-class").is_some(),
-        "PodDisruptionBudget" => selects(side, object, &json::selector(value.at("spec.selector"))),
+        "PodDisruptionBudget" => selects_any_workload(side, object, &json::parse_selector(value.at("spec.selector"))),
         // A policy for other Pods can still cut off clients, through its egress rules.
         "NetworkPolicy" => {
-            selects(side, object, &json::selector(value.at("spec.podSelector")))
-                || mentions(side, object, value.at("spec.egress"))
+            selects_any_workload(side, object, &json::parse_selector(value.at("spec.podSelector")))
+                || refers_to_rocketmq(side, object, value.at("spec.egress"))
         }
         _ if value.pod_spec().at("containers").is_array() || kind == "CronJob" => {
             is_related_workload(side, object, value)
         }
-        _ => AMBIENT_KINDS.contains(&kind) || kind.contains("Policy") || mentions(side, object, value),
+        _ => {
+            IMPLICITLY_APPLIED_KINDS.contains(&kind)
+                || kind.contains("Policy")
+                || refers_to_rocketmq(side, object, value)
+        }
     }
 }
 
 /// Returns the RocketMQ workloads that a selector of an object matches.
-pub(super) fn selected<'a>(
+pub(super) fn selected_workloads<'a>(
     side: &'a Side<'_>,
     object: &'a Object,
     selector: &'a Selector,
@@ -185,18 +189,18 @@ pub(super) fn selected<'a>(
     })
 }
 
-fn selects(side: &Side<'_>, object: &Object, selector: &Selector) -> bool {
-    selected(side, object, selector).next().is_some()
+fn selects_any_workload(side: &Side<'_>, object: &Object, selector: &Selector) -> bool {
+    selected_workloads(side, object, selector).next().is_some()
 }
 
 /// Returns true for other Pods that run a RocketMQ image, share a PVC with a server or receive a server's traffic.
 fn is_related_workload(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     let references = side.references();
     let mut has_image = false;
-    walk(value, &mut |key, field| {
+    visit_fields(value, &mut |key, field| {
         has_image |= key == "image" && field.as_str().is_some_and(|image| image.contains("rocketmq"));
     });
-    let labels = json::labels(value.at(if object.identity.kind == "Pod" {
+    let labels = json::parse_labels(value.at(if object.identity.kind == "Pod" {
         "metadata.labels"
     } else {
         "spec.template.metadata.labels"
@@ -205,24 +209,27 @@ fn is_related_workload(side: &Side<'_>, object: &Object, value: &Value) -> bool 
         labels.iter().filter_map(|(key, value)| references.services.get(&format!("{key}={value}"))).flatten();
     has_image
         || object.json.contains("mqadmin")
-        || needed(value).iter().any(|(kind, name)| *kind == "PersistentVolumeClaim" && references.is_mounted(name))
+        || required_objects(value)
+            .iter()
+            .any(|(kind, name)| *kind == "PersistentVolumeClaim" && references.is_pvc_mounted(name))
         || services
             .filter_map(|index| side.inventory.service_at(&side.objects.get(*index)?.place))
             .any(|service| includes(&labels, &service.selector))
 }
 
 /// Returns true if an object of an unfamiliar kind names a RocketMQ object or selects RocketMQ Pods.
-fn mentions(side: &Side<'_>, object: &Object, value: &Value) -> bool {
+fn refers_to_rocketmq(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     let names = &side.references().names;
     let is_name = |text: &str| text.split('.').next().is_some_and(|name| names.contains(name));
     let mut is_mentioned = object.identity.api_version.contains("rocketmq");
-    walk(value, &mut |key, field| {
+    visit_fields(value, &mut |key, field| {
         let texts =
             field.as_array().map_or(std::slice::from_ref(field), Vec::as_slice).iter().filter_map(Value::as_str);
         // Labels such as the Helm release name are shared with unrelated objects.
         is_mentioned |= !key.contains('/') && !matches!(key, "namespace" | "release") && { texts }.any(is_name);
-        is_mentioned |=
-            !is_mentioned && !field.at("matchLabels").is_null() && selects(side, object, &json::selector(field));
+        is_mentioned |= !is_mentioned
+            && !field.at("matchLabels").is_null()
+            && selects_any_workload(side, object, &json::parse_selector(field));
     });
     is_mentioned
 }

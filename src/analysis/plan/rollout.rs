@@ -6,11 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::analysis::Group;
-use super::comparison::{Comparison, Pair, View};
+use super::analysis::ReplicaGroup;
+use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::Change;
 use super::json::{self, Lookup};
-use super::ledger::{Ledger, Rank};
+use super::ledger::{EffectCollector, Rank};
 use super::side::label;
 use super::{Effect, Severity};
 use crate::analysis::discovery::Workload;
@@ -31,11 +31,14 @@ impl Strategy {
     pub(super) fn new(workload: &Value, replicas: u32) -> Self {
         let is_deployment = workload.at("kind") == "Deployment";
         let strategy = workload.at(if is_deployment { "spec.strategy" } else { "spec.updateStrategy" });
-        let partition = json::count(strategy.at("rollingUpdate.partition")).unwrap_or(0);
-        let configured =
-            json::share(strategy.at("rollingUpdate.maxUnavailable"), replicas, workload.at("kind") == "DaemonSet");
-        let surges =
-            json::share(strategy.at("rollingUpdate.maxSurge"), replicas, true).map_or(is_deployment, |surge| surge > 0);
+        let partition = json::to_u32(strategy.at("rollingUpdate.partition")).unwrap_or(0);
+        let configured = json::resolve_int_or_percent(
+            strategy.at("rollingUpdate.maxUnavailable"),
+            replicas,
+            workload.at("kind") == "DaemonSet",
+        );
+        let surges = json::resolve_int_or_percent(strategy.at("rollingUpdate.maxSurge"), replicas, true)
+            .map_or(is_deployment, |surge| surge > 0);
         let unavailable = match strategy.text("type") {
             _ if workload.at("spec.paused") == true || (partition > 0 && partition >= replicas) => return Self::Manual,
             Some("OnDelete") => return Self::Manual,
@@ -50,7 +53,7 @@ impl Strategy {
         matches!(self, Self::Rolling { partition: 1.., .. })
     }
 
-    pub(super) fn unavailable(self) -> u32 {
+    pub(super) fn max_unavailable(self) -> u32 {
         if let Self::Rolling { unavailable, .. } = self { unavailable } else { 0 }
     }
 }
@@ -70,14 +73,15 @@ pub(super) struct Rollout<'a> {
 
 impl<'a> Rollout<'a> {
     pub(super) fn new(
-        pair: &Pair<'_>,
+        pair: &ObjectPair<'_>,
         [old, new]: [&'a Workload; 2],
         strategy: Strategy,
         template: &[&Change<'_>],
         changes: Vec<String>,
     ) -> Self {
         let [before, after] = pair.versions();
-        let is_measured = pair.is_rendered() && is_measured(&pair.old) && is_measured(&pair.new);
+        let is_measured =
+            pair.is_rendered_by_rmq() && matches_failover_benchmark(&pair.old) && matches_failover_benchmark(&pair.new);
         let has_new_image = template.iter().any(|change| change.path().last() == Some(&"image"));
         let is_larger = template
             .iter()
@@ -98,18 +102,18 @@ impl<'a> Rollout<'a> {
     }
 
     /// Returns the maximum number of Pods that are down at once, including those that are already unready.
-    fn down(&self, sides: &Comparison<'_>) -> u32 {
+    fn max_pods_down(&self, sides: &Comparison<'_>) -> u32 {
         let Strategy::Rolling { partition, unavailable } = self.strategy else { return 0 };
         let replaced = self.old.count().min(self.new.count()).saturating_sub(partition);
-        unavailable.min(replaced).saturating_add(self.unready(sides))
+        unavailable.min(replaced).saturating_add(self.unready_pod_count(sides))
     }
 
-    fn unready(&self, sides: &Comparison<'_>) -> u32 {
-        sides.old.status.unready(&self.old.identity, self.old.count())
+    fn unready_pod_count(&self, sides: &Comparison<'_>) -> u32 {
+        sides.old.status.unready_pod_count(&self.old.identity, self.old.count())
     }
 }
 
-fn is_measured(view: &View<'_>) -> bool {
+fn matches_failover_benchmark(view: &ObjectVersion<'_>) -> bool {
     let Some((component, workload)) = view.component(Role::Broker).zip(view.workload()) else { return false };
     let has_arg = |field: &str, arg: &str| {
         view.value
@@ -127,7 +131,7 @@ fn is_measured(view: &View<'_>) -> bool {
         && has_arg("lifecycle.preStop.exec.command", "hand-over")
         && has_arg("args", "-Dtls.server.mode=disabled")
         && !has_acl
-        && view.side.analysis.group(workload, &workload.pod_name(0)).is_some_and(|(_, group)| group.quorum == 2)
+        && view.side.analysis.group_of_pod(workload, &workload.pod_name(0)).is_some_and(|(_, group)| group.quorum == 2)
 }
 
 /// The state of all servers at the worst moment of the rollouts.
@@ -157,7 +161,7 @@ impl<'a> Outage<'a> {
             *total = total.saturating_add(sides.new.inventory.workload(component).map_or(0, Workload::count));
         }
         for rollout in rollouts {
-            let down = rollout.down(sides);
+            let down = rollout.max_pods_down(sides);
             for component in sides.new.inventory.components_of(rollout.new) {
                 let (_, total) = outage.totals.entry(component.role).or_default();
                 *total = total.saturating_add(down);
@@ -169,39 +173,39 @@ impl<'a> Outage<'a> {
                 .take(usize::try_from(down).unwrap_or(usize::MAX))
                 .map(|ordinal| rollout.new.pod_name(ordinal))
             {
-                let Some((index, group)) = sides.new.analysis.group(rollout.new, &pod) else { continue };
+                let Some((index, group)) = sides.new.analysis.group_of_pod(rollout.new, &pod) else { continue };
                 *outage.down.entry(index).or_default() += 1;
-                outage.masterless.extend(group.depends_on(&pod).then_some(index));
+                outage.masterless.extend(group.is_static_master(&pod).then_some(index));
             }
         }
         let groups = sides.new.analysis.groups.iter().enumerate();
         let writable: Vec<_> = groups
-            .filter(|(index, group)| !outage.is_stopped(*index, group))
+            .filter(|(index, group)| !outage.is_group_unwritable(*index, group))
             .map(|(_, group)| group.namespace.as_ref())
             .collect();
         outage.writable.extend(writable);
         outage
     }
 
-    fn is_stopped(&self, index: usize, group: &Group) -> bool {
+    fn is_group_unwritable(&self, index: usize, group: &ReplicaGroup) -> bool {
         self.masterless.contains(&index)
             || group.size().saturating_sub(self.down.get(&index).copied().unwrap_or(0)) < group.quorum
     }
 
     /// Returns how many Pods of a role exist, and how many of them stay up.
-    fn remaining(&self, role: Role) -> (u32, u32) {
+    fn total_and_running_pods(&self, role: Role) -> (u32, u32) {
         self.totals.get(&role).map_or((0, 0), |(total, down)| (*total, total.saturating_sub(*down)))
     }
 
-    fn brokers(&self, rollout: &Rollout<'_>, quotes_pause: bool) -> (Severity, Message) {
-        let (new, unready) = (rollout.new, rollout.unready(self.sides));
-        if rollout.strategy.unavailable() == 0 {
-            return surge(self.sides, new);
+    fn assess_broker_restart(&self, rollout: &Rollout<'_>, quotes_pause: bool) -> (Severity, Message) {
+        let (new, unready) = (rollout.new, rollout.unready_pod_count(self.sides));
+        if rollout.strategy.max_unavailable() == 0 {
+            return assess_broker_surge(self.sides, new);
         }
         let groups: Option<Vec<_>> =
-            (0..new.pods()).map(|ordinal| self.sides.new.analysis.group(new, &new.pod_name(ordinal))).collect();
+            (0..new.pods()).map(|ordinal| self.sides.new.analysis.group_of_pod(new, &new.pod_name(ordinal))).collect();
         let Some(groups) = groups else {
-            return if self.remaining(Role::Broker).1 == 0 {
+            return if self.total_and_running_pods(Role::Broker).1 == 0 {
                 (Severity::Stop, msg!("Sending stops while brokers restart"))
             } else {
                 (
@@ -210,7 +214,7 @@ impl<'a> Outage<'a> {
                 )
             };
         };
-        let is_stopped = groups.iter().any(|(index, group)| self.is_stopped(*index, group));
+        let is_stopped = groups.iter().any(|(index, group)| self.is_group_unwritable(*index, group));
         let has_failover = groups.iter().all(|(_, group)| group.has_failover());
         match (is_stopped, self.writable.contains(&new.identity.namespace.as_ref())) {
             (true, false) if unready > 0 => (
@@ -227,7 +231,7 @@ impl<'a> Outage<'a> {
             (false, _) if !has_failover => {
                 (Severity::Restart, msg!("Broker replicas restart; their master keeps accepting messages"))
             }
-            (false, _) if quotes_pause && rollout.is_measured && rollout.down(self.sides) == 1 => (
+            (false, _) if quotes_pause && rollout.is_measured && rollout.max_pods_down(self.sides) == 1 => (
                 Severity::Restart,
                 msg!(
                     "Brokers restart one at a time. Sending pauses when the master restarts: about 2 s, at times up to 14 s, with the recommended client settings"
@@ -242,8 +246,8 @@ impl<'a> Outage<'a> {
         }
     }
 
-    fn others(&self, role: Role) -> (Severity, Message) {
-        match (role, self.remaining(role)) {
+    fn assess_non_broker_restart(&self, role: Role) -> (Severity, Message) {
+        match (role, self.total_and_running_pods(role)) {
             (Role::NameServer, (_, 0)) => (
                 Severity::Restart,
                 msg!(
@@ -267,7 +271,7 @@ impl<'a> Outage<'a> {
 }
 
 /// Assesses a rollout that starts a new broker before it stops the old one.
-fn surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity, Message) {
+fn assess_broker_surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity, Message) {
     let shares_store = sides
         .new
         .component(workload, Role::Broker)
@@ -288,20 +292,23 @@ fn surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity, Message) {
 
 /// Reports the effect of each rollout on clients.
 /// This runs after all other checks: the measured failover pause is shown only if no other change can prolong it.
-pub(super) fn assess(sides: &Comparison<'_>, rollouts: &[Rollout<'_>], ledger: &mut Ledger) {
+pub(super) fn assess(sides: &Comparison<'_>, rollouts: &[Rollout<'_>], ledger: &mut EffectCollector) {
     let outage = Outage::new(sides, rollouts);
-    let (controllers, controllers_up) = outage.remaining(Role::Controller);
+    let (controllers, controllers_up) = outage.total_and_running_pods(Role::Controller);
     let quotes_pause = controllers == controllers_up
-        && outage.remaining(Role::NameServer).1 > 0
+        && outage.total_and_running_pods(Role::NameServer).1 > 0
         && ledger.result.not_assessed.is_empty()
-        && ledger.worst().is_none_or(|worst| worst < Severity::Clients);
+        && ledger.worst_severity().is_none_or(|worst| worst < Severity::Clients);
     for rollout in rollouts.iter().filter(|rollout| rollout.old.count() > 0 && rollout.new.count() > 0) {
         let roles = [Role::Broker, Role::Proxy, Role::NameServer, Role::Controller];
         let Some(role) = roles.into_iter().find(|role| sides.new.component(rollout.new, *role).is_some()) else {
             continue;
         };
-        let (severity, message) =
-            if role == Role::Broker { outage.brokers(rollout, quotes_pause) } else { outage.others(role) };
+        let (severity, message) = if role == Role::Broker {
+            outage.assess_broker_restart(rollout, quotes_pause)
+        } else {
+            outage.assess_non_broker_restart(role)
+        };
         let mut effect = Effect::new(severity, message).with_changes(rollout.changes.clone());
         effect.help.clone_from(&rollout.conditions);
         effect.guide = (rollout.is_upgrade && role == Role::Broker).then_some("upgrade.md");

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::comparison::Comparison;
-use super::ledger::{Ledger, Rank};
+use super::ledger::{EffectCollector, Rank};
 use super::side::{Side, label};
 use super::transition::Transition;
 use super::{Effect, Severity};
@@ -11,7 +11,7 @@ use crate::analysis::discovery::{DiscoveredComponent, Service, ServicePort, Work
 use crate::cluster::{Listener, Role};
 use crate::diagnostic::msg;
 
-pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut Ledger) {
+pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut EffectCollector) {
     for component in
         sides.old.inventory.parts.iter().filter(|component| {
             matches!(component.role, Role::Broker | Role::NameServer | Role::Controller | Role::Proxy)
@@ -19,7 +19,7 @@ pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, le
     {
         let Some(workload) = sides.old.inventory.workload(component) else { continue };
         let Some((successor, new_component)) =
-            sides.successor(workload).and_then(|new| Some((new, sides.new.component(new, component.role)?)))
+            sides.new_version_of(workload).and_then(|new| Some((new, sides.new.component(new, component.role)?)))
         else {
             continue;
         };
@@ -34,13 +34,13 @@ pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, le
                 ordinal,
                 is_rejected,
             };
-            if let Some(effect) = (ordinal < successor.count()).then(|| route.effect()).flatten() {
+            if let Some(effect) = (ordinal < successor.count()).then(|| route.find_breakage()).flatten() {
                 transition.rerouted.insert(service.place.document);
                 ledger.add(Rank::Direct, &label("Service", &service.identity.name), effect);
             }
         }
     }
-    lost_addresses(sides, transition, ledger);
+    report_lost_addresses(sides, transition, ledger);
 }
 
 /// A Service of the old manifests and one server that it selects, before and after the change.
@@ -55,14 +55,16 @@ struct Route<'a> {
 }
 
 impl Route<'_> {
-    fn effect(&self) -> Option<Effect> {
+    fn find_breakage(&self) -> Option<Effect> {
         let (sides, service) = (self.sides, self.service);
         let ([old, new], [component, _]) = (self.workloads, self.components);
         let is_advertised = component.role == Role::Broker
             && service.is_external()
-            && service.ports.iter().any(|port| self.is_served(port));
-        let Some(successor) =
-            sides.new.counterpart(&service.identity).and_then(|object| sides.new.inventory.service_at(&object.place))
+            && service.ports.iter().any(|port| self.serves_clients(port));
+        let Some(successor) = sides
+            .new
+            .find_matching_object(&service.identity)
+            .and_then(|object| sides.new.inventory.service_at(&object.place))
         else {
             let message = msg!(
                 "Clients lose the running brokers if these Services are pruned: the brokers advertise their addresses until they restart"
@@ -70,16 +72,16 @@ impl Route<'_> {
             return is_advertised.then(|| Effect::new(Severity::Stop, message));
         };
         let is_relabelled = successor.selector != service.selector || old.labels != new.labels;
-        let selector = is_relabelled.then(|| self.selector(successor, is_advertised)).flatten();
-        let mut ports = service.ports.iter().filter(|port| !service.is_headless && self.is_served(port));
-        selector.or_else(|| ports.find_map(|port| self.port(port, successor)))
+        let selector = is_relabelled.then(|| self.assess_selector_change(successor, is_advertised)).flatten();
+        let mut ports = service.ports.iter().filter(|port| !service.is_headless && self.serves_clients(port));
+        selector.or_else(|| ports.find_map(|port| self.assess_port_change(port, successor)))
     }
 
-    fn selector(&self, successor: &Service, is_advertised: bool) -> Option<Effect> {
+    fn assess_selector_change(&self, successor: &Service, is_advertised: bool) -> Option<Effect> {
         let [component, _] = self.components;
         let is_used = is_advertised
             || matches!(component.role, Role::NameServer | Role::Proxy)
-            || self.sides.old.references().is_dialled(&self.service.identity.name);
+            || self.sides.old.references().is_configured_host(&self.service.identity.name);
         let selects = |workload| {
             successor.selects(workload) && successor.ordinal(workload).is_none_or(|ordinal| ordinal == self.ordinal)
         };
@@ -106,12 +108,12 @@ impl Route<'_> {
     }
 
     /// Returns the container port that a Service port reaches in the old (0) or new (1) Pods.
-    fn target(&self, side: usize, port: &ServicePort) -> Option<u16> {
+    fn target_port(&self, side: usize, port: &ServicePort) -> Option<u16> {
         self.components.get(side)?.container.as_ref()?.target_port(port)
     }
 
     /// Returns whether the old (0) or new (1) server accepts clients on a port; `None` if its config is unknown.
-    fn listens(&self, side: usize, port: Option<u16>) -> Option<bool> {
+    fn listens_on(&self, side: usize, port: Option<u16>) -> Option<bool> {
         let listeners = [self.sides.old, self.sides.new]
             .get(side)?
             .inventory
@@ -120,11 +122,11 @@ impl Route<'_> {
     }
 
     /// Returns true if the old server accepts clients on a Service port; false for a metrics port or an unused one.
-    fn is_served(&self, port: &ServicePort) -> bool {
-        self.listens(0, self.target(0, port)).unwrap_or_else(|| !is_metrics(port))
+    fn serves_clients(&self, port: &ServicePort) -> bool {
+        self.listens_on(0, self.target_port(0, port)).unwrap_or_else(|| !is_metrics(port))
     }
 
-    fn port(&self, port: &ServicePort, successor: &Service) -> Option<Effect> {
+    fn assess_port_change(&self, port: &ServicePort, successor: &Service) -> Option<Effect> {
         let switched = || {
             Effect::new(
                 Severity::Stop,
@@ -138,12 +140,12 @@ impl Route<'_> {
             // Removed ports of name servers and proxies are reported separately, as lost addresses.
             return (is_broker
                 && (self.service.is_external()
-                    || self.sides.old.references().is_dialled(&self.service.identity.name)))
+                    || self.sides.old.references().is_configured_host(&self.service.identity.name)))
             .then(switched);
         };
         let is_moved = port.node_port.as_deref().zip(kept.node_port.as_deref()).is_some_and(|(old, new)| old != new);
-        if self.listens(1, self.target(1, kept)) == Some(false)
-            || (self.target(1, kept).is_none() && self.target(0, port).is_some())
+        if self.listens_on(1, self.target_port(1, kept)) == Some(false)
+            || (self.target_port(1, kept).is_none() && self.target_port(0, port).is_some())
         {
             return Some(Effect::new(
                 Severity::Stop,
@@ -152,7 +154,8 @@ impl Route<'_> {
         }
         let is_withdrawn = is_broker && self.service.is_external() && (is_moved || !successor.is_external());
         (is_withdrawn
-            || (self.target(0, kept) != self.target(0, port) && self.listens(0, self.target(0, kept)) == Some(false)))
+            || (self.target_port(0, kept) != self.target_port(0, port)
+                && self.listens_on(0, self.target_port(0, kept)) == Some(false)))
         .then(switched)
     }
 }
@@ -167,19 +170,23 @@ struct Address {
     service: Option<usize>,
 }
 
-fn addresses(side: &Side<'_>, role: Role) -> Vec<Address> {
+fn client_addresses(side: &Side<'_>, role: Role) -> Vec<Address> {
     let mut addresses = Vec::new();
-    for (workload, _) in side.servers(role).filter(|(workload, _)| workload.count() > 0) {
+    for (workload, _) in side.workloads_with_role(role).filter(|(workload, _)| workload.count() > 0) {
         let has_pod = |service: &&Service| service.ordinal(workload).is_none_or(|ordinal| ordinal < workload.count());
         for service in side.inventory.services_of(workload).filter(has_pod) {
-            addresses.extend(if service.is_headless { pod_names(service, workload) } else { ports(service) });
+            addresses.extend(if service.is_headless {
+                headless_addresses(service, workload)
+            } else {
+                service_addresses(service)
+            });
         }
     }
     addresses
 }
 
 /// Returns the DNS names of a headless Service and its Pods. The keys omit the port, which such a Service ignores.
-fn pod_names(service: &Service, workload: &Workload) -> Vec<Address> {
+fn headless_addresses(service: &Service, workload: &Workload) -> Vec<Address> {
     let name = &service.identity.name;
     let port = service.ports.first().map(|port| format!(":{}", port.port)).unwrap_or_default();
     let pods =
@@ -189,7 +196,7 @@ fn pod_names(service: &Service, workload: &Workload) -> Vec<Address> {
     pods.chain([name.clone()]).map(address).collect()
 }
 
-fn ports(service: &Service) -> Vec<Address> {
+fn service_addresses(service: &Service) -> Vec<Address> {
     let mut addresses = Vec::new();
     for port in service.ports.iter().filter(|port| !is_metrics(port)) {
         let internal = format!("{}:{}", service.identity.name, port.port);
@@ -222,13 +229,15 @@ fn is_metrics(port: &ServicePort) -> bool {
 }
 
 /// Reports the addresses of name servers and proxies that stop working.
-fn lost_addresses(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut Ledger) {
+fn report_lost_addresses(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut EffectCollector) {
     // The `scaling` module reports a role that has no Pods left.
-    let has_pods = |role: &Role| sides.new.servers(*role).any(|(workload, _)| workload.count() > 0);
+    let has_pods = |role: &Role| sides.new.workloads_with_role(*role).any(|(workload, _)| workload.count() > 0);
     for role in [Role::NameServer, Role::Proxy].into_iter().filter(has_pods) {
         let mut kept = BTreeSet::new();
-        kept.extend(addresses(sides.new, role).into_iter().filter_map(|address| address.keys.into_iter().next()));
-        let all = addresses(sides.old, role);
+        kept.extend(
+            client_addresses(sides.new, role).into_iter().filter_map(|address| address.keys.into_iter().next()),
+        );
+        let all = client_addresses(sides.old, role);
         for is_outside in [false, true] {
             let old = all.iter().filter(|address| address.is_outside == is_outside);
             let (lost, working): (Vec<&Address>, Vec<_>) =

@@ -6,12 +6,12 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::analysis::{Analysis, Counts};
+use super::analysis::{Analysis, ObjectCounts};
 use super::input::{comparable_json, for_each_object, remove_status};
 use super::json::Lookup;
 use super::live::{self, Status};
 use super::related::References;
-use crate::analysis::discovery::{Detail, DiscoveredComponent, Finder, Inventory, ObjectPath, Workload};
+use crate::analysis::discovery::{DetailLevel, DiscoveredComponent, Finder, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostics, Message};
@@ -106,7 +106,7 @@ impl<'a> Side<'a> {
         desired: Option<&Side<'_>>,
         analysis: Analysis,
     ) -> Result<Self, Diagnostics> {
-        let Counts { objects, workloads, services } = analysis.counts;
+        let ObjectCounts { objects, workloads, services } = analysis.counts;
         let mut side = Self {
             inventory: Inventory::default(),
             sources,
@@ -122,7 +122,7 @@ impl<'a> Side<'a> {
             has_rendered: false,
             references: OnceCell::new(),
         };
-        let (mut finder, mut maps) = (Finder::with_detail(Detail::Comparison), Vec::with_capacity(objects));
+        let (mut finder, mut maps) = (Finder::with_detail(DetailLevel::Comparison), Vec::with_capacity(objects));
         finder.reserve(workloads, services);
         for_each_object(sources, files, &mut |document, mut tree| {
             if let Some(identity) = side.add(&mut tree, desired) {
@@ -142,12 +142,12 @@ impl<'a> Side<'a> {
         let is_live = is_live(&value);
         self.is_live |= is_live;
         self.kinds.insert(identity.kind.clone());
-        self.status.observe(&identity, &value);
+        self.status.record_object(&identity, &value);
         if !is_compared(&identity, &value, desired) {
             return None;
         }
         remove_status(tree);
-        self.instances.extend(instance(&value).map(str::to_owned));
+        self.instances.extend(instance_label(&value).map(str::to_owned));
         self.namespaces.extend(identity.namespace.clone());
         self.has_rendered |= !value.at("metadata.labels").field("rmq.dev/group").is_null();
         let schema_error = if is_live {
@@ -162,19 +162,20 @@ impl<'a> Side<'a> {
     }
 
     /// Returns true if applying these manifests, with pruning, would update or delete a live object.
-    fn manages(&self, identity: &Identity, live: &Value) -> bool {
-        if self.counterpart(identity).is_some() {
+    fn would_update_or_prune(&self, identity: &Identity, live: &Value) -> bool {
+        if self.find_matching_object(identity).is_some() {
             return true;
         }
         let is_elsewhere = identity
             .namespace
             .as_ref()
             .is_some_and(|name| !self.namespaces.is_empty() && !self.namespaces.contains(name));
-        let is_same_instance = instance(live).map_or(self.instances.is_empty(), |name| self.instances.contains(name));
+        let is_same_instance =
+            instance_label(live).map_or(self.instances.is_empty(), |name| self.instances.contains(name));
         // These kinds count as managed only if a tool applied them: a PVC inherits its labels from its StatefulSet,
         // and the other kinds are often created by hand.
         let needs_mark = identity.kind == "PersistentVolumeClaim"
-            || (instance(live).is_none()
+            || (instance_label(live).is_none()
                 && matches!(identity.kind.as_str(), "ConfigMap" | "Secret" | "ServiceAccount" | "PersistentVolume"));
         !is_elsewhere && is_same_instance && (!needs_mark || live::was_applied(live))
     }
@@ -197,7 +198,7 @@ impl<'a> Side<'a> {
     }
 
     /// Returns the object in these manifests that has the given identity. The last duplicate wins, as in an apply.
-    pub(super) fn counterpart(&self, identity: &Identity) -> Option<&Object> {
+    pub(super) fn find_matching_object(&self, identity: &Identity) -> Option<&Object> {
         // Kinds such as Deployment have moved out of the API group `extensions`, so that group matches any other.
         let is_same_group = |object: &&Object| {
             let groups = [identity.group(), object.identity.group()];
@@ -205,29 +206,29 @@ impl<'a> Side<'a> {
         };
         // An object without a namespace matches any namespace, because the user chooses one when applying it.
         match identity.namespace.as_deref() {
-            None => self.named(&identity.kind, &identity.name).rfind(is_same_group),
+            None => self.objects_named(&identity.kind, &identity.name).rfind(is_same_group),
             namespace => [namespace, None].into_iter().find_map(|namespace| {
                 let key = (identity.kind.as_str(), identity.name.as_str(), namespace);
-                self.range(|other| sort_key(other).cmp(&key)).rfind(is_same_group)
+                self.search_objects(|other| sort_key(other).cmp(&key)).rfind(is_same_group)
             }),
         }
     }
 
     /// Returns the objects of a kind and name, in any namespace.
-    pub(super) fn named(&self, kind: &str, name: &str) -> Objects<'_> {
-        self.range(|other| (other.kind.as_str(), other.name.as_str()).cmp(&(kind, name)))
+    pub(super) fn objects_named(&self, kind: &str, name: &str) -> Objects<'_> {
+        self.search_objects(|other| (other.kind.as_str(), other.name.as_str()).cmp(&(kind, name)))
     }
 
     /// Returns the objects for which `compare` returns `Equal`, by binary search. It must order as [`sort_key`] does.
-    fn range(&self, compare: impl Fn(&Identity) -> Ordering) -> Objects<'_> {
+    fn search_objects(&self, compare: impl Fn(&Identity) -> Ordering) -> Objects<'_> {
         let order = |index: &usize| self.objects.get(*index).map(|object| compare(&object.identity));
         let [start, end] = [Ordering::Equal, Ordering::Greater]
             .map(|bound| self.index.partition_point(|index| order(index) < Some(bound)));
         Box::new(self.index.get(start..end).into_iter().flatten().filter_map(|index| self.objects.get(*index)))
     }
 
-    pub(super) fn has(&self, kind: &str, name: &str) -> bool {
-        self.named(kind, name).next().is_some()
+    pub(super) fn has_object(&self, kind: &str, name: &str) -> bool {
+        self.objects_named(kind, name).next().is_some()
     }
 
     /// Returns the RocketMQ workload that an object defines.
@@ -240,7 +241,7 @@ impl<'a> Side<'a> {
     }
 
     /// Returns the workloads of a role, each with its component.
-    pub(super) fn servers(&self, role: Role) -> impl Iterator<Item = (&Workload, &DiscoveredComponent)> {
+    pub(super) fn workloads_with_role(&self, role: Role) -> impl Iterator<Item = (&Workload, &DiscoveredComponent)> {
         self.inventory
             .parts
             .iter()
@@ -263,7 +264,7 @@ impl<'a> Side<'a> {
 /// Runs the lint, survival and connectivity analyses on the objects that [`Side::read_within`] keeps.
 /// They need all objects in parsed form at once, so this is a separate pass over the input.
 fn analyse(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Analysis, Diagnostics> {
-    let (mut finder, mut trees) = (Finder::with_detail(Detail::Analysis), Vec::new());
+    let (mut finder, mut trees) = (Finder::with_detail(DetailLevel::Analysis), Vec::new());
     for_each_object(sources, files, &mut |document, mut tree| {
         if is_compared(&Identity::from_object(&tree), &serde_json::to_value(&tree).unwrap_or(Value::Null), desired) {
             remove_status(&mut tree);
@@ -285,7 +286,7 @@ fn is_live(object: &Value) -> bool {
 /// Returns false for generated objects, and for live ones that applying `desired` would not touch.
 fn is_compared(identity: &Identity, object: &Value, desired: Option<&Side<'_>>) -> bool {
     let is_live = is_live(object);
-    let is_untouched = is_live && desired.is_some_and(|desired| !desired.manages(identity, object));
+    let is_untouched = is_live && desired.is_some_and(|desired| !desired.would_update_or_prune(identity, object));
     !identity.kind.is_empty() && !is_untouched && !live::is_generated(&identity.kind, object, is_live)
 }
 
@@ -293,6 +294,6 @@ fn sort_key(identity: &Identity) -> (&str, &str, Option<&str>) {
     (&identity.kind, &identity.name, identity.namespace.as_deref())
 }
 
-fn instance(object: &Value) -> Option<&str> {
+fn instance_label(object: &Value) -> Option<&str> {
     object.at("metadata.labels").field("app.kubernetes.io/instance").as_str()
 }

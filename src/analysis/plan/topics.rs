@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::agent::command_line;
 use super::comparison::Comparison;
 use super::json::Lookup;
-use super::ledger::Ledger;
+use super::ledger::EffectCollector;
 use super::side::Side;
 use super::verdict::{UNKNOWN, Verdict, harmful};
 use super::{Effect, Severity};
@@ -19,18 +19,21 @@ use crate::diagnostic::{Message, msg};
 use crate::k8s::digest;
 
 /// The [`digest::hex`] of the shell script that the topics Job ran before `rmq`'s Java agent replaced it.
-const RELEASED_SCRIPT: &str = "d4b5e08fa61b05042658409314d015dd";
+const LEGACY_SCRIPT_DIGEST: &str = "d4b5e08fa61b05042658409314d015dd";
 
 /// The settings that the topics Job declares, keyed by `topic NAME` or `group NAME`.
 type Declarations = BTreeMap<String, Vec<String>>;
 
 /// Returns the topics and groups that the newest topics Job declares. A Job that is also in `other` takes precedence.
-fn declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> {
+fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> {
     let jobs =
         side.objects.iter().filter(|object| object.identity.kind == "Job").map(|object| (object, object.value()));
     let jobs = jobs.filter(|(_, job)| side.component_label(job) == Some("topics"));
     let (_, job) = jobs.max_by_key(|(object, job)| {
-        (other.counterpart(&object.identity).is_some(), job.text("metadata.creationTimestamp").map(str::to_owned))
+        (
+            other.find_matching_object(&object.identity).is_some(),
+            job.text("metadata.creationTimestamp").map(str::to_owned),
+        )
     })?;
     let container = job.pod_spec().items("containers").first()?;
     let mut declarations = Declarations::new();
@@ -51,21 +54,21 @@ fn runs_agent(container: &Value) -> bool {
 pub(super) fn runs_known_script(job: &Value) -> bool {
     let pod = job.pod_spec();
     let [container] = pod.items("containers") else { return false };
-    let is_released = |script: &str| digest::hex(script.as_bytes()) == RELEASED_SCRIPT;
+    let is_released = |script: &str| digest::hex(script.as_bytes()) == LEGACY_SCRIPT_DIGEST;
     let runs_script =
         container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_released);
     (runs_agent(container) || runs_script)
         && pod.items("initContainers").iter().all(|container| container.at("name") == "credentials")
 }
 
-pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut Ledger) {
+pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
     let [old, new] = [(sides.old, sides.new), (sides.new, sides.old)]
-        .map(|(side, other)| declarations(side, other).unwrap_or_default());
+        .map(|(side, other)| read_declarations(side, other).unwrap_or_default());
     for (name, fields) in &new {
         let Some(before) = old.get(name) else {
             let is_restricted = matches!(fields.get(2).map(String::as_str), Some("2" | "4"));
             let verdict = if is_restricted {
-                harmful(Severity::Clients, restricted())
+                harmful(Severity::Clients, restricted_permission_message())
             } else {
                 Verdict::Harmless("the Job creates it if it is missing")
             };
@@ -80,7 +83,7 @@ pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut Ledger) {
                 ledger.record(
                     name,
                     format!("{field}: {} → {}", display_value(field, old), display_value(field, new)),
-                    verdict(field, [old, new], is_fifo),
+                    assess_setting(field, [old, new], is_fifo),
                 );
             }
         }
@@ -110,11 +113,11 @@ fn display_value(field: &str, value: &str) -> String {
     .to_owned()
 }
 
-fn restricted() -> Message {
+fn restricted_permission_message() -> Message {
     msg!("The topic's permission rejects either its producers or its consumers")
 }
 
-fn verdict(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
+fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
     let ignored = || {
         Effect::new(
             Severity::Behind,
@@ -141,7 +144,7 @@ fn verdict(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
         ("type", "" | "-", _) | ("type", _, "" | "-") | ("allow", "6", "") | ("allow", _, "6") => {
             Verdict::Harmless("it removes no permission")
         }
-        ("allow", _, "2" | "4") => harmful(Severity::Stop, restricted()),
+        ("allow", _, "2" | "4") => harmful(Severity::Stop, restricted_permission_message()),
         ("ordered", "", _) => harmful(
             Severity::Clients,
             msg!(

@@ -33,7 +33,7 @@ pub(super) fn harmless_if(condition: bool, reason: &'static str) -> Verdict {
 }
 
 /// Returns `Covered` (another check reports the effect) if the condition holds, and otherwise `NotAssessed`.
-pub(super) fn covered_if(condition: bool) -> Verdict {
+pub(super) fn reported_elsewhere_if(condition: bool) -> Verdict {
     if condition { Verdict::Covered } else { UNKNOWN }
 }
 
@@ -54,7 +54,7 @@ impl Effect {
         self
     }
 
-    pub(super) fn guide(self, guide: &'static str) -> Self {
+    pub(super) fn with_guide(self, guide: &'static str) -> Self {
         Self { guide: Some(guide), ..self }
     }
 

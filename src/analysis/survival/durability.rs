@@ -52,8 +52,8 @@ pub(super) enum Flush {
     Unknown,
 }
 
-pub(super) fn flush(brokers: &Brokers) -> Flush {
-    let mut types = values(brokers, "flushDiskType").peekable();
+pub(super) fn flush_mode(brokers: &Brokers) -> Flush {
+    let mut types = config_values(brokers, "flushDiskType").peekable();
     if brokers.has_mode(Mode::Dledger) {
         Flush::Dledger
     } else if brokers.config.is_err() {
@@ -66,13 +66,13 @@ pub(super) fn flush(brokers: &Brokers) -> Flush {
 }
 
 /// Returns the value of a config key in each known config file of the brokers.
-fn values<'a>(brokers: &'a Brokers, key: &'a str) -> impl Iterator<Item = &'a str> {
+fn config_values<'a>(brokers: &'a Brokers, key: &'a str) -> impl Iterator<Item = &'a str> {
     brokers.config.iter().flatten().filter(move |entry| entry.key.value == key).map(|entry| entry.value.trim())
 }
 
 /// Returns true when a known config file sets a key to `true`.
-pub(super) fn is_on(brokers: &Brokers, key: &str) -> bool {
-    values(brokers, key).any(|value| value.eq_ignore_ascii_case("true"))
+pub(super) fn is_key_enabled(brokers: &Brokers, key: &str) -> bool {
+    config_values(brokers, key).any(|value| value.eq_ignore_ascii_case("true"))
 }
 
 fn runs_version(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
@@ -80,7 +80,7 @@ fn runs_version(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
 }
 
 /// Returns the settings and RocketMQ bugs that make these brokers lose messages. A lint rule reports each of them.
-pub(super) fn defects(brokers: &Brokers) -> impl Iterator<Item = Cause> + use<> {
+pub(super) fn message_loss_defects(brokers: &Brokers) -> impl Iterator<Item = Cause> + use<> {
     let has_replicas = brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Replicated);
     let has_long_name = brokers.advertised.as_deref() == Ok(&Advertised::Service);
     let never_replicates = brokers.has_mode(Mode::Controller)
@@ -98,7 +98,8 @@ pub(super) fn defects(brokers: &Brokers) -> impl Iterator<Item = Cause> + use<> 
         ),
         (
             Cause::IncompleteReplicas,
-            has_replicas && (is_on(brokers, "duplicationEnable") || is_on(brokers, "syncFromLastFile")),
+            has_replicas
+                && (is_key_enabled(brokers, "duplicationEnable") || is_key_enabled(brokers, "syncFromLastFile")),
         ),
     ];
     all.into_iter().filter(|(_, applies)| *applies).map(|(cause, _)| cause)

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::group::Group;
-use super::scenario::{Scenario, count, pod_placements};
+use super::scenario::{Scenario, pod_placements, saturating_u32};
 use super::{Cause, CutOff, Failure, GroupOutcome, Messages, Outcome, Sending, Status};
 use crate::cluster::model::{Brokers, Known, Model, PodGroup};
 use crate::cluster::{Advertised, Role};
@@ -19,11 +19,16 @@ pub(super) struct Evaluation {
 
 /// The limit on the search for the worst nodes to lose, as the number of Pods times the number of node sets.
 /// Above the limit, each Pod group is assumed to lose its own worst nodes, which can only overstate the effect.
-const MAX_STEPS: usize = 200_000;
+const MAX_SEARCH_STEPS: usize = 200_000;
 
 /// Returns the worst outcome of a failure.
 /// Pods with the role `colocated` are assumed to share a node despite their preferred anti-affinity.
-pub(super) fn worst(model: &Model, status: &Status, failure: &Failure, colocated: Option<Role>) -> Known<Evaluation> {
+pub(super) fn evaluate_worst_case(
+    model: &Model,
+    status: &Status,
+    failure: &Failure,
+    colocated: Option<Role>,
+) -> Known<Evaluation> {
     let fail = |names: &[String], nodes| evaluate(model, &Scenario::new(model, status, (names, nodes), colocated));
     let nodes = match failure {
         Failure::OneNode => 1,
@@ -34,14 +39,14 @@ pub(super) fn worst(model: &Model, status: &Status, failure: &Failure, colocated
             for pod in model.pod_groups().flat_map(|pod_group| &pod_group.pods) {
                 nodes.remove(pod.as_str());
             }
-            return fail(names, count(nodes.len()));
+            return fail(names, saturating_u32(nodes.len()));
         }
     };
     let mut worst: Option<Evaluation> = None;
-    for names in node_sets(model, status, nodes) {
+    for names in candidate_node_sets(model, status, nodes) {
         let next = Evaluation { nodes: names.clone(), ..fail(&names, nodes)? };
         worst = Some(match worst {
-            Some(worst) => worst.or_worse(next),
+            Some(worst) => worst.merge_worst(next),
             None => next,
         });
     }
@@ -50,7 +55,7 @@ pub(super) fn worst(model: &Model, status: &Status, failure: &Failure, colocated
 
 /// Returns the sets of one or two nodes whose failure is simulated, from the nodes that are known to run a Pod.
 /// Other nodes cannot be worse, because a Pod with an unknown placement is assumed to run on the failed nodes.
-fn node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
+fn candidate_node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
     let mut known = BTreeSet::new();
     known.extend(
         model.pod_groups().flat_map(|pod_group| pod_placements(pod_group, status)).filter_map(|(_, node)| node),
@@ -59,7 +64,7 @@ fn node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
         known.extend(model.proxies.iter().filter_map(|proxies| proxies.entrance.as_deref()));
     }
     let pods: usize = model.pod_groups().map(|pod_group| pod_group.pods.len()).sum();
-    if known.len().saturating_pow(size).saturating_mul(pods) > MAX_STEPS {
+    if known.len().saturating_pow(size).saturating_mul(pods) > MAX_SEARCH_STEPS {
         return Vec::new();
     }
     let mut sets = Vec::new();
@@ -76,14 +81,14 @@ fn node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
 impl Outcome {
     /// Returns a key that orders outcomes from mild to severe.
     pub(super) fn severity_key(&self) -> impl Ord + use<> {
-        (self.messages, self.sending, self.cut_off.len(), self.pause, !self.spares_brokers())
+        (self.messages, self.sending, self.cut_off.len(), self.pause, !self.affects_no_broker())
     }
 }
 
 impl Evaluation {
     /// Returns the worse of two evaluations, with the worst effects of both.
     /// One node can be the worst to lose for producers, and another for stored messages.
-    fn or_worse(self, other: Self) -> Self {
+    fn merge_worst(self, other: Self) -> Self {
         let (mut worse, milder) =
             if other.outcome.severity_key() > self.outcome.severity_key() { (other, self) } else { (self, other) };
         let (outcome, milder) = (&mut worse.outcome, milder.outcome);
@@ -96,12 +101,12 @@ impl Evaluation {
 }
 
 /// A broker group with its outcome after a failure, and the cause of any message loss.
-type Row<'a> = (Group<'a>, (GroupOutcome, Option<Cause>));
+type GroupResult<'a> = (Group<'a>, (GroupOutcome, Option<Cause>));
 
 fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     let has_controller_quorum = has_controller_quorum(model, scenario);
     let has_name_server = !are_all_down(model.registries.iter(), Role::NameServer, scenario);
-    let mut rows: Vec<Row<'_>> = Vec::new();
+    let mut rows: Vec<GroupResult<'_>> = Vec::new();
     for brokers in &model.brokers {
         let is_address_lost = is_address_lost(brokers, scenario);
         for team in brokers.known_pod_groups()? {
@@ -109,7 +114,7 @@ fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
             rows.push((group, group.outcome(scenario.impact(team, Role::Broker))?));
         }
     }
-    limit_to_failed_nodes(&mut rows, scenario)?;
+    limit_affected_groups(&mut rows, scenario)?;
     let (mut groups, mut causes): (Vec<GroupOutcome>, Vec<Cause>) = (Vec::new(), Vec::new());
     for (_, (outcome, cause)) in rows {
         causes.extend(cause.filter(|cause| !causes.contains(cause)));
@@ -128,7 +133,7 @@ fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
             .max()
             .unwrap_or(0),
         messages: groups.iter().map(|group| group.messages).max().unwrap_or(Messages::Kept),
-        cut_off: cut_off(model, scenario, has_name_server),
+        cut_off: cut_off_reasons(model, scenario, has_name_server),
         groups,
     };
     Ok(Evaluation { outcome, causes, nodes: Vec::new() })
@@ -142,12 +147,12 @@ fn has_same_effect(left: &GroupOutcome, right: &GroupOutcome) -> bool {
 
 /// Where anti-affinity keeps broker groups on separate nodes, a failed node affects at most one of these groups.
 /// Keeps the worst outcomes, one per failed node, and re-evaluates the other groups without the node failure.
-fn limit_to_failed_nodes(rows: &mut [Row<'_>], scenario: &Scenario<'_>) -> Known<()> {
+fn limit_affected_groups(rows: &mut [GroupResult<'_>], scenario: &Scenario<'_>) -> Known<()> {
     let mut exclusive_sets: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (index, (group, _)) in rows.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.team))
     {
         // A group that is already down has no Pod on a failed node.
-        let is_up = scenario.impact_without_node_failure(group.team).down < count(group.team.pods.len());
+        let is_up = scenario.impact_without_node_failure(group.team).down < saturating_u32(group.team.pods.len());
         if let Some(key) = group.team.circle.as_ref().filter(|_| is_up) {
             exclusive_sets.entry(key).or_default().push(index);
         }
@@ -174,8 +179,8 @@ fn limit_to_failed_nodes(rows: &mut [Row<'_>], scenario: &Scenario<'_>) -> Known
 fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
     let (mut singles, mut singles_up) = (0, 0);
     for pod_group in model.controllers.iter().map(|controllers| &controllers.team) {
-        let size = count(pod_group.pods.len());
-        let up = size - scenario.impact(pod_group, Role::Controller).lost();
+        let size = saturating_u32(pod_group.pods.len());
+        let up = size - scenario.impact(pod_group, Role::Controller).unavailable_pod_count();
         if size == 1 {
             singles += 1;
             singles_up += up;
@@ -186,11 +191,11 @@ fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
     singles == 0 || singles_up > singles / 2
 }
 
-fn cut_off(model: &Model, scenario: &Scenario<'_>, has_name_server: bool) -> Vec<CutOff> {
+fn cut_off_reasons(model: &Model, scenario: &Scenario<'_>, has_name_server: bool) -> Vec<CutOff> {
     let mut entry_nodes = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
     let all = [
         (model.brokers.iter().any(|brokers| is_address_lost(brokers, scenario)), CutOff::AtBrokers),
-        (entry_nodes.any(|node| scenario.includes(node)), CutOff::AtProxies),
+        (entry_nodes.any(|node| scenario.may_fail_node(node)), CutOff::AtProxies),
         (are_all_down(model.proxies.iter().map(|proxies| &proxies.team), Role::Proxy, scenario), CutOff::NoProxy),
         (!has_name_server, CutOff::NoNameServer),
     ];
@@ -201,7 +206,9 @@ fn cut_off(model: &Model, scenario: &Scenario<'_>, has_name_server: bool) -> Vec
 fn are_all_down<'a>(pod_groups: impl Iterator<Item = &'a PodGroup>, role: Role, scenario: &Scenario<'_>) -> bool {
     let mut pod_groups = pod_groups.peekable();
     pod_groups.peek().is_some()
-        && pod_groups.all(|pod_group| scenario.impact(pod_group, role).lost() == count(pod_group.pods.len()))
+        && pod_groups.all(|pod_group| {
+            scenario.impact(pod_group, role).unavailable_pod_count() == saturating_u32(pod_group.pods.len())
+        })
 }
 
 /// Returns true when a broker that is not pinned to a node may advertise the address of a failed node.

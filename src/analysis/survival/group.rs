@@ -1,7 +1,7 @@
 //! The effect of a failure on one broker group.
 
 use super::durability::{self, Cause, Flush};
-use super::scenario::{Impact, count};
+use super::scenario::{Impact, saturating_u32};
 use super::{GroupOutcome, Messages, Reason, Sending, pause};
 use crate::cluster::Advertised;
 use crate::cluster::model::{Brokers, Known, PodGroup, WriteQuorum};
@@ -22,9 +22,9 @@ impl Group<'_> {
     /// Returns the outcome for the group, and the cause of any message loss.
     pub(super) fn outcome(&self, impact: Impact) -> Known<(GroupOutcome, Option<Cause>)> {
         let (mode, quorum) = (self.brokers.mode.clone()?, self.brokers.acknowledged.clone()?);
-        let brokers = count(self.team.pods.len());
-        let left = brokers - impact.lost();
-        let local_reason = self.reason(impact, mode, quorum, left);
+        let brokers = saturating_u32(self.team.pods.len());
+        let left = brokers - impact.unavailable_pod_count();
+        let local_reason = self.outcome_reason(impact, mode, quorum, left);
         let keeps_sending = |reason| matches!(reason, Reason::Untouched | Reason::TakenOver | Reason::MasterLeft);
         // If brokers advertise a name, in-cluster clients still reach them through their Services.
         let is_by_address = matches!(self.brokers.advertised.as_deref(), Ok(Advertised::Address));
@@ -35,19 +35,19 @@ impl Group<'_> {
         };
         let sending = if keeps_sending(reason) { Sending::GoesOn } else { Sending::Stops };
         let pause = match (reason, impact.is_node_failure) {
-            (Reason::TakenOver | Reason::MasterLeft, true) => pause::NODE_FAILURE,
-            (Reason::TakenOver | Reason::MasterLeft, false) => pause::POD_FAILURE,
+            (Reason::TakenOver | Reason::MasterLeft, true) => pause::NODE_FAILURE_SECONDS,
+            (Reason::TakenOver | Reason::MasterLeft, false) => pause::POD_FAILURE_SECONDS,
             _ => 0,
         };
-        let (messages, cause) = self.messages(impact, mode, quorum.holders, local_reason)?;
+        let (messages, cause) = self.assess_message_loss(impact, mode, quorum.holders, local_reason)?;
         let group = self.team.name.clone();
         Ok((GroupOutcome { group, count: 1, brokers, left, sending, pause, messages, reason }, cause))
     }
 
     /// Returns the reason for the group's outcome, ignoring whether its advertised address is reachable.
-    fn reason(&self, impact: Impact, mode: Mode, quorum: WriteQuorum, left: u32) -> Reason {
+    fn outcome_reason(&self, impact: Impact, mode: Mode, quorum: WriteQuorum, left: u32) -> Reason {
         // A group that is scaled to zero accepts nothing, even if none of its Pods fails.
-        if impact.lost() == 0 && left > 0 {
+        if impact.unavailable_pod_count() == 0 && left > 0 {
             return Reason::Untouched;
         }
         if left < quorum.needs {
@@ -57,7 +57,7 @@ impl Group<'_> {
             Mode::Replicated | Mode::Standalone if impact.includes_first_pod => Reason::NoHeir,
             _ if impact.failed == 0 => Reason::Untouched,
             Mode::Replicated | Mode::Standalone => Reason::MasterLeft,
-            Mode::Controller if durability::is_on(self.brokers, "asyncLearner") => Reason::NoHeir,
+            Mode::Controller if durability::is_key_enabled(self.brokers, "asyncLearner") => Reason::NoHeir,
             Mode::Controller if !self.has_controller_quorum => Reason::NoElection,
             // Observed on 5.5.0: a new master is the only member of the SyncStateSet until other replicas catch up.
             Mode::Controller if impact.failed > 1 => Reason::HeirGone,
@@ -68,19 +68,25 @@ impl Group<'_> {
 
     /// Returns the effect of a failure on the group's acknowledged messages, and the cause of any loss.
     /// `holders` is the number of brokers that have stored a message when it is acknowledged.
-    fn messages(&self, impact: Impact, mode: Mode, holders: u32, reason: Reason) -> Known<(Messages, Option<Cause>)> {
+    fn assess_message_loss(
+        &self,
+        impact: Impact,
+        mode: Mode,
+        holders: u32,
+        reason: Reason,
+    ) -> Known<(Messages, Option<Cause>)> {
         let is_elected = matches!(mode, Mode::Controller | Mode::Dledger);
         // Without failover, the master has every message, so the failure of a replica loses none.
         if reason == Reason::Untouched || (!is_elected && !impact.includes_first_pod) {
             return Ok((Messages::Kept, None));
         }
-        let defect = durability::defects(self.brokers).next().filter(|_| impact.failed > 0);
+        let defect = durability::message_loss_defects(self.brokers).next().filter(|_| impact.failed > 0);
         // Without failover, a replica that lacks messages never becomes master, so these messages are only delayed.
         if defect.is_some_and(|defect| is_elected || defect == Cause::EphemeralStore) {
             return Ok((Messages::Lost, defect));
         }
         let holders = if defect.is_some() { 1 } else { holders };
-        if impact.lost() < holders {
+        if impact.unavailable_pod_count() < holders {
             return Ok((Messages::Kept, None));
         }
         self.brokers.store.as_ref().map_err(Clone::clone)?;
@@ -88,11 +94,12 @@ impl Group<'_> {
         if matches!(reason, Reason::TakenOver | Reason::NoNameServer) && impact.failed >= holders {
             return Ok((Messages::Lost, Some(Cause::Unreplicated)));
         }
-        let ready = count(self.team.pods.len()) - impact.down;
+        let ready = saturating_u32(self.team.pods.len()) - impact.down;
         let all_holders_fail = impact.failed > 0 && impact.failed >= holders.min(ready);
         // Unflushed messages in the page cache survive a process crash; those in the transient store pool do not.
-        let is_memory_lost = impact.is_node_failure || durability::is_on(self.brokers, "transientStorePoolEnable");
-        if all_holders_fail && is_memory_lost && durability::flush(self.brokers) != Flush::Sync {
+        let is_memory_lost =
+            impact.is_node_failure || durability::is_key_enabled(self.brokers, "transientStorePoolEnable");
+        if all_holders_fail && is_memory_lost && durability::flush_mode(self.brokers) != Flush::Sync {
             return Ok((Messages::Lost, Some(Cause::Unflushed)));
         }
         Ok((if reason == Reason::TakenOver { Messages::Kept } else { Messages::Wait }, None))

@@ -19,7 +19,7 @@ pub(crate) use assessment::{Assumption, Premise};
 pub(crate) use durability::Cause;
 pub(crate) use pause::is_measured;
 pub use setup::Setup;
-pub(crate) use status::{NodeStatus, Shortfall, Status};
+pub(crate) use status::{NodeStatus, Status, UnreadyPodCount};
 
 use crate::cluster::model::{Known, Model, ModelSource, PodGroup};
 use crate::macros::string_enum;
@@ -138,7 +138,7 @@ pub fn survive(model: &Model, failure: &Failure) -> Result<Outcome, String> {
 
 /// Returns the worst-case outcome of a failure, like [`survive`], but with a translatable error message.
 pub(crate) fn outcome(model: &Model, failure: &Failure) -> Known<Outcome> {
-    Ok(evaluation::worst(model, &Status::default(), failure, None)?.outcome)
+    Ok(evaluation::evaluate_worst_case(model, &Status::default(), failure, None)?.outcome)
 }
 
 impl Outcome {
@@ -149,11 +149,11 @@ impl Outcome {
 
     /// Returns the median pause in sending, in seconds. It was measured only for controller mode as `rmq` renders it.
     pub fn median_pause(&self, model: &Model) -> Option<u32> {
-        pause::median(self.pause).filter(|_| model.road == ModelSource::Values && pause::is_measured(model))
+        pause::median_seconds(self.pause).filter(|_| model.road == ModelSource::Values && pause::is_measured(model))
     }
 
     /// Returns true when no broker fails.
-    pub(crate) fn spares_brokers(&self) -> bool {
+    pub(crate) fn affects_no_broker(&self) -> bool {
         self.groups.iter().all(|group| group.reason == Reason::Untouched)
     }
 }

@@ -6,13 +6,13 @@ use crate::rocketmq::{FAILOVER_TIMERS, Version};
 use crate::values::Mode;
 
 /// The longest measured pause in sending after a node lost its power or its network, in seconds, rounded up.
-pub(super) const NODE_FAILURE: u32 = 20;
+pub(super) const NODE_FAILURE_SECONDS: u32 = 20;
 
 /// The longest measured pause in sending after a process crashed or was stopped, in seconds, rounded up.
-pub(super) const POD_FAILURE: u32 = 15;
+pub(super) const POD_FAILURE_SECONDS: u32 = 15;
 
 /// Config keys of timers that affect failover. They had RocketMQ's defaults when the pauses were measured.
-const DEFAULT_TIMERS: [&str; 5] = [
+const DEFAULTED_TIMER_KEYS: [&str; 5] = [
     "brokerHeartbeatInterval",
     "brokerNotActiveTimeoutMillis",
     "controllerHeartBeatTimeoutMills",
@@ -21,10 +21,10 @@ const DEFAULT_TIMERS: [&str; 5] = [
 ];
 
 /// Returns the median failover pause, in seconds, of the measurement whose longest pause is `longest`.
-pub(super) fn median(longest: u32) -> Option<u32> {
+pub(super) fn median_seconds(longest: u32) -> Option<u32> {
     match longest {
-        NODE_FAILURE => Some(6),
-        POD_FAILURE => Some(2),
+        NODE_FAILURE_SECONDS => Some(6),
+        POD_FAILURE_SECONDS => Some(2),
         _ => None,
     }
 }
@@ -54,5 +54,6 @@ fn has_measured_timers(config: &[ConfigEntry], input_kind: ModelSource) -> bool 
         (input_kind == ModelSource::Values || entries.peek().is_some())
             && entries.all(|entry| entry.value.trim() == *value)
     };
-    FAILOVER_TIMERS.iter().all(is_unchanged) && !config.iter().any(|entry| DEFAULT_TIMERS.contains(&entry.key.as_str()))
+    FAILOVER_TIMERS.iter().all(is_unchanged)
+        && !config.iter().any(|entry| DEFAULTED_TIMER_KEYS.contains(&entry.key.as_str()))
 }

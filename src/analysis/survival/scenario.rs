@@ -33,7 +33,7 @@ pub(super) struct Impact {
 }
 
 impl Impact {
-    pub(super) fn lost(self) -> u32 {
+    pub(super) fn unavailable_pod_count(self) -> u32 {
         self.failed + self.down
     }
 }
@@ -46,14 +46,15 @@ impl<'a> Scenario<'a> {
         (names, nodes): (&'a [String], u32),
         colocated: Option<Role>,
     ) -> Self {
-        let mut scenario = Self { status, names, nodes, colocated, down: unschedulable(model, status) };
+        let mut scenario = Self { status, names, nodes, colocated, down: unschedulable_pods(model, status) };
         scenario.down.extend(status.unready.iter().map(String::as_str));
         if status.shortfalls.is_empty() {
             return scenario;
         }
         // The status counts unready Pods without naming them. Assume the worst: they are not among the failed Pods.
         let mut failed = BTreeSet::new();
-        failed.extend(model.pod_groups().flat_map(|pod_group| scenario.named_pods(pod_group)).map(|(pod, _)| pod));
+        failed
+            .extend(model.pod_groups().flat_map(|pod_group| scenario.known_failed_pods(pod_group)).map(|(pod, _)| pod));
         for shortfall in &status.shortfalls {
             let pods = shortfall.candidates.iter().map(String::as_str);
             let known = pods.clone().filter(|pod| scenario.down.contains(pod)).count();
@@ -65,7 +66,7 @@ impl<'a> Scenario<'a> {
     }
 
     /// Returns true when this node may be among the failed ones.
-    pub(super) fn includes(&self, node: &String) -> bool {
+    pub(super) fn may_fail_node(&self, node: &String) -> bool {
         self.nodes > 0 && (self.names.is_empty() || self.names.contains(node))
     }
 
@@ -76,36 +77,36 @@ impl<'a> Scenario<'a> {
     }
 
     /// Returns the Pods of a group that the failure names, or that run on a node that it names, each with its node.
-    pub(super) fn named_pods<'t>(
+    pub(super) fn known_failed_pods<'t>(
         &'t self,
         pod_group: &'a PodGroup,
     ) -> impl Iterator<Item = (&'a str, Option<&'a str>)> + 't {
         pod_placements(pod_group, self.status)
-            .filter(|(pod, node)| self.is_named(pod) || node.is_some_and(|it| self.is_named(it)))
+            .filter(|(pod, node)| self.is_listed_as_failed(pod) || node.is_some_and(|it| self.is_listed_as_failed(it)))
     }
 
-    fn is_named(&self, name: &str) -> bool {
+    fn is_listed_as_failed(&self, name: &str) -> bool {
         self.names.iter().any(|known| known == name)
     }
 
     /// Returns the worst-case impact on a Pod group.
     pub(super) fn impact(&self, pod_group: &PodGroup, role: Role) -> Impact {
         let is_ignored = self.colocated == Some(role) && pod_group.circle.is_none();
-        self.impact_of(self.nodes, pod_group, pod_group.is_apart && !is_ignored)
+        self.worst_case_impact(self.nodes, pod_group, pod_group.is_apart && !is_ignored)
     }
 
     /// Returns the impact on a Pod group if the failed nodes run only other groups.
     pub(super) fn impact_without_node_failure(&self, pod_group: &PodGroup) -> Impact {
-        self.impact_of(0, pod_group, pod_group.is_apart)
+        self.worst_case_impact(0, pod_group, pod_group.is_apart)
     }
 
-    fn impact_of(&self, nodes: u32, pod_group: &PodGroup, has_anti_affinity: bool) -> Impact {
+    fn worst_case_impact(&self, nodes: u32, pod_group: &PodGroup, has_anti_affinity: bool) -> Impact {
         let (mut impact, mut unplaced, mut per_node) = (Impact::default(), 0, BTreeMap::new());
         for (index, (pod, node)) in pod_placements(pod_group, self.status).enumerate() {
-            let is_on_failed_node = node.is_some_and(|node| self.is_named(node));
+            let is_on_failed_node = node.is_some_and(|node| self.is_listed_as_failed(node));
             if self.down.contains(pod) {
                 impact.down += 1;
-            } else if is_on_failed_node || self.is_named(pod) {
+            } else if is_on_failed_node || self.is_listed_as_failed(pod) {
                 impact.failed += 1;
                 impact.is_node_failure |= is_on_failed_node;
             } else {
@@ -146,7 +147,7 @@ pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator
 }
 
 /// Returns the Pods that stay Pending: they are pinned to the same node as another Pod, which anti-affinity forbids.
-pub(super) fn unschedulable<'a>(model: &'a Model, status: &Status) -> BTreeSet<&'a str> {
+pub(super) fn unschedulable_pods<'a>(model: &'a Model, status: &Status) -> BTreeSet<&'a str> {
     let mut pending = BTreeSet::new();
     for pod_group in groups_with_required_anti_affinity(model)
         .filter(|pod_group| pod_group.pods.iter().all(|pod| !status.placement.contains_key(pod)))
@@ -158,6 +159,6 @@ pub(super) fn unschedulable<'a>(model: &'a Model, status: &Status) -> BTreeSet<&
     pending
 }
 
-pub(super) fn count(number: usize) -> u32 {
+pub(super) fn saturating_u32(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::durability::{self, Flush};
-use super::evaluation::worst;
-use super::scenario::{Scenario, groups_with_required_anti_affinity, pod_placements, unschedulable};
+use super::evaluation::evaluate_worst_case;
+use super::scenario::{Scenario, groups_with_required_anti_affinity, pod_placements, unschedulable_pods};
 use super::{Assessment, Assumption, Failure, Messages, NodeStatus, Outcome, Premise, Reason, Status, pause};
 use crate::analysis::lint::rules;
 use crate::cluster::model::{Known, Model, PodGroup};
@@ -30,7 +30,7 @@ pub struct Setup {
 impl From<Model> for Setup {
     fn from(model: Model) -> Self {
         let mut risks = Vec::new();
-        for code in model.brokers.iter().flat_map(durability::defects).filter_map(super::Cause::code) {
+        for code in model.brokers.iter().flat_map(durability::message_loss_defects).filter_map(super::Cause::code) {
             push_unique(&mut risks, code);
         }
         Self {
@@ -88,7 +88,7 @@ impl Setup {
     #[must_use]
     pub fn with_nodes(mut self, names: &[String]) -> Self {
         for name in names {
-            if !self.knows(name) {
+            if !self.is_known_name(name) {
                 self.status.placement.clear();
                 self.model.nodes.push(name.clone());
             }
@@ -136,11 +136,11 @@ impl Setup {
     }
 
     /// Returns true for a Pod, a node or a zone that the input names.
-    pub(crate) fn knows(&self, name: &str) -> bool {
-        self.classify(name) != Premise::UnknownName
+    pub(crate) fn is_known_name(&self, name: &str) -> bool {
+        self.classify_name(name) != Premise::UnknownName
     }
 
-    fn classify(&self, name: &str) -> Premise {
+    fn classify_name(&self, name: &str) -> Premise {
         let pods = || self.model.pod_groups().flat_map(|pod_group| pod_placements(pod_group, &self.status));
         if pods().any(|(pod, _)| pod == name) {
             Premise::Pod
@@ -149,14 +149,14 @@ impl Setup {
             || self.status.nodes.iter().any(|node| node.name == name)
         {
             Premise::Node
-        } else if self.nodes_in(name).next().is_some() {
+        } else if self.nodes_in_zone(name).next().is_some() {
             Premise::Zone
         } else {
             Premise::UnknownName
         }
     }
 
-    fn nodes_in(&self, zone: &str) -> impl Iterator<Item = &NodeStatus> {
+    fn nodes_in_zone(&self, zone: &str) -> impl Iterator<Item = &NodeStatus> {
         self.status.nodes.iter().filter(move |node| node.domains.iter().any(|domain| domain == zone))
     }
 
@@ -166,7 +166,7 @@ impl Setup {
     ///
     /// Why the outcome cannot be determined, as a clause.
     pub fn assess(&self, failure: &Failure) -> Known<Assessment> {
-        let (failure, assumptions) = self.resolve(failure);
+        let (failure, assumptions) = self.resolve_names(failure);
         if self.clusters.is_empty() {
             return self.evaluate(&failure, assumptions);
         }
@@ -176,7 +176,7 @@ impl Setup {
             single.model.clone_from(model);
             // A Pod of another cluster must not be counted as an unknown node.
             let is_relevant =
-                |name: &&String| single.classify(name) == Premise::Pod || self.classify(name) != Premise::Pod;
+                |name: &&String| single.classify_name(name) == Premise::Pod || self.classify_name(name) != Premise::Pod;
             let in_cluster = match &failure {
                 Failure::Named(names) => Failure::Named(names.iter().filter(is_relevant).cloned().collect()),
                 other => other.clone(),
@@ -194,15 +194,15 @@ impl Setup {
 
     /// Assesses a failure in a single cluster. Zones in the failure must already be expanded to their nodes.
     fn evaluate(&self, failure: &Failure, mut assumptions: Vec<Assumption>) -> Known<Assessment> {
-        let evaluation = worst(&self.model, &self.status, failure, None)?;
+        let evaluation = evaluate_worst_case(&self.model, &self.status, failure, None)?;
         let outcome = evaluation.outcome;
         let are_only_pods =
             !assumptions.is_empty() && assumptions.iter().all(|assumption| assumption.premise == Premise::Pod);
-        assumptions.extend(self.preferences(failure, &outcome)?);
-        assumptions.extend(self.unknowns(&outcome));
+        assumptions.extend(self.anti_affinity_assumptions(failure, &outcome)?);
+        assumptions.extend(self.missing_input_assumptions(&outcome));
         let applies = |assumption: &&Assumption| !(are_only_pods && assumption.premise == Premise::ProxyAddress);
         assumptions.extend(self.assumptions.iter().filter(applies).cloned());
-        assumptions.extend(self.state());
+        assumptions.extend(self.initial_state_assumptions());
         let is_degraded = assumptions.iter().any(|assumption| {
             matches!(assumption.premise, Premise::Unready | Premise::UnreadyUnnamed | Premise::Unschedulable)
         });
@@ -210,7 +210,11 @@ impl Setup {
             is_pause_measured: self.has_coordinator && !is_degraded && pause::is_measured(&self.model),
             causes: evaluation.causes,
             risks: self.risks.clone(),
-            pending: self.pending(if let Failure::Named(names) = failure { names } else { &evaluation.nodes }),
+            pending: self.pods_left_pending(if let Failure::Named(names) = failure {
+                names
+            } else {
+                &evaluation.nodes
+            }),
             worst_nodes: if outcome.is_survived() { Vec::new() } else { evaluation.nodes },
             assumptions,
             outcome,
@@ -218,14 +222,14 @@ impl Setup {
     }
 
     /// Replaces each zone with its nodes, and records how each name was interpreted.
-    fn resolve(&self, failure: &Failure) -> (Failure, Vec<Assumption>) {
+    fn resolve_names(&self, failure: &Failure) -> (Failure, Vec<Assumption>) {
         let Failure::Named(given) = failure else { return (failure.clone(), Vec::new()) };
         let (mut names, mut assumptions) = (Vec::new(), Vec::new());
         for premise in [Premise::Pod, Premise::Node, Premise::Zone, Premise::UnknownName] {
             let mut matching = Vec::new();
-            for name in given.iter().filter(|name| self.classify(name) == premise) {
+            for name in given.iter().filter(|name| self.classify_name(name) == premise) {
                 match premise {
-                    Premise::Zone => matching.extend(self.nodes_in(name).map(|node| node.name.clone())),
+                    Premise::Zone => matching.extend(self.nodes_in_zone(name).map(|node| node.name.clone())),
                     _ => push_unique(&mut matching, name.clone()),
                 }
             }
@@ -236,7 +240,7 @@ impl Setup {
     }
 
     /// Returns the preferred anti-affinity rules without which the outcome would be worse.
-    fn preferences(&self, failure: &Failure, outcome: &Outcome) -> Known<Vec<Assumption>> {
+    fn anti_affinity_assumptions(&self, failure: &Failure, outcome: &Outcome) -> Known<Vec<Assumption>> {
         let proxies = self.model.proxies.iter().map(|proxies| &proxies.team);
         let all: [(_, _, Vec<&PodGroup>); 2] = [
             (Role::NameServer, Premise::NameServersSpread, self.model.registries.iter().collect()),
@@ -249,7 +253,7 @@ impl Setup {
             else {
                 continue;
             };
-            if worst(&self.model, &self.status, failure, Some(role))?.outcome.cut_off != outcome.cut_off {
+            if evaluate_worst_case(&self.model, &self.status, failure, Some(role))?.outcome.cut_off != outcome.cut_off {
                 assumptions.push(assumption);
             }
         }
@@ -257,12 +261,12 @@ impl Setup {
     }
 
     /// Returns the assumptions about name servers, controllers and RocketMQ versions that the input does not describe.
-    fn unknowns(&self, outcome: &Outcome) -> impl Iterator<Item = Assumption> + use<> {
+    fn missing_input_assumptions(&self, outcome: &Outcome) -> impl Iterator<Item = Assumption> + use<> {
         let Model { brokers, controllers, registries, .. } = &self.model;
         let has_failover = outcome.groups.iter().any(|group| group.reason == Reason::TakenOver);
         let lacks_controllers =
             controllers.is_empty() && brokers.iter().any(|brokers| brokers.has_mode(Mode::Controller));
-        let may_have_defect = !outcome.spares_brokers() && outcome.messages != Messages::Lost;
+        let may_have_defect = !outcome.affects_no_broker() && outcome.messages != Messages::Lost;
         let unknown = brokers.iter().filter(|brokers| {
             may_have_defect
                 && brokers.version.is_err()
@@ -277,7 +281,7 @@ impl Setup {
     }
 
     /// Returns the assumptions about the cluster before the failure: unready Pods, cordons, placement and flush mode.
-    fn state(&self) -> Vec<Assumption> {
+    fn initial_state_assumptions(&self) -> Vec<Assumption> {
         let status = &self.status;
         let cordoned = status.nodes.iter().filter(|node| node.is_cordoned);
         let all = [
@@ -286,14 +290,14 @@ impl Setup {
                 Premise::UnreadyUnnamed,
                 status.shortfalls.iter().map(|shortfall| &shortfall.workload),
             ),
-            Assumption::with_subjects(Premise::Unschedulable, unschedulable(&self.model, status)),
+            Assumption::with_subjects(Premise::Unschedulable, unschedulable_pods(&self.model, status)),
             Assumption::with_subjects(Premise::Cordoned, cordoned.map(|node| &node.name)),
             (!status.placement.is_empty()).then(|| Assumption::new(Premise::LivePlacement)),
             Some(Assumption::new(Premise::InSync)),
         ];
         let mut state: Vec<Assumption> = all.into_iter().flatten().collect();
         for brokers in self.model.brokers.iter().filter(|brokers| !brokers.teams.is_empty()) {
-            let premise = match durability::flush(brokers) {
+            let premise = match durability::flush_mode(brokers) {
                 Flush::Sync => Premise::SyncFlush,
                 Flush::Async => Premise::AsyncFlush,
                 Flush::Dledger => Premise::DledgerFlush,
@@ -305,7 +309,7 @@ impl Setup {
     }
 
     /// Returns the failed Pods that stay Pending, because the only nodes that fit them are cordoned.
-    fn pending(&self, names: &[String]) -> Vec<String> {
+    fn pods_left_pending(&self, names: &[String]) -> Vec<String> {
         let mut pending = Vec::new();
         let nodes = self.status.nodes.iter().filter(|node| node.is_ready && !names.contains(&node.name));
         let (cordoned, schedulable): (Vec<&NodeStatus>, Vec<&NodeStatus>) = nodes.partition(|node| node.is_cordoned);
@@ -316,7 +320,7 @@ impl Setup {
         let mut exclusive = BTreeSet::new();
         exclusive.extend(groups_with_required_anti_affinity(&self.model).map(|pod_group| pod_group.name.as_str()));
         for pod_group in self.model.pod_groups() {
-            let failed: Vec<&str> = scenario.named_pods(pod_group).map(|(pod, _)| pod).collect();
+            let failed: Vec<&str> = scenario.known_failed_pods(pod_group).map(|(pod, _)| pod).collect();
             let mut occupied = BTreeSet::new();
             if exclusive.contains(pod_group.name.as_str()) {
                 let others = pod_placements(pod_group, &self.status).filter(|(pod, _)| !failed.contains(pod));

@@ -9,14 +9,14 @@ pub(crate) struct Status {
     pub(crate) placement: BTreeMap<String, String>,
     /// The Pods that are not ready, or run on a node that is not ready.
     pub(crate) unready: BTreeSet<String>,
-    pub(crate) shortfalls: Vec<Shortfall>,
+    pub(crate) shortfalls: Vec<UnreadyPodCount>,
     /// The Node objects of the input.
     pub(crate) nodes: Vec<NodeStatus>,
 }
 
 /// The number of unready Pods in the status of a workload, when the input does not show which Pods they are.
 #[derive(Clone, Debug)]
-pub(crate) struct Shortfall {
+pub(crate) struct UnreadyPodCount {
     pub(crate) workload: String,
     /// The Pods that may be the unready ones.
     pub(crate) candidates: Vec<String>,

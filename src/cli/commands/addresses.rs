@@ -2,7 +2,7 @@
 
 use clap::{ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, text};
+use super::{Subcommand, flags, inputs, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 use crate::clients::addresses::addresses;
@@ -29,25 +29,25 @@ Examples:
 
 fn define(command: Command) -> Command {
     let formats = ["table", "csv", "json", "firewalld", "svg"];
-    let output = flags::output("FORMAT", &formats, "Output format");
+    let output = flags::output_format("FORMAT", &formats, "Output format");
     let from = "Print only what a client in this place needs, or why it cannot connect";
     let from = flags::choice("from", "POSITION", Position::NAMES, from);
     inputs::define(command).args([output.hide_default_value(true), from])
 }
 
 fn validate(matches: &ArgMatches) -> Option<Message> {
-    let format = text(matches, "output").filter(|format| ["csv", "firewalld", "svg"].contains(format))?;
+    let format = string_arg(matches, "output").filter(|format| ["csv", "firewalld", "svg"].contains(format))?;
     matches.contains_id("from").then(|| msg!("`--from` is printed as table or json, not as {}", format))
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let format = text(matches, "output").unwrap_or("table");
+    let format = string_arg(matches, "output").unwrap_or("table");
     if format == "svg" {
         return print_diagram(matches, session);
     }
-    let cluster = inputs::connectivity(matches, session)?;
-    let cluster = session.check(cluster)?;
-    if let Some(position) = text(matches, "from").and_then(Position::parse) {
+    let cluster = inputs::load_connectivity(matches, session)?;
+    let cluster = session.report_to_result(cluster)?;
+    if let Some(position) = string_arg(matches, "from").and_then(Position::parse) {
         let answer = cluster.answer(position);
         let text = || output::reach::answer_text(&answer, io::language());
         return io::write_stdout(&if format == "json" { output::reach::answer_json(&answer) } else { text() });
@@ -64,11 +64,11 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 /// Prints the cluster diagram as SVG, in the user's language.
 fn print_diagram(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load_cluster(matches, session)?;
-    let release = inputs::release(matches, session);
+    let release = inputs::requested_release(matches, session);
     let report = pipeline::cluster_without_notes(&session.sources, &session.inputs, &release);
     let connectivity = pipeline::connectivity(&session.sources, &session.inputs, &release).value;
     let diagnostics = report.diagnostics.clone();
-    let cluster = session.check(report)?;
+    let cluster = session.report_to_result(report)?;
     let options = SvgOptions { width: Width::Wide, language: io::language(), is_alone: true };
     let model = connectivity.iter().fold(Diagram::from_cluster(&cluster, &diagnostics), Diagram::with_connectivity);
     io::write_stdout(&diagram::svg(&model, options))

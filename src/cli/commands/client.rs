@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, paths, text};
+use super::{Subcommand, flags, inputs, paths, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::clients::code::{self, File};
@@ -36,20 +36,20 @@ fn define(command: Command) -> Command {
     inputs::define(command).args([
         flags::choice("lang", "LANGUAGE", &languages, language).required(true),
         flags::choice("from", "POSITION", Position::NAMES, from).required(true),
-        paths::output_directory(flags::option("output-dir", "DIR", directory)),
+        paths::mark_output_directory(flags::option("output-dir", "DIR", directory)),
         flags::option("file", "NAME", "Print only this file, e.g. main.go").conflicts_with("output-dir"),
     ])
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let cluster = inputs::connectivity(matches, session)?;
-    let language = text(matches, "lang").and_then(code::language);
-    let position = text(matches, "from").and_then(Position::parse);
+    let cluster = inputs::load_connectivity(matches, session)?;
+    let language = string_arg(matches, "lang").and_then(code::language);
+    let position = string_arg(matches, "from").and_then(Position::parse);
     // clap has already validated `--lang` and `--from`.
     let Some((language, position)) = language.zip(position) else { return Ok(()) };
-    let files = session.check(cluster.and_then(|cluster| code::program(&cluster, language, position)))?;
-    match (matches.get_one::<PathBuf>("output-dir"), text(matches, "file")) {
-        (Some(directory), _) => write(directory, files),
+    let files = session.report_to_result(cluster.and_then(|cluster| code::program(&cluster, language, position)))?;
+    match (matches.get_one::<PathBuf>("output-dir"), string_arg(matches, "file")) {
+        (Some(directory), _) => write_client_files(directory, files),
         (None, Some(name)) => print_file(&files, name),
         (None, None) => {
             io::write_stdout_in_pieces(files.iter().flat_map(|file| ["==> ", file.name, " <==\n", &file.text, "\n"]))
@@ -57,7 +57,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
 }
 
-fn write(directory: &Path, files: Vec<File>) -> Result<(), Diagnostics> {
+fn write_client_files(directory: &Path, files: Vec<File>) -> Result<(), Diagnostics> {
     let file = |File { name, text }| ManifestFile { name: name.to_owned(), text };
     io::write_new_files(directory, &files.into_iter().map(file).collect::<Vec<_>>())
 }

@@ -9,7 +9,7 @@ use clap::{Arg, Command, ValueHint};
 
 use crate::render::Component;
 
-pub(crate) const NAME: &str = "__complete";
+pub(crate) const COMMAND_NAME: &str = "__complete";
 
 const DIRECTIVE_FILES: &str = ":0\n";
 const DIRECTIVE_NO_FILES: &str = ":4\n";
@@ -25,13 +25,13 @@ pub(crate) fn completions(mut definition: Command, words: &[OsString]) -> String
     if prefix.starts_with('-')
         && let Some((flag, prefix)) = prefix.split_once('=')
     {
-        return find_flag(current, flag).map_or(DIRECTIVE_NO_FILES.to_owned(), |arg| values(arg, prefix));
+        return find_flag(current, flag).map_or(DIRECTIVE_NO_FILES.to_owned(), |arg| complete_values(arg, prefix));
     }
     match before.last().and_then(|flag| find_flag(current, flag)) {
-        Some(arg) => values(arg, prefix),
-        None if prefix.starts_with('-') => flags(current, prefix),
-        None if current.has_subcommands() => subcommands(current, prefix),
-        None => positional(current, prefix),
+        Some(arg) => complete_values(arg, prefix),
+        None if prefix.starts_with('-') => complete_flags(current, prefix),
+        None if current.has_subcommands() => complete_subcommands(current, prefix),
+        None => complete_positional(current, prefix),
     }
 }
 
@@ -44,29 +44,29 @@ fn find_flag<'a>(command: &'a Command, word: &str) -> Option<&'a Arg> {
     command.get_arguments().find(|arg| arg.get_action().takes_values() && named(arg))
 }
 
-fn flags(command: &Command, prefix: &str) -> String {
+fn complete_flags(command: &Command, prefix: &str) -> String {
     let visible = command.get_arguments().filter(|arg| !arg.is_hide_set());
-    let named = visible.filter_map(|arg| Some((format!("--{}", arg.get_long()?), first_sentence(arg))));
-    candidates(named, prefix) + DIRECTIVE_NO_FILES
+    let named = visible.filter_map(|arg| Some((format!("--{}", arg.get_long()?), first_help_sentence(arg))));
+    format_candidates(named, prefix) + DIRECTIVE_NO_FILES
 }
 
-fn first_sentence(arg: &Arg) -> String {
+fn first_help_sentence(arg: &Arg) -> String {
     let help = arg.get_help().map(ToString::to_string).unwrap_or_default();
     let short = help.split(", e.g. ").next().unwrap_or_default();
     short.split(". ").next().unwrap_or_default().to_owned()
 }
 
-fn subcommands(command: &Command, prefix: &str) -> String {
+fn complete_subcommands(command: &Command, prefix: &str) -> String {
     let about = |command: &Command| command.get_about().map(ToString::to_string).unwrap_or_default();
-    candidates(command.get_subcommands().map(|command| (command.get_name().to_owned(), about(command))), prefix)
+    format_candidates(command.get_subcommands().map(|command| (command.get_name().to_owned(), about(command))), prefix)
         + DIRECTIVE_NO_FILES
 }
 
-fn positional(command: &Command, prefix: &str) -> String {
-    command.get_positionals().last().map_or(DIRECTIVE_NO_FILES.to_owned(), |arg| values(arg, prefix))
+fn complete_positional(command: &Command, prefix: &str) -> String {
+    command.get_positionals().last().map_or(DIRECTIVE_NO_FILES.to_owned(), |arg| complete_values(arg, prefix))
 }
 
-fn values(arg: &Arg, prefix: &str) -> String {
+fn complete_values(arg: &Arg, prefix: &str) -> String {
     match arg.get_value_hint() {
         ValueHint::FilePath | ValueHint::AnyPath | ValueHint::ExecutablePath => return DIRECTIVE_FILES.to_owned(),
         ValueHint::DirPath => return DIRECTIVE_DIRECTORIES.to_owned(),
@@ -77,10 +77,10 @@ fn values(arg: &Arg, prefix: &str) -> String {
     if arg.get_id() == "only" {
         names.extend(Component::names().map(str::to_owned));
     }
-    candidates(names.into_iter().map(|name| (name, String::new())), prefix) + DIRECTIVE_NO_FILES
+    format_candidates(names.into_iter().map(|name| (name, String::new())), prefix) + DIRECTIVE_NO_FILES
 }
 
-fn candidates(all: impl Iterator<Item = (String, String)>, prefix: &str) -> String {
+fn format_candidates(all: impl Iterator<Item = (String, String)>, prefix: &str) -> String {
     let matching = all.filter(|(name, _)| name.starts_with(prefix));
     let line =
         |(name, about): (String, String)| if about.is_empty() { name + "\n" } else { format!("{name}\t{about}\n") };

@@ -4,7 +4,7 @@ use crate::diagnostic::Diagnostics;
 use clap::{Arg, ArgMatches, Command};
 use clap_complete::Shell;
 
-use super::{Subcommand, text};
+use super::{Subcommand, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::{args, io};
 
@@ -28,7 +28,7 @@ To complete `kubectl rmq`, kubectl 1.26 and later runs the file kubectl_complete
 };
 
 /// The `kubectl_complete-rmq` script. kubectl passes it the plugin's arguments, and expects cobra-style completions.
-const KUBECTL: &str = "#!/bin/sh\nexec kubectl rmq __complete \"$@\"\n";
+const KUBECTL_COMPLETION_SCRIPT: &str = "#!/bin/sh\nexec kubectl rmq __complete \"$@\"\n";
 
 fn define(command: Command) -> Command {
     let shells = ["bash", "zsh", "fish", "powershell", "kubectl"];
@@ -37,17 +37,17 @@ fn define(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
-    io::write_stdout(&match text(matches, "shell") {
-        Some("zsh") => script(Shell::Zsh),
-        Some("fish") => script(Shell::Fish),
-        Some("powershell") => script(Shell::PowerShell),
-        Some("kubectl") => KUBECTL.to_owned(),
-        _ => script(Shell::Bash),
+    io::write_stdout(&match string_arg(matches, "shell") {
+        Some("zsh") => generate_script(Shell::Zsh),
+        Some("fish") => generate_script(Shell::Fish),
+        Some("powershell") => generate_script(Shell::PowerShell),
+        Some("kubectl") => KUBECTL_COMPLETION_SCRIPT.to_owned(),
+        _ => generate_script(Shell::Bash),
     })
 }
 
-fn script(shell: Shell) -> String {
+fn generate_script(shell: Shell) -> String {
     let mut script = Vec::new();
-    clap_complete::generate(shell, &mut args::root("rmq"), "rmq", &mut script);
+    clap_complete::generate(shell, &mut args::build_root_command("rmq"), "rmq", &mut script);
     String::from_utf8_lossy(&script).into_owned()
 }

@@ -2,7 +2,7 @@
 
 use clap::{Arg, ArgMatches, Command};
 
-use super::{Subcommand, flags, text, texts};
+use super::{Subcommand, flags, string_arg, string_args};
 use crate::cli::emit::Session;
 use crate::cli::{io, pages};
 
@@ -25,7 +25,7 @@ Examples:
     ..Subcommand::EMPTY
 };
 
-const FILES: [(&str, ConfigFile); 4] = [
+const CONFIG_FILES: [(&str, ConfigFile); 4] = [
     ("broker.conf", ConfigFile::Broker),
     ("namesrv.conf", ConfigFile::NameServer),
     ("controller.conf", ConfigFile::Controller),
@@ -42,27 +42,27 @@ fn define(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
-    let (arguments, language) = (texts(matches, "word"), io::language());
+    let (arguments, language) = (string_args(matches, "word"), io::language());
     let about = match arguments.as_slice() {
-        [file, key] => explain_key(&[parse_file(file)?], key, version(matches)?, language)?,
+        [file, key] => explain_key(&[parse_config_file_name(file)?], key, parse_version_flag(matches)?, language)?,
         [word] => match pages::documentation(word, language) {
             Some(page) => page,
-            None => explain_key(&FILES, word, version(matches)?, language)?,
+            None => explain_key(&CONFIG_FILES, word, parse_version_flag(matches)?, language)?,
         },
         _ => String::new(),
     };
     io::write_stdout(&about)
 }
 
-fn version(matches: &ArgMatches) -> Result<Option<Version>, Diagnostics> {
-    let Some(text) = text(matches, "version") else { return Ok(None) };
+fn parse_version_flag(matches: &ArgMatches) -> Result<Option<Version>, Diagnostics> {
+    let Some(text) = string_arg(matches, "version") else { return Ok(None) };
     let invalid = || Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is no version of RocketMQ", text));
     Version::parse(text).map(Some).ok_or_else(|| invalid().help("write three numbers, such as `5.5.0`").into())
 }
 
-fn parse_file(name: &str) -> Result<(&'static str, ConfigFile), Diagnostics> {
-    FILES.into_iter().find(|(known, _)| *known == name).ok_or_else(|| {
-        let names = FILES.map(|(known, _)| format!("`{known}`")).join(", ");
+fn parse_config_file_name(name: &str) -> Result<(&'static str, ConfigFile), Diagnostics> {
+    CONFIG_FILES.into_iter().find(|(known, _)| *known == name).ok_or_else(|| {
+        let names = CONFIG_FILES.map(|(known, _)| format!("`{known}`")).join(", ");
         let message = msg!("`{}` is no config file of RocketMQ", name);
         Diagnostic::error(code::INVALID_VALUE, message).help(msg!("name one of {}", names)).into()
     })
@@ -96,7 +96,7 @@ fn explain_key(
     let all = table.into_iter().flat_map(|table| files.iter().flat_map(move |(_, kind)| table.keys(*kind)));
     let error =
         Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is neither a code nor a config key of RocketMQ", name));
-    let suggestion = nearest(name, all.map(|key| key.name)).or_else(|| lint::nearest_name(name));
+    let suggestion = nearest(name, all.map(|key| key.name)).or_else(|| lint::nearest_rule_name(name));
     let examples = || msg!("give a code (`RMQ510`), a rule name (`loopback-address`) or a config key (`brokerIP1`)");
     Err(error.help(suggestion.map_or_else(examples, Message::suggestion)).into())
 }

@@ -14,12 +14,12 @@ pub(crate) fn choice(name: &'static str, value: &'static str, choices: &[&'stati
 }
 
 /// Defines the option `-o FORMAT`. The first of `formats` is the default.
-pub(crate) fn output(value: &'static str, formats: &[&'static str], help: &'static str) -> Arg {
+pub(crate) fn output_format(value: &'static str, formats: &[&'static str], help: &'static str) -> Arg {
     choice("output", value, formats, help).short('o').default_value(formats.first().copied().unwrap_or_default())
 }
 
 /// Defines the option `--name VALUE`, which can be given several times.
-pub(crate) fn repeated(name: &'static str, value: &'static str, help: &'static str) -> Arg {
+pub(crate) fn repeatable_option(name: &'static str, value: &'static str, help: &'static str) -> Arg {
     option(name, value, help).action(ArgAction::Append)
 }
 

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, paths, text};
+use super::{Subcommand, flags, inputs, paths, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::clients::hosts::{self, Form, Os};
@@ -34,7 +34,7 @@ fn define(command: Command) -> Command {
     inputs::define(command).args([
         os.default_value(Os::Linux.as_str()).conflicts_with("apply"),
         flags::switch("block", block).conflicts_with("apply"),
-        paths::read(flags::option("apply", "FILE", apply)),
+        paths::mark_input_file(flags::option("apply", "FILE", apply)),
         flags::switch("remove", remove).requires("apply"),
     ])
 }
@@ -46,11 +46,13 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let cluster = inputs::access(matches, session)?;
+    let cluster = inputs::load_access(matches, session)?;
     let Some(path) = matches.get_one::<PathBuf>("apply") else {
-        let os = text(matches, "os").and_then(Os::parse).unwrap_or(Os::Linux);
+        let os = string_arg(matches, "os").and_then(Os::parse).unwrap_or(Os::Linux);
         let form = if matches.get_flag("block") { Form::Block } else { Form::Lines };
-        return io::write_stdout(&session.check(cluster.try_map(|cluster| hosts::lines(&cluster, os, form)))?);
+        return io::write_stdout(
+            &session.report_to_result(cluster.try_map(|cluster| hosts::lines(&cluster, os, form)))?,
+        );
     };
     let (name, text, encoding) = inputs::read_for_editing(path)?;
     let file = session.sources.add(name, text);
@@ -60,5 +62,5 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         }
         hosts::upsert(&cluster, &session.sources, file).into()
     });
-    io::write_stdout_as(encoding, [session.check(changed)?.as_str()])
+    io::write_stdout_as(encoding, [session.report_to_result(changed)?.as_str()])
 }

@@ -6,7 +6,7 @@ use crate::pipeline;
 use clap::{ArgMatches, Command};
 
 use super::init::answer;
-use super::{Subcommand, flags, inputs, text};
+use super::{Subcommand, flags, inputs, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
@@ -35,15 +35,18 @@ fn define(command: Command) -> Command {
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load(matches, session)?;
-    let cluster =
-        pipeline::cluster_without_notes(&session.sources, &session.inputs, &inputs::release(matches, session));
-    let uses = session.check(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
-    let Some(tool) = text(matches, "script").and_then(CopyTool::parse) else {
+    let cluster = pipeline::cluster_without_notes(
+        &session.sources,
+        &session.inputs,
+        &inputs::requested_release(matches, session),
+    );
+    let uses = session.report_to_result(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
+    let Some(tool) = string_arg(matches, "script").and_then(CopyTool::parse) else {
         io::write_stdout(&images::table(&uses, language::translator().text))?;
-        images::pin_hint(&uses).inspect(|hint| session.hint(&language::lines(hint)));
+        images::pin_hint(&uses).inspect(|hint| session.print_hint(&language::translate_lines(hint)));
         return Ok(());
     };
-    let to = text(matches, "to").map(answer::registry).transpose()?;
+    let to = string_arg(matches, "to").map(answer::parse_registry).transpose()?;
     let script = images::script(&uses, tool, to.as_deref());
     if script.is_empty() && !uses.is_empty() {
         return Err(no_registry_error());

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, paths, text};
+use super::{Subcommand, flags, inputs, paths, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
@@ -27,14 +27,18 @@ Examples:
 };
 
 fn define(command: Command) -> Command {
-    let files = paths::read(Arg::new("file").value_name("FILE"))
+    let files = paths::mark_input_file(Arg::new("file").value_name("FILE"))
         .action(ArgAction::Append)
         .num_args(1..)
         .required(true)
         .help("Files of the other cluster, or - for stdin");
     let secrets = "Write the passwords into this new file, as manifests of Secrets; they are printed nowhere";
     let name = flags::option("name", "NAME", "Name of the new cluster, with which the names of its Secrets begin");
-    command.args([files, paths::written(flags::option("secrets", "FILE", secrets)), name.default_value("rocketmq")])
+    command.args([
+        files,
+        paths::mark_output_file(flags::option("secrets", "FILE", secrets)),
+        name.default_value("rocketmq"),
+    ])
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
@@ -49,27 +53,28 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     let mut files = Vec::new();
     for path in matches.get_many::<PathBuf>("file").into_iter().flatten() {
-        files.push(inputs::add_stream(session, path)?);
+        files.push(inputs::read_manifests_and_warn(session, path)?);
     }
-    let report = import(&session.sources, &files, text(matches, "name").unwrap_or_default());
-    let Imported { values, secrets } = session.check(report)?;
+    let report = import(&session.sources, &files, string_arg(matches, "name").unwrap_or_default());
+    let Imported { values, secrets } = session.report_to_result(report)?;
     match target {
         Some(path) if !secrets.is_empty() => io::write_secret_file(path, &secrets)?,
         None if !secrets.is_empty() => {
             // Not a `Message`: its secret masking would hide `FILE`, because that word follows `--secrets`.
             let hint = "The passwords are not kept: give `--secrets FILE`, or make the Secrets yourself.\n";
-            session.hint(&language::lines(hint));
+            session.print_hint(&language::translate_lines(hint));
         }
         _ => {}
     }
     if !secrets.is_empty() {
-        session.hint_message(&msg!(
+        session.print_hint_message(&msg!(
             "RocketMQ 5.5.0 lets every account change broker settings and consumer groups. \
              ACL 1.0 required `admin: true` for both."
         ));
     }
     if values.is_empty() {
-        session.hint_message(&msg!("These files have no topics, consumer groups or accounts that can be imported."));
+        session
+            .print_hint_message(&msg!("These files have no topics, consumer groups or accounts that can be imported."));
     }
     io::write_stdout(&values)
 }

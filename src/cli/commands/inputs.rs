@@ -15,8 +15,8 @@ use crate::values::Input;
 use crate::values::schema::set;
 use clap::{Arg, ArgMatches, Command};
 
-use super::flags::{option, repeated};
-use super::{paths, text, texts};
+use super::flags::{option, repeatable_option};
+use super::{paths, string_arg, string_args};
 use crate::cli::emit::Session;
 use crate::cli::io;
 pub(super) use crate::cli::io::is_stdin;
@@ -29,30 +29,37 @@ pub(super) fn define(command: Command) -> Command {
     let json = "Set a value as JSON, e.g. 'broker.config={\"fileReservedTime\":48}'";
     let file = "Set a value to the content of a file, e.g. broker.jvm.options[0]=option.txt";
     command.arg(Arg::new("name").value_name("NAME").help(name)).args([
-        paths::read(repeated("values", "FILE", values)).short('f'),
-        repeated("set", "PATH=VALUE", "Set one or more values, e.g. broker.groups=2,version=5.5.0"),
-        repeated("set-string", "PATH=TEXT", "Set a value as text, even if it looks like a number, e.g. clusterName=1"),
-        repeated("set-json", "PATH=JSON", json),
-        paths::read_by_expression(repeated("set-file", "PATH=FILE", file)),
+        paths::mark_input_file(repeatable_option("values", "FILE", values)).short('f'),
+        repeatable_option("set", "PATH=VALUE", "Set one or more values, e.g. broker.groups=2,version=5.5.0"),
+        repeatable_option(
+            "set-string",
+            "PATH=TEXT",
+            "Set a value as text, even if it looks like a number, e.g. clusterName=1",
+        ),
+        repeatable_option("set-json", "PATH=JSON", json),
+        paths::mark_file_expression(repeatable_option("set-file", "PATH=FILE", file)),
         option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
     ])
 }
 
 /// Reads the `-f` and `--set` inputs, and returns the endpoints of the cluster that they describe.
-pub(super) fn access(matches: &ArgMatches, session: &mut Session) -> Result<Report<Access>, Diagnostics> {
+pub(super) fn load_access(matches: &ArgMatches, session: &mut Session) -> Result<Report<Access>, Diagnostics> {
     load_cluster(matches, session)?;
-    Ok(pipeline::access(&session.sources, &session.inputs, &release(matches, session)))
+    Ok(pipeline::access(&session.sources, &session.inputs, &requested_release(matches, session)))
 }
 
 /// Reads the `-f` and `--set` inputs, and determines from where clients can connect to the cluster.
-pub(super) fn connectivity(matches: &ArgMatches, session: &mut Session) -> Result<Report<Connectivity>, Diagnostics> {
+pub(super) fn load_connectivity(
+    matches: &ArgMatches,
+    session: &mut Session,
+) -> Result<Report<Connectivity>, Diagnostics> {
     load_cluster(matches, session)?;
-    Ok(pipeline::connectivity(&session.sources, &session.inputs, &release(matches, session)))
+    Ok(pipeline::connectivity(&session.sources, &session.inputs, &requested_release(matches, session)))
 }
 
 /// Returns the release name and namespace that the user or Helm specified.
-pub(super) fn release(matches: &ArgMatches, session: &Session) -> RequestedRelease {
-    let owned = |name| text(matches, name).map(str::to_owned);
+pub(super) fn requested_release(matches: &ArgMatches, session: &Session) -> RequestedRelease {
+    let owned = |name| string_arg(matches, name).map(str::to_owned);
     let helm_namespace = session.caller.helm_namespace.clone();
     RequestedRelease { name: owned("name"), namespace: owned("namespace"), helm_namespace }
 }
@@ -67,25 +74,25 @@ pub(super) fn format_args(matches: &ArgMatches) -> String {
         return " …".to_owned();
     }
     let files = files.iter().map(|path| ("-f ", path.display().to_string()));
-    let word = |flag, name| text(matches, name).map(|word| (flag, word.to_owned()));
+    let word = |flag, name| string_arg(matches, name).map(|word| (flag, word.to_owned()));
     let words = word("", "name").into_iter().chain(word("-n ", "namespace")).chain(files);
     words.flat_map(|(flag, word)| [" ".to_owned(), flag.to_owned(), shell_quote(&word)]).collect()
 }
 
 /// Reads all inputs into the session. The library merges them later, in the same order as Helm.
 pub(super) fn load(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    load_as(matches, session, &io::TEXT)
+    load_with_limits(matches, session, &io::TEXT_LIMITS)
 }
 
 /// Like [`load`], for commands that describe an existing cluster. Accepts manifests, and warns about empty files.
 pub(super) fn load_cluster(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    load_as(matches, session, &io::CLUSTER)?;
-    warn_if_default(session, &session.inputs);
+    load_with_limits(matches, session, &io::CLUSTER_INPUT_LIMITS)?;
+    warn_if_all_empty(session, &session.inputs);
     Ok(())
 }
 
 /// Warns if all inputs are empty files, because the command then describes the default cluster.
-pub(super) fn warn_if_default(session: &Session, inputs: &[Input]) {
+pub(super) fn warn_if_all_empty(session: &Session, inputs: &[Input]) {
     let empty = |input: &Input| {
         let Input::File(file) = input else { return None };
         let source = session.sources.get(*file)?;
@@ -99,7 +106,7 @@ pub(super) fn warn_if_default(session: &Session, inputs: &[Input]) {
     }
 }
 
-fn load_as(matches: &ArgMatches, session: &mut Session, limits: &io::InputLimits) -> Result<(), Diagnostics> {
+fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::InputLimits) -> Result<(), Diagnostics> {
     let (mut read, mut diagnostics) = (Vec::new(), Diagnostics::new());
     let paths: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
     if paths.iter().filter(|path| is_stdin(path)).count() > 1 {
@@ -111,13 +118,13 @@ fn load_as(matches: &ArgMatches, session: &mut Session, limits: &io::InputLimits
         }));
     }
     for flag in SET_FLAGS {
-        for (index, expression) in texts(matches, flag).iter().enumerate() {
+        for (index, expression) in string_args(matches, flag).iter().enumerate() {
             let source = session.sources.add(format!("--{flag}[{index}]"), expression);
             read.push(match flag {
                 "set-json" => Ok(Input::SetJson(source)),
                 "set" => Ok(Input::Set(source)),
                 "set-string" => Ok(Input::SetString(source)),
-                _ => file_contents(source, expression).map(|contents| Input::SetFile { source, contents }),
+                _ => read_set_file_contents(source, expression).map(|contents| Input::SetFile { source, contents }),
             });
         }
     }
@@ -146,45 +153,45 @@ fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Re
     let (source, mut notices) = documents::add_pasted(&mut session.sources, name, text);
     let is_pasted = notices.iter().any(|notice| notice.code == code::PASTED_TEXT);
     if is_pasted && documents::is_empty(session.sources.text(source).as_bytes()) {
-        notices.extend(no_object(Location { source, span: Span::new(0, 0) }));
+        notices.extend(no_objects_error(Location { source, span: Span::new(0, 0) }));
         return Err(notices);
     }
     Ok((source, notices))
 }
 
 fn print_notices(session: &Session, (source, diagnostics): AddedSource) -> Result<SourceId, Diagnostics> {
-    session.check(Report { value: Some(source), diagnostics })
+    session.report_to_result(Report { value: Some(source), diagnostics })
 }
 
 /// Reads a file that may contain manifests. Fails if it has no objects, as when all templates of a chart are disabled.
-pub(super) fn read_stream(session: &mut Session, path: &Path) -> Result<AddedSource, Diagnostics> {
-    let (source, notices) = read_text(session, path, &io::STREAM)?;
+pub(super) fn read_manifests(session: &mut Session, path: &Path) -> Result<AddedSource, Diagnostics> {
+    let (source, notices) = read_text(session, path, &io::MANIFEST_LIMITS)?;
     let text = session.sources.text(source);
     let location = if text.is_empty() { Some(0..0) } else { documents::disabled_template_comment(text) };
     match location {
-        Some(location) => Err(no_object(Location { source, span: Span::new(location.start, location.end) })),
+        Some(location) => Err(no_objects_error(Location { source, span: Span::new(location.start, location.end) })),
         None => Ok((source, notices)),
     }
 }
 
-/// Reads a file of manifests like [`read_stream`], and also prints the resulting diagnostics.
-pub(super) fn add_stream(session: &mut Session, path: &Path) -> Result<SourceId, Diagnostics> {
-    read_stream(session, path).and_then(|read| print_notices(session, read))
+/// Reads a file of manifests like [`read_manifests`], and also prints the resulting diagnostics.
+pub(super) fn read_manifests_and_warn(session: &mut Session, path: &Path) -> Result<SourceId, Diagnostics> {
+    read_manifests(session, path).and_then(|read| print_notices(session, read))
 }
 
 /// If `report` has an error about `input`, adds pasted terminal output (such as a shell prompt) as the likely cause.
 ///
 /// This is for commands that copy their input to stdout, and therefore cannot strip terminal output while reading.
-pub(super) fn with_pasted_hint<T>(session: &Session, input: SourceId, report: Report<T>) -> Report<T> {
+pub(super) fn with_pasted_text_hint<T>(session: &Session, input: SourceId, report: Report<T>) -> Report<T> {
     let is_failure = report.diagnostics.iter().any(|diagnostic| {
         diagnostic.severity == Severity::Error
             && diagnostic.code != code::EMPTY_STREAM
             && diagnostic.location.is_none_or(|at| at.source == input)
     });
-    if is_failure { report.prepend(documents::pasted_errors(&session.sources, input)) } else { report }
+    if is_failure { report.prepend(documents::terminal_output_errors(&session.sources, input)) } else { report }
 }
 
-fn no_object(location: Location) -> Diagnostics {
+fn no_objects_error(location: Location) -> Diagnostics {
     let error = Diagnostic::error(code::EMPTY_STREAM, "there is no object in this file").at(location);
     let error = error.note("what should have written it failed, or has nothing to say");
     error.help("write the file again; if it is to set nothing, write `{}` into it").into()
@@ -194,12 +201,12 @@ fn no_object(location: Location) -> Diagnostics {
 ///
 /// Any encoding is accepted: non-ASCII characters occur only in comments, and their bytes are passed through.
 pub(super) fn read_for_editing(path: &Path) -> Result<(String, String, Encoding), Diagnostics> {
-    let (name, bytes) = io::read(path, &io::TEXT)?;
+    let (name, bytes) = io::read(path, &io::TEXT_LIMITS)?;
     let (text, encoding) = documents::decode_any(&name, bytes)?;
     Ok((name, text, encoding))
 }
 
-fn file_contents(source: SourceId, expression: &str) -> Result<Vec<(String, String)>, Diagnostics> {
+fn read_set_file_contents(source: SourceId, expression: &str) -> Result<Vec<(String, String)>, Diagnostics> {
     let full_span = Location { source, span: Span::new(0, expression.len()) };
     let located = |error: &Diagnostic| error.clone().at(error.location.unwrap_or(full_span));
     let paths = set::file_paths(expression).map_err(|errors| errors.iter().map(located).collect::<Diagnostics>())?;

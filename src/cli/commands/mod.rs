@@ -66,7 +66,7 @@ pub(crate) const ALL: &[&Subcommand] = &[
     &lint::COMMAND,
     &explain::COMMAND,
     &post_render::COMMAND,
-    &coredns::GROUP,
+    &coredns::COMMAND_GROUP,
     &hosts::COMMAND,
     &client::COMMAND,
     &addresses::COMMAND,
@@ -79,10 +79,10 @@ pub(crate) const ALL: &[&Subcommand] = &[
     &version::COMMAND,
 ];
 
-fn text<'a>(matches: &'a ArgMatches, name: &str) -> Option<&'a str> {
+fn string_arg<'a>(matches: &'a ArgMatches, name: &str) -> Option<&'a str> {
     matches.get_one::<String>(name).map(String::as_str)
 }
 
-fn texts(matches: &ArgMatches, name: &str) -> Vec<String> {
+fn string_args(matches: &ArgMatches, name: &str) -> Vec<String> {
     matches.get_many::<String>(name).into_iter().flatten().cloned().collect()
 }

@@ -7,27 +7,27 @@ use clap::builder::ValueParser;
 use clap::{Arg, ValueHint};
 
 /// Marks an argument as the path of an input file.
-pub(super) fn read(arg: Arg) -> Arg {
+pub(super) fn mark_input_file(arg: Arg) -> Arg {
     arg.value_parser(ValueParser::path_buf()).value_hint(ValueHint::FilePath)
 }
 
 /// Marks an argument as an input file or a directory to search. `ExecutablePath` only tags it for the launcher.
-pub(super) fn searched(arg: Arg) -> Arg {
+pub(super) fn mark_search_path(arg: Arg) -> Arg {
     arg.value_parser(ValueParser::path_buf()).value_hint(ValueHint::ExecutablePath)
 }
 
 /// Marks an argument as the path of an output file.
-pub(super) fn written(arg: Arg) -> Arg {
+pub(super) fn mark_output_file(arg: Arg) -> Arg {
     arg.value_parser(ValueParser::path_buf()).value_hint(ValueHint::AnyPath)
 }
 
 /// Marks an argument as the path of an output directory, which is created if necessary.
-pub(super) fn output_directory(arg: Arg) -> Arg {
+pub(super) fn mark_output_directory(arg: Arg) -> Arg {
     arg.value_parser(ValueParser::path_buf()).value_hint(ValueHint::DirPath)
 }
 
 /// Marks an argument as a `PATH=FILE` expression, as in `--set-file`, that names input files.
-pub(super) fn read_by_expression(arg: Arg) -> Arg {
+pub(super) fn mark_file_expression(arg: Arg) -> Arg {
     arg.value_hint(ValueHint::Other)
 }
 

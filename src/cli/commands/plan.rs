@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Arg, ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, paths, text};
+use super::{Subcommand, flags, inputs, paths, string_arg};
 use crate::analysis::plan::Severity;
 use crate::cli::emit::Session;
 use crate::cli::io;
@@ -33,7 +33,7 @@ Exit codes: 0 the plan is printed, 1 `--fail-on` or `--fail-on-unknown` applies,
 
 fn define(command: Command) -> Command {
     let side = |name: &'static str, value: &'static str, help: &'static str| {
-        paths::read(Arg::new(name).value_name(value).required(true).help(help))
+        paths::mark_input_file(Arg::new(name).value_name(value).required(true).help(help))
     };
     let fail = "Exit with 1 if anything of this severity or above would happen";
     command.args([
@@ -41,7 +41,7 @@ fn define(command: Command) -> Command {
         side("new", "NEW", "The cluster as it will be"),
         flags::option("name", "NAME", "Name of the cluster, if the values do not say it"),
         flags::option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
-        flags::output("FORMAT", &["text", "markdown", "json"], "Output format"),
+        flags::output_format("FORMAT", &["text", "markdown", "json"], "Output format"),
         flags::choice("fail-on", "SEVERITY", Severity::NAMES, fail),
         flags::switch("fail-on-unknown", "Exit with 1 if any change is not assessed"),
     ])
@@ -56,19 +56,19 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let mut read = |name: &str| {
         let path = matches.get_one::<PathBuf>(name).cloned().unwrap_or_default();
-        Ok::<Input, Diagnostics>(Input::File(inputs::add_stream(session, &path)?))
+        Ok::<Input, Diagnostics>(Input::File(inputs::read_manifests_and_warn(session, &path)?))
     };
     let (old, new) = (read("old")?, read("new")?);
     session.inputs = vec![old.clone(), new.clone()];
     for side in session.inputs.chunks(1) {
-        inputs::warn_if_default(session, side);
+        inputs::warn_if_all_empty(session, side);
     }
-    let release = inputs::release(matches, session);
-    let assessment = session.check(pipeline::assess(&session.sources, &old, &new, &release))?;
-    let (plan, limit) = (&assessment.plan, text(matches, "fail-on").and_then(Severity::parse));
+    let release = inputs::requested_release(matches, session);
+    let assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
+    let (plan, limit) = (&assessment.plan, string_arg(matches, "fail-on").and_then(Severity::parse));
     session.is_denied = limit.is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit))
         || (matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty());
-    io::write_stdout(&match text(matches, "output") {
+    io::write_stdout(&match string_arg(matches, "output") {
         Some("json") => output::assessment::json(&assessment),
         Some("markdown") => output::assessment::markdown(&assessment, io::language()),
         _ => output::assessment::text(&assessment, io::language()),

@@ -11,7 +11,7 @@ use crate::pipeline::{self, PostRendered};
 use crate::post_render::{self, Config};
 use clap::{Arg, ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, paths, text};
+use super::{Subcommand, flags, inputs, paths, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
@@ -30,7 +30,7 @@ Examples:
     ..Subcommand::EMPTY
 };
 
-type Outcome = Report<PostRendered>;
+type PostRenderOutcome = Report<PostRendered>;
 
 fn define(command: Command) -> Command {
     let file = Arg::new("file").value_name("FILE").help("Manifests to read; default: stdin");
@@ -41,24 +41,24 @@ fn define(command: Command) -> Command {
     let report = "Write a report of all changes and findings to this file, or - for stderr; default: $RMQ_REPORT";
     let format = "Format of the report";
     command.args([
-        paths::read(file),
-        paths::read(flags::option("config", "FILE", config)),
+        paths::mark_input_file(file),
+        paths::mark_input_file(flags::option("config", "FILE", config)),
         flags::switch("harden", harden),
         flags::switch("allow-empty", allow_empty),
         flags::option("namespace", "NAMESPACE", namespace).short('n'),
-        paths::written(flags::option("report", "FILE", report)),
+        paths::mark_output_file(flags::option("report", "FILE", report)),
         flags::choice("report-format", "FORM", &["text", "json"], format).default_value("text"),
     ])
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let (name, bytes, file) = match read(matches, session) {
+    let (name, bytes, file) = match read_input_and_config(matches, session) {
         Ok(read) => read,
-        Err(diagnostics) => return fail(matches, session, diagnostics),
+        Err(diagnostics) => return write_report_and_fail(matches, session, diagnostics),
     };
-    if let Some((result, is_hardening)) = pass_through(matches, session, file, &bytes) {
+    if let Some((result, is_hardening)) = try_pass_through(matches, session, file, &bytes) {
         write_report(matches, session, &result)?;
-        let result = session.check(result)?;
+        let result = session.report_to_result(result)?;
         io::write_stdout_bytes(&bytes)?;
         if is_hardening {
             print_summary(matches, session, &result);
@@ -70,17 +70,17 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let decode = if is_message { documents::decode_any } else { documents::decode };
     let (text, encoding) = match decode(&name, bytes) {
         Ok(read) => read,
-        Err(diagnostics) => return fail(matches, session, diagnostics),
+        Err(diagnostics) => return write_report_and_fail(matches, session, diagnostics),
     };
     let stream = session.sources.add(name, text);
     let (result, is_hardening) = post_render(matches, session, stream, file);
-    let result = inputs::with_pasted_hint(session, stream, result);
+    let result = inputs::with_pasted_text_hint(session, stream, result);
     write_report(matches, session, &result)?;
     if !result.diagnostics.is_empty() {
         session.inputs = pipeline::cluster_documents(&session.sources, stream);
     }
     let list = results::resource_list(&session.sources, stream, &result);
-    let result = match (session.check(result), list) {
+    let result = match (session.report_to_result(result), list) {
         (result, Some(list)) => {
             io::write_stdout_as(encoding, [list.as_str()])?;
             result?
@@ -101,7 +101,10 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 fn print_summary(matches: &ArgMatches, session: &Session, result: &PostRendered) {
     let path = report_path(matches);
     if !path.as_deref().is_some_and(inputs::is_stdin) {
-        session.summary(&report::summary::hardening(result, path.as_deref().map(Path::to_string_lossy).as_deref()));
+        session.print_summary(&report::summary::hardening_summary(
+            result,
+            path.as_deref().map(Path::to_string_lossy).as_deref(),
+        ));
     }
 }
 
@@ -110,38 +113,41 @@ fn report_path(matches: &ArgMatches) -> Option<PathBuf> {
 }
 
 /// Returns the name and bytes of the input, and the source of the `--config` file, if there is one.
-fn read(matches: &ArgMatches, session: &mut Session) -> Result<(String, Vec<u8>, Option<SourceId>), Diagnostics> {
+fn read_input_and_config(
+    matches: &ArgMatches,
+    session: &mut Session,
+) -> Result<(String, Vec<u8>, Option<SourceId>), Diagnostics> {
     let config = match matches.get_one::<PathBuf>("config") {
         Some(path) => Some(session.sources.add(path.display().to_string(), io::read_file(path)?)),
         None => None,
     };
     let file = matches.get_one::<PathBuf>("file").map_or(Path::new("-"), PathBuf::as_path);
-    let (name, bytes) = io::read(file, &io::STREAM)?;
+    let (name, bytes) = io::read(file, &io::MANIFEST_LIMITS)?;
     Ok((name, bytes, config))
 }
 
 /// Writes the error to the `--report` file and then returns it. Helm 4 does not show a post-renderer's stderr.
-fn fail(matches: &ArgMatches, session: &Session, diagnostics: Diagnostics) -> Result<(), Diagnostics> {
+fn write_report_and_fail(matches: &ArgMatches, session: &Session, diagnostics: Diagnostics) -> Result<(), Diagnostics> {
     write_report(matches, session, &Report::failed(diagnostics.clone()))?;
     Err(diagnostics)
 }
 
 /// The fast path for input that needs no change. Returns the post-render result, and whether hardening is enabled.
-fn pass_through(
+fn try_pass_through(
     matches: &ArgMatches,
     session: &Session,
     file: Option<SourceId>,
     bytes: &[u8],
-) -> Option<(Outcome, bool)> {
+) -> Option<(PostRenderOutcome, bool)> {
     let config = match file {
         Some(file) => post_render::config::load(&session.sources, file).value?,
         None => Config::default(),
     };
-    let config = with_flags(config, matches);
+    let config = apply_flags(config, matches);
     Some((pipeline::try_pass_through(bytes, &config)?, config.harden))
 }
 
-fn with_flags(config: Config, matches: &ArgMatches) -> Config {
+fn apply_flags(config: Config, matches: &ArgMatches) -> Config {
     Config {
         harden: config.harden || matches.get_flag("harden"),
         allow_empty: config.allow_empty || matches.get_flag("allow-empty"),
@@ -150,21 +156,27 @@ fn with_flags(config: Config, matches: &ArgMatches) -> Config {
 }
 
 /// Post-renders the manifests in `stream`. Returns the result, and whether hardening is enabled.
-fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: Option<SourceId>) -> (Outcome, bool) {
+fn post_render(
+    matches: &ArgMatches,
+    session: &Session,
+    stream: SourceId,
+    file: Option<SourceId>,
+) -> (PostRenderOutcome, bool) {
     let release = RequestedRelease {
         name: None,
-        namespace: text(matches, "namespace").map(str::to_owned),
+        namespace: string_arg(matches, "namespace").map(str::to_owned),
         helm_namespace: session.caller.helm_namespace.clone(),
     };
-    let config = pipeline::post_render_config(&session.sources, stream, file).map(|config| with_flags(config, matches));
+    let config =
+        pipeline::post_render_config(&session.sources, stream, file).map(|config| apply_flags(config, matches));
     let is_hardening = config.value.as_ref().is_some_and(|config| config.harden);
     (config.and_then(|config| pipeline::post_render(&session.sources, stream, &config, &release)), is_hardening)
 }
 
 /// Writes the `--report` file, if requested. Call this first, so that no manifests are printed if the write fails.
-fn write_report(matches: &ArgMatches, session: &Session, result: &Outcome) -> Result<(), Diagnostics> {
+fn write_report(matches: &ArgMatches, session: &Session, result: &PostRenderOutcome) -> Result<(), Diagnostics> {
     let Some(path) = report_path(matches) else { return Ok(()) };
-    let report = match text(matches, "report-format") {
+    let report = match string_arg(matches, "report-format") {
         Some("json") => report::json(&session.sources, result),
         _ => report::text_in(&session.sources, result, language::translator()),
     };

@@ -10,7 +10,7 @@ use crate::render::{Component, shell_quote};
 use crate::values;
 use clap::{ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, paths, text, texts};
+use super::{Subcommand, flags, inputs, paths, string_arg, string_args};
 use crate::cli::emit::Session;
 use crate::cli::io;
 
@@ -41,15 +41,15 @@ fn define(command: Command) -> Command {
     let only = format!("{only}: {}", components.join(", "));
     let show = "Print the merged values and where each comes from, instead of manifests";
     inputs::define(command).args([
-        flags::output("FORM", &["yaml", "json", "name"], output),
-        paths::output_directory(flags::option("output-dir", "DIR", directory)),
-        flags::repeated("only", "KIND/NAME|COMPONENT", "").value_delimiter(',').help(only),
+        flags::output_format("FORM", &["yaml", "json", "name"], output),
+        paths::mark_output_directory(flags::option("output-dir", "DIR", directory)),
+        flags::repeatable_option("only", "KIND/NAME|COMPONENT", "").value_delimiter(',').help(only),
         flags::switch("show-values", show),
     ])
 }
 
 fn validate(matches: &ArgMatches) -> Option<Message> {
-    let format = text(matches, "output").unwrap_or("yaml");
+    let format = string_arg(matches, "output").unwrap_or("yaml");
     if matches.contains_id("output-dir") && format != "yaml" {
         return Some(msg!("`--output-dir` writes YAML; it cannot be used with `-o {}`", format));
     }
@@ -64,11 +64,11 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load(matches, session)?;
     if matches.get_flag("show-values") {
-        let loaded = session.check(values::load(&session.sources, &session.inputs))?;
+        let loaded = session.report_to_result(values::load(&session.sources, &session.inputs))?;
         return io::write_stdout(&values::show(&loaded, &session.sources));
     }
-    let (release, only) = (inputs::release(matches, session), texts(matches, "only"));
-    let manifests = session.check(pipeline::render(&session.sources, &session.inputs, &release, &only))?;
+    let (release, only) = (inputs::requested_release(matches, session), string_args(matches, "only"));
+    let manifests = session.report_to_result(pipeline::render(&session.sources, &session.inputs, &release, &only))?;
     match matches.get_one::<PathBuf>("output-dir") {
         Some(directory) => {
             let stale = write_manifests(directory, &manifests, session)?;
@@ -76,12 +76,12 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
                 session.emit(stale_files_warning(directory, &stale));
             }
         }
-        None => print(&manifests, text(matches, "output"))?,
+        None => print_manifests(&manifests, string_arg(matches, "output"))?,
     }
     // The "next steps" hints apply to a complete cluster, so they are not printed with `--only`.
     if only.is_empty() {
         let typed = suggested_commands(matches, session);
-        session.next_steps(|language| manifests.next_steps(&typed, language));
+        session.print_next_steps(|language| manifests.next_steps(&typed, language));
     }
     Ok(())
 }
@@ -95,7 +95,7 @@ fn suggested_commands(matches: &ArgMatches, session: &Session) -> ApplyCommands 
     }
 }
 
-fn print(manifests: &Manifests, format: Option<&str>) -> Result<(), Diagnostics> {
+fn print_manifests(manifests: &Manifests, format: Option<&str>) -> Result<(), Diagnostics> {
     match format {
         Some("json") => io::write_stdout(&manifest::json(&manifests.objects)?),
         Some("name") => io::write_stdout(&manifest::names(&manifests.objects)),

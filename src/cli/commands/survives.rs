@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, text, texts};
+use super::{Subcommand, flags, inputs, string_arg, string_args};
 use crate::analysis::survival::Failure;
 use crate::cli::emit::Session;
 use crate::cli::io;
@@ -30,23 +30,23 @@ Exit codes: 0 sending goes on and no message is lost, 1 sending stops or message
 
 fn define(command: Command) -> Command {
     let without = "Nodes or Pods that die, separated by commas; default: any one node";
-    let output = flags::output("FORMAT", &["text", "json"], "Output format");
-    inputs::define(command).args([flags::repeated("without", "NAME", without).value_delimiter(','), output])
+    let output = flags::output_format("FORMAT", &["text", "json"], "Output format");
+    inputs::define(command).args([flags::repeatable_option("without", "NAME", without).value_delimiter(','), output])
 }
 
 /// Reads the `-f` and `--set` inputs. Each file may hold manifests, so the larger manifest size limit applies.
-fn load(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
+fn load_inputs(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let mut others = matches.clone();
     let files: Vec<PathBuf> = others.remove_many("values").into_iter().flatten().collect();
     if files.iter().filter(|path| inputs::is_stdin(path)).count() > 1 {
         return inputs::load(matches, session);
     }
     for path in &files {
-        let file = inputs::add_stream(session, path)?;
+        let file = inputs::read_manifests_and_warn(session, path)?;
         session.inputs.push(Input::File(file));
     }
     inputs::load(&others, session)?;
-    inputs::warn_if_default(session, &session.inputs);
+    inputs::warn_if_all_empty(session, &session.inputs);
     Ok(())
 }
 
@@ -60,13 +60,13 @@ fn split_names(lists: &[String]) -> Vec<String> {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    load(matches, session)?;
-    let names = split_names(&texts(matches, "without"));
+    load_inputs(matches, session)?;
+    let names = split_names(&string_args(matches, "without"));
     let losses = if names.is_empty() { vec![Failure::OneNode, Failure::TwoNodes] } else { vec![Failure::Named(names)] };
-    let release = inputs::release(matches, session);
-    let all = session.check(pipeline::assessments(&session.sources, &session.inputs, &release, &losses))?;
+    let release = inputs::requested_release(matches, session);
+    let all = session.report_to_result(pipeline::assessments(&session.sources, &session.inputs, &release, &losses))?;
     session.is_denied = !all.first().is_some_and(|first| first.outcome().is_survived());
-    if text(matches, "output") == Some("json") {
+    if string_arg(matches, "output") == Some("json") {
         return io::write_stdout(&all.first().map(output::survival::report_json).unwrap_or_default());
     }
     // If the cluster does not survive the loss of one node, the loss of two is not shown.

@@ -6,7 +6,7 @@ use crate::rocketmq::keys::Table;
 use clap::{ArgMatches, Command};
 use serde::Serialize;
 
-use super::{Subcommand, flags, text};
+use super::{Subcommand, flags, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::io;
 
@@ -20,22 +20,22 @@ pub(super) const COMMAND: Subcommand = Subcommand {
 };
 
 fn define(command: Command) -> Command {
-    command.arg(flags::output("FORM", &["text", "json"], "Output format"))
+    command.arg(flags::output_format("FORM", &["text", "json"], "Output format"))
 }
 
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     let (runtime, runtime_label) =
         if cfg!(target_family = "wasm") { ("webassembly", "WebAssembly") } else { ("native", "native") };
     let rocketmq = Table::all().map(|table| table.version().to_string()).collect();
-    let info = Version { rmq: env!("CARGO_PKG_VERSION"), rocketmq, runtime };
-    io::write_stdout(&match text(matches, "output") {
+    let info = VersionInfo { rmq: env!("CARGO_PKG_VERSION"), rocketmq, runtime };
+    io::write_stdout(&match string_arg(matches, "output") {
         Some("json") => json::document(&info),
         _ => format!("rmq {}\nRocketMQ {}\nRuntime: {runtime_label}\n", info.rmq, info.rocketmq.join(", ")),
     })
 }
 
 #[derive(Serialize)]
-struct Version {
+struct VersionInfo {
     rmq: &'static str,
     rocketmq: Vec<String>,
     runtime: &'static str,

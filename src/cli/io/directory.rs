@@ -10,13 +10,13 @@ use crate::output::files::ManifestFile;
 use crate::output::manifest::TEMPLATE_SOURCE_PREFIX;
 
 use super::temp_file::{self, TempFile};
-use super::{describe, io_error, read_file, unwritable};
+use super::{describe_io_error, file_write_error, io_error, read_file};
 
 /// Writes manifests into a directory, creating it if necessary, and returns the names of stale manifests in it.
 ///
 /// A file that `rmq` did not write is never replaced.
 pub(crate) fn write_directory(directory: &Path, files: &[ManifestFile]) -> Result<Vec<String>, Diagnostics> {
-    write_checked(directory, files, |file| {
+    check_and_write_files(directory, files, |file| {
         ensure_replaceable(&directory.join(&file.name), is_rendered_manifest, "`rmq` did not write it")
     })?;
     Ok(stale_manifests(directory, files))
@@ -26,22 +26,22 @@ pub(crate) fn write_directory(directory: &Path, files: &[ManifestFile]) -> Resul
 ///
 /// An existing file with different content is never replaced, because the user may have edited it.
 pub(crate) fn write_new_files(directory: &Path, files: &[ManifestFile]) -> Result<(), Diagnostics> {
-    write_checked(directory, files, |file| {
+    check_and_write_files(directory, files, |file| {
         let is_same = |path: &Path| read_file(path).is_ok_and(|existing| existing == file.text);
         ensure_replaceable(&directory.join(&file.name), is_same, "differs")
     })
 }
 
-fn write_checked(
+fn check_and_write_files(
     directory: &Path,
     files: &[ManifestFile],
     check: impl FnMut(&ManifestFile) -> Result<(), Diagnostics>,
 ) -> Result<(), Diagnostics> {
-    fs::create_dir_all(directory).map_err(|error| unwritable(directory, &error))?;
+    fs::create_dir_all(directory).map_err(|error| file_write_error(directory, &error))?;
     files.iter().try_for_each(check)?;
     temp_file::remove_stale(directory);
     let temp_files = files.iter().map(|file| {
-        let named = |error| unwritable(&directory.join(&file.name), &error);
+        let named = |error| file_write_error(&directory.join(&file.name), &error);
         TempFile::write(directory, &file.text).map(|temp_file| (file, temp_file)).map_err(named)
     });
     persist_all(directory, temp_files.collect::<Result<_, _>>()?)
@@ -64,7 +64,7 @@ fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> 
         total
     );
     let diagnostic = |(path, error): (PathBuf, io::Error)| {
-        let message = msg!("cannot replace `{}`: {}", path.display(), describe(&error));
+        let message = msg!("cannot replace `{}`: {}", path.display(), describe_io_error(&error));
         Diagnostic::error(code::UNREADABLE_FILE, message).help(&help)
     };
     Err(failed.into_iter().map(diagnostic).collect())

@@ -7,34 +7,34 @@ use std::path::Path;
 use crate::diagnostic::{Diagnostics, msg};
 
 use super::temp_file::{self, TempFile};
-use super::{io_error, unwritable};
+use super::{file_write_error, io_error};
 use crate::sys::atomic_write;
 
 /// Fails if `path` exists or its parent directory is missing. Commands call this before long work or prompts.
 pub(crate) fn ensure_absent(path: &Path, help: &'static str) -> Result<(), Diagnostics> {
     if fs::symlink_metadata(path).is_ok() {
-        return Err(already_exists(path, help));
+        return Err(already_exists_error(path, help));
     }
-    fs::metadata(atomic_write::parent_dir(path)).map(drop).map_err(|error| unwritable(path, &error))
+    fs::metadata(atomic_write::parent_dir(path)).map(drop).map_err(|error| file_write_error(path, &error))
 }
 
-fn already_exists(path: &Path, help: &str) -> Diagnostics {
+fn already_exists_error(path: &Path, help: &str) -> Diagnostics {
     io_error(msg!("`{}` is already there", path.display()), help)
 }
 
 /// Creates a file that must not exist yet. If two processes race, exactly one succeeds.
 fn create_new(path: &Path, options: &mut OpenOptions) -> Result<File, Diagnostics> {
     options.write(true).create_new(true).open(path).map_err(|error| match error.kind() {
-        ErrorKind::AlreadyExists => already_exists(path, "give another name"),
-        _ => unwritable(path, &error),
+        ErrorKind::AlreadyExists => already_exists_error(path, "give another name"),
+        _ => file_write_error(path, &error),
     })
 }
 
 /// Writes a file that must not exist yet. A failure leaves no file behind.
 pub(crate) fn write_new_file(path: &Path, text: &str) -> Result<(), Diagnostics> {
-    let temp_file = write_temp(path, text).map_err(|error| unwritable(path, &error))?;
+    let temp_file = write_temp(path, text).map_err(|error| file_write_error(path, &error))?;
     create_new(path, &mut OpenOptions::new())?;
-    replace_with(temp_file, path, text).map_err(|error| unwritable(path, &error))
+    replace_with(temp_file, path, text).map_err(|error| file_write_error(path, &error))
 }
 
 /// Writes a new file that only its owner can read. A failure leaves no file behind.
@@ -45,7 +45,7 @@ pub(crate) fn write_secret_file(path: &Path, text: &str) -> Result<(), Diagnosti
     create_new(path, &mut options)?.write_all(text.as_bytes()).map_err(|error| {
         // Report the write error, even if the cleanup fails too.
         let _ = fs::remove_file(path);
-        unwritable(path, &error)
+        file_write_error(path, &error)
     })
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn overwrite_file(path: &Path, text: &str) -> Result<(), Diagnostics>
             Err(_) => write_in_place(path, text),
         },
     };
-    written.map_err(|error| unwritable(path, &error))
+    written.map_err(|error| file_write_error(path, &error))
 }
 
 fn write_temp<'a>(path: &Path, text: &'a str) -> io::Result<TempFile<'a>> {

@@ -4,7 +4,7 @@ use std::fs::{File, Metadata};
 use std::io::{self, BufRead, IsTerminal, Read};
 use std::path::Path;
 
-use super::{describe, help_for, io_error, no_file_access_for};
+use super::{describe_io_error, io_error, io_error_help, no_file_access_for};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents;
 use crate::sys::closed::{Stream, is_closed};
@@ -19,7 +19,7 @@ pub(crate) struct InputLimits {
 }
 
 /// The limits for values, a Corefile or a hosts file: far above their real size, but too low to exhaust memory.
-pub(crate) const TEXT: InputLimits = InputLimits {
+pub(crate) const TEXT_LIMITS: InputLimits = InputLimits {
     max_bytes: crate::values::MAX_INPUT_BYTES as u64,
     too_large: "check that it is the file that you mean",
     at_terminal: (
@@ -29,7 +29,7 @@ pub(crate) const TEXT: InputLimits = InputLimits {
 };
 
 /// The limits for manifests: larger than any real cluster. Each processing stage needs several times that in memory.
-pub(crate) const STREAM: InputLimits = InputLimits {
+pub(crate) const MANIFEST_LIMITS: InputLimits = InputLimits {
     max_bytes: 64 << 20,
     too_large: "give fewer documents at a time",
     at_terminal: (
@@ -39,9 +39,10 @@ pub(crate) const STREAM: InputLimits = InputLimits {
 };
 
 /// The limits for an input that can be either values or manifests.
-pub(crate) const CLUSTER: InputLimits = InputLimits { at_terminal: TEXT.at_terminal, ..STREAM };
+pub(crate) const CLUSTER_INPUT_LIMITS: InputLimits =
+    InputLimits { at_terminal: TEXT_LIMITS.at_terminal, ..MANIFEST_LIMITS };
 
-const STDIN: &str = "<stdin>";
+const STDIN_NAME: &str = "<stdin>";
 const MAX_ANSWER_BYTES: u64 = 4096;
 
 /// Returns true if the path is `-`, which means stdin.
@@ -61,19 +62,19 @@ pub(crate) fn read(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>
     if io::stdin().is_terminal() {
         return Err(io_error(limits.at_terminal.0, limits.at_terminal.1));
     }
-    read_limited(STDIN.to_owned(), io::stdin().lock(), 0, limits)
+    read_limited(STDIN_NAME.to_owned(), io::stdin().lock(), 0, limits)
 }
 
 /// Reads a UTF-8 file. `-` is an ordinary file name here.
 pub(crate) fn read_file(path: &Path) -> Result<String, Diagnostics> {
-    let (name, bytes) = read_path(path, &TEXT)?;
+    let (name, bytes) = read_path(path, &TEXT_LIMITS)?;
     documents::utf8(&name, bytes)
 }
 
 /// Reads the beginning of a file that exceeds the size limit.
-pub(crate) fn read_start(path: &Path) -> Option<Vec<u8>> {
+pub(crate) fn read_file_prefix(path: &Path) -> Option<Vec<u8>> {
     let mut bytes = Vec::new();
-    File::open(path).ok()?.take(STREAM.max_bytes).read_to_end(&mut bytes).ok()?;
+    File::open(path).ok()?.take(MANIFEST_LIMITS.max_bytes).read_to_end(&mut bytes).ok()?;
     Some(bytes)
 }
 
@@ -81,13 +82,13 @@ pub(crate) fn read_start(path: &Path) -> Option<Vec<u8>> {
 pub(crate) fn read_answer() -> Result<Option<String>, Diagnostics> {
     let mut line = Vec::new();
     let read = io::stdin().lock().take(MAX_ANSWER_BYTES).read_until(b'\n', &mut line);
-    read.map_err(|error| unreadable(STDIN, &error))?;
+    read.map_err(|error| file_read_error(STDIN_NAME, &error))?;
     Ok((!line.is_empty()).then(|| String::from_utf8_lossy(&line).trim().to_owned()))
 }
 
 fn read_path(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>), Diagnostics> {
     let name = path.display().to_string();
-    let file = File::open(path).map_err(|error| unreadable(&name, &error))?;
+    let file = File::open(path).map_err(|error| file_read_error(&name, &error))?;
     let metadata = file.metadata().ok();
     if metadata.as_ref().is_some_and(Metadata::is_dir) {
         return Err(io_error(msg!("cannot read `{}`: it is a folder", name), "name a file in it"));
@@ -104,7 +105,7 @@ fn read_limited(
 ) -> Result<(String, Vec<u8>), Diagnostics> {
     // With one spare byte, `read_to_end` finds the end without doubling the buffer.
     let mut bytes = Vec::with_capacity(usize::try_from(size.min(limits.max_bytes) + 1).unwrap_or(0));
-    input.take(limits.max_bytes + 1).read_to_end(&mut bytes).map_err(|error| unreadable(&name, &error))?;
+    input.take(limits.max_bytes + 1).read_to_end(&mut bytes).map_err(|error| file_read_error(&name, &error))?;
     if bytes.len() as u64 > limits.max_bytes {
         let message = msg!("`{}` is larger than {} MiB", name, limits.max_bytes >> 20);
         return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(limits.too_large).into());
@@ -112,9 +113,9 @@ fn read_limited(
     Ok((name, bytes))
 }
 
-fn unreadable(name: &str, error: &io::Error) -> Diagnostics {
+fn file_read_error(name: &str, error: &io::Error) -> Diagnostics {
     if let Some(messages) = no_file_access_for(name) {
         return io_error(msg!("cannot read `{}`: {}", name, messages.reason), messages.read);
     }
-    io_error(msg!("cannot read `{}`: {}", name, describe(error)), &help_for(name, error))
+    io_error(msg!("cannot read `{}`: {}", name, describe_io_error(error)), &io_error_help(name, error))
 }

@@ -23,7 +23,10 @@ use crate::sys::closed::{Stream, is_closed};
 
 pub(crate) use directory::{write_directory, write_new_files};
 pub(crate) use file::{ensure_absent, overwrite_file, write_new_file, write_secret_file};
-pub(crate) use input::{CLUSTER, InputLimits, STREAM, TEXT, is_stdin, read, read_answer, read_file, read_start};
+pub(crate) use input::{
+    CLUSTER_INPUT_LIMITS, InputLimits, MANIFEST_LIMITS, TEXT_LIMITS, is_stdin, read, read_answer, read_file,
+    read_file_prefix,
+};
 pub(crate) use tree::search;
 
 /// The size of the stdout buffer. The manifests of a typical cluster fit into one write.
@@ -130,7 +133,7 @@ fn write_all<'a>(pieces: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), 
     let mut stdout = BufWriter::with_capacity(STDOUT_BUFFER_BYTES, io::stdout().lock());
     let written = pieces.into_iter().try_for_each(|piece| stdout.write_all(&piece));
     match written.and_then(|()| stdout.flush()) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(unwritable(Path::new("<stdout>"), &error)),
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(file_write_error(Path::new("<stdout>"), &error)),
         _ => Ok(()),
     }
 }
@@ -140,7 +143,7 @@ pub(crate) fn write_stderr(text: &str) {
     let _ = io::stderr().lock().write_all(text.as_bytes());
 }
 
-fn unwritable(path: &Path, error: &io::Error) -> Diagnostics {
+fn file_write_error(path: &Path, error: &io::Error) -> Diagnostics {
     let name = &path.display().to_string();
     if let Some(messages) = no_file_access_for(name) {
         return io_error(msg!("cannot write `{}`: {}", name, messages.reason), messages.write);
@@ -148,7 +151,7 @@ fn unwritable(path: &Path, error: &io::Error) -> Diagnostics {
     if error.kind() == ErrorKind::NotFound {
         return io_error(msg!("cannot write `{}`: there is no such folder", name), "make the folder first");
     }
-    io_error(msg!("cannot write `{}`: {}", name, describe(error)), &help_for(name, error))
+    io_error(msg!("cannot write `{}`: {}", name, describe_io_error(error)), &io_error_help(name, error))
 }
 
 /// Like [`no_file_access`], but `None` for the standard streams, which every host provides.
@@ -168,7 +171,7 @@ const ELOOP: i32 = match () {
 };
 
 /// Describes an I/O error with the same wording on every operating system.
-fn describe(error: &io::Error) -> String {
+fn describe_io_error(error: &io::Error) -> String {
     match error.kind() {
         #[cfg(target_os = "wasi")]
         _ if sandbox::is_invisible(error) => "it is not visible to the sandbox".to_owned(),
@@ -188,7 +191,7 @@ fn describe(error: &io::Error) -> String {
     }
 }
 
-fn help_for(name: &str, error: &io::Error) -> String {
+fn io_error_help(name: &str, error: &io::Error) -> String {
     #[cfg(target_os = "wasi")]
     if sandbox::is_invisible(error) {
         return sandbox::help();

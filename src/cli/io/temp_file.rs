@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use crate::sys::atomic_write;
 
 /// The maximum number of renames to try. Another `rmq` process can delete our temporary file once, in its cleanup.
-const MAX_ATTEMPTS: usize = 100;
+const MAX_RENAME_ATTEMPTS: usize = 100;
 
 /// A file with a temporary name. It is removed on drop, unless it was renamed.
 pub(super) struct TempFile<'a> {
@@ -31,7 +31,7 @@ impl<'a> TempFile<'a> {
 
     /// Moves the file to `to` with `rename`, which is `fs::rename` or an equivalent.
     pub(super) fn persist(mut self, to: &Path, rename: impl Fn(&Path, &Path) -> io::Result<()>) -> io::Result<()> {
-        for _ in 1..MAX_ATTEMPTS {
+        for _ in 1..MAX_RENAME_ATTEMPTS {
             match rename(&self.path, to) {
                 Err(error) if error.kind() == ErrorKind::NotFound => {
                     self = Self::write(atomic_write::parent_dir(&self.path), self.text)?;

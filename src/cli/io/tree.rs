@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 
 use crate::diagnostic::{Diagnostics, msg};
 
-use super::{describe, io_error};
+use super::{describe_io_error, io_error};
 
-const EXTENSIONS: [&str; 5] = ["yaml", "yml", "json", "conf", "properties"];
+const SEARCHED_EXTENSIONS: [&str; 5] = ["yaml", "yml", "json", "conf", "properties"];
 /// Directories that build tools and package managers generate.
-const GENERATED: [&str; 3] = ["node_modules", "target", "vendor"];
+const GENERATED_DIRECTORIES: [&str; 3] = ["node_modules", "target", "vendor"];
 /// The maximum number of candidate files under the root directory.
 const MAX_FILES: usize = 10_000;
 /// The maximum number of entries under linked directories. A link can point to the root of the file system.
@@ -18,7 +18,7 @@ const MAX_LINKED_ENTRIES: usize = 10_000;
 
 /// The paths that a recursive directory search found, by category. Every list is sorted.
 #[derive(Debug, Default)]
-pub(crate) struct Tree {
+pub(crate) struct FoundPaths {
     pub(crate) files: Vec<PathBuf>,
     /// Files that are symbolic links, or are inside a linked directory.
     pub(crate) linked_files: Vec<PathBuf>,
@@ -34,11 +34,14 @@ pub(crate) struct Tree {
 }
 
 /// Searches a directory recursively.
-pub(crate) fn search(root: &Path) -> Result<Tree, Diagnostics> {
-    let (mut tree, mut directories, mut links) = (Tree::default(), vec![root.to_owned()], Vec::new());
+pub(crate) fn search(root: &Path) -> Result<FoundPaths, Diagnostics> {
+    let (mut tree, mut directories, mut links) = (FoundPaths::default(), vec![root.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
-        let entries = entries(&directory).map_err(|error| {
-            io_error(msg!("cannot read `{}`: {}", directory.display(), describe(&error)), "check its permissions")
+        let entries = read_sorted_entries(&directory).map_err(|error| {
+            io_error(
+                msg!("cannot read `{}`: {}", directory.display(), describe_io_error(&error)),
+                "check its permissions",
+            )
         })?;
         for (path, kind) in entries {
             directories.extend(tree.add(path, kind, false, &mut links));
@@ -50,12 +53,12 @@ pub(crate) fn search(root: &Path) -> Result<Tree, Diagnostics> {
     }
     let mut budget = MAX_LINKED_ENTRIES;
     for link in links {
-        match search_link(&link, &mut budget) {
+        match search_linked_directory(&link, &mut budget) {
             Ok(other) => tree.extend(other),
             Err(reason) => tree.failed_links.push((link, reason)),
         }
     }
-    let Tree { files, linked_files, other_extensions, excluded, nested_links, special, failed_links } = &mut tree;
+    let FoundPaths { files, linked_files, other_extensions, excluded, nested_links, special, failed_links } = &mut tree;
     for list in [files, linked_files, other_extensions, excluded, nested_links, special] {
         list.sort();
     }
@@ -64,27 +67,27 @@ pub(crate) fn search(root: &Path) -> Result<Tree, Diagnostics> {
 }
 
 /// Searches a linked directory, or returns why that is not possible.
-fn search_link(link: &Path, budget: &mut usize) -> Result<Tree, String> {
-    let (mut tree, mut directories, mut links) = (Tree::default(), vec![link.to_owned()], Vec::new());
+fn search_linked_directory(link: &Path, budget: &mut usize) -> Result<FoundPaths, String> {
+    let (mut tree, mut directories, mut links) = (FoundPaths::default(), vec![link.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
-        let entries = entries(&directory).map_err(|error| describe(&error))?;
+        let entries = read_sorted_entries(&directory).map_err(|error| describe_io_error(&error))?;
         let too_many = || msg!("linked directories hold more than {} entries", MAX_LINKED_ENTRIES).to_string();
         *budget = budget.checked_sub(entries.len()).ok_or_else(too_many)?;
         for (path, kind) in entries {
             directories.extend(tree.add(path, kind, true, &mut links));
         }
     }
-    Ok(Tree { nested_links: links, ..tree })
+    Ok(FoundPaths { nested_links: links, ..tree })
 }
 
-fn entries(directory: &Path) -> io::Result<Vec<(PathBuf, fs::FileType)>> {
+fn read_sorted_entries(directory: &Path) -> io::Result<Vec<(PathBuf, fs::FileType)>> {
     let entries = fs::read_dir(directory)?.map(|entry| entry.and_then(|entry| Ok((entry.path(), entry.file_type()?))));
     let mut entries = entries.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by(|(left, _), (right, _)| left.cmp(right));
     Ok(entries)
 }
 
-impl Tree {
+impl FoundPaths {
     /// Records an entry, and returns it if it is a directory to search next. Links to directories go into `links`.
     fn add(
         &mut self,
@@ -94,10 +97,10 @@ impl Tree {
         links: &mut Vec<PathBuf>,
     ) -> Option<PathBuf> {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let is_excluded = name.starts_with('.') || GENERATED.contains(&name.as_str());
+        let is_excluded = name.starts_with('.') || GENERATED_DIRECTORIES.contains(&name.as_str());
         let is_candidate = path
             .extension()
-            .is_some_and(|extension| EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known)));
+            .is_some_and(|extension| SEARCHED_EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known)));
         let target = if kind.is_symlink() { fs::metadata(&path).map(|target| target.file_type()) } else { Ok(kind) };
         match target {
             // Skip Git's data, and the `..data` directories of a mounted ConfigMap, whose files are also symlinked.
@@ -106,7 +109,7 @@ impl Tree {
             Ok(target) if target.is_dir() && kind.is_symlink() => links.push(path),
             Ok(target) if target.is_dir() => return Some(path),
             Err(error) if is_candidate || !is_excluded && path.extension().is_none() => {
-                self.failed_links.push((path, describe(&error)));
+                self.failed_links.push((path, describe_io_error(&error)));
             }
             _ if !is_candidate => self.other_extensions.push(path),
             Ok(target) if target.is_file() && (is_below_link || kind.is_symlink()) => self.linked_files.push(path),

@@ -1,7 +1,7 @@
 //! The supported languages. Each has an Apache RocketMQ client library and the files of a sample program.
 
-use super::Source::{Static, Template};
-use super::{Language, Protocol, Trust};
+use super::FileSource::{Static, Template};
+use super::{CertificateTrust, Language, Protocol};
 
 /// All languages, in the order in which `--help` lists them.
 pub const ALL: &[&Language] = &[
@@ -13,7 +13,7 @@ pub const ALL: &[&Language] = &[
         ],
         protocol: Protocol::Remoting,
         run: "mvn -q compile exec:java",
-        trust: Trust::CaFile,
+        trust: CertificateTrust::CaFile,
     },
     &Language {
         word: "spring",
@@ -24,7 +24,7 @@ pub const ALL: &[&Language] = &[
         ],
         protocol: Protocol::Remoting,
         run: "mvn -q compile spring-boot:run",
-        trust: Trust::CaFile,
+        trust: CertificateTrust::CaFile,
     },
     &Language {
         word: "go",
@@ -35,7 +35,7 @@ pub const ALL: &[&Language] = &[
         ],
         protocol: Protocol::OldRemoting,
         run: "go run .",
-        trust: Trust::NoTls,
+        trust: CertificateTrust::NoTls,
     },
     &Language {
         word: "java-grpc",
@@ -45,7 +45,7 @@ pub const ALL: &[&Language] = &[
         ],
         protocol: Protocol::Grpc,
         run: "mvn -q compile exec:java",
-        trust: Trust::AnyCertificate,
+        trust: CertificateTrust::AnyCertificate,
     },
     &Language {
         word: "go-grpc",
@@ -56,7 +56,7 @@ pub const ALL: &[&Language] = &[
         ],
         protocol: Protocol::Grpc,
         run: "go run .",
-        trust: Trust::AnyCertificate,
+        trust: CertificateTrust::AnyCertificate,
     },
     &Language {
         word: "python",
@@ -66,7 +66,7 @@ pub const ALL: &[&Language] = &[
         ],
         protocol: Protocol::Grpc,
         run: "python3 -m venv .venv && .venv/bin/pip install -r requirements.txt && .venv/bin/python client.py",
-        trust: Trust::GrpcRoots,
+        trust: CertificateTrust::GrpcRoots,
     },
     &Language {
         word: "node",
@@ -77,6 +77,6 @@ pub const ALL: &[&Language] = &[
         ],
         protocol: Protocol::Grpc,
         run: "npm ci && node client.js",
-        trust: Trust::GrpcRoots,
+        trust: CertificateTrust::GrpcRoots,
     },
 ];

@@ -22,13 +22,13 @@ pub struct Language {
     /// The value of `--lang`.
     pub word: &'static str,
     /// The files, in the order in which they are printed.
-    files: &'static [Source],
+    files: &'static [FileSource],
     /// The protocol of the client library.
     protocol: Protocol,
     /// The command that runs the program in its directory.
     run: &'static str,
     /// How the client library verifies TLS certificates.
-    trust: Trust,
+    trust: CertificateTrust,
 }
 
 /// The protocol of a RocketMQ client.
@@ -43,7 +43,7 @@ enum Protocol {
 }
 
 impl Protocol {
-    fn reach(self, cluster: &Access, position: Position) -> Reach {
+    fn client_requirements(self, cluster: &Access, position: Position) -> Reach {
         match self {
             Self::Remoting => cluster.reach(position),
             Self::OldRemoting => cluster.reach_brokers(position),
@@ -51,11 +51,11 @@ impl Protocol {
         }
     }
 
-    fn answer(self, connectivity: &Connectivity, position: Position) -> Answer {
+    fn check_connectivity(self, connectivity: &Connectivity, position: Position) -> Answer {
         match self {
             Self::Remoting => connectivity.answer(position),
-            Self::OldRemoting => connectivity.by_brokers(position),
-            Self::Grpc => connectivity.by_grpc(position),
+            Self::OldRemoting => connectivity.answer_via_brokers(position),
+            Self::Grpc => connectivity.answer_via_grpc(position),
         }
     }
 
@@ -70,7 +70,7 @@ impl Protocol {
 
 /// Which certificates a client trusts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Trust {
+enum CertificateTrust {
     /// Certificates signed by the CA in the file `RMQ_CA`.
     CaFile,
     /// Certificates signed by a CA in the file `GRPC_DEFAULT_SSL_ROOTS_FILE_PATH`.
@@ -81,7 +81,7 @@ enum Trust {
     NoTls,
 }
 
-impl Trust {
+impl CertificateTrust {
     fn description(self) -> Option<&'static str> {
         match self {
             Self::CaFile => {
@@ -107,7 +107,7 @@ pub struct File {
 
 /// The name and source of a file.
 #[derive(Debug)]
-enum Source {
+enum FileSource {
     /// A file that is the same for every cluster.
     Static(&'static str, &'static str),
     /// A template that is rendered with a [`Context`].
@@ -115,8 +115,8 @@ enum Source {
 }
 
 /// The default topic and consumer group of a program.
-const TOPIC: &str = "my-topic";
-const GROUP: &str = "my-group";
+const DEFAULT_TOPIC: &str = "my-topic";
+const DEFAULT_CONSUMER_GROUP: &str = "my-group";
 
 /// Looks up a language by its `--lang` value.
 pub fn language(word: &str) -> Option<&'static Language> {
@@ -129,7 +129,7 @@ pub fn language(word: &str) -> Option<&'static Language> {
 ///
 /// RMQ060 if such a client cannot reach the cluster; RMQ090 for a bug in a template.
 pub fn files(cluster: &Access, language: &Language, position: Position) -> Result<Vec<File>, Diagnostics> {
-    generate(cluster, language, &language.protocol.reach(cluster, position))
+    generate_files(cluster, language, &language.protocol.client_requirements(cluster, position))
 }
 
 /// Returns the files of a program as [`files`] does, but also checks Services and NetworkPolicies.
@@ -139,14 +139,14 @@ pub fn files(cluster: &Access, language: &Language, position: Position) -> Resul
 /// Reports the codes of [`files`]. Warns with RMQ063 for each assumption, and if the program may be unable to connect.
 pub fn program(connectivity: &Connectivity, language: &Language, position: Position) -> Report<Vec<File>> {
     let Connectivity { access, assumptions, .. } = connectivity;
-    let answer = language.protocol.answer(connectivity, position);
+    let answer = language.protocol.check_connectivity(connectivity, position);
     let mut warnings = assumptions.security.clone();
     if position.is_in_cluster() {
         warnings.extend(assumptions.dns.clone());
     }
     // The program is a connection test, so it is still useful if a Service or NetworkPolicy blocks it.
     let is_blocked = answer.reach.verdict == Verdict::Fails;
-    let reach = if is_blocked { language.protocol.reach(access, position) } else { answer.reach };
+    let reach = if is_blocked { language.protocol.client_requirements(access, position) } else { answer.reach };
     if is_blocked || reach.is_unsure {
         let message = if is_blocked {
             msg!("the program cannot connect from {} until the manifests change", position.as_str())
@@ -164,29 +164,29 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
         let help = msg!("set `{}` to the real addresses when you run it", language.protocol.env_variable());
         warnings.push(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(help));
     }
-    generate(access, language, &reach).map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
+    generate_files(access, language, &reach).map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
 }
 
-fn generate(cluster: &Access, language: &Language, reach: &Reach) -> Result<Vec<File>, Diagnostics> {
+fn generate_files(cluster: &Access, language: &Language, reach: &Reach) -> Result<Vec<File>, Diagnostics> {
     if reach.verdict == Verdict::Fails {
         return Err(unreachable_error(cluster, language, reach));
     }
-    if cluster.tls == Tls::Required && language.trust == Trust::NoTls {
+    if cluster.tls == Tls::Required && language.trust == CertificateTrust::NoTls {
         return Err(tls_unsupported_error(cluster, language));
     }
     let context = Context {
         about: header_comment(cluster, language, reach),
         server_list: reach.name_servers.join(";"),
         servers: reach.name_servers.clone(),
-        topic: cluster.topic.clone().unwrap_or_else(|| TOPIC.to_owned()),
-        group: GROUP,
+        topic: cluster.topic.clone().unwrap_or_else(|| DEFAULT_TOPIC.to_owned()),
+        group: DEFAULT_CONSUMER_GROUP,
         accounts: cluster.has_accounts,
         tls: uses_tls(cluster, language),
         advice: troubleshooting_hints(cluster, reach),
     };
-    let file = |source: &Source| match source {
-        Source::Static(name, text) => Ok(File { name, text: (*text).to_owned() }),
-        Source::Template(name, text) => Ok(File { name, text: template::render(name, text, &context)? }),
+    let file = |source: &FileSource| match source {
+        FileSource::Static(name, text) => Ok(File { name, text: (*text).to_owned() }),
+        FileSource::Template(name, text) => Ok(File { name, text: template::render(name, text, &context)? }),
     };
     language.files.iter().map(file).collect()
 }
@@ -205,14 +205,15 @@ fn unreachable_error(cluster: &Access, language: &Language, reach: &Reach) -> Di
         Protocol::Grpc => Diagnostic::error(code::OUT_OF_REACH, message),
         Protocol::Remoting | Protocol::OldRemoting => cluster.external.advertise.error(code::OUT_OF_REACH, message),
     };
-    let can_connect = |other: &&&Language| other.protocol.reach(cluster, position).verdict != Verdict::Fails;
+    let can_connect =
+        |other: &&&Language| other.protocol.client_requirements(cluster, position).verdict != Verdict::Fails;
     let others: Vec<&str> = ALL.iter().filter(can_connect).map(|other| other.word).collect();
     let finding = if others.is_empty() { finding } else { finding.note(msg!("these can: {}", others.join(", "))) };
     reach.remedy.into_iter().fold(finding, Diagnostic::help).into()
 }
 
 fn uses_tls(cluster: &Access, language: &Language) -> bool {
-    cluster.tls != Tls::Nowhere && language.trust != Trust::NoTls
+    cluster.tls != Tls::Nowhere && language.trust != CertificateTrust::NoTls
 }
 
 fn tls_unsupported_error(cluster: &Access, language: &Language) -> Diagnostics {
@@ -248,7 +249,8 @@ fn header_comment(cluster: &Access, language: &Language, reach: &Reach) -> Vec<S
         lines.extend(language.trust.description().map(str::to_owned));
     }
     if cluster.topic.is_none() {
-        lines.extend(topic_command(cluster, TOPIC).map(|command| format!("The topic must be there: {command}")));
+        lines
+            .extend(topic_command(cluster, DEFAULT_TOPIC).map(|command| format!("The topic must be there: {command}")));
     }
     if reach.verdict == Verdict::WorksWithNames {
         lines.push("The names of the brokers must resolve where it runs:".to_owned());

@@ -25,21 +25,21 @@ pub(super) struct Context {
     pub(super) advice: Vec<String>,
 }
 
-const FUEL: u64 = 1_000_000;
+const MAX_TEMPLATE_INSTRUCTIONS: u64 = 1_000_000;
 
 pub(super) fn render(name: &str, text: &str, context: &Context) -> Result<String, Diagnostics> {
     let mut environment = Environment::empty();
     environment.set_undefined_behavior(UndefinedBehavior::Strict);
-    environment.set_fuel(Some(FUEL));
+    environment.set_fuel(Some(MAX_TEMPLATE_INSTRUCTIONS));
     let syntax = SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true).build();
     environment.set_syntax(syntax.map_err(|error| render_error(name, &error))?);
-    environment.set_formatter(literal);
-    environment.add_filter("comment", comment);
+    environment.set_formatter(write_string_literal);
+    environment.add_filter("comment", sanitize_comment);
     environment.render_str(text, Value::from(Serde(context))).map_err(|error| render_error(name, &error))
 }
 
 /// Writes a value as a JSON string, which for printable text is also a Java, Go, Python, JavaScript and YAML literal.
-fn literal(output: &mut Output<'_>, _: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
+fn write_string_literal(output: &mut Output<'_>, _: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
     let text = value.as_str().ok_or_else(|| Error::new(ErrorKind::BadEscape, "not a text"))?;
     if value.is_safe() {
         return output.write_str(text).map_err(Error::from);
@@ -50,7 +50,7 @@ fn literal(output: &mut Output<'_>, _: &mut State<'_, '_>, value: &Value) -> Res
 
 /// Removes characters that could end a comment. Java processes escapes in comments too, and JavaScript treats Unicode
 /// separators as line breaks.
-fn comment(text: &str) -> Value {
+fn sanitize_comment(text: &str) -> Value {
     let is_kept = |character: &char| !character.is_control() && !['\\', '\u{2028}', '\u{2029}'].contains(character);
     Value::from_safe_string(text.chars().filter(is_kept).collect())
 }

@@ -47,13 +47,13 @@ impl Strategy {
 pub const PORT: u16 = 53;
 
 /// Returns the comment that says which cluster the names belong to.
-fn title(release: &Release, language: Language) -> String {
+fn title_comment(release: &Release, language: Language) -> String {
     let title = Localized("rmq: names of the RocketMQ cluster {}/{}", "rmq：RocketMQ 集群 {}/{} 的域名");
     title.format(language, &[&release.namespace, &release.name])
 }
 
 /// Formats texts as `#` comments.
-fn commented(texts: &[String]) -> String {
+fn format_as_comments(texts: &[String]) -> String {
     let comment = |line: &str| if line.is_empty() { "#\n".to_owned() } else { format!("# {line}\n") };
     texts.iter().flat_map(|text| text.split('\n')).map(comment).collect()
 }

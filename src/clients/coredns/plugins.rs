@@ -33,7 +33,7 @@ pub const OPTIONS: [&str; 10] = [
 ];
 
 /// Removed plugins and options, each with the version that removed it and the help text.
-const REMOVED: [(&str, &str, &str); 8] = [
+const REMOVED_FEATURES: [(&str, &str, &str); 8] = [
     ("proxy", "1.5.0", "write `forward` in its place"),
     ("federation", "1.7.0", "take it out"),
     ("reverse", "1.2.0", "take it out, or use `template`"),
@@ -65,7 +65,7 @@ fn check_name(name: &str, full: &str, subject: &Message, known: &str) -> Option<
     if known().any(|known| known == name) {
         return None;
     }
-    if let Some((_, since, help)) = REMOVED.iter().find(|(removed, ..)| *removed == full) {
+    if let Some((_, since, help)) = REMOVED_FEATURES.iter().find(|(removed, ..)| *removed == full) {
         let message = msg!("CoreDNS {} and later do not load this Corefile: the {} is gone", since, subject);
         return Some(Diagnostic::warning(code::COREFILE_SYNTAX, message).help(*help));
     }

@@ -31,7 +31,7 @@ pub struct Record {
 ///
 /// RMQ029 if the cluster does not advertise names.
 pub fn records(cluster: &Access) -> Result<Vec<Record>, Diagnostics> {
-    let all: Vec<Record> = cluster.endpoints.iter().filter_map(|endpoint| record(cluster, endpoint)).collect();
+    let all: Vec<Record> = cluster.endpoints.iter().filter_map(|endpoint| endpoint_record(cluster, endpoint)).collect();
     if all.is_empty() { Err(no_names_error(cluster)) } else { Ok(all) }
 }
 
@@ -65,7 +65,7 @@ fn host_name_error(node: &ClusterNode) -> Diagnostic {
     node.address.error(code::NODE_WITHOUT_ADDRESS, message).help(help)
 }
 
-fn record(cluster: &Access, endpoint: &Endpoint) -> Option<Record> {
+fn endpoint_record(cluster: &Access, endpoint: &Endpoint) -> Option<Record> {
     let ExternalEndpoint { name, address, port, .. } = endpoint.outside.clone()?;
     let service = naming::service_fqdn(&endpoint.service, &cluster.release.namespace, &cluster.cluster_domain);
     Some(Record {

@@ -13,8 +13,7 @@ const PUBLIC_SUFFIXES: [&str; 24] = [
 /// Returns diagnostics about a cluster's names, for the commands that configure the cluster DNS.
 pub fn check_names(cluster: &Access, strategy: Strategy) -> Diagnostics {
     let domain = &cluster.external.domain;
-    let diagnostics =
-        if domain.is_empty() { Some(single_label_info(cluster)) } else { check_domain(cluster, strategy) };
+    let diagnostics = if domain.is_empty() { Some(no_domain_info(cluster)) } else { check_domain(cluster, strategy) };
     diagnostics.into_iter().collect()
 }
 
@@ -48,13 +47,13 @@ pub fn node_local(cluster: &Access, command: &str) -> Diagnostic {
 
 fn check_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
     let (domain, services) = (&cluster.external.domain, cluster.cluster_domain.as_str());
-    if is_within(domain, services) {
+    if is_within_domain(domain, services) {
         let message =
             msg!("the domain `{}` lies in `{}`, where CoreDNS knows the names of Services", **domain, services);
         let help = "choose a domain outside of it; Services have their names without anybody's help";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
-    if strategy == Strategy::Zone && is_within(services, domain) {
+    if strategy == Strategy::Zone && is_within_domain(services, domain) {
         let message = msg!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, services);
         let help = "choose a longer domain, or another strategy";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
@@ -81,12 +80,12 @@ fn check_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
 }
 
 /// Returns true if `domain` equals `parent` or is a subdomain of it.
-fn is_within(domain: &str, parent: &str) -> bool {
+fn is_within_domain(domain: &str, parent: &str) -> bool {
     let (domain, parent) = (domain.to_ascii_lowercase(), parent.to_ascii_lowercase());
     domain.strip_suffix(&parent).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
 }
 
-fn single_label_info(cluster: &Access) -> Diagnostic {
+fn no_domain_info(cluster: &Access) -> Diagnostic {
     let message =
         "names of one label are looked for in the namespace of the client first: a Service of the same name there wins";
     let help = "set `external.domain` if other namespaces have Services with such names";

@@ -1,6 +1,6 @@
 //! The lines that each strategy puts into a Corefile.
 
-use super::{Record, Strategy, commented, records, records_with_addresses, title};
+use super::{Record, Strategy, format_as_comments, records, records_with_addresses, title_comment};
 use crate::cluster::reach::Access;
 use crate::diagnostic::Diagnostics;
 use crate::i18n::{Language, Localized};
@@ -74,13 +74,16 @@ pub fn snippet_with_comments(
         Strategy::Rewrite => REWRITE_INSTRUCTIONS,
     };
     let name_server = records(cluster)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
-    let comments = commented(&[title(&cluster.release, language), instructions.format(language, &[&name_server])]);
+    let comments = format_as_comments(&[
+        title_comment(&cluster.release, language),
+        instructions.format(language, &[&name_server]),
+    ]);
     Ok(lines.iter().fold(comments, |text, line| text + line + "\n"))
 }
 
 /// Returns a `hosts` block. `fallthrough` comes last, because CoreDNS rejects addresses after it.
 fn hosts_block(entries: &[String]) -> Vec<String> {
-    block("hosts", entries.iter().cloned().chain([format!("ttl {TTL}"), "fallthrough".to_owned()]))
+    braced_block("hosts", entries.iter().cloned().chain([format!("ttl {TTL}"), "fallthrough".to_owned()]))
 }
 
 /// Returns the server block that makes `NodeLocal DNSCache` forward the advertised names to CoreDNS at `servers`.
@@ -99,7 +102,7 @@ pub(super) fn forwarding_block(
 /// Returns a server block for `external.domain`. Without a domain, each advertised name is a zone, one per line.
 fn server_block(cluster: &Access, port: u16, body: Vec<String>) -> Result<Vec<String>, Diagnostics> {
     let keys: Vec<String> = zones(cluster)?.iter().map(|zone| format!("{zone}:{port}")).collect();
-    Ok(block(&keys.join(",\n"), body))
+    Ok(braced_block(&keys.join(",\n"), body))
 }
 
 /// Returns the zones to serve: the domain, or each name if there is no domain.
@@ -109,7 +112,7 @@ pub(super) fn zones(cluster: &Access) -> Result<Vec<String>, Diagnostics> {
     Ok(if domain.is_empty() { names.collect() } else { vec![domain.value.clone()] })
 }
 
-fn block(head: &str, body: impl IntoIterator<Item = String>) -> Vec<String> {
+fn braced_block(head: &str, body: impl IntoIterator<Item = String>) -> Vec<String> {
     let body = body.into_iter().map(|line| format!("    {line}"));
     format!("{head} {{").split('\n').map(str::to_owned).chain(body).chain(["}".to_owned()]).collect()
 }

@@ -12,20 +12,20 @@ impl From<&Cluster> for Model {
             road: ModelSource::Values,
             accepts_data_loss: *cluster.accepts_data_loss,
             name_servers: vec![cluster.name_servers.replicas.clone()],
-            registries: vec![name_servers(cluster)],
-            controllers: cluster.controllers.iter().map(|resolved| controllers(cluster, resolved)).collect(),
-            brokers: vec![brokers(cluster)],
-            proxies: cluster.proxies.iter().map(|resolved| proxies(cluster, resolved)).collect(),
+            registries: vec![name_server_pods(cluster)],
+            controllers: cluster.controllers.iter().map(|resolved| model_controllers(cluster, resolved)).collect(),
+            brokers: vec![model_brokers(cluster)],
+            proxies: cluster.proxies.iter().map(|resolved| model_proxies(cluster, resolved)).collect(),
             nodes: cluster.nodes.iter().map(|node| node.name.value.clone()).collect(),
-            groups: cluster.groups.iter().map(group).collect(),
-            containers: cluster.processes().map(container).collect(),
-            consoles: cluster.console.iter().map(console).collect(),
+            groups: cluster.groups.iter().map(model_group).collect(),
+            containers: cluster.processes().map(model_container).collect(),
+            consoles: cluster.console.iter().map(model_console).collect(),
             log_volumes: vec![cluster.logs.size_limit.clone()],
         }
     }
 }
 
-fn brokers(cluster: &Cluster) -> Brokers {
+fn model_brokers(cluster: &Cluster) -> Brokers {
     let brokers = &cluster.brokers;
     Brokers {
         label: Role::Broker.as_str().to_owned(),
@@ -38,7 +38,7 @@ fn brokers(cluster: &Cluster) -> Brokers {
         store: Ok(brokers.persistence.with(brokers.persistence.r#type)),
         misplaced: None,
         claim_size: brokers.claim_size.clone(),
-        advertised: Ok(advertised(cluster)),
+        advertised: Ok(advertised_address_kind(cluster)),
         exposure: *cluster.external.exposure,
         teams: cluster.groups.iter().map(|group| broker_pods(cluster, group)).collect(),
         unknown_teams: None,
@@ -59,7 +59,7 @@ fn apply_node_selector(mut pod_group: PodGroup, process: &Process) -> PodGroup {
 }
 
 /// Returns the name server Pods. Anti-affinity is preferred, or follows the brokers' if they embed the controllers.
-fn name_servers(cluster: &Cluster) -> PodGroup {
+fn name_server_pods(cluster: &Cluster) -> PodGroup {
     let name = naming::name_servers(&cluster.release.name);
     let pods = pod_names(&name, *cluster.name_servers.replicas);
     let rule =
@@ -71,7 +71,7 @@ fn name_servers(cluster: &Cluster) -> PodGroup {
 
 /// Models the proxies. They depend on one node only if their external address belongs to exactly one node: an address
 /// that several nodes share fails over.
-fn proxies(cluster: &Cluster, resolved: &crate::cluster::Proxies) -> Proxies {
+fn model_proxies(cluster: &Cluster, resolved: &crate::cluster::Proxies) -> Proxies {
     let address = resolved.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);
     let entrance = nodes.next().filter(|_| nodes.next().is_none());
@@ -122,7 +122,7 @@ impl From<&Cluster> for WriteQuorum {
 }
 
 /// Returns the kind of address that brokers advertise: the in-cluster DNS name while a load balancer has no address.
-fn advertised(cluster: &Cluster) -> Fact<Advertised> {
+fn advertised_address_kind(cluster: &Cluster) -> Fact<Advertised> {
     let external = &cluster.external;
     let is_unknown = cluster.groups.iter().flat_map(|group| &group.members).any(|member| member.entrance.is_none());
     if *external.exposure == Exposure::LoadBalancer && *external.advertise == Advertised::Address && is_unknown {
@@ -131,7 +131,7 @@ fn advertised(cluster: &Cluster) -> Fact<Advertised> {
     external.advertise.clone()
 }
 
-fn controllers(cluster: &Cluster, resolved: &crate::cluster::Controllers) -> Controllers {
+fn model_controllers(cluster: &Cluster, resolved: &crate::cluster::Controllers) -> Controllers {
     let persistence = &cluster.brokers.persistence;
     let pod_group = PodGroup {
         name: resolved.stateful_set.clone(),
@@ -148,7 +148,7 @@ fn controllers(cluster: &Cluster, resolved: &crate::cluster::Controllers) -> Con
     }
 }
 
-fn group(group: &BrokerGroup) -> Group {
+fn model_group(group: &BrokerGroup) -> Group {
     let label = format!("broker group {}", group.index);
     let (peers, id_prefix) = match &group.replication {
         Replication::Dledger(peers) => (Some(peers.clone()), "n"),
@@ -162,11 +162,11 @@ fn group(group: &BrokerGroup) -> Group {
     Group { label, registry: String::new(), name: group.broker_name.clone(), members, peers, repeated: None }
 }
 
-fn container(process: &Process) -> Container {
+fn model_container(process: &Process) -> Container {
     Container { name: process.role.section().to_owned(), role: process.role, memory: process.memory.clone() }
 }
 
-fn console(console: &crate::cluster::Console) -> Console {
+fn model_console(console: &crate::cluster::Console) -> Console {
     Console {
         is_outside: match &console.ingress {
             Some(ingress) => ingress.with(true),

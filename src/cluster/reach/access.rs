@@ -58,11 +58,11 @@ pub enum Tls {
 
 impl From<&Cluster> for Access {
     fn from(cluster: &Cluster) -> Self {
-        let name_servers = (0..*cluster.name_servers.replicas).map(|ordinal| name_server(cluster, ordinal));
+        let name_servers = (0..*cluster.name_servers.replicas).map(|ordinal| name_server_endpoint(cluster, ordinal));
         let members = cluster.groups.iter().flat_map(|group| group.members.iter().map(move |member| (group, member)));
         let brokers = members.map(|(group, member)| {
             let topics = group.vip_port(member).map(|port| (Listener::Vip, port));
-            broker(cluster, member, topics.into_iter().chain(group.copy_port()).collect())
+            broker_endpoint(cluster, member, topics.into_iter().chain(group.copy_port()).collect())
         });
         Self {
             road: ModelSource::Values,
@@ -73,11 +73,11 @@ impl From<&Cluster> for Access {
             nodes: cluster.nodes.clone(),
             external: cluster.external.clone(),
             endpoints: name_servers.chain(brokers).collect(),
-            services: controllers(cluster)
+            services: controller_endpoints(cluster)
                 .into_iter()
-                .chain(proxies(cluster))
-                .chain(console(cluster))
-                .chain(metrics(cluster))
+                .chain(proxy_endpoints(cluster))
+                .chain(console_endpoint(cluster))
+                .chain(metrics_endpoint(cluster))
                 .collect(),
             has_chosen_ports: false,
             has_toolbox: cluster.toolbox.is_some(),
@@ -112,14 +112,14 @@ fn first_normal_topic(cluster: &Cluster) -> Option<String> {
     topics.filter(|topic| topic.r#type == MessageType::Normal).map(|topic| topic.name.clone()).next()
 }
 
-fn name_server(cluster: &Cluster, ordinal: u32) -> Endpoint {
+fn name_server_endpoint(cluster: &Cluster, ordinal: u32) -> Endpoint {
     let stateful_set = naming::name_servers(&cluster.release.name);
     let pod = naming::pod(&stateful_set, ordinal);
     let headless = naming::headless(&stateful_set);
     let port = u32::from(*cluster.name_servers.port);
     let (service, outside) = match *cluster.external.exposure {
         Exposure::Inside => (pod.clone(), None),
-        Exposure::NodePort | Exposure::HostNetwork => (pod.clone(), name_server_at_node(cluster, &pod, ordinal)),
+        Exposure::NodePort | Exposure::HostNetwork => (pod.clone(), name_server_node_endpoint(cluster, &pod, ordinal)),
         Exposure::LoadBalancer => {
             let entrance = cluster.external.load_balancer_at(&stateful_set);
             (stateful_set, entrance.map(|entrance| external_address(cluster, &pod, &entrance, port)))
@@ -141,7 +141,7 @@ fn name_server(cluster: &Cluster, ordinal: u32) -> Endpoint {
 }
 
 /// Returns a name server's node port endpoint. Every node serves the port, so nodes are reused if there are too few.
-fn name_server_at_node(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<ExternalEndpoint> {
+fn name_server_node_endpoint(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<ExternalEndpoint> {
     let node = usize::try_from(ordinal).ok().and_then(|ordinal| cluster.nodes.iter().cycle().nth(ordinal))?;
     let first = u32::from(**cluster.name_servers.first_node_port.as_ref()?);
     Some(external_address(cluster, pod, &node_address(node), first + ordinal))
@@ -151,7 +151,7 @@ fn node_address(node: &ClusterNode) -> ExternalAddress {
     ExternalAddress { at: node.name.value.clone(), address: node.address.value.clone(), is_node: true }
 }
 
-fn controllers(cluster: &Cluster) -> Vec<Endpoint> {
+fn controller_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
     let standalone = cluster.controllers.iter().filter(|controllers| controllers.process.is_some());
     let pods = standalone.flat_map(|controllers| {
         (0..*controllers.replicas).map(move |ordinal| (controllers, naming::pod(&controllers.stateful_set, ordinal)))
@@ -165,7 +165,7 @@ fn controllers(cluster: &Cluster) -> Vec<Endpoint> {
     pods.map(endpoint).collect()
 }
 
-fn broker(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> Endpoint {
+fn broker_endpoint(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> Endpoint {
     let outside = |entrance| external_address(cluster, &member.pod, entrance, member.port);
     Endpoint {
         role: Role::Broker,
@@ -182,24 +182,24 @@ fn broker(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> En
 fn external_address(cluster: &Cluster, pod: &str, entrance: &ExternalAddress, port: u32) -> ExternalEndpoint {
     let is_named = *cluster.external.advertise == Advertised::Name;
     let name = is_named.then(|| naming::external_name(pod, &cluster.external.domain));
-    ExternalEndpoint { name, ..ExternalEndpoint::at(entrance.clone(), port) }
+    ExternalEndpoint { name, ..ExternalEndpoint::from_address(entrance.clone(), port) }
 }
 
 /// Returns one endpoint for gRPC and one for the remoting protocol.
-fn proxies(cluster: &Cluster) -> Vec<Endpoint> {
+fn proxy_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
     let Some(proxies) = &cluster.proxies else { return Vec::new() };
     let name = naming::proxies(&cluster.release.name);
-    let port_outside = |port: u16| Some(ExternalEndpoint::at(proxies.entrance.clone()?, u32::from(port)));
+    let port_outside = |port: u16| Some(ExternalEndpoint::from_address(proxies.entrance.clone()?, u32::from(port)));
     let grpc = (ports::PROXY_GRPC, port_outside(proxies.node_port.as_ref().map_or(ports::PROXY_GRPC, |port| **port)));
     let remoting = (*proxies.remoting_port, port_outside(*proxies.remoting_port));
     let endpoint = |(port, outside): (u16, Option<ExternalEndpoint>)| Endpoint {
         outside,
-        ..service(cluster, Role::Proxy, name.clone(), port)
+        ..service_endpoint(cluster, Role::Proxy, name.clone(), port)
     };
     [grpc, remoting].map(endpoint).into()
 }
 
-fn console(cluster: &Cluster) -> Option<Endpoint> {
+fn console_endpoint(cluster: &Cluster) -> Option<Endpoint> {
     let console = cluster.console.as_ref()?;
     let name = naming::console(&cluster.release.name);
     let outside = match (&console.ingress, *console.service) {
@@ -215,20 +215,20 @@ fn console(cluster: &Cluster) -> Option<Endpoint> {
             cluster.external.load_balancer_at(&name).map(|entrance| (entrance, console.port))
         }
     };
-    let outside = outside.map(|(entrance, port)| ExternalEndpoint::at(entrance, u32::from(port)));
-    Some(Endpoint { outside, ..service(cluster, Role::Console, name, console.port) })
+    let outside = outside.map(|(entrance, port)| ExternalEndpoint::from_address(entrance, u32::from(port)));
+    Some(Endpoint { outside, ..service_endpoint(cluster, Role::Console, name, console.port) })
 }
 
-fn metrics(cluster: &Cluster) -> Option<Endpoint> {
+fn metrics_endpoint(cluster: &Cluster) -> Option<Endpoint> {
     let port = match &cluster.metrics {
         Metrics::None => return None,
         Metrics::Brokers(port) => *port,
         Metrics::Exporter(exporter) => exporter.port,
     };
-    Some(service(cluster, Role::Exporter, naming::metrics(&cluster.release.name), port))
+    Some(service_endpoint(cluster, Role::Exporter, naming::metrics(&cluster.release.name), port))
 }
 
-fn service(cluster: &Cluster, role: Role, name: String, port: u16) -> Endpoint {
+fn service_endpoint(cluster: &Cluster, role: Role, name: String, port: u16) -> Endpoint {
     let fqdn = naming::service_fqdn(&name, &cluster.release.namespace, &cluster.cluster_domain);
     Endpoint { role, pod: name.clone(), service: name, fqdn, port: u32::from(port), inner: Vec::new(), outside: None }
 }

@@ -65,7 +65,7 @@ impl ExternalEndpoint {
     /// The placeholder for a load balancer address.
     pub const LOAD_BALANCER: &str = "LOAD-BALANCER";
 
-    fn at(ExternalAddress { at, address, is_node }: ExternalAddress, port: u32) -> Self {
+    fn from_address(ExternalAddress { at, address, is_node }: ExternalAddress, port: u32) -> Self {
         Self { name: None, at, address, port, is_node }
     }
 

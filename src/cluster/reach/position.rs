@@ -153,7 +153,7 @@ impl Access {
     /// Returns the requirements of a client that connects directly to the brokers.
     pub fn reach_brokers(&self, position: Position) -> Reach {
         let endpoints = &self.endpoints;
-        let (verdict, reason, remedy) = self.verdict(position);
+        let (verdict, reason, remedy) = self.connectivity_verdict(position);
         let reachable: &[Endpoint] = if verdict == Verdict::Fails { &[] } else { endpoints };
         let known = reachable.iter().filter(|endpoint| position.is_in_cluster() || endpoint.outside.is_some());
         // Clients need only one name server, so unexposed name servers are omitted if any is exposed.
@@ -161,11 +161,11 @@ impl Access {
         let is_listed = |server: &&Endpoint| position.is_in_cluster() || !has_exposed || server.outside.is_some();
         Reach {
             is_unsure: verdict != Verdict::Fails && !self.has_brokers(),
-            name_servers: distinct(
+            name_servers: deduplicate(
                 name_server_endpoints(reachable).filter(is_listed).map(|server| name_server_address(server, position)),
             ),
-            names: distinct(reachable.iter().filter_map(|endpoint| self.name(endpoint, position))),
-            connections: distinct(known.map(|endpoint| self.connection(endpoint, position))),
+            names: deduplicate(reachable.iter().filter_map(|endpoint| self.required_dns_name(endpoint, position))),
+            connections: deduplicate(known.map(|endpoint| self.required_connection(endpoint, position))),
             ..Reach::new(position, verdict, reason, remedy)
         }
     }
@@ -175,31 +175,31 @@ impl Access {
     }
 
     /// Returns the verdict for brokers that advertise addresses which only Pods can reach.
-    fn internal_verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
+    fn internal_address_verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
         match (self.road, position.is_in_cluster()) {
-            (ModelSource::Values, true) => (Verdict::Works, reasons::POD_FQDNS, None),
+            (ModelSource::Values, true) => (Verdict::Works, reasons::ADVERTISES_POD_FQDNS, None),
             (ModelSource::Values, false) => {
                 (Verdict::Fails, reasons::POD_FQDNS_UNREACHABLE, Some(reasons::EXPOSE_BROKERS))
             }
-            (ModelSource::Manifests, true) => (Verdict::Works, reasons::POD_ADDRESSES, None),
+            (ModelSource::Manifests, true) => (Verdict::Works, reasons::ADVERTISES_POD_ADDRESSES, None),
             (ModelSource::Manifests, false) => {
                 (Verdict::Fails, reasons::POD_ADDRESSES_UNREACHABLE, Some(reasons::RUN_LINT))
             }
         }
     }
 
-    fn verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
+    fn connectivity_verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
         use Position::{OtherCluster, OtherNamespace, Outside, SameNamespace};
         use Verdict::{Fails, Works, WorksWithNames};
         let advertise = *self.external.advertise;
         if advertise == Advertised::Service {
-            return self.internal_verdict(position);
+            return self.internal_address_verdict(position);
         }
         let uses_load_balancer = *self.external.exposure == Exposure::LoadBalancer;
         let lacks_address = |endpoint: &Endpoint| endpoint.role == Role::Broker && endpoint.outside.is_none();
         if self.road == ModelSource::Values && uses_load_balancer && self.endpoints.iter().any(lacks_address) {
             return if position.is_in_cluster() {
-                (Works, reasons::POD_FQDNS, None)
+                (Works, reasons::ADVERTISES_POD_FQDNS, None)
             } else {
                 (Fails, reasons::LOAD_BALANCERS_UNKNOWN, Some(reasons::SET_LOAD_BALANCER_ADDRESSES))
             };
@@ -212,24 +212,25 @@ impl Access {
         }
         let has_brokers = self.has_brokers();
         if needs_port || !has_brokers {
-            let reason = if has_brokers { reasons::NODE_PLACEHOLDER } else { reasons::ADVERTISED_ADDRESS_UNKNOWN };
+            let reason =
+                if has_brokers { reasons::REPLACE_NODE_PLACEHOLDER } else { reasons::ADVERTISED_ADDRESS_UNKNOWN };
             return (Works, reason, needs_port.then_some(reasons::LOOK_UP_NODE_PORT));
         }
         let has_domain = !self.external.domain.is_empty();
         match (advertise, position) {
-            (Advertised::Service, _) => self.internal_verdict(position),
+            (Advertised::Service, _) => self.internal_address_verdict(position),
             (Advertised::Address, SameNamespace | OtherNamespace) if uses_load_balancer => {
                 (Works, reasons::LOAD_BALANCERS_FROM_PODS, None)
             }
             (Advertised::Address, OtherCluster | Outside) if uses_load_balancer => {
-                (Works, reasons::LOAD_BALANCERS, None)
+                (Works, reasons::ADVERTISES_LOAD_BALANCERS, None)
             }
             (Advertised::Address, SameNamespace | OtherNamespace) => (Works, reasons::NODE_ADDRESSES_FROM_PODS, None),
             (Advertised::Address, OtherCluster | Outside) if self.road == ModelSource::Manifests => {
-                (Works, reasons::NODE_PLACEHOLDER, None)
+                (Works, reasons::REPLACE_NODE_PLACEHOLDER, None)
             }
-            (Advertised::Address, OtherCluster | Outside) => (Works, reasons::NODE_ADDRESSES, None),
-            (Advertised::Name, SameNamespace) if !has_domain => (Works, reasons::SERVICE_NAMES, None),
+            (Advertised::Address, OtherCluster | Outside) => (Works, reasons::ADVERTISES_NODE_ADDRESSES, None),
+            (Advertised::Name, SameNamespace) if !has_domain => (Works, reasons::ADVERTISES_SERVICE_NAMES, None),
             (Advertised::Name, SameNamespace | OtherNamespace) => {
                 (WorksWithNames, reasons::NEEDS_CLUSTER_DNS, Some(reasons::CONFIGURE_CLUSTER_DNS))
             }
@@ -242,7 +243,7 @@ impl Access {
         }
     }
 
-    fn name(&self, endpoint: &Endpoint, position: Position) -> Option<Name> {
+    fn required_dns_name(&self, endpoint: &Endpoint, position: Position) -> Option<Name> {
         let is_name_server = endpoint.role == Role::NameServer;
         if position.is_in_cluster() && (is_name_server || *self.external.advertise == Advertised::Service) {
             return Some(cluster_dns_name(&endpoint.fqdn, &endpoint.pod));
@@ -256,11 +257,11 @@ impl Access {
         }
         let by = if position == Position::Outside { Resolver::HostsFile } else { Resolver::ToldClusterDns };
         let service = || naming::service_fqdn(&endpoint.service, &self.release.namespace, &self.cluster_domain);
-        let leads_to = if self.is_rewritten(position) { service() } else { outside.address.clone() };
+        let leads_to = if self.uses_dns_rewrite(position) { service() } else { outside.address.clone() };
         Some(Name { name: name.clone(), leads_to, by })
     }
 
-    fn connection(&self, endpoint: &Endpoint, position: Position) -> Connection {
+    fn required_connection(&self, endpoint: &Endpoint, position: Position) -> Connection {
         let to = |pod: &str, host: &str, port| Connection {
             role: endpoint.role,
             pod: pod.to_owned(),
@@ -276,7 +277,7 @@ impl Access {
     }
 
     /// Returns true if CoreDNS rewrites advertised names to Services for this client. Only in-cluster Pods query it.
-    fn is_rewritten(&self, position: Position) -> bool {
+    fn uses_dns_rewrite(&self, position: Position) -> bool {
         *self.dns_strategy == DnsStrategy::Rewrite && position.is_in_cluster()
     }
 
@@ -284,7 +285,7 @@ impl Access {
     /// directly; for brokers, it depends on the advertised address.
     fn uses_external_address(&self, endpoint: &Endpoint, position: Position) -> bool {
         let is_service = position == Position::SameNamespace && self.external.domain.is_empty();
-        let leads_to_service = is_service || self.is_rewritten(position);
+        let leads_to_service = is_service || self.uses_dns_rewrite(position);
         match *self.external.advertise {
             _ if endpoint.role == Role::NameServer => !position.is_in_cluster(),
             Advertised::Name => !leads_to_service,
@@ -305,7 +306,7 @@ pub(super) fn network_dns_name(outside @ ExternalEndpoint { at, address, .. }: &
 }
 
 /// Removes duplicates and keeps the order. Several Pods can share one address.
-fn distinct<T: Clone + Ord>(items: impl Iterator<Item = T>) -> Vec<T> {
+fn deduplicate<T: Clone + Ord>(items: impl Iterator<Item = T>) -> Vec<T> {
     let mut seen = BTreeSet::new();
     items.filter(|item| seen.insert(item.clone())).collect()
 }

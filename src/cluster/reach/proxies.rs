@@ -10,30 +10,30 @@ impl Access {
     pub fn reach_by_grpc(&self, position: Position) -> Reach {
         let unreachable_because =
             |reason: Localized, remedy: Localized| Reach::new(position, Verdict::Fails, reason, Some(remedy));
-        let Some(proxy) = self.proxy(true) else {
+        let Some(proxy) = self.find_proxy_endpoint(true) else {
             return unreachable_because(reasons::NO_PROXY, reasons::ENABLE_PROXIES);
         };
-        reach_through(proxy, position)
+        reach_via_proxy(proxy, position)
             .unwrap_or_else(|| unreachable_because(reasons::PROXIES_NOT_EXPOSED, reasons::EXPOSE_PROXIES))
     }
 
     /// Returns the requirements of a remoting client that uses a proxy; `None` if no proxy is reachable.
     pub(crate) fn reach_by_proxy(&self, position: Position) -> Option<Reach> {
-        let reach = reach_through(self.proxy(false)?, position)?;
+        let reach = reach_via_proxy(self.find_proxy_endpoint(false)?, position)?;
         let Localized(reason, reason_zh) = reasons::REMOTING_THROUGH_PROXY;
         Some(Reach { reason, reason_zh, ..reach })
     }
 
-    fn proxy(&self, is_grpc: bool) -> Option<&Endpoint> {
+    fn find_proxy_endpoint(&self, is_grpc: bool) -> Option<&Endpoint> {
         let mut proxies = self.services.iter().filter(|endpoint| endpoint.role == Role::Proxy);
         proxies.find(|endpoint| endpoint.is_grpc() == is_grpc)
     }
 }
 
-fn reach_through(proxy: &Endpoint, position: Position) -> Option<Reach> {
+fn reach_via_proxy(proxy: &Endpoint, position: Position) -> Option<Reach> {
     let (host, port, name, reason) = match &proxy.outside {
         _ if position.is_in_cluster() => {
-            (&proxy.fqdn, proxy.port, Some(cluster_dns_name(&proxy.fqdn, &proxy.pod)), reasons::PROXY_SERVICE)
+            (&proxy.fqdn, proxy.port, Some(cluster_dns_name(&proxy.fqdn, &proxy.pod)), reasons::VIA_PROXY_SERVICE)
         }
         Some(outside) => (&outside.address, outside.port, network_dns_name(outside), reasons::PROXY_EXPOSED),
         None => return None,

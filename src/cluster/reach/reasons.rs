@@ -2,7 +2,7 @@
 
 use crate::i18n::Localized;
 
-pub(super) const POD_ADDRESSES: Localized = Localized(
+pub(super) const ADVERTISES_POD_ADDRESSES: Localized = Localized(
     "clients are told the addresses of Pods, which Pods reach",
     "客户端得到的是 Pod 的地址，集群内的 Pod 可以连接",
 );
@@ -15,7 +15,7 @@ pub(super) const POD_ADDRESSES_UNREACHABLE: Localized = Localized(
 pub(super) const RUN_LINT: Localized =
     Localized("`rmq lint` says what to change in these manifests", "`rmq lint` 会指出这些清单中需要修改的地方");
 
-pub(super) const NODE_PLACEHOLDER: Localized = Localized(
+pub(super) const REPLACE_NODE_PLACEHOLDER: Localized = Localized(
     "brokers are advertised by the addresses of nodes; for `NODE`, put in that of a node",
     "Broker 注册的是节点地址；请把 `NODE` 换成节点的地址",
 );
@@ -38,7 +38,7 @@ pub(super) const LOOK_UP_NODE_PORT: Localized = Localized(
     "NameServer 的节点端口 `PORT` 由 Kubernetes 分配：用 `kubectl get services` 查看，该端口也需要放行",
 );
 
-pub(super) const POD_FQDNS: Localized = Localized(
+pub(super) const ADVERTISES_POD_FQDNS: Localized = Localized(
     "brokers are advertised by the full names of their Pods, which the cluster DNS knows",
     "Broker 注册的是 Pod 的完整域名，集群 DNS 可以直接解析",
 );
@@ -48,7 +48,7 @@ pub(super) const NO_PROXY: Localized =
 
 pub(super) const ENABLE_PROXIES: Localized = Localized("set `proxy.enabled: true`", "设置 `proxy.enabled: true`");
 
-pub(super) const PROXY_SERVICE: Localized = Localized(
+pub(super) const VIA_PROXY_SERVICE: Localized = Localized(
     "any proxy serves any client, and their Service leads to one",
     "任意一个 Proxy 都能服务所有客户端，Service 会转到其中一个",
 );
@@ -91,7 +91,7 @@ pub(super) const LOAD_BALANCERS_FROM_PODS: Localized = Localized(
     "Broker 注册的是负载均衡器地址，Pod 也能访问",
 );
 
-pub(super) const LOAD_BALANCERS: Localized =
+pub(super) const ADVERTISES_LOAD_BALANCERS: Localized =
     Localized("brokers are advertised by their load balancers", "Broker 注册的是负载均衡器地址");
 
 pub(super) const LOAD_BALANCERS_UNKNOWN: Localized = Localized(
@@ -104,12 +104,12 @@ pub(super) const SET_LOAD_BALANCER_ADDRESSES: Localized = Localized(
     "先部署，再把 `kubectl get services` 显示的地址写入 `external.loadBalancer.addresses`",
 );
 
-pub(super) const NODE_ADDRESSES: Localized = Localized(
+pub(super) const ADVERTISES_NODE_ADDRESSES: Localized = Localized(
     "brokers are advertised by the addresses of nodes, as the values give them",
     "Broker 注册的是 values 中填写的节点地址",
 );
 
-pub(super) const SERVICE_NAMES: Localized = Localized(
+pub(super) const ADVERTISES_SERVICE_NAMES: Localized = Localized(
     "brokers are advertised by the names of Services of this namespace, which Pods here find by their search list",
     "Broker 注册的是本命名空间中 Service 的短名称，这里的 Pod 可以直接解析",
 );

@@ -13,28 +13,29 @@ pub(super) fn check(input: &Input<'_>, namespace: &str, diagnostics: &mut Diagno
     }
     if acl.admin_secret.is_empty() {
         let create = command(namespace, "rocketmq-admin", true);
-        let error = input.invalid("acl.enabled", "`acl.adminSecret` is empty, and there is no account without one");
+        let error =
+            input.invalid_value("acl.enabled", "`acl.adminSecret` is empty, and there is no account without one");
         let error = error.note("brokers, proxies and tools sign in with it");
         diagnostics.push(error.help(msg!("set it to the name of a Secret, and make that: {}", create)));
     }
     let mut names = BTreeSet::new();
     for (index, user) in acl.users.iter().enumerate() {
         if !names.insert(&user.name) {
-            let error =
-                input.invalid(&format!("acl.users[{index}].name"), msg!("there are two accounts `{}`", user.name));
+            let error = input
+                .invalid_value(&format!("acl.users[{index}].name"), msg!("there are two accounts `{}`", user.name));
             diagnostics.push(error.help("write all rules of an account under its name"));
         }
-        check_rules(input, index, user, diagnostics);
+        check_acl_rules(input, index, user, diagnostics);
     }
 }
 
-fn check_rules(input: &Input<'_>, index: usize, user: &User, diagnostics: &mut Diagnostics) {
+fn check_acl_rules(input: &Input<'_>, index: usize, user: &User, diagnostics: &mut Diagnostics) {
     let is_ambiguous = |rule: &AccessRule| rule.topic.is_empty() == rule.group.is_empty();
     for (rule_index, _) in user.rules.iter().enumerate().filter(|(_, rule)| is_ambiguous(rule)) {
         let field = format!("acl.users[{index}].rules[{rule_index}]");
         let message = msg!("`{}` names not one of `topic` and `group`", field);
         let help = "write a rule for a topic, and another one for a group of consumers";
-        diagnostics.push(input.block_fact(&field, ()).error(code::INVALID_VALUE, message).help(help));
+        diagnostics.push(input.multiline_fact(&field, ()).error(code::INVALID_VALUE, message).help(help));
     }
 }
 

@@ -1,6 +1,6 @@
 //! Resolves broker groups: the name, ports, peers and advertised address of every broker.
 
-use super::{Input, process};
+use super::{Input, resolve_process};
 use crate::cluster::{
     Advertised, BrokerGroup, Brokers, ConfigEntry, External, ExternalAddress, Fact, Image, Member, Release,
     Replication, Role, naming,
@@ -19,33 +19,33 @@ const FIRST_NODE_PORT: u16 = 30011;
 
 pub(super) fn brokers(input: &Input<'_>, image: &Image, external: &External) -> Brokers {
     let broker = &input.values.broker;
-    let jvm = input.jvm(Role::Broker, &broker.jvm.heap, Some(&broker.jvm.direct), &broker.jvm.options);
+    let jvm = input.jvm_settings(Role::Broker, &broker.jvm.heap, Some(&broker.jvm.direct), &broker.jvm.options);
     Brokers {
-        process: process(input, Role::Broker, image.references(), &broker.workload, Some(jvm)),
-        replicas: input.fact("broker.replicas", broker.replicas),
-        acknowledge: input.fact("broker.acknowledge", broker.acknowledge),
-        groups: input.fact("broker.groups", broker.groups),
-        first_port: first_port(input, external),
-        port_step: input.fact("broker.portStep", broker.port_step),
-        group_port_stride: input.fact("broker.groupPortStride", broker.group_port_stride),
+        process: resolve_process(input, Role::Broker, image.mirrored_and_original(), &broker.workload, Some(jvm)),
+        replicas: input.field_fact("broker.replicas", broker.replicas),
+        acknowledge: input.field_fact("broker.acknowledge", broker.acknowledge),
+        groups: input.field_fact("broker.groups", broker.groups),
+        first_port: first_broker_port(input, external),
+        port_step: input.field_fact("broker.portStep", broker.port_step),
+        group_port_stride: input.field_fact("broker.groupPortStride", broker.group_port_stride),
         config: config_entries(input, "broker.config", &broker.config),
         config_unchecked: config_entries(input, "broker.configUnchecked", &broker.config_unchecked),
-        persistence: input.fact("broker.persistence.type", broker.persistence.clone()),
+        persistence: input.field_fact("broker.persistence.type", broker.persistence.clone()),
         config_secret: broker.config_secret.clone(),
         claim_size: (broker.persistence.r#type == PersistenceType::Claim)
-            .then(|| input.fact("broker.persistence.size", broker.persistence.size.units())),
-        anti_affinity: input.fact("broker.antiAffinity", broker.anti_affinity),
+            .then(|| input.field_fact("broker.persistence.size", broker.persistence.size.units())),
+        anti_affinity: input.field_fact("broker.antiAffinity", broker.anti_affinity),
         on_config_change: broker.rollout.on_config_change,
         coordinator: broker.coordinator,
     }
 }
 
 pub(super) fn groups(input: &Input<'_>, release: &Release, external: &External) -> Vec<BrokerGroup> {
-    let builder = GroupBuilder { input, release, external, first_port: *first_port(input, external) };
-    (0..input.values.broker.groups).map(|index| builder.group(index)).collect()
+    let builder = GroupBuilder { input, release, external, first_port: *first_broker_port(input, external) };
+    (0..input.values.broker.groups).map(|index| builder.build_group(index)).collect()
 }
 
-fn first_port(input: &Input<'_>, external: &External) -> Fact<u32> {
+fn first_broker_port(input: &Input<'_>, external: &External) -> Fact<u32> {
     let port = match input.values.broker.port {
         0 => match *external.exposure {
             // A process cannot listen in the node port range: kube-proxy intercepts those connections.
@@ -54,7 +54,7 @@ fn first_port(input: &Input<'_>, external: &External) -> Fact<u32> {
         },
         port => port,
     };
-    input.fact("broker.port", u32::from(port))
+    input.field_fact("broker.port", u32::from(port))
 }
 
 fn config_entries<'a>(
@@ -65,7 +65,7 @@ fn config_entries<'a>(
     config
         .into_iter()
         .map(|(key, value)| {
-            let value = input.fact(&format!("{field}.{key}"), value.clone());
+            let value = input.field_fact(&format!("{field}.{key}"), value.clone());
             let location = input.loaded.key_location(&value.field).or(value.location);
             ConfigEntry { key: Fact { location, ..value.with(key.clone()) }, value }
         })
@@ -81,27 +81,28 @@ struct GroupBuilder<'a> {
 }
 
 impl GroupBuilder<'_> {
-    fn group(&self, index: u32) -> BrokerGroup {
+    fn build_group(&self, index: u32) -> BrokerGroup {
         let stateful_set = naming::broker_group(&self.release.name, index);
         let overrides = self.input.values.broker.group_overrides.get(&index);
         let field = |name: &str| format!("broker.groupOverrides.{index}.{name}");
-        let members: Vec<Member> =
-            (0..self.input.values.broker.replicas).map(|ordinal| self.member(&stateful_set, index, ordinal)).collect();
+        let members: Vec<Member> = (0..self.input.values.broker.replicas)
+            .map(|ordinal| self.build_member(&stateful_set, index, ordinal))
+            .collect();
         let copy_port = self.replication_port(index);
         BrokerGroup {
             index,
             broker_name: self
                 .input
-                .fact(&field("brokerName"), override_or(overrides, |o| &o.broker_name, &stateful_set)),
+                .field_fact(&field("brokerName"), override_or_default(overrides, |o| &o.broker_name, &stateful_set)),
             replication: match self.input.values.mode {
                 Mode::Controller => Replication::Controller,
                 Mode::Replicated => Replication::Replicated,
-                Mode::Dledger => {
-                    Replication::Dledger(self.input.block_fact(&field("peers"), peers(overrides, &members, copy_port)))
-                }
+                Mode::Dledger => Replication::Dledger(
+                    self.input.multiline_fact(&field("peers"), dledger_peers(overrides, &members, copy_port)),
+                ),
                 Mode::Standalone => Replication::Standalone,
             },
-            store_path: override_or(overrides, |o| &o.store_path, STORE_PATH),
+            store_path: override_or_default(overrides, |o| &o.store_path, STORE_PATH),
             uid: overrides.and_then(|overrides| overrides.uid).unwrap_or(ROCKETMQ_UID),
             stateful_set,
             copy_port,
@@ -113,13 +114,13 @@ impl GroupBuilder<'_> {
     /// plus one. Otherwise all groups use the same port.
     fn replication_port(&self, group: u32) -> u32 {
         match (*self.external.exposure, self.input.values.mode) {
-            (Exposure::HostNetwork, _) => self.port(group, 0).saturating_add(1),
+            (Exposure::HostNetwork, _) => self.main_port(group, 0).saturating_add(1),
             (_, Mode::Dledger) => u32::from(ports::DLEDGER),
             (_, Mode::Controller | Mode::Replicated | Mode::Standalone) => u32::from(ports::REPLICATION),
         }
     }
 
-    fn member(&self, stateful_set: &str, group: u32, ordinal: u32) -> Member {
+    fn build_member(&self, stateful_set: &str, group: u32, ordinal: u32) -> Member {
         let pod = naming::pod(stateful_set, ordinal);
         let headless = naming::headless(stateful_set);
         let fqdn = naming::pod_fqdn(&pod, &headless, &self.release.namespace, &self.input.values.dns.cluster_domain);
@@ -139,7 +140,7 @@ impl GroupBuilder<'_> {
                 (Advertised::Address, Some(entrance)) => entrance.address.clone(),
                 (Advertised::Service | Advertised::Address, _) => fqdn.clone(),
             },
-            port: self.port(group, ordinal),
+            port: self.main_port(group, ordinal),
             pod,
             fqdn,
             node,
@@ -158,7 +159,7 @@ impl GroupBuilder<'_> {
         }
     }
 
-    fn port(&self, group: u32, ordinal: u32) -> u32 {
+    fn main_port(&self, group: u32, ordinal: u32) -> u32 {
         let (broker, exposure) = (&self.input.values.broker, &self.external.exposure);
         let group = if exposure.is_exposed() { group } else { 0 };
         let ordinal = if exposure.has_port_per_replica() { ordinal } else { 0 };
@@ -169,12 +170,16 @@ impl GroupBuilder<'_> {
     }
 }
 
-fn override_or(overrides: Option<&GroupOverride>, field: fn(&GroupOverride) -> &String, default: &str) -> String {
+fn override_or_default(
+    overrides: Option<&GroupOverride>,
+    field: fn(&GroupOverride) -> &String,
+    default: &str,
+) -> String {
     overrides.map(field).filter(|value| !value.is_empty()).map_or_else(|| default.to_owned(), Clone::clone)
 }
 
 /// Returns `dLegerPeers`. IDs derive from the ordinal: RocketMQ can only parse one character followed by a number.
-fn peers(overrides: Option<&GroupOverride>, members: &[Member], port: u32) -> String {
+fn dledger_peers(overrides: Option<&GroupOverride>, members: &[Member], port: u32) -> String {
     match overrides {
         Some(overrides) if !overrides.peers.is_empty() => overrides.peers.join(";"),
         _ => {

@@ -1,7 +1,7 @@
 //! Resolves the remaining components: name servers, proxies, console, metrics, toolbox and smoke test.
 
-use super::images::mirrored;
-use super::{Input, addresses, process};
+use super::images::mirrored_reference;
+use super::{Input, pod_addresses, resolve_process};
 use crate::cluster::{
     Console, Exporter, External, ExternalAddress, Fact, Image, Login, Logs, Metrics, Monitoring, NameServers, Process,
     Proxies, Release, Role, SmokeTest, naming,
@@ -14,17 +14,18 @@ const DASHBOARD_REPOSITORY: &str = "apacherocketmq/rocketmq-dashboard";
 
 pub(super) fn name_servers(input: &Input<'_>, image: &Image, release: &Release, external: &External) -> NameServers {
     let namesrv = &input.values.namesrv;
-    let jvm = input.jvm(Role::NameServer, &namesrv.jvm.heap, None, &namesrv.jvm.options);
+    let jvm = input.jvm_settings(Role::NameServer, &namesrv.jvm.heap, None, &namesrv.jvm.options);
     let stateful_set = naming::name_servers(&release.name);
-    let addresses = addresses(input, release, &stateful_set, (namesrv.replicas, namesrv.port));
-    let joined = |(index, address): (usize, &String)| input.fact(&format!("namesrv.join[{index}]"), address.clone());
+    let addresses = pod_addresses(input, release, &stateful_set, (namesrv.replicas, namesrv.port));
+    let joined =
+        |(index, address): (usize, &String)| input.field_fact(&format!("namesrv.join[{index}]"), address.clone());
     NameServers {
-        process: process(input, Role::NameServer, image.references(), &namesrv.workload, Some(jvm)),
-        replicas: input.fact("namesrv.replicas", namesrv.replicas),
-        port: input.fact("namesrv.port", namesrv.port),
+        process: resolve_process(input, Role::NameServer, image.mirrored_and_original(), &namesrv.workload, Some(jvm)),
+        replicas: input.field_fact("namesrv.replicas", namesrv.replicas),
+        port: input.field_fact("namesrv.port", namesrv.port),
         first_node_port: match *external.exposure {
             Exposure::Inside | Exposure::LoadBalancer => None,
-            Exposure::NodePort | Exposure::HostNetwork => Some(input.fact("namesrv.nodePort", namesrv.node_port)),
+            Exposure::NodePort | Exposure::HostNetwork => Some(input.field_fact("namesrv.nodePort", namesrv.node_port)),
         },
         address_list: addresses.join(";").into(),
         joined: namesrv.join.iter().enumerate().map(joined).collect(),
@@ -33,7 +34,7 @@ pub(super) fn name_servers(input: &Input<'_>, image: &Image, release: &Release, 
 
 pub(super) fn proxies(input: &Input<'_>, image: &Image, release: &Release, external: &External) -> Option<Proxies> {
     let proxy = &input.values.proxy;
-    let jvm = input.jvm(Role::Proxy, &proxy.jvm.heap, None, &proxy.jvm.options);
+    let jvm = input.jvm_settings(Role::Proxy, &proxy.jvm.heap, None, &proxy.jvm.options);
     let name = naming::proxies(&release.name);
     let entrance = match proxy.service {
         ServiceType::ClusterIp => None,
@@ -43,13 +44,15 @@ pub(super) fn proxies(input: &Input<'_>, image: &Image, release: &Release, exter
     let service = || naming::service_fqdn(&name, &release.namespace, &input.values.dns.cluster_domain);
     let has_node_ports = proxy.service == ServiceType::NodePort;
     proxy.enabled.then(|| Proxies {
-        process: process(input, Role::Proxy, image.references(), &proxy.workload, Some(jvm)),
-        replicas: input.fact("proxy.replicas", proxy.replicas),
-        service: input.fact("proxy.service", proxy.service),
-        node_port: has_node_ports.then(|| input.fact("proxy.nodePort", proxy.node_port)),
+        process: resolve_process(input, Role::Proxy, image.mirrored_and_original(), &proxy.workload, Some(jvm)),
+        replicas: input.field_fact("proxy.replicas", proxy.replicas),
+        service: input.field_fact("proxy.service", proxy.service),
+        node_port: has_node_ports.then(|| input.field_fact("proxy.nodePort", proxy.node_port)),
         remoting_port: match proxy.service {
-            ServiceType::ClusterIp | ServiceType::LoadBalancer => input.fact("proxy.service", ports::PROXY_REMOTING),
-            ServiceType::NodePort => input.fact("proxy.remotingNodePort", proxy.remoting_node_port),
+            ServiceType::ClusterIp | ServiceType::LoadBalancer => {
+                input.field_fact("proxy.service", ports::PROXY_REMOTING)
+            }
+            ServiceType::NodePort => input.field_fact("proxy.remotingNodePort", proxy.remoting_node_port),
         },
         remoting_host: entrance.as_ref().map_or_else(service, |entrance| entrance.address.clone()),
         entrance,
@@ -65,7 +68,7 @@ fn node_port_address(input: &Input<'_>, address: &str) -> Option<ExternalAddress
 
 pub(super) fn logs(input: &Input<'_>) -> Logs {
     let logs = &input.values.logs;
-    Logs { stdout: logs.stdout, size_limit: input.fact("logs.sizeLimit", logs.size_limit.units()) }
+    Logs { stdout: logs.stdout, size_limit: input.field_fact("logs.sizeLimit", logs.size_limit.units()) }
 }
 
 pub(super) fn console(input: &Input<'_>, version: &Fact<Version>) -> Option<Console> {
@@ -77,21 +80,27 @@ pub(super) fn console(input: &Input<'_>, version: &Fact<Version>) -> Option<Cons
         console.image.clone()
     };
     console.enabled.then(|| Console {
-        replicas: input.fact("console.replicas", console.replicas),
-        process: process(input, Role::Console, (mirrored(input, &origin), origin), &console.workload, None),
+        replicas: input.field_fact("console.replicas", console.replicas),
+        process: resolve_process(
+            input,
+            Role::Console,
+            (mirrored_reference(input, &origin), origin),
+            &console.workload,
+            None,
+        ),
         port: dashboard.port,
-        service: input.fact("console.service", console.service),
-        node_port: (console.node_port != 0).then(|| input.fact("console.nodePort", console.node_port)),
+        service: input.field_fact("console.service", console.service),
+        node_port: (console.node_port != 0).then(|| input.field_fact("console.nodePort", console.node_port)),
         ingress: (!console.ingress.host.is_empty())
-            .then(|| input.fact("console.ingress.host", console.ingress.clone())),
-        login: login(input.values),
+            .then(|| input.field_fact("console.ingress.host", console.ingress.clone())),
+        login: console_login(input.values),
         open: console.auth.open,
     })
 }
 
 /// Chooses how RocketMQ Dashboard authenticates users. With ACL enabled, it must use the ACL users: it connects as the
 /// administrator, so a separately defined dashboard user could read all ACL passwords.
-fn login(values: &Values) -> Login {
+fn console_login(values: &Values) -> Login {
     let auth = &values.console.auth;
     match auth.existing_secret.as_str() {
         _ if values.acl.enabled && !auth.open => Login::Accounts,
@@ -108,8 +117,8 @@ pub(super) fn metrics(input: &Input<'_>, version: &Fact<Version>) -> Metrics {
         true if version.has_builtin_metrics() => Metrics::Brokers(metrics.port),
         true if origin.is_empty() => Metrics::None,
         true => {
-            let image = (mirrored(input, origin), origin.clone());
-            let process = process(input, Role::Exporter, image, &metrics.exporter.workload, None);
+            let image = (mirrored_reference(input, origin), origin.clone());
+            let process = resolve_process(input, Role::Exporter, image, &metrics.exporter.workload, None);
             Metrics::Exporter(Box::new(Exporter { process, port: metrics.port }))
         }
     }
@@ -118,20 +127,22 @@ pub(super) fn metrics(input: &Input<'_>, version: &Fact<Version>) -> Metrics {
 pub(super) fn monitoring(input: &Input<'_>) -> Monitoring {
     let metrics = &input.values.metrics;
     Monitoring {
-        port: input.fact("metrics.port", metrics.port),
-        pod_monitor: input.fact("metrics.podMonitor.enabled", metrics.pod_monitor.clone()),
-        alerts: input.fact("metrics.alerts.enabled", metrics.alerts.clone()),
-        dashboard: input.fact("metrics.dashboard.enabled", metrics.dashboard.clone()),
+        port: input.field_fact("metrics.port", metrics.port),
+        pod_monitor: input.field_fact("metrics.podMonitor.enabled", metrics.pod_monitor.clone()),
+        alerts: input.field_fact("metrics.alerts.enabled", metrics.alerts.clone()),
+        dashboard: input.field_fact("metrics.dashboard.enabled", metrics.dashboard.clone()),
     }
 }
 
 pub(super) fn toolbox(input: &Input<'_>, image: &Image) -> Option<Process> {
     let toolbox = &input.values.toolbox;
-    toolbox.enabled.then(|| process(input, Role::Toolbox, image.references(), &toolbox.workload, None))
+    toolbox
+        .enabled
+        .then(|| resolve_process(input, Role::Toolbox, image.mirrored_and_original(), &toolbox.workload, None))
 }
 
 pub(super) fn smoke_test(input: &Input<'_>, image: &Image) -> SmokeTest {
     let smoke_test = &input.values.smoke_test;
-    let process = process(input, Role::SmokeTest, image.references(), &smoke_test.workload, None);
+    let process = resolve_process(input, Role::SmokeTest, image.mirrored_and_original(), &smoke_test.workload, None);
     SmokeTest { process, timeout: smoke_test.timeout }
 }

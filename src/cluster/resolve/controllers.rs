@@ -1,6 +1,6 @@
 //! Resolves the controllers, which run in their own Pods or are embedded in the name servers.
 
-use super::{Input, addresses, process};
+use super::{Input, pod_addresses, resolve_process};
 use crate::cluster::{Controllers, Image, Release, Role, naming};
 use crate::rocketmq::ports;
 use crate::values::{Mode, Placement};
@@ -10,17 +10,18 @@ pub(super) fn controllers(input: &Input<'_>, image: &Image, release: &Release) -
     let (stateful_set, replicas, process) = match values.placement {
         _ if input.values.mode != Mode::Controller => return None,
         Placement::NameServers => {
-            let replicas = input.fact("namesrv.replicas", input.values.namesrv.replicas);
+            let replicas = input.field_fact("namesrv.replicas", input.values.namesrv.replicas);
             (naming::name_servers(&release.name), replicas, None)
         }
         Placement::Own => {
-            let jvm = input.jvm(Role::Controller, &values.jvm.heap, None, &values.jvm.options);
-            let process = process(input, Role::Controller, image.references(), &values.workload, Some(jvm));
-            let replicas = input.fact("controller.replicas", values.replicas);
+            let jvm = input.jvm_settings(Role::Controller, &values.jvm.heap, None, &values.jvm.options);
+            let process =
+                resolve_process(input, Role::Controller, image.mirrored_and_original(), &values.workload, Some(jvm));
+            let replicas = input.field_fact("controller.replicas", values.replicas);
             (naming::controllers(&release.name), replicas, Some(process))
         }
     };
-    let addresses = addresses(input, release, &stateful_set, (*replicas, ports::CONTROLLER));
+    let addresses = pod_addresses(input, release, &stateful_set, (*replicas, ports::CONTROLLER));
     let peers: Vec<String> = addresses.iter().enumerate().map(|(id, address)| format!("n{id}-{address}")).collect();
     Some(Controllers {
         process,

@@ -14,7 +14,8 @@ pub(super) fn check_tag_version(input: &Input<'_>, version: &Fact<Version>) -> O
         return None;
     }
     let message = msg!("`image.tag` holds RocketMQ {}, but `version` is {}", tag_version, version.value);
-    let error = input.fact("image.tag", ()).error(code::CONTRADICTION, message).label(version.location, "the version");
+    let error =
+        input.field_fact("image.tag", ()).error(code::CONTRADICTION, message).label(version.location, "the version");
     Some(
         error.help(msg!(
             "set `version: {}`; for an image with RocketMQ in another folder, set `image.home`",
@@ -31,7 +32,7 @@ pub(super) fn image(input: &Input<'_>, version: &Fact<Version>) -> Image {
         tag => format!("{}:{tag}", image.repository),
     };
     Image {
-        reference: mirrored(input, &origin),
+        reference: mirrored_reference(input, &origin),
         origin,
         home: if image.home.is_empty() { version.image_home() } else { image.home.clone() },
         pull_policy: image.pull_policy.as_str().to_owned(),
@@ -40,6 +41,6 @@ pub(super) fn image(input: &Input<'_>, version: &Fact<Version>) -> Image {
 }
 
 /// Returns the reference to pull, which uses the mirror registry if one is set.
-pub(super) fn mirrored(input: &Input<'_>, reference: &str) -> String {
+pub(super) fn mirrored_reference(input: &Input<'_>, reference: &str) -> String {
     image_reference::mirrored(&input.values.image.registry, reference)
 }

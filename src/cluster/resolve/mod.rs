@@ -38,14 +38,14 @@ struct Input<'a> {
 }
 
 impl<'a> Input<'a> {
-    fn fact<T>(&self, field: &str, value: T) -> Fact<T> {
+    fn field_fact<T>(&self, field: &str, value: T) -> Fact<T> {
         let location = if self.loaded.is_set(field) { self.loaded.location(field) } else { None };
-        Fact { value, field: field.to_owned(), location, section: self.section(field) }
+        Fact { value, field: field.to_owned(), location, section: self.nearest_key_location(field) }
     }
 
     /// Returns a [`Fact`] for a multi-line value. Diagnostics point at the YAML key instead of the whole value.
-    fn block_fact<T>(&self, field: &str, value: T) -> Fact<T> {
-        let section = self.section(field);
+    fn multiline_fact<T>(&self, field: &str, value: T) -> Fact<T> {
+        let section = self.nearest_key_location(field);
         Fact {
             value,
             field: field.to_owned(),
@@ -55,23 +55,23 @@ impl<'a> Input<'a> {
     }
 
     /// Returns an error about the value of a field.
-    fn invalid(&self, field: &str, message: impl Into<Message>) -> Diagnostic {
-        self.fact(field, ()).error(code::INVALID_VALUE, message)
+    fn invalid_value(&self, field: &str, message: impl Into<Message>) -> Diagnostic {
+        self.field_fact(field, ()).error(code::INVALID_VALUE, message)
     }
 
-    fn jvm(&self, role: Role, heap: &Quantity, direct: Option<&Quantity>, options: &[String]) -> Jvm {
+    fn jvm_settings(&self, role: Role, heap: &Quantity, direct: Option<&Quantity>, options: &[String]) -> Jvm {
         let amount =
-            |name: &str, amount: &Quantity| self.fact(&format!("{}.jvm.{name}", role.section()), amount.units());
+            |name: &str, amount: &Quantity| self.field_fact(&format!("{}.jvm.{name}", role.section()), amount.units());
         let direct = direct.map(|direct| amount("direct", direct));
         Jvm { heap: amount("heap", heap), direct, options: options.to_vec() }
     }
 
     /// Returns the location of the nearest key in the input, or `None` if that would be the whole file.
-    fn section(&self, field: &str) -> Option<Location> {
+    fn nearest_key_location(&self, field: &str) -> Option<Location> {
         self.loaded.key_location(field).filter(|location| Some(*location) != self.loaded.tree.location)
     }
 
-    fn node(&self, field: &str) -> Option<&'a Node> {
+    fn yaml_node_at(&self, field: &str) -> Option<&'a Node> {
         field.split('.').try_fold(&self.loaded.tree, |node, key| node.get(key))
     }
 }
@@ -116,25 +116,25 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     if let Some(error) = images::check_tag_version(&input, &version) {
         diagnostics.push(error);
     }
-    let external = external(&input);
+    let external = resolve_external(&input);
     let mut annotations = loaded.annotations.clone();
-    annotations.retain(|name, _| is_inherited(name));
+    annotations.retain(|name, _| is_propagated_annotation(name));
     let cluster = Cluster {
         labels: loaded.labels.clone(),
         annotations,
         cluster_name: input.values.cluster_name.clone(),
-        mode: input.fact("mode", input.values.mode),
-        accepts_data_loss: input.fact("acceptKnownDataLoss", input.values.accept_known_data_loss),
+        mode: input.field_fact("mode", input.values.mode),
+        accepts_data_loss: input.field_fact("acceptKnownDataLoss", input.values.accept_known_data_loss),
         timezone: input.values.timezone.clone(),
         cluster_domain: input.values.dns.cluster_domain.clone(),
-        dns_strategy: input.fact("dns.strategy", input.values.dns.strategy),
-        nodes: nodes(&input),
+        dns_strategy: input.field_fact("dns.strategy", input.values.dns.strategy),
+        nodes: resolve_nodes(&input),
         name_servers: components::name_servers(&input, &image, &release, &external),
         controllers: controllers::controllers(&input, &image, &release),
         groups: brokers::groups(&input, &release, &external),
         brokers: brokers::brokers(&input, &image, &external),
         proxies: components::proxies(&input, &image, &release, &external),
-        acl: Some(&input.values.acl).filter(|acl| acl.enabled).map(|acl| input.fact("acl.enabled", acl.clone())),
+        acl: Some(&input.values.acl).filter(|acl| acl.enabled).map(|acl| input.field_fact("acl.enabled", acl.clone())),
         tls: tls::tls(&input, &release, &mut diagnostics),
         has_fixed_ids: input.values.pod_security.fixed_ids,
         has_network_policies: input.values.network_policy.enabled,
@@ -161,19 +161,19 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
 }
 
 /// Returns false for kubectl's and kustomize's bookkeeping annotations, which must not propagate to rendered objects.
-fn is_inherited(annotation: &str) -> bool {
+fn is_propagated_annotation(annotation: &str) -> bool {
     let domain = annotation.split('/').next().unwrap_or_default();
     let kustomize_domains =
         ["config.kubernetes.io", "internal.config.kubernetes.io", "config.k8s.io", "kustomize.config.k8s.io"];
     domain != "kubectl.kubernetes.io" && !kustomize_domains.contains(&domain)
 }
 
-fn nodes(input: &Input<'_>) -> Fact<Vec<ClusterNode>> {
+fn resolve_nodes(input: &Input<'_>) -> Fact<Vec<ClusterNode>> {
     let nodes = input.values.nodes.iter().enumerate().map(|(index, node)| ClusterNode {
-        name: input.fact(&format!("nodes[{index}].name"), node.name.clone()),
-        address: input.fact(&format!("nodes[{index}].address"), node.address.clone()),
+        name: input.field_fact(&format!("nodes[{index}].name"), node.name.clone()),
+        address: input.field_fact(&format!("nodes[{index}].address"), node.address.clone()),
     });
-    input.block_fact("nodes", nodes.collect())
+    input.multiline_fact("nodes", nodes.collect())
 }
 
 /// Reports nodes without an address when external clients connect through nodes. Clients may be given any node's
@@ -189,7 +189,7 @@ fn check_node_addresses(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
     })
 }
 
-fn external(input: &Input<'_>) -> External {
+fn resolve_external(input: &Input<'_>) -> External {
     let external = &input.values.external;
     let advertised = match external.advertise {
         Advertise::ByType => match external.r#type {
@@ -201,16 +201,16 @@ fn external(input: &Input<'_>) -> External {
         Advertise::Name => Advertised::Name,
     };
     External {
-        exposure: input.fact("external.type", external.r#type),
-        advertise: input.fact("external.advertise", advertised),
-        domain: input.fact("external.domain", external.domain.clone()),
-        node_port_range: input.fact("external.nodePortRange", external.node_port_range),
+        exposure: input.field_fact("external.type", external.r#type),
+        advertise: input.field_fact("external.advertise", advertised),
+        domain: input.field_fact("external.domain", external.domain.clone()),
+        node_port_range: input.field_fact("external.nodePortRange", external.node_port_range),
         load_balancer: external.load_balancer.clone(),
     }
 }
 
 /// Returns the in-cluster `host:port` of every Pod of a StatefulSet.
-fn addresses(input: &Input<'_>, release: &Release, stateful_set: &str, (count, port): (u32, u16)) -> Vec<String> {
+fn pod_addresses(input: &Input<'_>, release: &Release, stateful_set: &str, (count, port): (u32, u16)) -> Vec<String> {
     let headless = naming::headless(stateful_set);
     let address = |ordinal| {
         let pod = naming::pod(stateful_set, ordinal);
@@ -221,14 +221,14 @@ fn addresses(input: &Input<'_>, release: &Release, stateful_set: &str, (count, p
 }
 
 /// Resolves the settings of a component. `image` uses the mirror registry and `origin` does not.
-fn process(
+fn resolve_process(
     input: &Input<'_>,
     role: Role,
     (image, origin): (String, String),
     workload: &values::Workload,
     jvm: Option<Jvm>,
 ) -> Process {
-    let mut resources = resources(input, &format!("{}.resources", role.section()), &workload.resources);
+    let mut resources = resolve_resources(input, &format!("{}.resources", role.section()), &workload.resources);
     if matches!(role, Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics) {
         // Drop the default request if the user sets a limit, which may be lower. Kubernetes then requests the limit.
         let Resources { requests, limits } = &mut resources;
@@ -237,9 +237,10 @@ fn process(
     Process { role, image, origin, memory: Memory { resources, jvm }, workload: workload.clone() }
 }
 
-fn resources(input: &Input<'_>, field: &str, resources: &values::Resources) -> Resources {
+fn resolve_resources(input: &Input<'_>, field: &str, resources: &values::Resources) -> Resources {
     let amounts = |kind: &str, amounts: &BTreeMap<String, Quantity>| {
-        let fact = |name: &String, amount: &Quantity| input.fact(&format!("{field}.{kind}.{name}"), amount.clone());
+        let fact =
+            |name: &String, amount: &Quantity| input.field_fact(&format!("{field}.{kind}.{name}"), amount.clone());
         let mut facts = BTreeMap::new();
         facts.extend(amounts.iter().map(|(name, amount)| (name.clone(), fact(name, amount))));
         facts

@@ -21,7 +21,7 @@ pub struct RequestedRelease {
 }
 
 /// A requested name or namespace, and where the request came from.
-struct Request<'a> {
+struct RequestedValue<'a> {
     text: &'a str,
     origin: &'static str,
     help: Message,
@@ -40,21 +40,21 @@ impl RequestedRelease {
         self.helm_namespace.as_deref().filter(|text| *text != DEFAULT_NAMESPACE)
     }
 
-    fn name_request(&self) -> Option<Request<'_>> {
-        self.name.as_deref().map(|text| Request::on_command_line("name", text))
+    fn name_request(&self) -> Option<RequestedValue<'_>> {
+        self.name.as_deref().map(|text| RequestedValue::from_command_line("name", text))
     }
 
     /// Returns the requested namespace. Helm strips `-n` from a plugin's arguments and always passes a namespace.
     ///
     /// Helm passes `default` if the user specified no namespace, so `default` from Helm is ignored.
-    fn namespace_request(&self) -> Option<Request<'_>> {
-        let explicit = self.namespace.as_deref().map(|text| Request::on_command_line("namespace", text));
-        explicit.or_else(|| self.explicit_helm_namespace().map(Request::from_helm))
+    fn namespace_request(&self) -> Option<RequestedValue<'_>> {
+        let explicit = self.namespace.as_deref().map(|text| RequestedValue::from_command_line("namespace", text));
+        explicit.or_else(|| self.explicit_helm_namespace().map(RequestedValue::from_helm))
     }
 }
 
-impl<'a> Request<'a> {
-    fn on_command_line(field: &str, text: &'a str) -> Self {
+impl<'a> RequestedValue<'a> {
+    fn from_command_line(field: &str, text: &'a str) -> Self {
         let help = msg!("leave one of them out, or write the same {} in both", field);
         Self { text, origin: "on the command line", help }
     }
@@ -72,8 +72,10 @@ pub(super) fn release(
     diagnostics: &mut Diagnostics,
 ) -> Option<Release> {
     let loaded = input.loaded;
-    let name = reconcile("name", requested.name_request(), loaded.name.as_ref(), RequestedRelease::DEFAULT_NAME);
-    let namespace = reconcile("namespace", requested.namespace_request(), loaded.namespace.as_ref(), DEFAULT_NAMESPACE);
+    let name =
+        requested_or_declared("name", requested.name_request(), loaded.name.as_ref(), RequestedRelease::DEFAULT_NAME);
+    let namespace =
+        requested_or_declared("namespace", requested.namespace_request(), loaded.namespace.as_ref(), DEFAULT_NAMESPACE);
     let release = match (name, namespace) {
         (Ok(name), Ok(namespace)) => Release { name, namespace },
         (name, namespace) => {
@@ -82,18 +84,18 @@ pub(super) fn release(
         }
     };
     let errors = [
-        check_label("name", &release.name, loaded.name.as_ref(), true),
-        check_label("namespace", &release.namespace, loaded.namespace.as_ref(), false),
-        check_lengths(input, &release),
+        check_dns_label("name", &release.name, loaded.name.as_ref(), true),
+        check_dns_label("namespace", &release.namespace, loaded.namespace.as_ref(), false),
+        check_name_lengths(input, &release),
     ];
     let is_valid = errors.iter().all(Option::is_none);
     errors.into_iter().flatten().for_each(|finding| diagnostics.push(finding));
     is_valid.then_some(release)
 }
 
-fn reconcile(
+fn requested_or_declared(
     field: &str,
-    request: Option<Request<'_>>,
+    request: Option<RequestedValue<'_>>,
     in_document: Option<&Located>,
     default: &str,
 ) -> Result<String, Diagnostics> {
@@ -116,7 +118,7 @@ fn reconcile(
 }
 
 /// Validates a DNS label. A Service name must start with a letter (RFC 1035), but a namespace need not (RFC 1123).
-fn check_label(
+fn check_dns_label(
     field: &str,
     value: &str,
     in_document: Option<&Located>,
@@ -148,7 +150,7 @@ fn check_label(
     )
 }
 
-fn check_lengths(input: &Input<'_>, release: &Release) -> Option<Diagnostic> {
+fn check_name_lengths(input: &Input<'_>, release: &Release) -> Option<Diagnostic> {
     let last_group = naming::broker_group(&release.name, input.values.broker.groups.saturating_sub(1));
     let names = [
         ("StatefulSet", naming::name_servers(&release.name), naming::STATEFUL_SET_NAME_LIMIT),

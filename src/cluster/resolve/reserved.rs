@@ -18,7 +18,7 @@ struct ReservedNames {
     mounts: &'static [&'static str],
 }
 
-const RESERVED: [ReservedNames; 9] = [
+const RESERVED_NAMES: [ReservedNames; 9] = [
     ReservedNames {
         field: "namesrv",
         container: "namesrv",
@@ -106,10 +106,10 @@ const RESERVED: [ReservedNames; 9] = [
 ];
 
 /// The names of the volumes and the init container that ACL adds to a Pod.
-const ACL_NAMES: &[&str] = &["credentials", "secrets"];
+const ACL_RESERVED_NAMES: &[&str] = &["credentials", "secrets"];
 
 /// Returns the extra variables, volumes and mount paths that `rmq` reserves with TLS or a platform-assigned UID.
-fn security_names(cluster: &Cluster, field: &'static str) -> ReservedNames {
+fn security_reserved_names(cluster: &Cluster, field: &'static str) -> ReservedNames {
     let has_tls = cluster.tls.is_some();
     let env: &[&str] = match field {
         "toolbox" | "smokeTest" if has_tls || !cluster.has_fixed_ids => &["JAVA_TOOL_OPTIONS"],
@@ -123,26 +123,26 @@ fn security_names(cluster: &Cluster, field: &'static str) -> ReservedNames {
 
 /// Reports names in the values that `rmq` or an earlier item already uses in the same Pod.
 pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    for names in RESERVED {
-        let security = security_names(cluster, names.field);
-        let joined: &[&str] = if names.field == "toolbox" && is_joined(cluster) { &["JOINED"] } else { &[] };
-        let join: &[&str] = if names.field == "broker" && is_joined(cluster) { &["join"] } else { &[] };
+    for names in RESERVED_NAMES {
+        let security = security_reserved_names(cluster, names.field);
+        let joined: &[&str] = if names.field == "toolbox" && joins_other_cluster(cluster) { &["JOINED"] } else { &[] };
+        let join: &[&str] = if names.field == "broker" && joins_other_cluster(cluster) { &["join"] } else { &[] };
         let mut check = |lists: &[&str], key: &str, reserved: &[&[&str]]| {
             check_names(input, names.field, lists, key, &reserved.concat(), diagnostics);
         };
         check(&["extraEnv"], "name", &[names.env, security.env, joined]);
-        check(&["extraVolumes"], "name", &[names.volumes, security.volumes, ACL_NAMES]);
-        check(&["extraVolumeMounts"], "mountPath", &[&mounts(cluster, &names), security.mounts]);
-        check(&["initContainers", "sidecars"], "name", &[&[names.container, "own-name"], ACL_NAMES, join]);
+        check(&["extraVolumes"], "name", &[names.volumes, security.volumes, ACL_RESERVED_NAMES]);
+        check(&["extraVolumeMounts"], "mountPath", &[&reserved_mount_paths(cluster, &names), security.mounts]);
+        check(&["initContainers", "sidecars"], "name", &[&[names.container, "own-name"], ACL_RESERVED_NAMES, join]);
     }
     check_store_paths(input, cluster, diagnostics);
 }
 
-fn is_joined(cluster: &Cluster) -> bool {
+fn joins_other_cluster(cluster: &Cluster) -> bool {
     !cluster.name_servers.joined.is_empty()
 }
 
-fn mounts<'a>(cluster: &'a Cluster, names: &ReservedNames) -> Vec<&'a str> {
+fn reserved_mount_paths<'a>(cluster: &'a Cluster, names: &ReservedNames) -> Vec<&'a str> {
     let groups = if names.field == "broker" { cluster.groups.as_slice() } else { &[] };
     let stores = groups.iter().map(|group| group.store_path.as_str());
     let startup_config = (names.field == "broker" && cluster.mounts_startup_config()).then_some("/run/broker.conf");
@@ -160,7 +160,7 @@ fn check_names(
 ) {
     let mut seen = BTreeSet::new();
     seen.extend(reserved.iter().copied());
-    let component = input.node(field);
+    let component = input.yaml_node_at(field);
     for list in lists {
         let items = component.and_then(|node| node.get(list)?.as_sequence()).unwrap_or_default();
         for (index, item) in items.iter().enumerate() {
@@ -181,7 +181,7 @@ fn check_names(
 
 /// Reports a store path that would hide another mount, or the root file system with the JVM.
 fn check_store_paths(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let broker = RESERVED.iter().find(|names| names.field == "broker");
+    let broker = RESERVED_NAMES.iter().find(|names| names.field == "broker");
     let taken = broker.map_or(&[] as &[&str], |names| names.mounts);
     for group in &cluster.groups {
         let path = group.store_path.trim_end_matches('/');
@@ -189,7 +189,7 @@ fn check_store_paths(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Dia
             let field = format!("broker.groupOverrides.{}.storePath", group.index);
             let message = msg!("`{}` is `{}`, which the Pod needs itself", field, group.store_path);
             let help = "write the path of a folder that holds the store alone, such as `/home/rocketmq/store`";
-            diagnostics.push(input.invalid(&field, message).help(help));
+            diagnostics.push(input.invalid_value(&field, message).help(help));
         }
     }
 }

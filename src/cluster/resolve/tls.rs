@@ -7,7 +7,7 @@ use crate::values::Tls;
 
 pub(super) fn tls(input: &Input<'_>, release: &Release, diagnostics: &mut Diagnostics) -> Option<Fact<Tls>> {
     let mut tls = input.values.tls.clone();
-    let fact = input.fact("tls.enabled", ());
+    let fact = input.field_fact("tls.enabled", ());
     if !tls.enabled {
         return None;
     }

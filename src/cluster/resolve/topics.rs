@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Input, process};
+use super::{Input, resolve_process};
 use crate::cluster::{Cluster, Image, Role, Topics};
 use crate::diagnostic::{Diagnostics, code, msg, nearest};
 use crate::values::Topic;
@@ -11,7 +11,13 @@ pub(super) fn topics(input: &Input<'_>, image: &Image) -> Option<Topics> {
     let (topics, groups) = (&input.values.topics, &input.values.groups);
     let is_needed = !topics.is_empty() || !groups.is_empty();
     is_needed.then(|| Topics {
-        process: process(input, Role::Topics, image.references(), &input.values.topics_job.workload, None),
+        process: resolve_process(
+            input,
+            Role::Topics,
+            image.mirrored_and_original(),
+            &input.values.topics_job.workload,
+            None,
+        ),
         topics: topics.clone(),
         groups: groups.clone(),
     })
@@ -23,25 +29,25 @@ pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diag
     for (index, Topic { name, .. }) in declared.topics.iter().enumerate() {
         let field = format!("topics[{index}].name");
         if !names.insert(name) {
-            let error = input.invalid(&field, msg!("the topic `{}` stands twice in `topics`", name));
+            let error = input.invalid_value(&field, msg!("the topic `{}` stands twice in `topics`", name));
             diagnostics.push(error.help("take one of them out"));
         }
-        if let Some(reserved_by) = reserved_by(cluster, name) {
-            let error = input.invalid(&field, msg!("RocketMQ uses the topic `{}` itself", name));
+        if let Some(reserved_by) = reserved_topic_owner(cluster, name) {
+            let error = input.invalid_value(&field, msg!("RocketMQ uses the topic `{}` itself", name));
             let note = msg!("it makes a topic with the name of each {}", reserved_by);
             diagnostics.push(error.note(note).help("take another name"));
         }
     }
-    check_rules(input, cluster, &declared.topics, diagnostics);
+    check_acl_topics(input, cluster, &declared.topics, diagnostics);
     names.clear();
     for (index, group) in declared.groups.iter().enumerate().filter(|(_, group)| !names.insert(&group.name)) {
         let message = msg!("the consumer group `{}` stands twice in `groups`", group.name);
-        diagnostics.push(input.invalid(&format!("groups[{index}].name"), message).help("take one of them out"));
+        diagnostics.push(input.invalid_value(&format!("groups[{index}].name"), message).help("take one of them out"));
     }
 }
 
 /// Warns about ACL rules for undeclared topics. A typo in a rule locks a client out, and only that client reports it.
-fn check_rules(input: &Input<'_>, cluster: &Cluster, topics: &[Topic], diagnostics: &mut Diagnostics) {
+fn check_acl_topics(input: &Input<'_>, cluster: &Cluster, topics: &[Topic], diagnostics: &mut Diagnostics) {
     let users = cluster.acl.iter().flat_map(|acl| acl.users.iter().enumerate());
     let rules = users.flat_map(|(user, account)| account.rules.iter().enumerate().map(move |rule| (user, rule)));
     let is_known = |name: &str| ["", "*"].contains(&name) || topics.iter().any(|topic| topic.name == name);
@@ -51,14 +57,14 @@ fn check_rules(input: &Input<'_>, cluster: &Cluster, topics: &[Topic], diagnosti
             Some(suggestion) => msg!("did you mean `{}`?", suggestion),
             None => "add it to `topics`; if somebody else makes it, leave the rule as it is".into(),
         };
-        let field = input.fact(&format!("acl.users[{user}].rules[{rule_index}].topic"), ());
+        let field = input.field_fact(&format!("acl.users[{user}].rules[{rule_index}].topic"), ());
         let message = msg!("a rule is for the topic `{}`, which is not in `topics`", rule.topic);
         diagnostics.push(field.warning(code::CONTRADICTION, message).help(help));
     }
 }
 
 /// Returns the kind of object, cluster or broker group, for which RocketMQ itself creates a topic with this name.
-fn reserved_by(cluster: &Cluster, topic: &str) -> Option<&'static str> {
+fn reserved_topic_owner(cluster: &Cluster, topic: &str) -> Option<&'static str> {
     if topic.strip_suffix("_REPLY_TOPIC").unwrap_or(topic) == cluster.cluster_name {
         return Some("cluster");
     }

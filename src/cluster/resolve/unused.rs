@@ -37,7 +37,7 @@ impl UnusedKeys<'_> {
 
     /// Reports every key that the user set in a section as having no effect, except `enabled` and those in `except`.
     fn report_section(&mut self, section: &str, except: &[&str], reason: &str) {
-        let entries = self.input.node(section).and_then(|node| node.as_mapping());
+        let entries = self.input.yaml_node_at(section).and_then(|node| node.as_mapping());
         for key in entries.into_iter().flatten().map(|entry| entry.key.as_str()) {
             if key != "enabled" && !except.contains(&key) {
                 self.report(&[&format!("{section}.{key}")], reason);

@@ -7,7 +7,7 @@ use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, TableMatch};
 
 pub(super) fn version(input: &Input<'_>) -> Report<(Fact<Version>, KnownKeys)> {
-    let requested = input.fact("version", input.values.version.as_str());
+    let requested = input.field_fact("version", input.values.version.as_str());
     let Some(version) = Version::parse(&requested) else {
         let error = requested.error(code::UNKNOWN_VERSION, msg!("`{}` is not a RocketMQ version", requested.value));
         let help = "write it with three numbers, such as `4.9.7`; a suffix belongs into `image.tag`";

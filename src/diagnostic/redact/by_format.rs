@@ -3,36 +3,37 @@
 use std::ops::Range;
 
 /// The start of a PEM block, in plain text and in base64.
-const BEGIN: &str = "-----BEGIN";
-const ENCODED_BEGIN: &str = "LS0tLS1CRUdJTi";
+const PEM_BEGIN: &str = "-----BEGIN";
+const BASE64_PEM_BEGIN: &str = "LS0tLS1CRUdJTi";
 /// The base64 text that follows the PEM `BEGIN` marker in a certificate and in a public key, which are not secret.
-const ENCODED_PUBLIC: [&str; 2] = ["BDRVJU", "BQVUJM"];
+const BASE64_PUBLIC_PEM_LABELS: [&str; 2] = ["BDRVJU", "BQVUJM"];
 
 /// The prefixes of well-known keys and tokens: AWS, Alibaba Cloud, GitHub, GitLab, Google, Slack, and any JWT.
-const KEY_PREFIXES: [&str; 10] =
+const ACCESS_TOKEN_PREFIXES: [&str; 10] =
     ["AKIA", "ASIA", "LTAI", "ghp_", "ghs_", "github_pat_", "glpat-", "AIza", "xox", "eyJ"];
 /// Shorter words are not treated as access tokens, even if they have a known prefix.
-const MIN_KEY_LENGTH: usize = 16;
+const MIN_ACCESS_TOKEN_LENGTH: usize = 16;
 /// Limits the search for the `@` after a user name, which would otherwise take quadratic time on hostile input.
 const MAX_PASSWORD_LENGTH: usize = 512;
 
 /// Returns the range of the secret that starts with this word or follows it.
 pub(super) fn find_secret(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
     let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
-    if name.ends_with(BEGIN) {
-        return private_key_length(rest).map(|length| word.end - BEGIN.len()..word.end + length);
+    if name.ends_with(PEM_BEGIN) {
+        return private_key_length(rest).map(|length| word.end - PEM_BEGIN.len()..word.end + length);
     }
-    if name.len() >= MIN_KEY_LENGTH {
-        if let Some((before, after)) = name.split_once(ENCODED_BEGIN) {
-            let is_public = ENCODED_PUBLIC.iter().any(|next| after.starts_with(next));
+    if name.len() >= MIN_ACCESS_TOKEN_LENGTH {
+        if let Some((before, after)) = name.split_once(BASE64_PEM_BEGIN) {
+            let is_public = BASE64_PUBLIC_PEM_LABELS.iter().any(|next| after.starts_with(next));
             return (!is_public).then(|| word.start + before.len()..word.end + base64_length(rest));
         }
-        if KEY_PREFIXES.iter().any(|key| name.starts_with(key)) {
+        if ACCESS_TOKEN_PREFIXES.iter().any(|key| name.starts_with(key)) {
             return Some(word.start..word.end + end_of_word(rest));
         }
     }
     let is = |scheme: &str| name.eq_ignore_ascii_case(scheme);
-    let secret = if is("bearer") || is("basic") { credentials(rest, is("basic")) } else { password(rest) };
+    let secret =
+        if is("bearer") || is("basic") { find_auth_credentials(rest, is("basic")) } else { find_url_password(rest) };
     secret.map(|secret| word.end + secret.start..word.end + secret.end)
 }
 
@@ -56,7 +57,7 @@ fn end_of_word(rest: &str) -> usize {
 }
 
 /// Finds the credentials after `Bearer` or `Basic`. Prose such as `basic settings` and `bearer token` is ignored.
-fn credentials(rest: &str, is_basic: bool) -> Option<Range<usize>> {
+fn find_auth_credentials(rest: &str, is_basic: bool) -> Option<Range<usize>> {
     let value = rest.trim_start_matches(' ');
     let start = rest.len() - value.len();
     let length = end_of_word(value);
@@ -66,7 +67,7 @@ fn credentials(rest: &str, is_basic: bool) -> Option<Range<usize>> {
 }
 
 /// Finds the password in `user:password@host`, with or without a scheme.
-fn password(rest: &str) -> Option<Range<usize>> {
+fn find_url_password(rest: &str) -> Option<Range<usize>> {
     if !rest.starts_with(':') {
         return None;
     }

@@ -19,8 +19,8 @@ pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: TextKind) -> Op
     let start = text.len() - value.len();
     let opening = value.len() - value.trim_start_matches('\\').len();
     let secret = match value.get(opening..)?.chars().next().filter(|first| QUOTES.contains(first)) {
-        Some(quote) => start + opening + 1..closing_quote(text, start + opening + 1, opening, quote),
-        None => start..end_of_block(text, word.start, start),
+        Some(quote) => start + opening + 1..find_closing_quote(text, start + opening + 1, opening, quote),
+        None => start..unquoted_value_end(text, word.start, start),
     };
     let is_public = !is_secret_name(name) && text.get(secret.clone()).is_some_and(is_jvm_options);
     (!is_public).then_some(secret)
@@ -64,7 +64,7 @@ fn is_collection(value: &str) -> bool {
 }
 
 /// Returns the end of the quoted string that starts at `from`. Its quotes are escaped with `depth` backslashes.
-fn closing_quote(text: &str, from: usize, depth: usize, quote: char) -> usize {
+fn find_closing_quote(text: &str, from: usize, depth: usize, quote: char) -> usize {
     let rest = text.get(from..).unwrap_or_default();
     let is_closing = |at: &usize| {
         let (inside, after) = rest.split_at_checked(*at).unwrap_or_default();
@@ -79,7 +79,7 @@ fn closing_quote(text: &str, from: usize, depth: usize, quote: char) -> usize {
 }
 
 /// Returns the end of an unquoted value, including the following lines that are nested under the key at offset `key`.
-fn end_of_block(text: &str, key: usize, from: usize) -> usize {
+fn unquoted_value_end(text: &str, key: usize, from: usize) -> usize {
     let before = text.get(..key).unwrap_or_default().trim_end_matches(QUOTES);
     let column = before.len() - before.rfind('\n').map_or(0, |newline| newline + 1);
     let mut lines = text.get(from..).unwrap_or_default().split_inclusive('\n');

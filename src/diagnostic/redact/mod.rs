@@ -14,7 +14,7 @@ use std::ops::Range;
 
 use serde::de::IgnoredAny;
 
-pub(crate) use public::{is_free_text, is_public_field, is_public_map};
+pub(crate) use public::{is_free_text_field, is_non_secret_field, is_non_secret_map};
 
 /// The replacement text for a secret.
 pub const MASK: &str = "********";
@@ -41,7 +41,7 @@ const SECRET_WORDS: [&str; 12] = [
 const SECRET_LAST_SEGMENTS: [&str; 3] = ["pass", "pwd", "authorization"];
 
 /// Suffixes of keys that contain a secret word, but only refer to a Secret, a file or another non-secret value.
-const REFERENCE_SUFFIXES: [&str; 11] = [
+const NON_SECRET_KEY_SUFFIXES: [&str; 11] = [
     "secretname",
     "secretref",
     "secretkeyref",
@@ -66,20 +66,20 @@ pub enum TextKind {
 
 /// Returns true if the name of a key, variable or option suggests that its value is secret.
 pub fn is_secret_name(name: &str) -> bool {
-    let normalized = normalize(name);
+    let normalized = normalize_key_name(name);
     let last = name.rsplit(['_', '-', '.']).next().unwrap_or_default();
     SECRET_LAST_SEGMENTS.iter().any(|word| last.eq_ignore_ascii_case(word))
         || SECRET_WORDS.iter().any(|word| normalized.contains(word))
-            && !REFERENCE_SUFFIXES.iter().any(|end| normalized.ends_with(end))
+            && !NON_SECRET_KEY_SUFFIXES.iter().any(|end| normalized.ends_with(end))
 }
 
 /// Returns true if a mapping under this key is not itself secret, such as `secret: {secretName: a}` in a volume.
 pub fn is_secret_reference_key(name: &str) -> bool {
-    let normalized = normalize(name);
+    let normalized = normalize_key_name(name);
     ["secret", "secrets", "token", "tokens"].iter().any(|end| normalized.ends_with(end))
 }
 
-fn normalize(name: &str) -> String {
+fn normalize_key_name(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|ch| ch.to_ascii_lowercase()).collect()
 }
 

@@ -1,7 +1,7 @@
 //! The Kubernetes fields whose values may be printed. Other text is masked: key names do not identify every secret.
 
 /// Fields that are safe to print, because they hold names, references, addresses, enumerations or quantities.
-const FIELDS: &str = "\
+const NON_SECRET_FIELDS: &str = "\
     accessModes apiGroup apiVersion appProtocol cidr claimName clusterIP clusterIPs containerPort dnsPolicy effect except \
     externalIPs externalName externalTrafficPolicy fieldPath fsGroupChangePolicy host hostname hostnames image \
     imagePullPolicy ingressClassName internalTrafficPolicy ip ipFamilies ipFamilyPolicy key kind loadBalancerClass \
@@ -13,10 +13,11 @@ const FIELDS: &str = "\
     whenUnsatisfiable workingDir";
 
 /// Fields that are safe to print, because they map label keys or resource names to values.
-const MAPS: [&str; 8] = ["capacity", "hard", "labels", "limits", "matchLabels", "nodeSelector", "requests", "selector"];
+const NON_SECRET_MAP_FIELDS: [&str; 8] =
+    ["capacity", "hard", "labels", "limits", "matchLabels", "nodeSelector", "requests", "selector"];
 
 /// Fields whose entire content is free text that may hold a secret, even under a nested key that is otherwise safe.
-const FREE_TEXT: [&str; 15] = [
+const FREE_TEXT_FIELDS: [&str; 15] = [
     "annotations",
     "args",
     "binaryData",
@@ -35,16 +36,16 @@ const FREE_TEXT: [&str; 15] = [
 ];
 
 /// Returns true for a field whose text is never a secret.
-pub(crate) fn is_public_field(name: &str) -> bool {
-    FIELDS.split(' ').any(|field| field == name)
+pub(crate) fn is_non_secret_field(name: &str) -> bool {
+    NON_SECRET_FIELDS.split(' ').any(|field| field == name)
 }
 
 /// Returns true for a map whose values are never secrets.
-pub(crate) fn is_public_map(name: &str) -> bool {
-    MAPS.contains(&name)
+pub(crate) fn is_non_secret_map(name: &str) -> bool {
+    NON_SECRET_MAP_FIELDS.contains(&name)
 }
 
 /// Returns true for a field that can hold a password which neither its name nor its format reveals.
-pub(crate) fn is_free_text(name: &str) -> bool {
-    FREE_TEXT.contains(&name)
+pub(crate) fn is_free_text_field(name: &str) -> bool {
+    FREE_TEXT_FIELDS.contains(&name)
 }

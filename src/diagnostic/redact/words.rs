@@ -4,13 +4,13 @@
 
 use std::ops::Range;
 
-use super::{MASK, is_public_field};
+use super::{MASK, is_non_secret_field};
 
-const COMMANDS: &str = "bash cat cd cp echo exec export java mqadmin mqbroker mqcontroller mqnamesrv mqproxy mqshutdown \
+const NON_SECRET_COMMAND_WORDS: &str = "bash cat cd cp echo exec export java mqadmin mqbroker mqcontroller mqnamesrv mqproxy mqshutdown \
                         nohup sed sh sleep tail broker controller namesrv proxy true false null";
 
 /// Decides which words of free text may be shown.
-pub(crate) struct WordFilter<'a> {
+pub(crate) struct FreeTextMasker<'a> {
     /// Words that the output already shows elsewhere, or that `rmq` generated.
     pub(crate) public: Vec<&'a str>,
     /// Matches the config keys whose values are not secret.
@@ -19,7 +19,7 @@ pub(crate) struct WordFilter<'a> {
 
 /// What the previous words imply about the next word.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Context {
+enum WordContext {
     Unknown,
     /// The next word is the value of a field or option that is never secret.
     PublicValue,
@@ -27,11 +27,11 @@ enum Context {
     Setting,
 }
 
-impl WordFilter<'_> {
+impl FreeTextMasker<'_> {
     /// Returns a text with a mask in place of the words that may be secret.
-    pub(crate) fn hide(&self, text: &str) -> String {
+    pub(crate) fn mask_text(&self, text: &str) -> String {
         let (mut shown, mut end) = (String::new(), 0);
-        for range in self.hidden(text, 0) {
+        for range in self.ranges_to_mask(text, 0) {
             shown.extend([text.get(end..range.start).unwrap_or_default(), MASK]);
             end = range.end;
         }
@@ -39,18 +39,18 @@ impl WordFilter<'_> {
     }
 
     /// Returns the ranges to mask from an offset on, in order.
-    pub(crate) fn hidden(&self, line: &str, start: usize) -> Vec<Range<usize>> {
-        let (mut hidden, mut context, mut end) = (Vec::<Range<usize>>::new(), Context::Unknown, start);
-        for range in words(line).into_iter().filter(|word| word.start >= start) {
+    pub(crate) fn ranges_to_mask(&self, line: &str, start: usize) -> Vec<Range<usize>> {
+        let (mut hidden, mut context, mut end) = (Vec::<Range<usize>>::new(), WordContext::Unknown, start);
+        for range in word_ranges(line).into_iter().filter(|word| word.start >= start) {
             let text = |range| line.get(range).unwrap_or_default();
             let (separator, word, rest) = (text(end..range.start), text(range.clone()), text(range.end..line.len()));
             let is_new_command =
                 word.starts_with(['&', '|', '>']) || word.len() > 1 && word.starts_with('-') && !is_number(word);
-            if context == Context::Setting && (ends_setting(separator) || is_new_command) {
-                context = Context::Unknown;
+            if context == WordContext::Setting && (ends_config_value(separator) || is_new_command) {
+                context = WordContext::Unknown;
             }
             let shown;
-            (shown, context) = self.classify(word, rest, context);
+            (shown, context) = self.classify_word(word, rest, context);
             match hidden.last_mut() {
                 _ if shown == word.len() => {}
                 Some(last) if shown == 0 && last.end == end && separator.trim().is_empty() => last.end = range.end,
@@ -62,25 +62,28 @@ impl WordFilter<'_> {
     }
 
     /// Returns how many leading bytes of a word may be shown, and the context for the next word.
-    fn classify(&self, word: &str, rest: &str, context: Context) -> (usize, Context) {
+    fn classify_word(&self, word: &str, rest: &str, context: WordContext) -> (usize, WordContext) {
         let all = word.len();
-        if context == Context::Setting {
-            return (all, if word.ends_with(';') { Context::Unknown } else { context });
+        if context == WordContext::Setting {
+            return (all, if word.ends_with(';') { WordContext::Unknown } else { context });
         }
-        if let Some(key) = yaml_key(word, rest) {
-            let is_public = is_public_field(key) || (self.is_setting)(key);
-            return (all, if is_public { Context::PublicValue } else { Context::Unknown });
+        if let Some(key) = parse_yaml_key(word, rest) {
+            let is_public = is_non_secret_field(key) || (self.is_setting)(key);
+            return (all, if is_public { WordContext::PublicValue } else { WordContext::Unknown });
         }
         if !word.contains(char::is_alphanumeric) {
-            return (all, if word == ":" { context } else { Context::Unknown });
+            return (all, if word == ":" { context } else { WordContext::Unknown });
         }
         let (name, value) = word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)));
         if (self.is_setting)(name.trim_start_matches("-D")) && (value.is_some() || rest.trim_start().starts_with('=')) {
-            return (all, if word.ends_with(';') { Context::Unknown } else { Context::Setting });
+            return (all, if word.ends_with(';') { WordContext::Unknown } else { WordContext::Setting });
         }
         let is_public = |word: &str| self.public.contains(&word);
-        if context == Context::PublicValue || is_public(word) || is_known_word(word) {
-            return (all, if matches!(word, "-n" | "--namesrvAddr") { Context::PublicValue } else { Context::Unknown });
+        if context == WordContext::PublicValue || is_public(word) || is_non_secret_word(word) {
+            return (
+                all,
+                if matches!(word, "-n" | "--namesrvAddr") { WordContext::PublicValue } else { WordContext::Unknown },
+            );
         }
         let is_variable = name.len() > 3 && name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_');
         let shown = match value {
@@ -97,12 +100,12 @@ impl WordFilter<'_> {
             }
             _ => 0,
         };
-        (shown, Context::Unknown)
+        (shown, WordContext::Unknown)
     }
 }
 
 /// Splits a line at whitespace, quotes, brackets, commas and backslash escapes.
-pub(crate) fn words(line: &str) -> Vec<Range<usize>> {
+pub(crate) fn word_ranges(line: &str) -> Vec<Range<usize>> {
     let (mut ranges, mut is_escaped) = (Vec::<Range<usize>>::new(), false);
     for (index, character) in line.char_indices() {
         let is_escape = is_escaped && matches!(character, 'n' | 'r' | 't');
@@ -120,11 +123,11 @@ pub(crate) fn words(line: &str) -> Vec<Range<usize>> {
 
 /// Splits a text at whitespace, quotes, brackets, commas and backslash escapes, and returns the words.
 pub(crate) fn word_texts(text: &str) -> impl Iterator<Item = &str> {
-    words(text).into_iter().filter_map(|word| text.get(word))
+    word_ranges(text).into_iter().filter_map(|word| text.get(word))
 }
 
 /// Returns the name in `key:` or `"key":`.
-pub(crate) fn yaml_key<'a>(word: &'a str, rest: &str) -> Option<&'a str> {
+pub(crate) fn parse_yaml_key<'a>(word: &'a str, rest: &str) -> Option<&'a str> {
     let is_quoted =
         rest.trim_start_matches('\\').strip_prefix('"').is_some_and(|next| next.trim_start().starts_with(':'));
     let key = if is_quoted { word } else { word.strip_suffix(':')? };
@@ -132,7 +135,7 @@ pub(crate) fn yaml_key<'a>(word: &'a str, rest: &str) -> Option<&'a str> {
     (key.starts_with(|first: char| first.is_ascii_alphabetic()) && key.chars().all(is_allowed)).then_some(key)
 }
 
-fn ends_setting(separator: &str) -> bool {
+fn ends_config_value(separator: &str) -> bool {
     separator.contains(['"', '\'', ']'])
         || separator.contains(", ")
         || separator.contains('\n')
@@ -154,7 +157,7 @@ fn is_option(word: &str) -> bool {
 }
 
 /// Matches commands, options, small numbers, JVM flags, variable references and the paths of scripts and config files.
-fn is_known_word(word: &str) -> bool {
+fn is_non_secret_word(word: &str) -> bool {
     let word = word.trim_end_matches(';');
     let file = word.rsplit('/').next().unwrap_or_default();
     let is_path = word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-$()".contains(&byte));
@@ -163,6 +166,6 @@ fn is_known_word(word: &str) -> bool {
         || word.len() <= 3 && is_number(word)
         || ["-Xm", "-Xss", "-XX:"].iter().any(|prefix| word.starts_with(prefix)) && !word.starts_with("-XX:On")
         || variable.is_some_and(|name| name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_'))
-        || is_path && COMMANDS.split(' ').any(|command| command == file)
+        || is_path && NON_SECRET_COMMAND_WORDS.split(' ').any(|command| command == file)
         || is_path && [".conf", ".json", ".properties", ".sh", ".xml", ".yml"].iter().any(|end| file.ends_with(end))
 }

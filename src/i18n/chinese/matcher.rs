@@ -3,7 +3,7 @@
 //! The matcher has to guess where the arguments are. Use it only for text that this crate does not format: clap's
 //! output, and strings from library users. All other code passes a `Message`.
 
-use super::{TABLES, entries, substitute};
+use super::{TRANSLATION_TABLES, fill_placeholders, parse_entries};
 
 /// Limits the nesting of messages in arguments, so that user input cannot overflow the stack.
 const MAX_DEPTH: usize = 4;
@@ -14,35 +14,34 @@ const MAX_DEPTH: usize = 4;
 pub fn translate_formatted(english: &str) -> Option<String> {
     // The post-render report joins the notes about a config file as "line 1: …, line 2: …".
     let notes = english.split(", line ").enumerate().map(|(index, note)| match index {
-        0 => match_tables(&TABLES, note, MAX_DEPTH),
-        _ => match_tables(&TABLES, &format!("line {note}"), MAX_DEPTH),
+        0 => translate_by_matching(&TRANSLATION_TABLES, note, MAX_DEPTH),
+        _ => translate_by_matching(&TRANSLATION_TABLES, &format!("line {note}"), MAX_DEPTH),
     });
     notes
         .collect::<Option<Vec<_>>>()
         .map(|notes| notes.join("，"))
-        .or_else(|| match_tables(&TABLES, english, MAX_DEPTH))
+        .or_else(|| translate_by_matching(&TRANSLATION_TABLES, english, MAX_DEPTH))
 }
 
 /// Translates the text that clap generates in one line of help or of a usage error.
 #[cfg(feature = "cli")]
 pub(crate) fn translate_clap(english: &str) -> Option<String> {
-    match_tables(&[super::CLAP], english, MAX_DEPTH)
+    translate_by_matching(&[super::CLAP_TRANSLATIONS], english, MAX_DEPTH)
 }
 
-fn match_tables(tables: &[&'static str], english: &str, depth: usize) -> Option<String> {
+fn translate_by_matching(tables: &[&'static str], english: &str, depth: usize) -> Option<String> {
     let depth = depth.checked_sub(1)?;
     // If several templates match, the longest is the most specific.
-    let matches = tables
-        .iter()
-        .copied()
-        .flat_map(entries)
-        .filter_map(|(template, chinese)| Some((template.len(), chinese, match_args(template, english)?)));
+    let matches =
+        tables.iter().copied().flat_map(parse_entries).filter_map(|(template, chinese)| {
+            Some((template.len(), chinese, extract_template_args(template, english)?))
+        });
     let (_, chinese, args) = matches.max_by_key(|(length, ..)| *length)?;
-    Some(substitute(chinese, &args, |arg| match_tables(tables, arg, depth)))
+    Some(fill_placeholders(chinese, &args, |arg| translate_by_matching(tables, arg, depth)))
 }
 
 /// Returns the text at each placeholder, if `text` matches the template.
-fn match_args<'a>(template: &str, text: &'a str) -> Option<Vec<&'a str>> {
+fn extract_template_args<'a>(template: &str, text: &'a str) -> Option<Vec<&'a str>> {
     let mut pieces = template.split("{}");
     let mut rest = text.strip_prefix(pieces.next()?)?;
     let mut args = Vec::new();

@@ -23,12 +23,12 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, MessageArg};
 pub(crate) use matcher::translate_clap;
 pub use matcher::translate_formatted;
 
-const CLAP: &str = include_str!("clap.txt");
+const CLAP_TRANSLATIONS: &str = include_str!("clap.txt");
 
-const TABLES: [&str; 6] = [
+const TRANSLATION_TABLES: [&str; 6] = [
     include_str!("sentences.txt"),
     include_str!("program.txt"),
-    CLAP,
+    CLAP_TRANSLATIONS,
     include_str!("plan.txt"),
     include_str!("import.txt"),
     include_str!("rules.txt"),
@@ -36,15 +36,16 @@ const TABLES: [&str; 6] = [
 
 /// Translations of templates that only join other messages. They are kept separate from the other translations,
 /// because almost any formatted text would match them.
-const JOINTS: &str = include_str!("joints.txt");
+const CONNECTOR_TRANSLATIONS: &str = include_str!("joints.txt");
 
 /// Translations of the diagnostic code descriptions. They are kept separate from the other translations, so that the
 /// web UI, which never shows them, does not link them in.
-const CODES: &str = include_str!("codes.txt");
+const CODE_TRANSLATIONS: &str = include_str!("codes.txt");
 
 /// All message translations as (English template, Chinese), sorted by template for binary search.
 static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
-    let mut catalogue: Vec<_> = TABLES.into_iter().chain([JOINTS]).flat_map(entries).collect();
+    let mut catalogue: Vec<_> =
+        TRANSLATION_TABLES.into_iter().chain([CONNECTOR_TRANSLATIONS]).flat_map(parse_entries).collect();
     catalogue.sort_unstable();
     catalogue
 });
@@ -83,13 +84,13 @@ pub fn translate(message: &Message) -> Option<String> {
         MessageArg::Text(text) => text.clone(),
     });
     let args: Vec<String> = args.collect();
-    Some(substitute(lookup(message.template())?, &args, |arg| lookup(arg).map(str::to_owned)))
+    Some(fill_placeholders(lookup(message.template())?, &args, |arg| lookup(arg).map(str::to_owned)))
 }
 
 /// Returns the Chinese description of a code in the ranges 0xx and 1xx.
 pub fn code_description(code: Code) -> Option<&'static str> {
     let (_, description) = INPUT_CODES.iter().chain(MANIFEST_CODES).find(|(known, _)| known.number == code.number)?;
-    entries(CODES).find(|(english, _)| *english == description.trim()).map(|(_, chinese)| chinese)
+    parse_entries(CODE_TRANSLATIONS).find(|(english, _)| *english == description.trim()).map(|(_, chinese)| chinese)
 }
 
 /// Returns the translation of a fixed text or of a template. The key must match exactly.
@@ -99,8 +100,12 @@ pub(crate) fn lookup(english: &str) -> Option<&'static str> {
 }
 
 /// Fills the placeholders of a Chinese template. Arguments outside of backticks go through `translate_arg`.
-fn substitute(chinese: &str, args: &[impl AsRef<str>], translate_arg: impl Fn(&str) -> Option<String>) -> String {
-    let (mut text, mut rest, mut next) = (SpacedText::default(), chinese, 0);
+fn fill_placeholders(
+    chinese: &str,
+    args: &[impl AsRef<str>],
+    translate_arg: impl Fn(&str) -> Option<String>,
+) -> String {
+    let (mut text, mut rest, mut next) = (CjkSpacingBuffer::default(), chinese, 0);
     while let Some((before, after)) = rest.split_once('{') {
         text.push(before);
         let number = after.split_once('}').filter(|(number, _)| number.chars().all(|ch| ch.is_ascii_digit()));
@@ -114,7 +119,7 @@ fn substitute(chinese: &str, args: &[impl AsRef<str>], translate_arg: impl Fn(&s
         next += usize::from(number.is_empty());
         let arg = args.get(index).map_or("", AsRef::as_ref);
         // Text between backticks is user input.
-        let translated = if text.is_in_code() { None } else { translate_arg(arg) };
+        let translated = if text.is_inside_backticks() { None } else { translate_arg(arg) };
         text.push(translated.as_deref().unwrap_or(arg));
         rest = remainder;
     }
@@ -124,20 +129,20 @@ fn substitute(chinese: &str, args: &[impl AsRef<str>], translate_arg: impl Fn(&s
 
 /// Joins pieces of text, and inserts a space where Chinese meets Latin letters, digits or code.
 #[derive(Default)]
-struct SpacedText(String);
+struct CjkSpacingBuffer(String);
 
-impl SpacedText {
+impl CjkSpacingBuffer {
     fn push(&mut self, piece: &str) {
         let is_latin = |ch: char| ch.is_ascii_alphanumeric() || ch == '`';
         let needs_space = self.0.ends_with(is_ideograph) && piece.starts_with(is_latin)
             || self.0.ends_with(is_latin) && piece.starts_with(is_ideograph);
-        if needs_space && !self.is_in_code() {
+        if needs_space && !self.is_inside_backticks() {
             self.0.push(' ');
         }
         self.0.push_str(piece);
     }
 
-    fn is_in_code(&self) -> bool {
+    fn is_inside_backticks(&self) -> bool {
         self.0.matches('`').count() % 2 == 1
     }
 }
@@ -147,7 +152,7 @@ fn is_ideograph(ch: char) -> bool {
 }
 
 /// Parses a catalogue file into pairs of English template and translation.
-fn entries(table: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
+fn parse_entries(table: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
     let mut lines = table.lines().filter(|line| !line.is_empty());
     std::iter::from_fn(move || Some((lines.next()?, lines.next()?)))
 }
@@ -159,6 +164,6 @@ mod tests {
     #[test]
     fn every_code_is_described_once() {
         let descriptions: Vec<&str> = INPUT_CODES.iter().chain(MANIFEST_CODES).map(|(_, text)| text.trim()).collect();
-        assert_eq!(descriptions, entries(CODES).map(|(english, _)| english).collect::<Vec<_>>());
+        assert_eq!(descriptions, parse_entries(CODE_TRANSLATIONS).map(|(english, _)| english).collect::<Vec<_>>());
     }
 }

@@ -5,14 +5,14 @@ use std::ops::Range;
 use super::{Document, is_empty};
 use crate::yaml::{self, Node};
 
-const SOURCE: &str = "# Source: ";
+const SOURCE_COMMENT_PREFIX: &str = "# Source: ";
 
 /// Returns the range of the first `# Source:` line if the input has no objects, as when a whole template is disabled.
 pub fn disabled_template_comment(text: &str) -> Option<Range<usize>> {
     if !is_empty(text.as_bytes()) {
         return None;
     }
-    let start = text.find(SOURCE)?;
+    let start = text.find(SOURCE_COMMENT_PREFIX)?;
     let line = text.get(start..)?.lines().next()?;
     Some(start..start + line.len())
 }
@@ -35,7 +35,10 @@ impl Origin {
         let is_header = |line: &&str| line.is_empty() || line.starts_with('#') || line.starts_with("---");
         // Split at every line break that Kubernetes recognizes. Otherwise the rest would become keys in the output.
         let comments = document.content().split(yaml::is_break).take_while(is_header);
-        let source = comments.filter_map(|line| line.strip_prefix(SOURCE)).last().map(|path| path.trim().to_owned());
+        let source = comments
+            .filter_map(|line| line.strip_prefix(SOURCE_COMMENT_PREFIX))
+            .last()
+            .map(|path| path.trim().to_owned());
         let annotations = node.get("metadata").and_then(|metadata| metadata.get("annotations"));
         let filename = annotations.and_then(|annotations| annotations.get(Self::FILENAME)).and_then(Node::as_str);
         Self { source, filename: filename.map(str::to_owned) }

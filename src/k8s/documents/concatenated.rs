@@ -7,11 +7,11 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 
 /// Returns a diagnostic for each YAML document that holds several objects: an error if the document may relate to
 /// RocketMQ, otherwise a warning.
-pub(super) fn diagnostics(source: SourceId, text: &str) -> Diagnostics {
-    split(source, text).unwrap_or_default().iter().filter_map(check_document).collect()
+pub(super) fn missing_separator_diagnostics(source: SourceId, text: &str) -> Diagnostics {
+    split(source, text).unwrap_or_default().iter().filter_map(detect_concatenated_objects).collect()
 }
 
-fn check_document(document: &Document<'_>) -> Option<Diagnostic> {
+fn detect_concatenated_objects(document: &Document<'_>) -> Option<Diagnostic> {
     let content = document.content();
     let repeated = |key: &str| {
         let starts = memchr::memmem::find_iter(content.as_bytes(), key.as_bytes());

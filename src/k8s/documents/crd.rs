@@ -2,9 +2,9 @@
 
 use memchr::{memchr_iter, memchr3_iter, memmem};
 
-const KIND: &str = "kind: CustomResourceDefinition";
-const API_GROUP: &str = "apiVersion: apiextensions.k8s.io/";
-const SECTIONS: [&str; 3] = ["metadata:", "spec:", "status:"];
+const CRD_KIND_LINE: &str = "kind: CustomResourceDefinition";
+const CRD_API_VERSION_PREFIX: &str = "apiVersion: apiextensions.k8s.io/";
+const TOP_LEVEL_SECTION_LINES: [&str; 3] = ["metadata:", "spec:", "status:"];
 /// The fields of `spec` that can contain a Pod spec.
 const POD_SPEC_FIELDS: [&str; 3] = ["containers", "jobTemplate", "template"];
 
@@ -12,7 +12,7 @@ const POD_SPEC_FIELDS: [&str; 3] = ["containers", "jobTemplate", "template"];
 ///
 /// Only the conventional block layout is recognized, in which every field of the first two levels starts a line.
 pub fn is_crd(document: &str) -> bool {
-    let Some(kind) = memmem::find(document.as_bytes(), KIND.as_bytes()) else { return false };
+    let Some(kind) = memmem::find(document.as_bytes(), CRD_KIND_LINE.as_bytes()) else { return false };
     let starts_line = document.get(..kind).is_some_and(|before| before.is_empty() || before.ends_with('\n'));
     let mut start = 0;
     let mut depth = None;
@@ -49,7 +49,10 @@ fn is_conventional_line(line: &str, depth: &mut Option<usize>) -> bool {
     }
     if indentation == 0 {
         *depth = None;
-        return text == KIND || text.starts_with(API_GROUP) || text.starts_with("---") || SECTIONS.contains(&text);
+        return text == CRD_KIND_LINE
+            || text.starts_with(CRD_API_VERSION_PREFIX)
+            || text.starts_with("---")
+            || TOP_LEVEL_SECTION_LINES.contains(&text);
     }
     if field.starts_with('-') {
         // A list item that belongs to the preceding field.

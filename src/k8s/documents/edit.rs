@@ -71,19 +71,19 @@ pub fn rewrite<'a>(
 
 fn reserialize(document: &Document<'_>, planned: &Node) -> Result<String, CannotWrite> {
     let text = document.content();
-    if text.split(yaml::is_break).any(has_bad_tab) {
+    if text.split(yaml::is_break).any(has_misplaced_tab) {
         return Err(CannotWrite::Tab);
     }
     let is_flow = text.trim_start_matches('\u{feff}').trim_start().starts_with('{');
     let body = if is_flow { write::flow(planned) + "\n" } else { write::document(planned) };
-    let content = header(text).to_owned() + &write::with_line_ends_of(text, body);
+    let content = leading_comments(text).to_owned() + &write::with_line_ends_of(text, body);
     let parsed = yaml::parse(document.source, &content, Span::new(0, content.len()), Duplicates::LastWins);
     if parsed.is_ok_and(|parsed| parsed.is_same(planned)) { Ok(content) } else { Err(CannotWrite::NotReadBack) }
 }
 
 /// Returns true if the line has a tab where Kubernetes requires spaces: at the start, after a dash, or before a comment
 /// or the end of the line. Spaces followed by a tab and text are allowed, because scripts in block scalars have them.
-fn has_bad_tab(line: &str) -> bool {
+fn has_misplaced_tab(line: &str) -> bool {
     let text = line.trim_start_matches([' ', '\t', '-', '?']);
     let Some((before, _)) = line.get(..line.len() - text.len()).and_then(|start| start.split_once('\t')) else {
         return false;
@@ -92,7 +92,7 @@ fn has_bad_tab(line: &str) -> bool {
 }
 
 /// Returns the leading comments and blank lines of a document, including a separator line that is part of its content.
-fn header(text: &str) -> &str {
+fn leading_comments(text: &str) -> &str {
     let is_header =
         |line: &&str| line.trim().is_empty() || line.trim_start().starts_with('#') || line.starts_with("---");
     let length = text.split_inclusive(yaml::is_break).take_while(is_header).map(str::len).sum();
@@ -119,7 +119,7 @@ mod tests {
             ("a: b\t", false),
             ("- a\tb", false),
         ] {
-            assert_eq!(has_bad_tab(line), want, "{line:?}");
+            assert_eq!(has_misplaced_tab(line), want, "{line:?}");
         }
     }
 }

@@ -30,7 +30,7 @@ enum Charset {
 }
 
 /// The first code point of the private-use range to which undecodable bytes are mapped.
-const PLACEHOLDER_BASE: u32 = 0x0010_FE00;
+const BYTE_PLACEHOLDER_BASE: u32 = 0x0010_FE00;
 
 impl Encoding {
     /// Detects the encoding from the first bytes. UTF-8 text never starts with a UTF-16 byte order mark, and never has
@@ -75,7 +75,7 @@ impl Encoding {
             Charset::Unknown => {
                 let mut bytes = Vec::with_capacity(text.len());
                 for character in text.chars() {
-                    match placeholder_byte(character) {
+                    match placeholder_to_byte(character) {
                         Some(byte) => bytes.push(byte),
                         None => bytes.extend_from_slice(character.encode_utf8(&mut [0; 4]).as_bytes()),
                     }
@@ -125,12 +125,12 @@ pub fn decode_any(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), 
     let mut text = String::with_capacity(bytes.len() * 2);
     for chunk in bytes.utf8_chunks() {
         for character in chunk.valid().chars() {
-            match placeholder_byte(character) {
-                Some(_) => text.extend(character.encode_utf8(&mut [0; 4]).bytes().map(placeholder_char)),
+            match placeholder_to_byte(character) {
+                Some(_) => text.extend(character.encode_utf8(&mut [0; 4]).bytes().map(byte_to_placeholder)),
                 None => text.push(character),
             }
         }
-        text.extend(chunk.invalid().iter().copied().map(placeholder_char));
+        text.extend(chunk.invalid().iter().copied().map(byte_to_placeholder));
     }
     Ok((text, Encoding { charset: Charset::Unknown, ..encoding }))
 }
@@ -177,16 +177,16 @@ fn without_nul(bytes: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
 
 /// Returns true if the character is the placeholder for an undecodable byte.
 pub fn is_byte_placeholder(character: char) -> bool {
-    placeholder_byte(character).is_some()
+    placeholder_to_byte(character).is_some()
 }
 
-fn placeholder_char(byte: u8) -> char {
-    char::from_u32(PLACEHOLDER_BASE + u32::from(byte)).unwrap_or_default()
+fn byte_to_placeholder(byte: u8) -> char {
+    char::from_u32(BYTE_PLACEHOLDER_BASE + u32::from(byte)).unwrap_or_default()
 }
 
 /// Returns the byte that a placeholder character represents.
-fn placeholder_byte(character: char) -> Option<u8> {
-    let byte = u32::from(character).checked_sub(PLACEHOLDER_BASE)?;
+fn placeholder_to_byte(character: char) -> Option<u8> {
+    let byte = u32::from(character).checked_sub(BYTE_PLACEHOLDER_BASE)?;
     u8::try_from(byte).ok().filter(|byte| !byte.is_ascii())
 }
 

@@ -24,7 +24,7 @@ pub use encoding::{Encoding, decode, decode_any, is_byte_placeholder, searchable
 pub use object::{Identity, Object, objects};
 pub use pasted::add_pasted;
 #[cfg(feature = "cli")]
-pub(crate) use pasted::{CleanedText, pasted_errors};
+pub(crate) use pasted::{CleanedText, terminal_output_errors};
 pub use prefilter::{can_pass_through, is_unrelated, may_contain_config_file};
 pub use resource_list::{
     File, ResourceList, file, is_internal_annotation, is_local_config, resource_list, resource_list_of, with_results,

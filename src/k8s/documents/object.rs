@@ -98,7 +98,7 @@ impl fmt::Display for Identity {
 mod tests {
     use super::*;
 
-    fn names(json: &str) -> Vec<String> {
+    fn describe_objects(json: &str) -> Vec<String> {
         let node: Node = serde_json::from_str(json).unwrap();
         objects(&node).iter().map(|object| format!("{}@{}", object.identity, object.path)).collect()
     }
@@ -113,7 +113,7 @@ mod tests {
             (r#"{"items": [{"kind": "A"}, 1, {"items": [{"kind": "B"}]}]}"#, &["A@items[0]", "B@items[2].items[0]"]),
             (r#"{"metadata": 1}"#, &["object without a kind@"]),
         ] {
-            assert_eq!(names(json), want, "{json}");
+            assert_eq!(describe_objects(json), want, "{json}");
         }
     }
 }

@@ -7,7 +7,7 @@ use std::ops::Range;
 use serde::de::IgnoredAny;
 
 use super::concatenated;
-use super::terminal::{self, Line, Unusable};
+use super::terminal::{self, TerminalLineKind, UnusableOutput};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Severity, code, msg};
 
@@ -16,14 +16,14 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Message, Severity, code, msg};
 /// # Diagnostics
 /// `PASTED_TEXT`; `DUPLICATE_KEY` for objects without a `---` between them.
 pub fn add_pasted(sources: &mut Sources, name: impl Into<String>, text: String) -> (SourceId, Diagnostics) {
-    CleanedText::new(text).add(sources, name)
+    CleanedText::new(text).add_to_sources(sources, name)
 }
 
 /// Reports shell prompts and log lines in a source as errors, for commands that echo their input and cannot clean it.
 #[cfg(feature = "cli")]
-pub(crate) fn pasted_errors(sources: &Sources, source: SourceId) -> Diagnostics {
+pub(crate) fn terminal_output_errors(sources: &Sources, source: SourceId) -> Diagnostics {
     let CleanedText { notices, .. } = CleanedText::new(sources.text(source).to_owned());
-    let error = |(range, notice): &(Range<usize>, Notice)| Diagnostic {
+    let error = |(range, notice): &(Range<usize>, PasteProblem)| Diagnostic {
         severity: Severity::Error,
         ..notice.diagnostic(source, range)
     };
@@ -33,13 +33,13 @@ pub(crate) fn pasted_errors(sources: &Sources, source: SourceId) -> Diagnostics 
 /// An input with pasted terminal output blanked out, and the first occurrence of each kind of problem found in it.
 pub(crate) struct CleanedText {
     pub(crate) text: String,
-    notices: Vec<(Range<usize>, Notice)>,
+    notices: Vec<(Range<usize>, PasteProblem)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Notice {
-    Line(Line),
-    Unusable(Unusable),
+enum PasteProblem {
+    Line(TerminalLineKind),
+    Unusable(UnusableOutput),
     JsonArray,
     CarriageReturns,
     Colours,
@@ -50,31 +50,31 @@ impl CleanedText {
         let mut pasted = Self { text, notices: Vec::new() };
         pasted.convert_carriage_returns();
         if let Some(start) = pasted.text.lines().next().and_then(|line| line.find("\u{1b}[")) {
-            pasted.note(start..start + 1, Notice::Colours);
+            pasted.record_problem(start..start + 1, PasteProblem::Colours);
         }
-        pasted.remove_lines();
-        pasted.unwrap_array();
-        if let Some((range, kind)) = terminal::unusable(&pasted.text) {
-            pasted.note(range, Notice::Unusable(kind));
+        pasted.remove_terminal_lines();
+        pasted.unwrap_json_array();
+        if let Some((range, kind)) = terminal::detect_unusable_output(&pasted.text) {
+            pasted.record_problem(range, PasteProblem::Unusable(kind));
         }
         pasted
     }
 
     /// Returns true if the text had an error message of kubectl or Helm.
     #[cfg(feature = "cli")]
-    pub(crate) fn has_failure(&self) -> bool {
-        self.notices.iter().any(|(_, notice)| *notice == Notice::Line(Line::Failure))
+    pub(crate) fn has_tool_error(&self) -> bool {
+        self.notices.iter().any(|(_, notice)| *notice == PasteProblem::Line(TerminalLineKind::Failure))
     }
 
-    pub(crate) fn add(self, sources: &mut Sources, name: impl Into<String>) -> (SourceId, Diagnostics) {
+    pub(crate) fn add_to_sources(self, sources: &mut Sources, name: impl Into<String>) -> (SourceId, Diagnostics) {
         let source = sources.add(name, self.text);
         let mut diagnostics: Diagnostics =
             self.notices.iter().map(|(at, notice)| notice.diagnostic(source, at)).collect();
-        diagnostics.extend(concatenated::diagnostics(source, sources.text(source)));
+        diagnostics.extend(concatenated::missing_separator_diagnostics(source, sources.text(source)));
         (source, diagnostics)
     }
 
-    fn note(&mut self, range: Range<usize>, notice: Notice) {
+    fn record_problem(&mut self, range: Range<usize>, notice: PasteProblem) {
         if self.notices.iter().all(|(_, existing)| *existing != notice) {
             self.notices.push((range, notice));
         }
@@ -92,13 +92,13 @@ impl CleanedText {
             before.split('\r').any(is_content) && after.split('\r').any(is_content)
         });
         if let Some(start) = second {
-            self.note(start..start + 3, Notice::CarriageReturns);
+            self.record_problem(start..start + 3, PasteProblem::CarriageReturns);
         }
         self.text = self.text.replace('\r', "\n");
     }
 
-    fn remove_lines(&mut self) {
-        let removed = terminal::lines(&self.text);
+    fn remove_terminal_lines(&mut self) {
+        let removed = terminal::find_terminal_lines(&self.text);
         if removed.is_empty() {
             return;
         }
@@ -111,31 +111,31 @@ impl CleanedText {
             // Blank the line with spaces in JSON, which has no comments. In YAML, make it a comment or a separator,
             // because a line of spaces could continue a block scalar.
             let start = match is_json {
-                Some(false) if line == Line::Prompt && range.len() > 2 && starts_object() => "---",
+                Some(false) if line == TerminalLineKind::Prompt && range.len() > 2 && starts_object() => "---",
                 Some(false) => "#",
                 _ => "",
             };
             cleaned.extend([kept, start, &" ".repeat(range.len().saturating_sub(start.len()))]);
-            self.note(range, Notice::Line(line));
+            self.record_problem(range, PasteProblem::Line(line));
         }
         cleaned.push_str(self.text.get(cleaned.len()..).unwrap_or_default());
         self.text = cleaned;
     }
 
     /// Turns `[{…}, {…}]`, as `jq .items` prints it, into concatenated JSON objects.
-    fn unwrap_array(&mut self) {
-        let Some(offsets) = array_punctuation(&self.text) else { return };
+    fn unwrap_json_array(&mut self) {
+        let Some(offsets) = array_punctuation_offsets(&self.text) else { return };
         for at in &offsets {
             self.text.replace_range(*at..=*at, " ");
         }
         if let Some(start) = offsets.first() {
-            self.note(*start..*start + 1, Notice::JsonArray);
+            self.record_problem(*start..*start + 1, PasteProblem::JsonArray);
         }
     }
 }
 
 /// Returns the offsets of the brackets and commas of a JSON array of Kubernetes objects.
-fn array_punctuation(text: &str) -> Option<Vec<usize>> {
+fn array_punctuation_offsets(text: &str) -> Option<Vec<usize>> {
     let mut rest = text.trim_start().strip_prefix('[').filter(|rest| rest.contains("\"apiVersion\""))?;
     let mut offsets = vec![text.len() - rest.len() - 1];
     while rest.trim_start().starts_with('{') {
@@ -151,45 +151,48 @@ fn array_punctuation(text: &str) -> Option<Vec<usize>> {
     None
 }
 
-impl Notice {
+impl PasteProblem {
     fn diagnostic(self, source: SourceId, range: &Range<usize>) -> Diagnostic {
         let severity = match self {
-            Self::Line(Line::Failure) | Self::Unusable(_) => Severity::Error,
-            Self::Line(Line::Prompt | Line::Message) | Self::CarriageReturns | Self::Colours => Severity::Warning,
-            Self::Line(Line::HelmSection) | Self::JsonArray => Severity::Info,
+            Self::Line(TerminalLineKind::Failure) | Self::Unusable(_) => Severity::Error,
+            Self::Line(TerminalLineKind::Prompt | TerminalLineKind::Message)
+            | Self::CarriageReturns
+            | Self::Colours => Severity::Warning,
+            Self::Line(TerminalLineKind::HelmSection) | Self::JsonArray => Severity::Info,
         };
-        let (at, [message, help]) = (Location { source, span: Span::new(range.start, range.end) }, self.messages());
+        let (at, [message, help]) =
+            (Location { source, span: Span::new(range.start, range.end) }, self.message_and_help());
         // Mark the diagnostic as secret, so the line is not printed: a pasted command can contain a password.
         Diagnostic::new(severity, code::PASTED_TEXT, message).at(at).help(help).secret()
     }
 
     /// Returns the message and the help.
-    fn messages(self) -> [Message; 2] {
+    fn message_and_help(self) -> [Message; 2] {
         match self {
-            Self::Line(Line::Prompt) => [
+            Self::Line(TerminalLineKind::Prompt) => [
                 msg!("this line is a shell prompt or command, not part of the file"),
                 msg!("remove the lines that were copied from the terminal"),
             ],
-            Self::Line(Line::Message) => [
+            Self::Line(TerminalLineKind::Message) => [
                 msg!("this line is a warning or log message of a tool, not part of the file"),
                 msg!("remove the line, or capture the output without `2>&1`"),
             ],
-            Self::Line(Line::Failure) => [
+            Self::Line(TerminalLineKind::Failure) => [
                 msg!("this line is an error message of kubectl or Helm, so the input may be incomplete"),
                 msg!("fix the command that wrote the input, and run it again"),
             ],
-            Self::Line(Line::HelmSection) => [
+            Self::Line(TerminalLineKind::HelmSection) => [
                 msg!("this is Helm's report about a release: its headings, status and notes are not YAML"),
                 msg!("`helm template`, `helm get manifest` and `helm get values -o yaml` print plain YAML"),
             ],
-            Self::Unusable(Unusable::Listing) => [
+            Self::Unusable(UnusableOutput::Listing) => [
                 msg!("this is a table or description from kubectl, not manifests"),
                 msg!("run `kubectl get` with `-o yaml`"),
             ],
-            Self::Unusable(Unusable::QuotedFile) => {
+            Self::Unusable(UnusableOutput::QuotedFile) => {
                 [msg!("this is a whole file in one JSON string"), msg!("print it without quotes, as `jq -r` does")]
             }
-            Self::Unusable(Unusable::BareList) => [
+            Self::Unusable(UnusableOutput::BareList) => [
                 msg!("this is a YAML list of objects, which kubectl does not accept"),
                 msg!("put a line with `items:` above it, or pass the whole output of `kubectl get -o yaml`"),
             ],

@@ -15,21 +15,21 @@ use crate::yaml;
 
 /// Keywords other than `mq` that identify RocketMQ manifests: environment variables and config keys. They match
 /// case-sensitively, as in RocketMQ.
-const KEYWORDS: [&str; 4] = ["namesrv", "NAMESRV", "Leger", "brokerClusterName"];
-const MAX_KEYWORD_LEN: usize = resource_list::GROUP.len();
+const ROCKETMQ_KEYWORDS: [&str; 4] = ["namesrv", "NAMESRV", "Leger", "brokerClusterName"];
+const MAX_KEYWORD_LEN: usize = resource_list::API_GROUP.len();
 const CHUNK_SIZE: usize = 128 << 10;
 
 /// The suffixes after `mq` in the names of RocketMQ's start scripts.
-const SCRIPTS: [&[u8]; 4] = [b"namesrv", b"broker", b"controller", b"proxy"];
+const START_SCRIPT_SUFFIXES: [&[u8]; 4] = [b"namesrv", b"broker", b"controller", b"proxy"];
 
 /// Returns true if no document of the input can relate to RocketMQ, however its YAML is written.
 pub fn is_unrelated(stream: &[u8]) -> bool {
-    let finders = KEYWORDS.map(memmem::Finder::new);
-    let group = memmem::Finder::new(resource_list::GROUP);
+    let finders = ROCKETMQ_KEYWORDS.map(memmem::Finder::new);
+    let group = memmem::Finder::new(resource_list::API_GROUP);
     // A kustomize `ResourceList` may carry a function config that applies to unrelated objects.
     let has_list = LazyCell::new(|| memmem::find(stream, resource_list::KIND.as_bytes()).is_some());
     let text = Haystack(stream);
-    chunks(stream.len()).all(|chunk| {
+    overlapping_chunks(stream.len()).all(|chunk| {
         let bytes = stream.get(chunk.clone()).unwrap_or_default();
         finders.iter().all(|keyword| keyword.find(bytes).is_none())
             && (group.find(bytes).is_none() || !*has_list)
@@ -69,7 +69,7 @@ const CONFIG_KEY_FRAGMENTS: [&str; 23] = [
 /// Returns true if the input may contain a RocketMQ config file under any name.
 pub fn may_contain_config_file(stream: &[u8]) -> bool {
     let finders = CONFIG_KEY_FRAGMENTS.map(memmem::Finder::new);
-    chunks(stream.len()).any(|chunk| {
+    overlapping_chunks(stream.len()).any(|chunk| {
         let bytes = stream.get(chunk).unwrap_or_default();
         finders.iter().any(|keyword| keyword.find(bytes).is_some())
     })
@@ -77,7 +77,7 @@ pub fn may_contain_config_file(stream: &[u8]) -> bool {
 
 /// Splits the input into chunks that fit the CPU cache, because each is searched several times. Chunks overlap so that
 /// no keyword is missed at a boundary.
-fn chunks(length: usize) -> impl Iterator<Item = Range<usize>> {
+fn overlapping_chunks(length: usize) -> impl Iterator<Item = Range<usize>> {
     (0..length.max(1)).step_by(CHUNK_SIZE).map(move |start| start..length.min(start + CHUNK_SIZE + MAX_KEYWORD_LEN))
 }
 
@@ -97,23 +97,25 @@ pub fn can_pass_through(document: &str) -> bool {
 struct Haystack<'a>(&'a [u8]);
 
 impl<'a> Haystack<'a> {
-    fn before(self, offset: usize) -> &'a [u8] {
+    fn bytes_before(self, offset: usize) -> &'a [u8] {
         self.0.get(..offset).unwrap_or_default()
     }
 
-    fn tail(self, offset: usize) -> &'a [u8] {
+    fn bytes_from(self, offset: usize) -> &'a [u8] {
         self.0.get(offset..).unwrap_or_default()
     }
 
     /// Returns true if the `q` at this offset may belong to `rocketmq`, a script name such as `mqbroker`, or `rmq.dev`.
     fn may_be_keyword(self, q: usize) -> bool {
-        let before = match self.before(q) {
+        let before = match self.bytes_before(q) {
             [before @ .., b'm' | b'M'] => before,
-            [.., b'\'' | b'"' | b'\\' | b')'] => return ends_with_m(self.before(q)),
+            [.., b'\'' | b'"' | b'\\' | b')'] => return may_end_with_m(self.bytes_before(q)),
             _ => return false,
         };
-        match last_letters(before) {
-            [] => SCRIPTS.iter().any(|script| prefix_matches(self.tail(q + 1).iter(), script.iter())),
+        match trailing_alphanumerics(before) {
+            [] => {
+                START_SCRIPT_SUFFIXES.iter().any(|script| prefix_matches(self.bytes_from(q + 1).iter(), script.iter()))
+            }
             [b'r' | b'R'] => true,
             letters => prefix_matches(letters.iter().rev(), b"rocket".iter().rev()),
         }
@@ -121,19 +123,22 @@ impl<'a> Haystack<'a> {
 
     /// Returns true if an escape, tag or variable at this offset may hide a character of a keyword.
     fn may_hide_keyword(self, offset: usize) -> bool {
-        match self.tail(offset) {
+        match self.bytes_from(offset) {
             // A non-ASCII byte after a backslash may be an escaped Unicode line break.
             [b'\\'] | [b'\\', 0x80..=0xff, ..] | [b'!', b'<', ..] | [b'!', b'!', b'b' | b'%', ..] => true,
-            [b'$', b'(', ..] => ends_with_m(self.before(offset)),
+            [b'$', b'(', ..] => may_end_with_m(self.bytes_before(offset)),
             [b'\\', b'x', code @ ..] => is_suspicious_escape(code, 2),
             [b'\\', b'u', code @ ..] => is_suspicious_escape(code, 4),
             [b'\\', b'U', code @ ..] => is_suspicious_escape(code, 8),
             // In a double-quoted scalar, `\\\n` is a shell line continuation.
-            [b'\\', b'n', next @ ..] if self.before(offset).ends_with(b"\\\\") => may_join(self.before(offset), next),
+            [b'\\', b'n', next @ ..] if self.bytes_before(offset).ends_with(b"\\\\") => {
+                may_join_into_keyword(self.bytes_before(offset), next)
+            }
             [b'\\', line @ ..] => {
                 let next = line.trim_ascii_start();
                 let whitespace = line.get(..line.len() - next.len()).unwrap_or_default();
-                whitespace.iter().any(|byte| b"\r\n".contains(byte)) && may_join(self.before(offset), next)
+                whitespace.iter().any(|byte| b"\r\n".contains(byte))
+                    && may_join_into_keyword(self.bytes_before(offset), next)
             }
             _ => false,
         }
@@ -141,7 +146,7 @@ impl<'a> Haystack<'a> {
 }
 
 /// Returns up to eight trailing alphanumeric characters, excluding the letter of an escape such as `\n`.
-fn last_letters(text: &[u8]) -> &[u8] {
+fn trailing_alphanumerics(text: &[u8]) -> &[u8] {
     let text = text.get(text.len().saturating_sub(8)..).unwrap_or_default();
     let start = text.iter().rposition(|byte| !byte.is_ascii_alphanumeric()).map_or(0, |boundary| boundary + 1);
     let is_escape = text.get(..start).is_some_and(|before| before.ends_with(b"\\"));
@@ -156,12 +161,12 @@ fn prefix_matches<'a>(text: impl Iterator<Item = &'a u8>, keyword: impl Iterator
 }
 
 /// Returns true if the text may end with the `m` of `mq`: ignoring quotes, it ends in `m` or in a variable `$(NAME)`.
-fn ends_with_m(text: &[u8]) -> bool {
+fn may_end_with_m(text: &[u8]) -> bool {
     matches!(text.iter().rfind(|byte| !b"'\"\\".contains(byte)), Some(b'm' | b'M' | b')'))
 }
 
 /// Returns true if joining two continued lines could form a keyword.
-fn may_join(before: &[u8], next: &[u8]) -> bool {
+fn may_join_into_keyword(before: &[u8], next: &[u8]) -> bool {
     let can_join = |byte: &u8| byte.is_ascii_alphanumeric() || b"'\"$)".contains(byte);
     before.iter().rfind(|byte| **byte != b'\\').is_some_and(can_join)
         && next.trim_ascii_start().first().is_some_and(can_join)

@@ -12,7 +12,7 @@ use crate::yaml::edit::Change;
 use crate::yaml::{FieldPath, Node, Value};
 
 /// The API group of `ResourceList`.
-pub(super) const GROUP: &str = "config.kubernetes.io";
+pub(super) const API_GROUP: &str = "config.kubernetes.io";
 pub(super) const KIND: &str = "ResourceList";
 /// The annotations that mark an object as local config, which is never applied. kustomize and kpt omit such an object
 /// from their output, but keep its file.
@@ -23,7 +23,7 @@ const PATH_ANNOTATIONS: [&str; 2] = ["internal.config.kubernetes.io/path", "conf
 const INDEX_ANNOTATIONS: [&str; 2] = ["internal.config.kubernetes.io/index", "config.kubernetes.io/index"];
 
 /// The prefixes of the annotations that kustomize and kpt use to track items.
-const INTERNAL_PREFIXES: [&str; 4] =
+const INTERNAL_ANNOTATION_PREFIXES: [&str; 4] =
     ["internal.config.kubernetes.io", "config.kubernetes.io", "config.k8s.io", "kustomize.config.k8s.io"];
 
 /// An input that consists of one `ResourceList`.
@@ -63,7 +63,7 @@ pub fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'
             return None;
         }
     }
-    only_list.filter(|list| Identity::from_object(&list.node).is_kind(GROUP, KIND))
+    only_list.filter(|list| Identity::from_object(&list.node).is_kind(API_GROUP, KIND))
 }
 
 /// Returns the input with the list's `results` set, or `None` if it is not a `ResourceList` or cannot be edited.
@@ -114,7 +114,7 @@ pub fn file(item: &Node) -> Option<File> {
 
 /// Returns true for an annotation that kustomize or kpt puts on an item for its own use.
 pub fn is_internal_annotation(annotation: &str) -> bool {
-    annotation.split_once('/').is_some_and(|(domain, _)| INTERNAL_PREFIXES.contains(&domain))
+    annotation.split_once('/').is_some_and(|(domain, _)| INTERNAL_ANNOTATION_PREFIXES.contains(&domain))
 }
 
 fn annotation<'a>(item: &'a Node, name: &str) -> Option<&'a str> {
@@ -125,7 +125,7 @@ fn annotation<'a>(item: &'a Node, name: &str) -> Option<&'a str> {
 mod tests {
     use super::*;
 
-    fn is_list(stream: &str) -> bool {
+    fn is_resource_list(stream: &str) -> bool {
         let documents = split(Sources::new().add("", ""), stream).unwrap();
         resource_list_of(&documents).is_some()
     }
@@ -144,7 +144,7 @@ mod tests {
             ("kind: List\nname: ResourceList\n".to_owned(), false),
             (String::new(), false),
         ] {
-            assert_eq!(is_list(&stream), want, "{stream}");
+            assert_eq!(is_resource_list(&stream), want, "{stream}");
         }
     }
 

@@ -49,31 +49,31 @@ pub fn is_without_objects(stream: &[u8]) -> bool {
     let text = String::from_utf8_lossy(stream);
     let is_object = |document: &Document<'_>| match document.skim() {
         Ok(node) => is_manifest(&node),
-        Err(_) => has_object_key(document.content()),
+        Err(_) => has_type_meta_key(document.content()),
     };
     match split(Sources::new().add("", ""), &text) {
         Ok(documents) => !documents.iter().any(is_object),
-        Err(_) => !has_object_key(&text),
+        Err(_) => !has_type_meta_key(&text),
     }
 }
 
 /// Returns true for a document with `apiVersion`, `kind` or `items`. A values file has none of them.
 pub(crate) fn is_manifest(document: &Node) -> bool {
     let has = |key| document.get(key).is_some_and(|value| value.value != Value::Null);
-    OBJECT_KEYS.into_iter().chain(["items"]).any(has)
+    TYPE_META_KEYS.into_iter().chain(["items"]).any(has)
 }
 
 /// The keys that every Kubernetes object has.
-const OBJECT_KEYS: [&str; 2] = ["apiVersion", "kind"];
+const TYPE_META_KEYS: [&str; 2] = ["apiVersion", "kind"];
 
 /// Returns true if a line of unparsable YAML or JSON starts with the key `apiVersion` or `kind`.
-fn has_object_key(text: &str) -> bool {
+fn has_type_meta_key(text: &str) -> bool {
     let is_key_prefix = |before: char| " \t-[{\"'\u{feff}".contains(before);
     let is_key = |line: &str, key| {
         let after = line.trim_start_matches(is_key_prefix).strip_prefix(key);
         after.is_some_and(|after| after.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
     };
-    text.split(yaml::is_break).any(|line| OBJECT_KEYS.into_iter().any(|key| is_key(line, key)))
+    text.split(yaml::is_break).any(|line| TYPE_META_KEYS.into_iter().any(|key| is_key(line, key)))
 }
 
 impl<'a> Document<'a> {

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 /// The kind of a line that was copied from a terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Line {
+pub(super) enum TerminalLineKind {
     /// A shell prompt, or the command typed at one.
     Prompt,
     /// A warning or log line of kubectl, Helm or a JVM.
@@ -17,7 +17,7 @@ pub(super) enum Line {
 
 /// Output of a tool that cannot be read as manifests at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Unusable {
+pub(super) enum UnusableOutput {
     /// `kubectl get` without `-o yaml`, or `kubectl describe`.
     Listing,
     /// A file as one JSON string, from `jq` without `-r`.
@@ -27,15 +27,15 @@ pub(super) enum Unusable {
 }
 
 /// Returns the range of the first line and the kind of output, if that line shows that the text is not manifests.
-pub(super) fn unusable(text: &str) -> Option<(Range<usize>, Unusable)> {
+pub(super) fn detect_unusable_output(text: &str) -> Option<(Range<usize>, UnusableOutput)> {
     let rest = text.trim_start();
     let line = rest.lines().next()?;
     let kind = if ["NAME   ", "NAMESPACE   ", "Name:   "].iter().any(|start| line.starts_with(start)) {
-        Unusable::Listing
+        UnusableOutput::Listing
     } else if line.contains("\\n") && serde_json::from_str::<String>(rest).is_ok() {
-        Unusable::QuotedFile
+        UnusableOutput::QuotedFile
     } else if line.starts_with("- apiVersion:") {
-        Unusable::BareList
+        UnusableOutput::BareList
     } else {
         return None;
     };
@@ -43,7 +43,7 @@ pub(super) fn unusable(text: &str) -> Option<(Range<usize>, Unusable)> {
     Some((start..start + line.len(), kind))
 }
 
-const MESSAGES: [&str; 18] = [
+const LOG_LINE_PREFIXES: [&str; 18] = [
     "Warning: ",
     "WARNING: ",
     "Defaulted container \"",
@@ -64,13 +64,13 @@ const MESSAGES: [&str; 18] = [
     "Java HotSpot(TM) ",
 ];
 
-const FAILURES: [&str; 5] =
+const ERROR_LINE_PREFIXES: [&str; 5] =
     ["Error from server", "Error: ", "error: ", "Unable to connect to the server", "The connection to the server "];
 
-const COMMANDS: [&str; 7] = ["kubectl", "helm", "kustomize", "oc", "cat", "sudo", "rmq"];
+const SHELL_COMMAND_NAMES: [&str; 7] = ["kubectl", "helm", "kustomize", "oc", "cat", "sudo", "rmq"];
 
 /// Returns the non-empty lines of terminal output, in order and without their line endings.
-pub(super) fn lines(text: &str) -> Vec<(Range<usize>, Line)> {
+pub(super) fn find_terminal_lines(text: &str) -> Vec<(Range<usize>, TerminalLineKind)> {
     let has_manifest_section = ["\nMANIFEST:\n", "\nMANIFEST:\r\n"].iter().any(|title| text.contains(title));
     let (mut matches, mut end) = (Vec::new(), 0);
     let (mut is_in_section, mut is_continued) = (false, false);
@@ -82,36 +82,36 @@ pub(super) fn lines(text: &str) -> Vec<(Range<usize>, Line)> {
         let kind = match line {
             "HOOKS:" | "MANIFEST:" if has_manifest_section => {
                 is_in_section = false;
-                Some(Line::HelmSection)
+                Some(TerminalLineKind::HelmSection)
             }
             _ if is_in_section || has_manifest_section && (line == "NOTES:" || line.starts_with("NAME: ")) => {
                 is_in_section = true;
-                Some(Line::HelmSection)
+                Some(TerminalLineKind::HelmSection)
             }
-            "USER-SUPPLIED VALUES:" | "COMPUTED VALUES:" => Some(Line::HelmSection),
-            "EOF" if !matches.is_empty() => Some(Line::Prompt),
-            _ if is_continued || brace > 0 => Some(Line::Prompt),
-            _ => classify(line),
+            "USER-SUPPLIED VALUES:" | "COMPUTED VALUES:" => Some(TerminalLineKind::HelmSection),
+            "EOF" if !matches.is_empty() => Some(TerminalLineKind::Prompt),
+            _ if is_continued || brace > 0 => Some(TerminalLineKind::Prompt),
+            _ => classify_line(line),
         };
-        is_continued = kind == Some(Line::Prompt) && line.ends_with(" \\");
+        is_continued = kind == Some(TerminalLineKind::Prompt) && line.ends_with(" \\");
         matches.extend(kind.filter(|_| !line.is_empty()).map(|kind| (start + brace..start + line.len(), kind)));
     }
     matches
 }
 
-fn classify(line: &str) -> Option<Line> {
+fn classify_line(line: &str) -> Option<TerminalLineKind> {
     if line.starts_with([' ', '\t', '#', '-', '{', '"', '\'']) {
         return None;
     }
     let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
     // A message has three or more words, a path or a digest. This excludes settings such as `error: true`.
     let is_sentence = || line.split(' ').nth(2).is_some() || line.contains(['/', '@']) || line.starts_with("Digest");
-    if starts_with(&FAILURES) && is_sentence() {
-        Some(Line::Failure)
-    } else if starts_with(&MESSAGES) && is_sentence() || is_go_log(line) {
-        Some(Line::Message)
+    if starts_with(&ERROR_LINE_PREFIXES) && is_sentence() {
+        Some(TerminalLineKind::Failure)
+    } else if starts_with(&LOG_LINE_PREFIXES) && is_sentence() || is_go_log(line) {
+        Some(TerminalLineKind::Message)
     } else {
-        is_prompt(line).then_some(Line::Prompt)
+        is_prompt(line).then_some(TerminalLineKind::Prompt)
     }
 }
 
@@ -139,7 +139,7 @@ fn is_prompt(line: &str) -> bool {
     matches!(first, "$" | "%" | "❯" | "➜" | "λ" | "PS>")
         || (is_windows || first == "PS") && line.contains('>')
         || names_shell && tokens.iter().any(|token| token.ends_with(['$', '#', '%', '>']) || token.starts_with("MINGW"))
-        || COMMANDS.contains(&first) && second.is_some()
+        || SHELL_COMMAND_NAMES.contains(&first) && second.is_some()
 }
 
 #[cfg(test)]
@@ -164,7 +164,7 @@ mod tests {
             r"C:\mq>type a.yaml",
             "kubectl get cm -o yaml",
         ] {
-            assert_eq!(classify(line), Some(Line::Prompt), "{line}");
+            assert_eq!(classify_line(line), Some(TerminalLineKind::Prompt), "{line}");
         }
         for line in [
             "Warning: v1 Endpoints is deprecated in v1.33+",
@@ -173,9 +173,9 @@ mod tests {
             "Pulled: registry.example/charts/mq:1.0.0",
             "RocketMQLog:WARN No appenders could be found",
         ] {
-            assert_eq!(classify(line), Some(Line::Message), "{line}");
+            assert_eq!(classify_line(line), Some(TerminalLineKind::Message), "{line}");
         }
-        assert_eq!(classify("Error from server (Forbidden): pods is forbidden"), Some(Line::Failure));
+        assert_eq!(classify_line("Error from server (Forbidden): pods is forbidden"), Some(TerminalLineKind::Failure));
     }
 
     #[test]
@@ -197,7 +197,7 @@ mod tests {
             "NOTES:",
             "",
         ] {
-            assert_eq!(lines(line), [], "{line}");
+            assert_eq!(find_terminal_lines(line), [], "{line}");
         }
     }
 }

@@ -2,14 +2,14 @@
 
 use super::Patch;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
-use crate::k8s::view::POD_SPEC;
+use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node};
 
 /// The fields that identify an object. A patch must not change them, because other objects refer to their values.
-const IDENTITY: [&str; 4] = ["apiVersion", "kind", "metadata.name", "metadata.namespace"];
+const IDENTITY_FIELDS: [&str; 4] = ["apiVersion", "kind", "metadata.name", "metadata.namespace"];
 
 /// The fields that other objects or the brokers depend on, as (object kinds, field path, help). Patching one warns.
-const GUARDED: [(&[&str], &str, &str); 9] = [
+const GUARDED_FIELDS: [(&[&str], &str, &str); 9] = [
     (
         &["StatefulSet", "Deployment", "Service", "PodDisruptionBudget"],
         "spec.selector",
@@ -30,16 +30,16 @@ const GUARDED: [(&[&str], &str, &str); 9] = [
 ];
 
 /// The fields of `rmq`'s own containers that cause a warning when patched, as (field, help).
-const CONTAINER_FIELDS: &[(&str, &str)] = &[
+const GUARDED_CONTAINER_FIELDS: &[(&str, &str)] = &[
     ("ports", "set the port of the component"),
     ("command", "leave it: java must be the first process"),
     ("image", "set `image`, so that `rmq images` knows it"),
 ];
 
-pub(super) fn check(patch: &Patch, before: &Node, after: &Node, subject: &str) -> Diagnostics {
+pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, subject: &str) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     let parse_path = |path: &str| path.split('.').fold(FieldPath::root(), FieldPath::key);
-    for field_path in IDENTITY.map(parse_path) {
+    for field_path in IDENTITY_FIELDS.map(parse_path) {
         if differs(before.at(&field_path), after.at(&field_path)) {
             let message = msg!("`{}` changes `{}` of {}", patch.path, field_path, subject);
             let error = Diagnostic::error(code::PATCHED_FACT, message).path(patch.path.clone());
@@ -58,17 +58,17 @@ pub(super) fn check(patch: &Patch, before: &Node, after: &Node, subject: &str) -
         }
     };
     let kind = before.get("kind").and_then(Node::as_str).unwrap_or_default();
-    for (_, path, help) in GUARDED.iter().filter(|(kinds, ..)| kinds.contains(&kind)) {
+    for (_, path, help) in GUARDED_FIELDS.iter().filter(|(kinds, ..)| kinds.contains(&kind)) {
         let field_path = parse_path(path);
         warn(&field_path, before.at(&field_path), after.at(&field_path), help);
     }
-    let list = FieldPath::from(POD_SPEC).key("containers");
+    let list = FieldPath::from(POD_SPEC_PATH).key("containers");
     let after = after.at(&list).and_then(Node::as_sequence).unwrap_or_default();
     let before = before.at(&list).and_then(Node::as_sequence).unwrap_or_default();
     for (index, container) in before.iter().enumerate() {
         let has_same_name = |other: &&Node| !differs(container.get("name"), other.get("name"));
         let same = after.iter().find(has_same_name);
-        for (field, help) in CONTAINER_FIELDS {
+        for (field, help) in GUARDED_CONTAINER_FIELDS {
             let field_path = list.clone().index(index).key(*field);
             let new = same.and_then(|same| same.get(field));
             warn(&field_path, container.get(field), new, help);

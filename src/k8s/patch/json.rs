@@ -7,7 +7,7 @@ use crate::yaml::{Entry, Node, Value};
 
 /// The `op` of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Verb {
+enum OperationKind {
     Add,
     Remove,
     Replace,
@@ -19,7 +19,7 @@ enum Verb {
 /// One operation of a JSON patch.
 #[derive(Clone, Debug)]
 pub(super) struct Operation {
-    verb: Verb,
+    verb: OperationKind,
     path: Vec<String>,
     from: Vec<String>,
     value: Node,
@@ -27,19 +27,19 @@ pub(super) struct Operation {
 }
 
 /// Parses one JSON patch operation. `path` is its position in the values, for diagnostics.
-pub(super) fn read(path: &str, node: &Node, diagnostics: &mut Diagnostics) -> Operation {
+pub(super) fn read_operation(path: &str, node: &Node, diagnostics: &mut Diagnostics) -> Operation {
     let text = |name| node.get(name).and_then(Node::as_str).unwrap_or_default();
     let verb = match text("op") {
-        "remove" => Verb::Remove,
-        "replace" => Verb::Replace,
-        "move" => Verb::Move,
-        "copy" => Verb::Copy,
-        "test" => Verb::Test,
-        _ => Verb::Add,
+        "remove" => OperationKind::Remove,
+        "replace" => OperationKind::Replace,
+        "move" => OperationKind::Move,
+        "copy" => OperationKind::Copy,
+        "test" => OperationKind::Test,
+        _ => OperationKind::Add,
     };
     let uses = |name| match name {
-        "value" => matches!(verb, Verb::Add | Verb::Replace | Verb::Test),
-        _ => matches!(verb, Verb::Move | Verb::Copy),
+        "value" => matches!(verb, OperationKind::Add | OperationKind::Replace | OperationKind::Test),
+        _ => matches!(verb, OperationKind::Move | OperationKind::Copy),
     };
     for name in ["value", "from"] {
         let entry = node.as_mapping().and_then(|mapping| mapping.get(name));
@@ -60,15 +60,15 @@ pub(super) fn read(path: &str, node: &Node, diagnostics: &mut Diagnostics) -> Op
     }
     let value = node.get("value").cloned().unwrap_or_else(|| Node::generated(Value::Null));
     let location = node.get("path").and_then(|path| path.location).or(node.location);
-    Operation { verb, path: tokens(text("path")), from: tokens(text("from")), value, location }
+    Operation { verb, path: parse_pointer(text("path")), from: parse_pointer(text("from")), value, location }
 }
 
 /// Returns the reference tokens of a JSON pointer.
-fn tokens(pointer: &str) -> Vec<String> {
+fn parse_pointer(pointer: &str) -> Vec<String> {
     pointer.split('/').skip(1).map(|token| token.replace("~1", "/").replace("~0", "~")).collect()
 }
 
-fn pointer(tokens: &[String]) -> String {
+fn format_pointer(tokens: &[String]) -> String {
     tokens.iter().flat_map(|token| ["/".to_owned(), token.replace('~', "~0").replace('/', "~1")]).collect()
 }
 
@@ -76,23 +76,23 @@ impl Operation {
     /// Applies the operation.
     pub(super) fn apply(&self, object: &mut Node) -> Result<(), PatchError> {
         match self.verb {
-            Verb::Add => self.add(object, self.value.clone()),
-            Verb::Remove => self.remove(object, &self.path).map(drop),
-            Verb::Replace => self.find(object, &self.path).map(|old| old.clone_from(&self.value)),
-            Verb::Move if self.path.starts_with(&self.from) && self.path != self.from => {
+            OperationKind::Add => self.add(object, self.value.clone()),
+            OperationKind::Remove => self.remove(object, &self.path).map(drop),
+            OperationKind::Replace => self.find(object, &self.path).map(|old| old.clone_from(&self.value)),
+            OperationKind::Move if self.path.starts_with(&self.from) && self.path != self.from => {
                 Err(self.error("a value cannot be moved into itself".to_owned(), "move something else"))
             }
-            Verb::Move => {
+            OperationKind::Move => {
                 let value = self.remove(object, &self.from)?;
                 self.add(object, value)
             }
-            Verb::Copy => {
+            OperationKind::Copy => {
                 let value = self.find(object, &self.from)?.clone();
                 self.add(object, value)
             }
-            Verb::Test if self.find(object, &self.path)?.is_same(&self.value) => Ok(()),
-            Verb::Test => Err(self.error(
-                msg!("`{}` holds another value than `test` wants", pointer(&self.path)),
+            OperationKind::Test if self.find(object, &self.path)?.is_same(&self.value) => Ok(()),
+            OperationKind::Test => Err(self.error(
+                msg!("`{}` holds another value than `test` wants", format_pointer(&self.path)),
                 "look at what `rmq render` prints without the patch",
             )),
         }
@@ -103,10 +103,10 @@ impl Operation {
         for (depth, token) in path.iter().enumerate() {
             let child = match &mut node.value {
                 Value::Mapping(mapping) => mapping.get_mut(token).map(|entry| &mut entry.value),
-                Value::Sequence(items) => index(token).and_then(|index| items.get_mut(index)),
+                Value::Sequence(items) => parse_array_index(token).and_then(|index| items.get_mut(index)),
                 _ => None,
             };
-            node = child.ok_or_else(|| self.missing(path.get(..=depth).unwrap_or(path)))?;
+            node = child.ok_or_else(|| self.missing_path_error(path.get(..=depth).unwrap_or(path)))?;
         }
         Ok(node)
     }
@@ -119,12 +119,13 @@ impl Operation {
         match &mut self.find(object, parent)?.value {
             Value::Mapping(mapping) => mapping.insert(Entry { key: last.clone(), key_location: self.location, value }),
             Value::Sequence(items) => {
-                let position = if last == "-" { Some(items.len()) } else { index(last) };
-                let position =
-                    position.filter(|position| *position <= items.len()).ok_or_else(|| self.missing(&self.path))?;
+                let position = if last == "-" { Some(items.len()) } else { parse_array_index(last) };
+                let position = position
+                    .filter(|position| *position <= items.len())
+                    .ok_or_else(|| self.missing_path_error(&self.path))?;
                 items.insert(position, value);
             }
-            _ => return Err(self.missing(&self.path)),
+            _ => return Err(self.missing_path_error(&self.path)),
         }
         Ok(())
     }
@@ -135,15 +136,17 @@ impl Operation {
         };
         let removed = match &mut self.find(object, parent)?.value {
             Value::Mapping(mapping) => mapping.remove(last).map(|entry| entry.value),
-            Value::Sequence(items) => index(last).filter(|index| *index < items.len()).map(|index| items.remove(index)),
+            Value::Sequence(items) => {
+                parse_array_index(last).filter(|index| *index < items.len()).map(|index| items.remove(index))
+            }
             _ => None,
         };
-        removed.ok_or_else(|| self.missing(path))
+        removed.ok_or_else(|| self.missing_path_error(path))
     }
 
-    fn missing(&self, path: &[String]) -> PatchError {
+    fn missing_path_error(&self, path: &[String]) -> PatchError {
         self.error(
-            msg!("there is no `{}`", pointer(path)),
+            msg!("there is no `{}`", format_pointer(path)),
             "look at what `rmq render` prints without the patch; `add` makes the last step of a path, not those above it",
         )
     }
@@ -154,7 +157,7 @@ impl Operation {
 }
 
 /// Parses an array index. RFC 6901 forbids leading zeros.
-fn index(token: &str) -> Option<usize> {
+fn parse_array_index(token: &str) -> Option<usize> {
     let is_number = token == "0" || (!token.starts_with('0') && token.bytes().all(|byte| byte.is_ascii_digit()));
     if is_number { token.parse().ok() } else { None }
 }

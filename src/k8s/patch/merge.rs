@@ -15,7 +15,7 @@ pub(super) struct PatchError {
 /// Applies a merge patch: `null` deletes a field, and any non-mapping value replaces the old one.
 pub(super) fn merge(old: Option<&Node>, patch: &Node) -> Node {
     let Value::Mapping(changes) = &patch.value else { return patch.clone() };
-    let mut mapping = mapping(old);
+    let mut mapping = clone_mapping_or_empty(old);
     for change in changes {
         if change.value.value == Value::Null {
             mapping.remove(&change.key);
@@ -29,7 +29,7 @@ pub(super) fn merge(old: Option<&Node>, patch: &Node) -> Node {
 }
 
 /// Returns a copy of `old` if it is a mapping. Otherwise returns an empty mapping, because the patch replaces `old`.
-pub(super) fn mapping(old: Option<&Node>) -> Mapping {
+pub(super) fn clone_mapping_or_empty(old: Option<&Node>) -> Mapping {
     old.and_then(Node::as_mapping).cloned().unwrap_or_default()
 }
 

@@ -63,7 +63,7 @@ fn read_patch(index: usize, item: &Node, diagnostics: &mut Diagnostics) -> Patch
     let non_empty = |name| item.get(name).filter(|node| node.as_mapping().is_some_and(|mapping| !mapping.is_empty()));
     let operations = item.items("json").iter().enumerate();
     let json = operations
-        .map(|(position, node)| json::read(&format!("{patch_path}.json[{position}]"), node, diagnostics))
+        .map(|(position, node)| json::read_operation(&format!("{patch_path}.json[{position}]"), node, diagnostics))
         .collect();
     let patch = Patch {
         location: item.location,
@@ -96,13 +96,13 @@ impl Patch {
     /// `PATCH_NOT_APPLICABLE` for a part that cannot be applied. `PATCHED_FACT` for a change to a field that `rmq`
     /// derives and depends on: an error for the object's identity, and a warning otherwise.
     pub fn apply(&self, object: &Node, subject: &str) -> Report<Node> {
-        Report::from(self.patched(object, subject)).and_then(|patched| {
-            let diagnostics = guard::check(self, object, &patched, subject);
+        Report::from(self.apply_parts(object, subject)).and_then(|patched| {
+            let diagnostics = guard::check_guarded_fields(self, object, &patched, subject);
             Report::ok(patched).prepend(diagnostics).fail_on_errors()
         })
     }
 
-    fn patched(&self, object: &Node, subject: &str) -> Result<Node, Diagnostics> {
+    fn apply_parts(&self, object: &Node, subject: &str) -> Result<Node, Diagnostics> {
         let report = |part: &str, error: merge::PatchError| {
             let location = error.location.or(self.location);
             let path = format!("{}.{part}", self.path);

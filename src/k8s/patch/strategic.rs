@@ -7,10 +7,10 @@
 use crate::diagnostic::{Message, msg};
 use std::collections::BTreeSet;
 
-use super::merge::{PatchError, mapping, set_field};
+use super::merge::{PatchError, clone_mapping_or_empty, set_field};
 use crate::yaml::{Mapping, Node, Value};
 
-const CONTAINERS: [&str; 3] = ["containers", "initContainers", "ephemeralContainers"];
+const CONTAINER_LIST_FIELDS: [&str; 3] = ["containers", "initContainers", "ephemeralContainers"];
 
 /// The lists that merge by key: parent field, list field and merge key.
 const MERGE_KEYS: &[(&str, &str, &str)] = &[
@@ -35,21 +35,21 @@ const CONTAINER_MERGE_KEYS: &[(&str, &str)] =
     &[("env", "name"), ("ports", "containerPort"), ("volumeDevices", "devicePath"), ("volumeMounts", "mountPath")];
 
 /// The key of a patch directive.
-const DIRECTIVE: &str = "$patch";
+const DIRECTIVE_KEY: &str = "$patch";
 
 /// Applies a strategic merge patch.
 pub(super) fn merge(object: &Node, patch: &Node) -> Result<Node, PatchError> {
     let group = object.get("apiVersion").and_then(Node::as_str).and_then(|version| version.split_once('/'));
     let is_built_in = group.is_none_or(|(group, _)| !group.contains('.') || group.ends_with(".k8s.io"));
     let merger = Merger { is_built_in, kind: object.get("kind").and_then(Node::as_str).unwrap_or_default() };
-    if directive(patch)? == Some(Directive::Delete) {
+    if parse_directive(patch)? == Some(Directive::Delete) {
         return Err(PatchError {
             location: patch.location,
             why: "it would take the whole object away".into(),
             help: "switch the part off that the object belongs to",
         });
     }
-    Ok(merger.value(Some(object), patch, "", "")?.unwrap_or_else(|| object.clone()))
+    Ok(merger.merge_value(Some(object), patch, "", "")?.unwrap_or_else(|| object.clone()))
 }
 
 struct Merger<'a> {
@@ -60,28 +60,34 @@ struct Merger<'a> {
 
 impl Merger<'_> {
     /// Returns the new value of a field or item; `None` if the patch deletes it.
-    fn value(&self, old: Option<&Node>, patch: &Node, parent: &str, field: &str) -> Result<Option<Node>, PatchError> {
+    fn merge_value(
+        &self,
+        old: Option<&Node>,
+        patch: &Node,
+        parent: &str,
+        field: &str,
+    ) -> Result<Option<Node>, PatchError> {
         match &patch.value {
             Value::Null => Ok(None),
             // The selector of a PodDisruptionBudget is the only mapping that Kubernetes replaces instead of merging.
             Value::Mapping(_) if (self.kind, parent, field) == ("PodDisruptionBudget", "spec", "selector") => {
-                self.mapping(None, patch, field).map(Some)
+                self.merge_mapping(None, patch, field).map(Some)
             }
-            Value::Mapping(_) => self.mapping(old, patch, field).map(Some),
-            Value::Sequence(_) => self.list(old, patch, parent, field).map(Some),
+            Value::Mapping(_) => self.merge_mapping(old, patch, field).map(Some),
+            Value::Sequence(_) => self.merge_list(old, patch, parent, field).map(Some),
             _ => Ok(Some(patch.clone())),
         }
     }
 
-    fn mapping(&self, old: Option<&Node>, patch: &Node, field: &str) -> Result<Node, PatchError> {
-        let mut new = match directive(patch)? {
+    fn merge_mapping(&self, old: Option<&Node>, patch: &Node, field: &str) -> Result<Node, PatchError> {
+        let mut new = match parse_directive(patch)? {
             Some(Directive::Delete) => return Ok(Node { value: Mapping::new().into(), location: patch.location }),
             Some(Directive::Replace) => Mapping::new(),
-            None => mapping(old),
+            None => clone_mapping_or_empty(old),
         };
-        for change in patch.as_mapping().into_iter().flatten().filter(|change| change.key != DIRECTIVE) {
+        for change in patch.as_mapping().into_iter().flatten().filter(|change| change.key != DIRECTIVE_KEY) {
             let before = new.get(&change.key).map(|entry| &entry.value);
-            match self.value(before, &change.value, field, &change.key)? {
+            match self.merge_value(before, &change.value, field, &change.key)? {
                 Some(value) => set_field(&mut new, change, value),
                 None => drop(new.remove(&change.key)),
             }
@@ -90,14 +96,16 @@ impl Merger<'_> {
     }
 
     /// Merges each item of the patch with the item that has the same key.
-    fn list(&self, old: Option<&Node>, patch: &Node, parent: &str, field: &str) -> Result<Node, PatchError> {
+    fn merge_list(&self, old: Option<&Node>, patch: &Node, parent: &str, field: &str) -> Result<Node, PatchError> {
         let items = patch.as_sequence().unwrap_or_default();
-        let Some(key) = self.key(parent, field) else { return replace_list(patch, items, field) };
+        let Some(key) = self.list_merge_key(parent, field) else { return replace_list(patch, items, field) };
         let mut existing = old.and_then(Node::as_sequence).unwrap_or_default();
         let mut changes = Vec::new();
         for item in items {
             // An item with nothing but `$patch: replace` empties the list.
-            if item.as_mapping().is_some_and(|item| item.len() == 1) && directive(item)? == Some(Directive::Replace) {
+            if item.as_mapping().is_some_and(|item| item.len() == 1)
+                && parse_directive(item)? == Some(Directive::Replace)
+            {
                 existing = &[];
             } else {
                 changes.push(item);
@@ -112,21 +120,21 @@ impl Merger<'_> {
             let position = existing
                 .iter()
                 .position(|existing| existing.get(key).is_some_and(|existing| existing.is_same(key_value)));
-            if directive(item)? != Some(Directive::Delete) {
+            if parse_directive(item)? != Some(Directive::Delete) {
                 let old = position.and_then(|position| existing.get(position));
-                patched.extend(self.value(old, item, field, field)?.map(|new| (position, new)));
+                patched.extend(self.merge_value(old, item, field, field)?.map(|new| (position, new)));
             }
             touched.extend(position);
         }
-        let new = interleave(existing, patched, &touched);
+        let new = order_merged_items(existing, patched, &touched);
         Ok(Node { value: new.into(), location: old.map_or(patch.location, |old| old.location) })
     }
 
-    fn key(&self, parent: &str, field: &str) -> Option<&'static str> {
+    fn list_merge_key(&self, parent: &str, field: &str) -> Option<&'static str> {
         if !self.is_built_in {
             return None;
         }
-        if CONTAINERS.contains(&parent) {
+        if CONTAINER_LIST_FIELDS.contains(&parent) {
             return CONTAINER_MERGE_KEYS.iter().find(|(list, _)| *list == field).map(|(_, key)| *key);
         }
         MERGE_KEYS.iter().find(|(owner, list, _)| (*owner, *list) == (parent, field)).map(|(.., key)| *key)
@@ -135,7 +143,7 @@ impl Merger<'_> {
 
 /// Orders the patched and the untouched items as Kubernetes does. The items of the patch keep their order, and a new
 /// item comes before the next untouched one.
-fn interleave(existing: &[Node], patched: Vec<(Option<usize>, Node)>, touched: &BTreeSet<usize>) -> Vec<Node> {
+fn order_merged_items(existing: &[Node], patched: Vec<(Option<usize>, Node)>, touched: &BTreeSet<usize>) -> Vec<Node> {
     let mut untouched = existing.iter().enumerate().filter(|(position, _)| !touched.contains(position)).peekable();
     let mut new = Vec::with_capacity(existing.len() + patched.len());
     for (position, item) in patched {
@@ -156,14 +164,14 @@ enum Directive {
 }
 
 /// Returns the `$patch` directive of a mapping; `None` for a normal merge.
-fn directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
+fn parse_directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
     for entry in patch.as_mapping().into_iter().flatten() {
         let reject = |why: Message, help| Err(PatchError { location: entry.key_location, why, help });
         match (entry.key.as_str(), entry.value.as_str()) {
-            (DIRECTIVE, Some("delete")) => return Ok(Some(Directive::Delete)),
-            (DIRECTIVE, Some("replace")) => return Ok(Some(Directive::Replace)),
-            (DIRECTIVE, Some("merge")) => return Ok(None),
-            (DIRECTIVE, _) => {
+            (DIRECTIVE_KEY, Some("delete")) => return Ok(Some(Directive::Delete)),
+            (DIRECTIVE_KEY, Some("replace")) => return Ok(Some(Directive::Replace)),
+            (DIRECTIVE_KEY, Some("merge")) => return Ok(None),
+            (DIRECTIVE_KEY, _) => {
                 return reject("`$patch` is none of its words".into(), "write `delete`, `replace` or `merge`");
             }
             (key, _) if key.starts_with('$') => {
@@ -179,7 +187,7 @@ fn directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
 
 /// Replaces a list that has no merge key.
 fn replace_list(patch: &Node, items: &[Node], field: &str) -> Result<Node, PatchError> {
-    match items.iter().find(|item| item.get(DIRECTIVE).is_some()) {
+    match items.iter().find(|item| item.get(DIRECTIVE_KEY).is_some()) {
         Some(item) => Err(PatchError {
             location: item.location,
             why: msg!("`{}` is a list that is replaced as a whole, so `$patch` in it means nothing", field),

@@ -5,7 +5,7 @@ use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Diagnostic, Report};
 use crate::yaml::{Duplicates, Node, parse, write};
 
-const OBJECT: &str = "\
+const STATEFUL_SET_YAML: &str = "\
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: a, labels: {a: \"1\"}}
@@ -22,25 +22,25 @@ spec:
       volumes: [{name: v, emptyDir: {sizeLimit: 1Gi}}]
 ";
 
-fn node(text: &str) -> Node {
+fn parse_yaml(text: &str) -> Node {
     parse(Sources::new().add("", ""), text, Span::new(0, text.len()), Duplicates::Refuse).unwrap()
 }
 
-fn patch(part: &str) -> Report<Vec<Patch>> {
-    read(Some(&node(&format!("- target: {{kind: StatefulSet}}\n  {part}\n"))))
+fn parse_patch(part: &str) -> Report<Vec<Patch>> {
+    read(Some(&parse_yaml(&format!("- target: {{kind: StatefulSet}}\n  {part}\n"))))
 }
 
-fn concise(diagnostic: &Diagnostic) -> String {
+fn format_diagnostic(diagnostic: &Diagnostic) -> String {
     format!("{} {} {}", diagnostic.severity.as_str(), diagnostic.code, diagnostic.message)
 }
 
 /// Applies a patch. Returns the patched object and every diagnostic.
 fn apply(object: &str, part: &str) -> (Option<Node>, Vec<String>) {
-    let Report { value, diagnostics } = patch(part);
-    let mut lines: Vec<String> = diagnostics.iter().map(concise).collect();
+    let Report { value, diagnostics } = parse_patch(part);
+    let mut lines: Vec<String> = diagnostics.iter().map(format_diagnostic).collect();
     let Some(patches) = value else { return (None, lines) };
-    let Report { value, diagnostics } = patches[0].apply(&node(object), "StatefulSet/a");
-    lines.extend(diagnostics.iter().map(concise));
+    let Report { value, diagnostics } = patches[0].apply(&parse_yaml(object), "StatefulSet/a");
+    lines.extend(diagnostics.iter().map(format_diagnostic));
     assert!(diagnostics.iter().all(|diagnostic| diagnostic.help.is_some() && diagnostic.path.is_some()));
     (value, lines)
 }
@@ -99,9 +99,9 @@ fn each_kind_of_patch_has_its_own_rules() {
             "",
         ),
     ] {
-        let (value, lines) = apply(OBJECT, &part);
+        let (value, lines) = apply(STATEFUL_SET_YAML, &part);
         let value = value.unwrap_or_else(|| panic!("{part}: {lines:?}"));
-        let want = node(&OBJECT.replacen(old, new, 1));
+        let want = parse_yaml(&STATEFUL_SET_YAML.replacen(old, new, 1));
         assert!(value.is_same(&want), "{part}\n{}", write::document(&value));
         assert_eq!(lines, [""; 0], "{part}");
     }
@@ -111,7 +111,7 @@ fn each_kind_of_patch_has_its_own_rules() {
 fn a_custom_resource_has_no_merge_keys() {
     let object = "apiVersion: example.com/v1\nkind: StatefulSet\nspec: {containers: [{name: a, b: 1}]}\n";
     let (value, _) = apply(object, "strategic: {spec: {containers: [{name: a}]}}");
-    assert!(value.unwrap().is_same(&node(&object.replace(", b: 1", ""))));
+    assert!(value.unwrap().is_same(&parse_yaml(&object.replace(", b: 1", ""))));
 }
 
 #[test]
@@ -171,7 +171,7 @@ fn an_inapplicable_patch_is_rejected() {
         ("merge: {metadata: {name: b}}", "error RMQ027 `patches[0]` changes `metadata.name` of StatefulSet/a"),
         ("merge: {kind: Deployment}", "error RMQ027 `patches[0]` changes `kind` of StatefulSet/a"),
     ] {
-        let (value, lines) = apply(OBJECT, part);
+        let (value, lines) = apply(STATEFUL_SET_YAML, part);
         assert!(value.is_none(), "{part}");
         assert_eq!(lines, [want], "{part}");
     }
@@ -191,7 +191,7 @@ fn changing_a_guarded_field_is_reported() {
             "spec.template.spec.containers[0].ports",
         ),
     ] {
-        let (value, lines) = apply(OBJECT, part);
+        let (value, lines) = apply(STATEFUL_SET_YAML, part);
         assert!(value.is_some(), "{part}");
         assert_eq!(
             lines,
@@ -202,14 +202,14 @@ fn changing_a_guarded_field_is_reported() {
 
 #[test]
 fn an_unused_field_of_an_operation_is_reported() {
-    let report = patch("json: [{op: remove, path: /spec/replicas, value: 1, from: /a}]");
-    let lines: Vec<String> = report.diagnostics.iter().map(concise).collect();
+    let report = parse_patch("json: [{op: remove, path: /spec/replicas, value: 1, from: /a}]");
+    let lines: Vec<String> = report.diagnostics.iter().map(format_diagnostic).collect();
     assert_eq!(lines.len(), 2, "{lines:?}");
     assert!(report.value.is_some() && lines.iter().all(|line| line.starts_with("info RMQ017 ")), "{lines:?}");
 }
 
 #[test]
 fn a_patch_needs_a_target() {
-    let report = read(Some(&node("- {target: {kind: \"\"}, merge: {a: 1}}")));
+    let report = read(Some(&parse_yaml("- {target: {kind: \"\"}, merge: {a: 1}}")));
     assert!(report.value.is_none() && report.diagnostics.iter().count() == 1);
 }

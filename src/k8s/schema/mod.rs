@@ -29,7 +29,7 @@ use crate::yaml::Node;
 /// Reports every `unknown-field` and `wrong-field-type` in the object, and `unchecked-object` if it has more than
 /// 10,000 list items.
 pub fn check(object: &Node) -> Diagnostics {
-    if identity(object) != Some(("v1", "List")) {
+    if api_version_and_kind(object) != Some(("v1", "List")) {
         return check_object(object, "");
     }
     let mut findings = Diagnostics::new();
@@ -54,12 +54,12 @@ pub fn knows(api_version: &str, kind: &str) -> bool {
 }
 
 fn check_object(object: &Node, path: &str) -> Diagnostics {
-    let Some((api_version, kind)) = identity(object) else { return Diagnostics::new() };
+    let Some((api_version, kind)) = api_version_and_kind(object) else { return Diagnostics::new() };
     let Some(type_name) = types::type_of_kind(api_version, kind) else { return Diagnostics::new() };
     let name = object.get("metadata").and_then(|metadata| metadata.get("name")).and_then(Node::as_str);
     walk::check(object, type_name, path, name.map_or_else(|| kind.to_owned(), |name| format!("{kind} `{name}`")))
 }
 
-fn identity(object: &Node) -> Option<(&str, &str)> {
+fn api_version_and_kind(object: &Node) -> Option<(&str, &str)> {
     Some((object.get("apiVersion")?.as_str()?, object.get("kind")?.as_str()?))
 }

@@ -5,7 +5,7 @@
 use crate::yaml::{Value, from_base64};
 
 /// Returns whether a field of this type accepts the value, or `None` if the type is not a scalar.
-pub(super) fn accepts(type_name: &str, value: &Value) -> Option<bool> {
+pub(super) fn type_accepts_value(type_name: &str, value: &Value) -> Option<bool> {
     let is_string = matches!(value, Value::String(_));
     let is_int32 = || as_integer(value).is_some_and(|number| i32::try_from(number).is_ok());
     Some(match type_name {
@@ -16,7 +16,7 @@ pub(super) fn accepts(type_name: &str, value: &Value) -> Option<bool> {
         "int-or-string" => is_string || is_int32(),
         "quantity" => is_string || matches!(value, Value::Int(_) | Value::Uint(_) | Value::Float(_)),
         "string" => is_string,
-        "time" => matches!(value, Value::String(text) if is_time(text)),
+        "time" => matches!(value, Value::String(text) if is_rfc3339_time(text)),
         _ => return None,
     })
 }
@@ -32,7 +32,7 @@ fn as_integer(value: &Value) -> Option<i64> {
 }
 
 /// Returns true for an RFC 3339 timestamp that Go's `time.Parse` accepts.
-fn is_time(text: &str) -> bool {
+fn is_rfc3339_time(text: &str) -> bool {
     let (Some((date, rest)), true) = (text.split_once('T'), text.is_ascii()) else { return false };
     let Some((clock, rest)) = rest.split_at_checked(8) else { return false };
     let fraction = rest.strip_prefix(['.', ',']).map(|rest| rest.trim_start_matches(|ch: char| ch.is_ascii_digit()));
@@ -40,15 +40,15 @@ fn is_time(text: &str) -> bool {
     let is_zone = zone == "Z"
         || zone
             .strip_prefix(['+', '-'])
-            .is_some_and(|offset| two_digit_numbers(offset, ':').is_some_and(|[h, m]| h < 24 && m < 60));
-    let is_clock = two_digit_numbers(clock, ':').is_some_and(|[h, m, s]| h < 24 && m < 60 && s < 60);
+            .is_some_and(|offset| parse_two_digit_numbers(offset, ':').is_some_and(|[h, m]| h < 24 && m < 60));
+    let is_clock = parse_two_digit_numbers(clock, ':').is_some_and(|[h, m, s]| h < 24 && m < 60 && s < 60);
     is_date(date) && is_clock && is_zone
 }
 
 fn is_date(text: &str) -> bool {
     let Some((year, rest)) = text.split_at_checked(4) else { return false };
     let (Some(year), Some([month, day])) =
-        (number(year), rest.strip_prefix('-').and_then(|rest| two_digit_numbers(rest, '-')))
+        (parse_digits(year), rest.strip_prefix('-').and_then(|rest| parse_two_digit_numbers(rest, '-')))
     else {
         return false;
     };
@@ -62,13 +62,13 @@ fn is_date(text: &str) -> bool {
 }
 
 /// Parses exactly `COUNT` two-digit numbers.
-fn two_digit_numbers<const COUNT: usize>(text: &str, separator: char) -> Option<[u32; COUNT]> {
+fn parse_two_digit_numbers<const COUNT: usize>(text: &str, separator: char) -> Option<[u32; COUNT]> {
     let parsed: Option<Vec<u32>> =
-        text.split(separator).map(|part| if part.len() == 2 { number(part) } else { None }).collect();
+        text.split(separator).map(|part| if part.len() == 2 { parse_digits(part) } else { None }).collect();
     parsed?.try_into().ok()
 }
 
-fn number(text: &str) -> Option<u32> {
+fn parse_digits(text: &str) -> Option<u32> {
     text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok())?
 }
 
@@ -91,7 +91,7 @@ mod tests {
             ("a-b_", false),
             ("pässword", false),
         ] {
-            assert_eq!(accepts("bytes", &text.into()), Some(want), "{text:?}");
+            assert_eq!(type_accepts_value("bytes", &text.into()), Some(want), "{text:?}");
         }
     }
 
@@ -125,7 +125,7 @@ mod tests {
             ("+026-01-02T03:04:05Z", false),
             ("", false),
         ] {
-            assert_eq!(is_time(text), want, "{text:?}");
+            assert_eq!(is_rfc3339_time(text), want, "{text:?}");
         }
     }
 

@@ -6,15 +6,15 @@ use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 use crate::yaml::{Duplicates, Node, parse};
 
-const DEEP: usize = 990;
+const DEEP_NESTING_LEVELS: usize = 990;
 
-fn node(text: &str) -> Node {
+fn parse_yaml(text: &str) -> Node {
     let id = Sources::new().add("a.yaml", text);
     parse(id, text, Span::new(0, text.len()), Duplicates::LastWins).unwrap()
 }
 
 fn object(api_version: &str, kind: &str, rest: &str) -> Node {
-    node(&format!("{{apiVersion: {api_version}, kind: {kind}, metadata: {{name: x}}, {rest}}}"))
+    parse_yaml(&format!("{{apiVersion: {api_version}, kind: {kind}, metadata: {{name: x}}, {rest}}}"))
 }
 
 /// Returns a Pod with these fields of its spec.
@@ -23,7 +23,7 @@ fn pod(spec: &str) -> Node {
 }
 
 /// Returns a Pod with one container of these fields.
-fn container(fields: &str) -> Node {
+fn pod_with_container(fields: &str) -> Node {
     pod(&format!("containers: [{{{fields}}}]"))
 }
 
@@ -31,7 +31,7 @@ fn messages(findings: &Diagnostics) -> Vec<&str> {
     findings.iter().map(|finding| finding.message.as_str()).collect()
 }
 
-fn only(findings: &Diagnostics) -> &Diagnostic {
+fn single_diagnostic(findings: &Diagnostics) -> &Diagnostic {
     let list: Vec<_> = findings.iter().collect();
     assert_eq!(list.len(), 1, "{list:#?}");
     list[0]
@@ -41,7 +41,7 @@ fn only(findings: &Diagnostics) -> &Diagnostic {
 fn assert_type_errors(rows: &[(Node, &str, Option<&str>)]) {
     for (bad, want, help) in rows {
         let findings = check(bad);
-        let finding = only(&findings);
+        let finding = single_diagnostic(&findings);
         assert_eq!((finding.message.as_str(), finding.help.as_deref()), (*want, *help));
         assert_eq!(finding.code, code::WRONG_FIELD_TYPE);
         assert_eq!(finding.path.as_deref(), want.split('`').nth(1), "{want}");
@@ -51,22 +51,22 @@ fn assert_type_errors(rows: &[(Node, &str, Option<&str>)]) {
 #[test]
 fn valid_values_yield_no_diagnostics() {
     for good in [
-        container("resources: {limits: {cpu: 1, memory: 0.5, pods: 3Gi, x: null}}"),
-        container("ports: [{containerPort: 80.0}], env: null, args: [null], volumeMounts: ~"),
-        container("livenessProbe: {httpGet: {port: http}}, readinessProbe: {tcpSocket: {port: 8080.0}}"),
+        pod_with_container("resources: {limits: {cpu: 1, memory: 0.5, pods: 3Gi, x: null}}"),
+        pod_with_container("ports: [{containerPort: 80.0}], env: null, args: [null], volumeMounts: ~"),
+        pod_with_container("livenessProbe: {httpGet: {port: http}}, readinessProbe: {tcpSocket: {port: 8080.0}}"),
         pod("terminationGracePeriodSeconds: 30.0, priority: 1e3, volumes: null, containers: [null]"),
         pod("volumes: [{configMap: {defaultMode: 0644}}]"),
-        node("{apiVersion: v1, kind: Namespace, metadata: {annotations: {k: null}, labels: null}}"),
-        node("{apiVersion: v1, kind: Namespace, metadata: {annotations: null, creationTimestamp: null}}"),
-        node("{apiVersion: v1, kind: Namespace, metadata: {creationTimestamp: 2026-01-02T03:04:05Z}}"),
+        parse_yaml("{apiVersion: v1, kind: Namespace, metadata: {annotations: {k: null}, labels: null}}"),
+        parse_yaml("{apiVersion: v1, kind: Namespace, metadata: {annotations: null, creationTimestamp: null}}"),
+        parse_yaml("{apiVersion: v1, kind: Namespace, metadata: {creationTimestamp: 2026-01-02T03:04:05Z}}"),
         object("v1", "Secret", "data: {a: \"YQ==\\n\", b: null, c: ''}, stringData: {d: '%'}"),
         object("v1", "ConfigMap", "data: {broker.conf: a=1}, binaryData: {a: YWJj}"),
         object("apps/v1", "StatefulSet", "spec: {volumeClaimTemplates: [{kind: PVC, spec: null}]}"),
         object("v1", "Service", "status: {conditions: [{}, {lastTransitionTime: null}, null]}"),
         object("rocketmq.apache.org/v1alpha1", "Broker", "spec: {size: '1'}"),
-        node("{kind: Pod, stranger: 1}"),
-        node("text"),
-        node(""),
+        parse_yaml("{kind: Pod, stranger: 1}"),
+        parse_yaml("text"),
+        parse_yaml(""),
     ] {
         assert_eq!(messages(&check(&good)), [""; 0], "{good:?}");
     }
@@ -76,22 +76,22 @@ fn valid_values_yield_no_diagnostics() {
 fn scalar_type_errors_name_both_types() {
     assert_type_errors(&[
         (
-            container("image: y"),
+            pod_with_container("image: y"),
             "`spec.containers[0].image` is a boolean, but a string is expected",
             Some("put the value in quotes"),
         ),
         (
-            container("env: [{name: a, value: 12}]"),
+            pod_with_container("env: [{name: a, value: 12}]"),
             "`spec.containers[0].env[0].value` is an integer, but a string is expected",
             Some("put the value in quotes"),
         ),
         (
-            container("ports: [{containerPort: \"80\"}]"),
+            pod_with_container("ports: [{containerPort: \"80\"}]"),
             "`spec.containers[0].ports[0].containerPort` is a string, but an integer of 32 bits is expected",
             Some("write the number without quotes"),
         ),
         (
-            container("tty: 'true'"),
+            pod_with_container("tty: 'true'"),
             "`spec.containers[0].tty` is a string, but a boolean is expected",
             Some("write it without quotes"),
         ),
@@ -102,7 +102,7 @@ fn scalar_type_errors_name_both_types() {
             None,
         ),
         (
-            node("{apiVersion: v1, kind: Namespace, metadata: {labels: {app.kubernetes.io/version: 1.10}}}"),
+            parse_yaml("{apiVersion: v1, kind: Namespace, metadata: {labels: {app.kubernetes.io/version: 1.10}}}"),
             "`metadata.labels[app.kubernetes.io/version]` is a number, but a string is expected",
             Some("put the value in quotes"),
         ),
@@ -124,18 +124,18 @@ fn collection_and_format_errors_are_reported() {
         ),
         (pod("securityContext: []"), "`spec.securityContext` is a list, but a mapping is expected", None),
         (
-            container("resources: {limits: {cpu: no}}"),
+            pod_with_container("resources: {limits: {cpu: no}}"),
             "`spec.containers[0].resources.limits.cpu` is a boolean, but a quantity is expected",
             None,
         ),
         (
-            container("livenessProbe: {tcpSocket: {port: 0.5}}"),
+            pod_with_container("livenessProbe: {tcpSocket: {port: 0.5}}"),
             "`spec.containers[0].livenessProbe.tcpSocket.port` is a number, but an integer of 32 bits or a string is \
              expected",
             None,
         ),
         (
-            node("{apiVersion: v1, kind: Namespace, metadata: {creationTimestamp: today}}"),
+            parse_yaml("{apiVersion: v1, kind: Namespace, metadata: {creationTimestamp: today}}"),
             "`metadata.creationTimestamp` is not a time as RFC 3339 writes it",
             None,
         ),
@@ -157,7 +157,7 @@ fn unknown_fields_have_a_path_and_the_nearest_name() {
             Some("did you mean `replicas`?"),
         ),
         (
-            container("Image: i"),
+            pod_with_container("Image: i"),
             "unknown field `Image` in Pod `x`",
             "spec.containers[0].Image",
             Some("did you mean `image`?"),
@@ -178,7 +178,7 @@ fn unknown_fields_have_a_path_and_the_nearest_name() {
         ),
     ] {
         let findings = check(&bad);
-        let finding = only(&findings);
+        let finding = single_diagnostic(&findings);
         assert_eq!((finding.message.as_str(), finding.help.as_deref()), (message, help));
         assert_eq!((finding.code, finding.path.as_deref()), (code::UNKNOWN_FIELD, Some(path)));
     }
@@ -222,7 +222,7 @@ fn fragments_are_reported_at_their_values_path() {
             Some("`broker.x.periodSeconds` is a string, but an integer of 32 bits is expected"),
         ),
     ] {
-        let findings = check_fragment(&node(text), fragment, "broker.x");
+        let findings = check_fragment(&parse_yaml(text), fragment, "broker.x");
         assert_eq!(messages(&findings), want.into_iter().collect::<Vec<_>>(), "{fragment:?}");
     }
 }
@@ -258,7 +258,7 @@ fn a_huge_list_is_partially_checked_with_a_warning() {
 
 #[test]
 fn deep_nesting_does_not_use_the_stack() {
-    let lists = "[".repeat(DEEP) + &"]".repeat(DEEP);
+    let lists = "[".repeat(DEEP_NESTING_LEVELS) + &"]".repeat(DEEP_NESTING_LEVELS);
     let run = move || {
         for (rest, count) in [
             (format!("stranger: {lists}"), 1),

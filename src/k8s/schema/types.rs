@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-static TABLE: LazyLock<Table> = LazyLock::new(|| parse_table(include_str!("types.txt")));
+static TYPE_TABLE: LazyLock<Table> = LazyLock::new(|| parse_table(include_str!("types.txt")));
 
 /// The name of a field and the name of its type.
 pub(super) type Field = (&'static str, &'static str);
@@ -20,12 +20,12 @@ struct Table {
 
 /// Returns the type name for a kind, if the table has it.
 pub(super) fn type_of_kind(api_version: &str, kind: &str) -> Option<&'static str> {
-    TABLE.kinds.get(&(api_version, kind)).copied()
+    TYPE_TABLE.kinds.get(&(api_version, kind)).copied()
 }
 
 /// Returns the fields of a type.
 pub(super) fn fields(name: &str) -> Option<&'static [Field]> {
-    TABLE.types.get(name).map(Vec::as_slice)
+    TYPE_TABLE.types.get(name).map(Vec::as_slice)
 }
 
 fn parse_table(text: &'static str) -> Table {
@@ -49,16 +49,18 @@ fn parse_table(text: &'static str) -> Table {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::k8s::schema::scalar::accepts;
+    use crate::k8s::schema::scalar::type_accepts_value;
 
     #[test]
     fn every_referenced_type_is_defined() {
-        let fields = TABLE.types.values().flatten().map(|(_, type_name)| *type_name);
-        let type_names: Vec<_> = fields.chain(TABLE.kinds.values().copied()).collect();
+        let fields = TYPE_TABLE.types.values().flatten().map(|(_, type_name)| *type_name);
+        let type_names: Vec<_> = fields.chain(TYPE_TABLE.kinds.values().copied()).collect();
         assert!(type_names.len() > 1_000);
         for type_name in type_names {
             let inner = type_name.trim_start_matches(['[', ']', '{', '}']);
-            let is_known = inner == "any" || accepts(inner, &true.into()).is_some() || TABLE.types.contains_key(inner);
+            let is_known = inner == "any"
+                || type_accepts_value(inner, &true.into()).is_some()
+                || TYPE_TABLE.types.contains_key(inner);
             assert!(is_known, "{type_name}");
         }
     }

@@ -11,7 +11,7 @@ const MAX_ITEMS: usize = 10_000;
 /// Checks a node against a type. `root` is the node's path, and `subject` is its name in messages.
 pub(super) fn check(node: &Node, type_name: &str, root: &str, subject: String) -> Diagnostics {
     let mut validator = Validator { subject, root, steps: Vec::new(), items: 0, diagnostics: Diagnostics::new() };
-    validator.node(node, type_name);
+    validator.check_node(node, type_name);
     validator.diagnostics
 }
 
@@ -31,27 +31,27 @@ enum Step<'a> {
 }
 
 impl<'a> Validator<'a> {
-    fn node(&mut self, node: &'a Node, type_name: &str) {
+    fn check_node(&mut self, node: &'a Node, type_name: &str) {
         if node.value == Value::Null {
             // Null is the zero value of every type.
         } else if let Some(item) = type_name.strip_prefix("[]") {
-            self.items(node, item);
+            self.check_items(node, item);
         } else if let Some(value) = type_name.strip_prefix("{}") {
-            self.entries(node, |validator, entry| validator.node(&entry.value, value));
-        } else if let Some(is_accepted) = scalar::accepts(type_name, &node.value) {
+            self.check_entries(node, |validator, entry| validator.check_node(&entry.value, value));
+        } else if let Some(is_accepted) = scalar::type_accepts_value(type_name, &node.value) {
             if !is_accepted {
-                self.wrong_type(node, type_name);
+                self.report_type_mismatch(node, type_name);
             }
         } else if let Some(fields) = types::fields(type_name) {
-            self.entries(node, |validator, entry| match field_type(fields, &entry.key) {
-                Some(type_name) => validator.node(&entry.value, type_name),
-                None => validator.unknown_field(entry, fields),
+            self.check_entries(node, |validator, entry| match field_type(fields, &entry.key) {
+                Some(type_name) => validator.check_node(&entry.value, type_name),
+                None => validator.report_unknown_field(entry, fields),
             });
         }
     }
 
-    fn items(&mut self, node: &'a Node, type_name: &str) {
-        let Some(items) = node.as_sequence() else { return self.wrong_type(node, "[]") };
+    fn check_items(&mut self, node: &'a Node, type_name: &str) {
+        let Some(items) = node.as_sequence() else { return self.report_type_mismatch(node, "[]") };
         for (index, item) in items.iter().enumerate() {
             self.items += 1;
             if self.items == MAX_ITEMS + 1 {
@@ -63,13 +63,13 @@ impl<'a> Validator<'a> {
                 return;
             }
             self.steps.push(Step::Index(index));
-            self.node(item, type_name);
+            self.check_node(item, type_name);
             self.steps.pop();
         }
     }
 
-    fn entries(&mut self, node: &'a Node, visit: impl Fn(&mut Self, &'a Entry)) {
-        let Some(mapping) = node.as_mapping() else { return self.wrong_type(node, "{}") };
+    fn check_entries(&mut self, node: &'a Node, visit: impl Fn(&mut Self, &'a Entry)) {
+        let Some(mapping) = node.as_mapping() else { return self.report_type_mismatch(node, "{}") };
         for entry in mapping {
             self.steps.push(Step::Key(&entry.key));
             visit(self, entry);
@@ -77,7 +77,7 @@ impl<'a> Validator<'a> {
         }
     }
 
-    fn unknown_field(&mut self, entry: &Entry, fields: &[Field]) {
+    fn report_unknown_field(&mut self, entry: &Entry, fields: &[Field]) {
         let message = msg!("unknown field `{}` in {}", entry.key, self.subject);
         let suggestion = nearest(&entry.key, fields.iter().map(|(name, _)| *name));
         let finding = Diagnostic::error(code::UNKNOWN_FIELD, message).at(entry.key_location);
@@ -85,7 +85,7 @@ impl<'a> Validator<'a> {
     }
 
     /// Reports a type error. The message omits the value, which may be a secret.
-    fn wrong_type(&mut self, node: &Node, type_name: &str) {
+    fn report_type_mismatch(&mut self, node: &Node, type_name: &str) {
         let (path, expected) = (self.path(), describe_type(type_name));
         let message = match (&node.value, type_name) {
             // The YAML type is right, but the content is invalid or out of range.

@@ -22,7 +22,7 @@ pub(super) fn title(client: &Client, diagram: &Diagram, language: Language) -> S
     name.text(language).to_owned()
 }
 
-pub(super) fn verdict(client: &Client, language: Language) -> String {
+pub(super) fn verdict_label(client: &Client, language: Language) -> String {
     if let Some(outage) = client.outage {
         return outage.text(language);
     }
@@ -31,7 +31,7 @@ pub(super) fn verdict(client: &Client, language: Language) -> String {
         Verdict::Works => labels::WORKS.text(language).to_owned(),
         Verdict::WorksWithNames if client.names == 1 => labels::WORKS_WITH_NAME.text(language).to_owned(),
         Verdict::WorksWithNames => labels::WORKS_WITH_NAMES.format(language, &[&client.names.to_string()]),
-        Verdict::Fails => labels::CLOSED.text(language).to_owned(),
+        Verdict::Fails => labels::UNREACHABLE.text(language).to_owned(),
     }
 }
 
@@ -104,7 +104,7 @@ pub(super) fn draw(
     svg.rect((x, y), (width, 48), 6, "box");
     svg.text((x + 14, y + 20), &title(client, diagram, language), "head");
     draw_icon(svg, (line, y + 34), icon_verdict(client));
-    svg.text((x + 36, y + 38), &verdict(client, language), "sign");
+    svg.text((x + 36, y + 38), &verdict_label(client, language), "sign");
     let [first, second] = client.hops.map(|step| step.text(language));
     if client.verdict == Verdict::Fails {
         draw_blocked(svg, (line, from), down);

@@ -8,7 +8,7 @@ use crate::rocketmq::ports;
 use crate::rocketmq::properties::{Entry, read};
 
 /// The config keys that list other servers, each with the role and title of its row.
-const SERVER_KEYS: [(&str, Role, crate::i18n::Localized); 2] = [
+const SERVER_ADDRESS_KEYS: [(&str, Role, crate::i18n::Localized); 2] = [
     ("namesrvAddr", Role::NameServer, labels::NAME_SERVERS),
     ("controllerAddr", Role::Controller, labels::CONTROLLERS),
 ];
@@ -25,7 +25,8 @@ impl Diagram {
         };
         // A finding on a line with one of these keys marks the listed servers. Any other finding marks the broker.
         let findings_for = |key: Option<&str>| {
-            let server_key = |entry: &Entry| SERVER_KEYS.iter().map(|server| server.0).find(|key| *key == entry.key);
+            let server_key =
+                |entry: &Entry| SERVER_ADDRESS_KEYS.iter().map(|server| server.0).find(|key| *key == entry.key);
             let matching = findings.iter().filter(|finding| entry_of(finding).and_then(server_key) == key);
             PodFinding::from_diagnostics(
                 &matching.map(|finding| (finding, entry_of(finding).map_or(1, |entry| entry.line))).collect::<Vec<_>>(),
@@ -43,7 +44,7 @@ impl Diagram {
         Some(Self {
             name: value("brokerClusterName").unwrap_or_default().to_owned(),
             is_one_node: true,
-            rows: SERVER_KEYS.into_iter().filter_map(row).collect(),
+            rows: SERVER_ADDRESS_KEYS.into_iter().filter_map(row).collect(),
             groups: Groups { brokers: vec![vec![broker]], ..Groups::default() },
             ..Self::default()
         })

@@ -8,20 +8,20 @@ use crate::cluster::{Advertised, Role};
 use crate::i18n::Localized;
 use crate::values::Exposure;
 
-pub(super) fn client(access: &Access, reach: &Reach) -> Client {
+pub(super) fn diagram_client(access: &Access, reach: &Reach) -> Client {
     let needs_setup = |name: &&Name| matches!(name.by, Resolver::ToldClusterDns | Resolver::HostsFile);
     Client {
         position: reach.position,
         verdict: reach.verdict,
         is_unsure: reach.is_unsure && reach.verdict != Verdict::Fails,
         names: reach.names.iter().filter(needs_setup).count(),
-        hops: hops(access, reach),
+        hops: hop_labels(access, reach),
         outage: None,
     }
 }
 
 /// Returns the labels of the two hops: the client queries a name server, then connects to the advertised broker.
-fn hops(access: &Access, reach: &Reach) -> [Localized; 2] {
+fn hop_labels(access: &Access, reach: &Reach) -> [Localized; 2] {
     let uses_load_balancer = *access.external.exposure == Exposure::LoadBalancer;
     if reach.verdict == Verdict::Fails {
         return match access.road {
@@ -50,15 +50,15 @@ fn hops(access: &Access, reach: &Reach) -> [Localized; 2] {
         (false, false) => labels::SERVERS_AT_NODES,
         (false, true) => labels::SERVERS_AT_LOAD_BALANCER,
     };
-    [first, broker_hop(access, reach, uses_load_balancer)]
+    [first, broker_hop_label(access, reach, uses_load_balancer)]
 }
 
-fn broker_hop(access: &Access, reach: &Reach, uses_load_balancer: bool) -> Localized {
+fn broker_hop_label(access: &Access, reach: &Reach, uses_load_balancer: bool) -> Localized {
     if reach.verdict == Verdict::WorksWithNames {
         return match reach.position {
-            Position::Outside => labels::BROKERS_IN_HOSTS,
-            Position::OtherCluster => labels::BROKERS_IN_OTHER_DNS,
-            Position::SameNamespace | Position::OtherNamespace => labels::BROKERS_IN_DNS,
+            Position::Outside => labels::BROKERS_VIA_HOSTS_FILE,
+            Position::OtherCluster => labels::BROKERS_VIA_REMOTE_DNS,
+            Position::SameNamespace | Position::OtherNamespace => labels::BROKERS_VIA_CLUSTER_DNS,
         };
     }
     let broker = reach.connections.iter().find(|connection| connection.role == Role::Broker);

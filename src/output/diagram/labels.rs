@@ -9,7 +9,7 @@ pub(super) const VERSION_AND_NAMESPACE: Localized =
 
 pub(super) const NAMESPACE_ONLY: Localized = Localized("RocketMQ in namespace {}", "RocketMQ，命名空间 {}");
 
-pub(super) const REPLICAS: Localized =
+pub(super) const REPLICAS_TOLERATE_MANY: Localized =
     Localized("{} message copies, {} brokers may fail", "消息 {} 份，允许 {} 个 Broker 故障");
 pub(super) const REPLICAS_TOLERATE_ONE: Localized =
     Localized("{} message copies, one broker may fail", "消息 {} 份，允许 1 个 Broker 故障");
@@ -21,8 +21,8 @@ pub(super) const SINGLE_REPLICA: Localized =
     Localized("one message copy, no broker may fail", "消息仅 1 份，不允许 Broker 故障");
 
 pub(super) const NODE: Localized = Localized("node {}", "节点 {}");
-pub(super) const UNNAMED_NODE: Localized = Localized("Kubernetes picks", "由 Kubernetes 选择");
-pub(super) const UNNAMED_NODES: Localized =
+pub(super) const SCHEDULER_PICKS_NODE: Localized = Localized("Kubernetes picks", "由 Kubernetes 选择");
+pub(super) const SCHEDULER_PICKS_NODES: Localized =
     Localized("or several, as Kubernetes picks", "也可能是多个，由 Kubernetes 选择");
 pub(super) const MORE_NODES: Localized = Localized("{} more nodes", "另外 {} 个节点");
 pub(super) const ANY_NODE: Localized = Localized("On any node", "任意节点");
@@ -52,11 +52,11 @@ pub(super) const NEW_LEADER: Localized = Localized("new leader", "新 Leader");
 pub(super) const MODE_STANDALONE: Localized =
     Localized("Brokers keep the messages, each alone", "Broker 保存消息，各自独立");
 pub(super) const MODE_UNKNOWN: Localized = Localized("Brokers keep the messages", "Broker 保存消息");
-pub(super) const GROUPS: Localized =
+pub(super) const BROKER_GROUP_COUNT: Localized =
     Localized("{} broker groups, one broker of each on every node", "{} 个 Broker 组，每组在每个节点上各有一个");
 pub(super) const STANDALONE_GROUPS: Localized =
     Localized("{} brokers keep the messages, each alone", "{} 个 Broker 保存消息，各自独立");
-pub(super) const BROKERS: Localized = Localized("{} brokers", "{} 个 Broker");
+pub(super) const BROKER_COUNT: Localized = Localized("{} brokers", "{} 个 Broker");
 
 pub(super) const VOLUME: Localized = Localized("{} volume", "{} 卷");
 pub(super) const DIRECTORY: Localized = Localized("{} folder", "{} 目录");
@@ -73,18 +73,18 @@ pub(super) const WORKS: Localized = Localized("works", "可以连通");
 pub(super) const MAY_WORK: Localized = Localized("may work", "不确定能否连通");
 pub(super) const WORKS_WITH_NAME: Localized = Localized("works once one name resolves", "1 个名称能解析后可以连通");
 pub(super) const WORKS_WITH_NAMES: Localized = Localized("works once {} names resolve", "{} 个名称能解析后可以连通");
-pub(super) const CLOSED: Localized = Localized("closed", "未开放");
+pub(super) const UNREACHABLE: Localized = Localized("closed", "未开放");
 
 pub(super) const NODE_FAILED: Localized = Localized("off", "已关闭");
 pub(super) const PRODUCERS_STOP: Localized = Localized("sending stops until it is back", "写入停止，直到恢复");
 pub(super) const MAY_DISCONNECT: Localized = Localized("may be cut off until it is back", "可能中断，直到恢复");
 pub(super) const NEEDS_REAL_NODES: Localized =
     Localized("works once you give your own nodes", "填写自己的节点后可以连通");
-pub(super) const BROKEN: Localized = Localized("does not work: {}", "无法连通：{}");
+pub(super) const FAILS_WITH_CODE: Localized = Localized("does not work: {}", "无法连通：{}");
 pub(super) const SERVERS_NOT_EXPOSED: Localized =
     Localized("the name servers are not open outside", "NameServer 未对外开放");
 pub(super) const HAS_ERRORS: Localized = Localized("the way is there, but errors remain", "网络可达，但仍有错误");
-pub(super) const PAUSE: Localized = Localized("resumes after a pause", "中断一段时间后恢复");
+pub(super) const RESUMES_AFTER_PAUSE: Localized = Localized("resumes after a pause", "中断一段时间后恢复");
 pub(super) const MEASURED_PAUSE: Localized = Localized("goes on after {} s, at most {}", "约 {} 秒后恢复，最多 {} 秒");
 
 pub(super) const SERVERS_BY_NAME: Localized = Localized("asks name servers by name", "通过域名查询 NameServer");
@@ -98,11 +98,11 @@ pub(super) const BROKERS_AT_NODES: Localized =
     Localized("reaches brokers at node addresses", "通过节点地址连接 Broker");
 pub(super) const BROKERS_AT_LOAD_BALANCERS: Localized =
     Localized("reaches brokers at their load balancers", "通过负载均衡器连接 Broker");
-pub(super) const BROKERS_IN_HOSTS: Localized =
+pub(super) const BROKERS_VIA_HOSTS_FILE: Localized =
     Localized("reaches brokers once hosts files or DNS know them", "hosts 或 DNS 能解析后可连接 Broker");
-pub(super) const BROKERS_IN_OTHER_DNS: Localized =
+pub(super) const BROKERS_VIA_REMOTE_DNS: Localized =
     Localized("reaches brokers once the CoreDNS there knows them", "该集群的 CoreDNS 能解析后可连接 Broker");
-pub(super) const BROKERS_IN_DNS: Localized =
+pub(super) const BROKERS_VIA_CLUSTER_DNS: Localized =
     Localized("reaches brokers once CoreDNS knows them", "CoreDNS 能解析后可连接 Broker");
 pub(super) const PROXIES_AT_NODES: Localized = Localized("reaches proxies at node addresses", "通过节点地址连接 Proxy");
 pub(super) const PROXIES_AT_LOAD_BALANCER: Localized =

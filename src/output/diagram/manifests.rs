@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::hops::client;
+use super::hops::diagram_client;
 use super::labels;
 use super::model::{
-    Diagram, Groups, MAX_STANDALONE_IN_ROW, Node, POSITIONS, Pod, PodFinding, Port, Replication, Row, storage_label,
-    strip_cluster_name,
+    CLIENT_POSITIONS, Diagram, Groups, MAX_STANDALONE_IN_ROW, Node, Pod, PodFinding, Port, Replication, Row,
+    storage_label, strip_cluster_name,
 };
 use crate::cluster::Role;
 use crate::cluster::model::{Brokers, Model, PodGroup, WorkloadFinding};
@@ -19,12 +19,12 @@ impl Diagram {
         let builder = PodBuilder::new(model, access, findings);
         let groups: Vec<&PodGroup> = model.brokers.iter().flat_map(|workload| &workload.teams).collect();
         let is_row = groups.len() <= MAX_STANDALONE_IN_ROW && groups.iter().all(|group| group.pods.len() == 1);
-        let nodes = named_nodes(&groups);
+        let nodes = assigned_node_names(&groups);
         let mut brokers: Vec<Vec<Pod>> = Vec::new();
         for workload in &model.brokers {
             match workload.known_pod_groups() {
-                Ok(groups) => brokers.extend(groups.iter().map(|group| builder.pods(group, &nodes))),
-                Err(_) => brokers.push(vec![builder.collapsed(workload)]),
+                Ok(groups) => brokers.extend(groups.iter().map(|group| builder.build_pods(group, &nodes))),
+                Err(_) => brokers.push(vec![builder.collapsed_brokers(workload)]),
             }
         }
         if is_row && brokers.len() == groups.len() {
@@ -35,11 +35,11 @@ impl Diagram {
                 model.brokers.iter().map(|workload| workload.version.as_ref().ok().map(|version| version.to_string())),
             ),
             namespace: access.map(|access| access.release.namespace.clone()),
-            replication: replication(model),
+            replication: weakest_replication(model),
             is_one_node: nodes.is_empty() && may_share_node(&groups, &model.registries),
             nodes: nodes.iter().map(|name| Node { name: name.clone(), address: String::new() }).collect(),
             has_placement: true,
-            rows: builder.rows(model, &nodes),
+            rows: builder.build_rows(model, &nodes),
             groups: Groups {
                 mode: common_value(model.brokers.iter().map(|workload| workload.mode.as_ref().ok().copied())),
                 brokers,
@@ -54,7 +54,7 @@ impl Diagram {
             unpinned: builder.unpinned_pods(model),
             clients: access
                 .iter()
-                .flat_map(|access| POSITIONS.map(|from| client(access, &access.reach(from))))
+                .flat_map(|access| CLIENT_POSITIONS.map(|from| diagram_client(access, &access.reach(from))))
                 .collect(),
             findings: builder.general_findings(),
             failed: Vec::new(),
@@ -82,7 +82,7 @@ impl<'a> PodBuilder<'a> {
     }
 
     /// Returns the rows of name servers and standalone controllers, without empty ones.
-    fn rows(&self, model: &Model, nodes: &[String]) -> Vec<Row> {
+    fn build_rows(&self, model: &Model, nodes: &[String]) -> Vec<Row> {
         let rows = [
             (Role::NameServer, labels::NAME_SERVERS, model.registries.iter().collect::<Vec<&PodGroup>>()),
             (Role::Controller, labels::CONTROLLERS, model.controllers.iter().map(|set| &set.team).collect()),
@@ -95,19 +95,19 @@ impl<'a> PodBuilder<'a> {
             } else {
                 title
             };
-            Row { role, title, pods: matching.flat_map(|group| self.pods(group, nodes)).collect() }
+            Row { role, title, pods: matching.flat_map(|group| self.build_pods(group, nodes)).collect() }
         });
         rows.into_iter().filter(|row| !row.pods.is_empty()).collect()
     }
 
     /// Returns the Pods of a group, each with its ports and in the column of its node.
-    fn pods(&self, group: &PodGroup, nodes: &[String]) -> Vec<Pod> {
+    fn build_pods(&self, group: &PodGroup, nodes: &[String]) -> Vec<Pod> {
         let column = |number: usize| nodes.iter().position(|node| Some(node) == group.nodes.get(number));
         let pods = group.pods.iter().enumerate();
-        pods.map(|(number, name)| Pod { column: column(number), ..self.pod(name, 1) }).collect()
+        pods.map(|(number, name)| Pod { column: column(number), ..self.build_pod(name, 1) }).collect()
     }
 
-    fn pod(&self, name: &str, count: u32) -> Pod {
+    fn build_pod(&self, name: &str, count: u32) -> Pod {
         let endpoints = self.access.iter().flat_map(|access| access.endpoints.iter().chain(&access.services));
         let matching = endpoints.filter(|endpoint| endpoint.pod == name);
         let ports = matching.map(|endpoint| Port {
@@ -122,9 +122,9 @@ impl<'a> PodBuilder<'a> {
     }
 
     /// Returns all brokers of a workload as one box, for a workload whose groups are unknown.
-    fn collapsed(&self, brokers: &Brokers) -> Pod {
+    fn collapsed_brokers(&self, brokers: &Brokers) -> Pod {
         let name = brokers.label.rsplit([' ', '/']).next().unwrap_or_default();
-        self.pod(name, brokers.replicas.as_ref().map_or(1, |replicas| replicas.value))
+        self.build_pod(name, brokers.replicas.as_ref().map_or(1, |replicas| replicas.value))
     }
 
     /// Returns one box per workload that runs no name server, controller or broker. Sidecars get no box.
@@ -138,7 +138,7 @@ impl<'a> PodBuilder<'a> {
             let group = model.proxies.iter().map(|proxies| &proxies.team).find(|group| group.name == *name);
             group.map_or(1, |group| u32::try_from(group.pods.len()).unwrap_or(u32::MAX))
         };
-        matching.map(|(_, name)| self.pod(name, count(name))).collect()
+        matching.map(|(_, name)| self.build_pod(name, count(name))).collect()
     }
 
     fn pod_findings(&self, pod: &str) -> Vec<PodFinding> {
@@ -174,7 +174,7 @@ fn common_prefix(names: &[String]) -> String {
 }
 
 /// Returns the node names, if the manifests assign every broker to a node.
-fn named_nodes(groups: &[&PodGroup]) -> Vec<String> {
+fn assigned_node_names(groups: &[&PodGroup]) -> Vec<String> {
     let mut nodes = BTreeSet::new();
     for group in groups {
         if group.nodes.len() != group.pods.len() {
@@ -209,7 +209,7 @@ fn memory_requests(model: &Model) -> impl Iterator<Item = Option<u64>> {
 }
 
 /// Returns the replication of the broker group that tolerates the fewest failures.
-fn replication(model: &Model) -> Option<Replication> {
+fn weakest_replication(model: &Model) -> Option<Replication> {
     let controllers = model.controllers.iter().map(|controllers| *controllers.replicas).min();
     let mut weakest: Option<Replication> = None;
     for brokers in &model.brokers {

@@ -46,8 +46,8 @@ pub struct SvgOptions {
 }
 
 /// The colours of a standalone SVG. The web UI defines CSS variables with the same names.
-const COLOURS: &str = include_str!("colours.css");
-const SHAPES: &str = include_str!("shapes.css");
+const COLOURS_CSS: &str = include_str!("colours.css");
+const SHAPES_CSS: &str = include_str!("shapes.css");
 
 struct Drawing {
     svg: SvgWriter,
@@ -63,29 +63,29 @@ pub fn svg(diagram: &Diagram, options: SvgOptions) -> String {
     };
     let (key, title) = (options.width.as_str(), labels::TITLE.format(options.language, &[&diagram.name]));
     let mut svg = SvgWriter::default();
-    svg.raw(&format!(
+    svg.push_raw(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" \
          role=\"img\" aria-labelledby=\"{key}-title {key}-text\">"
     ));
-    svg.element("title", &format!("{key}-title"), &title);
-    svg.element("desc", &format!("{key}-text"), &description(diagram, options.language));
+    svg.push_element("title", &format!("{key}-title"), &title);
+    svg.push_element("desc", &format!("{key}-text"), &alt_text(diagram, options.language));
     if options.is_alone {
-        svg.raw("<style>");
-        svg.raw(COLOURS);
-        svg.raw(SHAPES.trim_end());
-        svg.raw("</style>");
+        svg.push_raw("<style>");
+        svg.push_raw(COLOURS_CSS);
+        svg.push_raw(SHAPES_CSS.trim_end());
+        svg.push_raw("</style>");
     }
     svg.rect((0, 0), (width, height), 12, "ground");
-    svg.raw(&content.into_text());
-    svg.raw("</svg>\n");
+    svg.push_raw(&content.into_text());
+    svg.push_raw("</svg>\n");
     svg.into_text()
 }
 
 /// Returns the alternative text for screen readers: the replication summary and every client verdict.
-fn description(diagram: &Diagram, language: Language) -> String {
+fn alt_text(diagram: &Diagram, language: Language) -> String {
     let clients = diagram.clients.iter().map(|client| {
         let title = client::title(client, diagram, language);
-        format!("{title}: {}", client::verdict(client, language))
+        format!("{title}: {}", client::verdict_label(client, language))
     });
     let all: Vec<String> =
         diagram.replication.map(|replication| replication.text(language)).into_iter().chain(clients).collect();

@@ -8,7 +8,7 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity};
 use crate::i18n::{Language, Localized};
 use crate::values::{AntiAffinity, Mode, PersistenceType};
 
-use super::hops::client;
+use super::hops::diagram_client;
 use super::labels;
 use super::outage::Outage;
 
@@ -31,7 +31,7 @@ pub struct Diagram {
     pub(super) groups: Groups,
     /// Pods that can run on any node, such as proxies.
     pub(super) unpinned: Vec<Pod>,
-    /// One entry per client position, in the order of [`POSITIONS`].
+    /// One entry per client position, in the order of [`CLIENT_POSITIONS`].
     pub(super) clients: Vec<Client>,
     /// Warnings and errors that concern no single Pod. A finding's field path selects the diagram row that shows it.
     pub(super) findings: Vec<Diagnostic>,
@@ -159,7 +159,7 @@ pub(super) struct Client {
 pub(super) const MAX_STANDALONE_IN_ROW: usize = 4;
 
 /// All client positions: the two that are drawn above the cluster, then the two below it.
-pub(super) const POSITIONS: [Position; 4] =
+pub(super) const CLIENT_POSITIONS: [Position; 4] =
     [Position::Outside, Position::OtherCluster, Position::SameNamespace, Position::OtherNamespace];
 
 impl Groups {
@@ -175,7 +175,7 @@ impl Diagram {
         let access = Access::from(cluster);
         let pods = |role| -> Vec<Pod> {
             let all = access.endpoints.iter().chain(&access.services).filter(|endpoint| endpoint.role == role);
-            all.map(|endpoint| pod(&access, endpoint)).collect()
+            all.map(|endpoint| diagram_pod(&access, endpoint)).collect()
         };
         let name_servers = if cluster.has_embedded_controllers() {
             labels::NAME_SERVERS_WITH_CONTROLLERS
@@ -188,20 +188,20 @@ impl Diagram {
         let is_restricted = !cluster.patches.is_empty() || !cluster.external.load_balancer.source_ranges.is_empty();
         let unchecked = |position| {
             let reach = access.reach(position);
-            client(&access, &Reach { is_unsure: reach.is_unsure || is_restricted, ..reach })
+            diagram_client(&access, &Reach { is_unsure: reach.is_unsure || is_restricted, ..reach })
         };
         Self {
             name: cluster.release.name.clone(),
             namespace: Some(cluster.release.namespace.clone()),
             version: Some(cluster.version.to_string()),
-            replication: Some(replication(cluster)),
-            nodes: cluster.nodes.iter().map(node).collect(),
+            replication: Some(cluster_replication(cluster)),
+            nodes: cluster.nodes.iter().map(diagram_node).collect(),
             is_one_node: cluster.nodes.is_empty() && fits_one_node(cluster),
             has_placement: true,
             rows: rows.into_iter().filter(|row| !row.pods.is_empty()).collect(),
-            groups: groups(cluster, &pods(Role::Broker)),
+            groups: diagram_groups(cluster, &pods(Role::Broker)),
             unpinned: unpinned_pods(cluster, &access),
-            clients: POSITIONS.map(unchecked).into(),
+            clients: CLIENT_POSITIONS.map(unchecked).into(),
             findings: findings
                 .iter()
                 .filter(|finding| finding.severity > Severity::Info && finding.path.is_some())
@@ -215,7 +215,7 @@ impl Diagram {
     #[must_use]
     pub fn with_connectivity(mut self, connectivity: &Connectivity) -> Self {
         for current in &mut self.clients {
-            let checked = client(&connectivity.access, &connectivity.answer(current.position).reach);
+            let checked = diagram_client(&connectivity.access, &connectivity.answer(current.position).reach);
             *current = Client { outage: current.outage, ..checked };
         }
         self
@@ -223,7 +223,7 @@ impl Diagram {
 
     /// Returns the number of columns: enough for all nodes and for the largest broker group.
     /// If no nodes are named, the longest row counts too.
-    pub(super) fn columns(&self) -> usize {
+    pub(super) fn column_count(&self) -> usize {
         let members = self.groups.brokers.iter().map(Vec::len).max().unwrap_or(0);
         let others = self.rows.iter().map(|row| row.pods.len()).max().filter(|_| self.nodes.is_empty());
         members.max(self.nodes.len()).max(others.unwrap_or(1)).max(1)
@@ -231,7 +231,7 @@ impl Diagram {
 
     /// Returns the number of nodes that the diagram shows.
     pub(super) fn node_count(&self) -> usize {
-        if self.is_one_node { 1 } else { self.columns() }
+        if self.is_one_node { 1 } else { self.column_count() }
     }
 
     /// Returns the index of a Pod's node, given the Pod and its index in its row.
@@ -288,7 +288,7 @@ impl Replication {
             _ if !self.has_failover => labels::REPLICAS_WITHOUT_FAILOVER.format(language, &[&count]),
             (_, 0) => labels::REPLICAS_TOLERATE_NONE.format(language, &[&count]),
             (_, 1) => labels::REPLICAS_TOLERATE_ONE.format(language, &[&count]),
-            _ => labels::REPLICAS.format(language, &[&count, &tolerated_failures]),
+            _ => labels::REPLICAS_TOLERATE_MANY.format(language, &[&count, &tolerated_failures]),
         }
     }
 }
@@ -299,12 +299,12 @@ fn fits_one_node(cluster: &Cluster) -> bool {
     is_single || *cluster.brokers.anti_affinity == AntiAffinity::None
 }
 
-fn replication(cluster: &Cluster) -> Replication {
+fn cluster_replication(cluster: &Cluster) -> Replication {
     let controllers = cluster.controllers.as_ref().map(|controllers| *controllers.replicas);
     Replication::new(*cluster.mode, *cluster.brokers.replicas, WriteQuorum::from(cluster).needs, controllers)
 }
 
-fn node(node: &crate::cluster::ClusterNode) -> Node {
+fn diagram_node(node: &crate::cluster::ClusterNode) -> Node {
     Node { name: node.name.value.clone(), address: node.address.value.clone() }
 }
 
@@ -313,7 +313,7 @@ pub(super) fn strip_cluster_name(cluster: &str, name: &str) -> String {
     name.strip_prefix(cluster).and_then(|rest| rest.strip_prefix('-')).unwrap_or(name).to_owned()
 }
 
-fn pod(access: &Access, endpoint: &Endpoint) -> Pod {
+fn diagram_pod(access: &Access, endpoint: &Endpoint) -> Pod {
     let outside = endpoint.outside.as_ref().map(|outside| outside.port);
     let ports = vec![Port { inside: endpoint.port, outside }];
     Pod { ports, ..Pod::new(strip_cluster_name(&access.release.name, &endpoint.pod), 1) }
@@ -328,7 +328,7 @@ pub(super) fn storage_label(kind: PersistenceType) -> Localized {
     }
 }
 
-fn groups(cluster: &Cluster, brokers: &[Pod]) -> Groups {
+fn diagram_groups(cluster: &Cluster, brokers: &[Pod]) -> Groups {
     let persistence = &cluster.brokers.persistence;
     let memory = cluster.brokers.process.memory.resources.requests.get("memory");
     let members = cluster.groups.first().map_or(1, |group| group.members.len()).max(1);
@@ -347,7 +347,7 @@ fn groups(cluster: &Cluster, brokers: &[Pod]) -> Groups {
 fn unpinned_pods(cluster: &Cluster, access: &Access) -> Vec<Pod> {
     let ports = |role| -> Vec<Port> {
         let endpoints = access.services.iter().filter(|endpoint| endpoint.role == role);
-        endpoints.flat_map(|endpoint| pod(access, endpoint).ports).collect()
+        endpoints.flat_map(|endpoint| diagram_pod(access, endpoint).ports).collect()
     };
     let workload_pod = |role: Role, name: String, count: u32| Pod {
         ports: ports(role),

@@ -9,12 +9,12 @@ use crate::i18n::Language;
 
 const WIDTH: i32 = 360;
 /// The top of the cluster panel, and the height of the client area above and below it.
-const TOP: i32 = 38;
+const PANEL_TOP: i32 = 38;
 const CLIENTS_HEIGHT: i32 = 118;
 /// The left edge and the width of the left column, the right column, and a full-width column.
-const LEFT: (i32, i32) = (26, 150);
-const RIGHT: (i32, i32) = (184, 150);
-const FULL_WIDTH: (i32, i32) = (26, 308);
+const LEFT_COLUMN: (i32, i32) = (26, 150);
+const RIGHT_COLUMN: (i32, i32) = (184, 150);
+const FULL_WIDTH_COLUMN: (i32, i32) = (26, 308);
 const LINE_HEIGHT: i32 = 40;
 /// The maximum number of nodes that are drawn, and of boxes in one column of a node.
 const MAX_NODES: usize = 9;
@@ -22,7 +22,7 @@ const MAX_BOXES: usize = 4;
 
 pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     let clients_height = if diagram.clients.is_empty() { 0 } else { CLIENTS_HEIGHT };
-    let top = TOP + clients_height;
+    let top = PANEL_TOP + clients_height;
     let mut panel = Panel::new(diagram, language, top);
     draw_header(&mut panel);
     let brokers: Vec<[i32; 2]> =
@@ -38,7 +38,7 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
         svg.rect((10, top - 28), (340, height - top + 18), 10, "frame");
         svg.text((334, top - 10), labels::KUBERNETES.text(language), "small quiet end");
     }
-    panel.finish(&mut svg, (18, top), 324);
+    panel.write_layers(&mut svg, (18, top), 324);
     if let Some((far, near)) = diagram.clients.split_at_checked(2) {
         draw_clients(&mut svg, diagram, language, far, (10, 10, 340));
         draw_connection(&mut svg, far, (30, 102), top);
@@ -77,21 +77,21 @@ fn draw_node(panel: &mut Panel, number: usize) -> Option<[i32; 2]> {
     let servers: Vec<&Pod> = rows.filter(is_here).map(|(_, pod)| pod).collect();
     let brokers: Vec<&Pod> = groups.filter(is_here).map(|(_, pod)| pod).collect();
     let heights = [panel.y + 15, panel.y + 15 + (line_count(&brokers) - 1) * LINE_HEIGHT];
-    draw_column(panel, LEFT, &servers, Some(number));
-    draw_column(panel, if diagram.rows.is_empty() { FULL_WIDTH } else { RIGHT }, &brokers, Some(number));
+    draw_column(panel, LEFT_COLUMN, &servers, Some(number));
+    draw_column(panel, if diagram.rows.is_empty() { FULL_WIDTH_COLUMN } else { RIGHT_COLUMN }, &brokers, Some(number));
     panel.y += line_count(&servers).max(line_count(&brokers)) * LINE_HEIGHT + 2;
     (!brokers.is_empty()).then_some(heights)
 }
 
 /// Draws the header of a node: its name, and its address or a note that Kubernetes picks the node.
 fn draw_node_header(panel: &mut Panel, number: usize) {
-    let (y, (address, font, classes)) = (panel.y, panel.node_note(number, 150, panel.unnamed_note()));
+    let (y, (address, font, classes)) = (panel.y, panel.node_note(number, 150, panel.unnamed_node_note()));
     let name = truncate(
         &panel.diagram.node_label(number, panel.language),
         278 - width(&address, font),
         Font::Proportional(13),
     );
-    panel.open_node(number, 18, (324, 32));
+    panel.open_node_group(number, 18, (324, 32));
     panel.svg.text((26, y + 19), &name, "head");
     panel.svg.text((312, y + 19), &address, classes);
     panel.svg.close_group();
@@ -116,8 +116,8 @@ fn draw_unpinned_pods(panel: &mut Panel) {
     panel.y += 28;
     let pods: Vec<&Pod> = panel.diagram.unpinned.iter().collect();
     let (left, right) = pods.split_at(pods.len().div_ceil(2));
-    draw_column(panel, LEFT, left, None);
-    draw_column(panel, RIGHT, right, None);
+    draw_column(panel, LEFT_COLUMN, left, None);
+    draw_column(panel, RIGHT_COLUMN, right, None);
     panel.y += line_count(left) * LINE_HEIGHT;
 }
 
@@ -138,7 +138,7 @@ fn draw_clients(
         svg.open_group(&[("class", client::css_class(entry)), ("data-from", entry.position.as_str())]);
         client::draw_icon(svg, (x + 20, top + 23), client::icon_verdict(entry));
         svg.text((x + 38, top + 19), &client::title(entry, diagram, language), "head");
-        svg.text((x + 38, top + 36), &client::verdict(entry, language), "sign");
+        svg.text((x + 38, top + 36), &client::verdict_label(entry, language), "sign");
         svg.close_group();
     }
 }

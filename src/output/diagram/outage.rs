@@ -32,9 +32,9 @@ impl Outage {
             Self::Stops => labels::PRODUCERS_STOP.text(language).to_owned(),
             Self::CutOff => labels::MAY_DISCONNECT.text(language).to_owned(),
             Self::ExampleNodes => labels::NEEDS_REAL_NODES.text(language).to_owned(),
-            Self::Broken(code) => labels::BROKEN.format(language, &[&code.to_string()]),
+            Self::Broken(code) => labels::FAILS_WITH_CODE.format(language, &[&code.to_string()]),
             Self::HasErrors => labels::HAS_ERRORS.text(language).to_owned(),
-            Self::Pause(None) => labels::PAUSE.text(language).to_owned(),
+            Self::Pause(None) => labels::RESUMES_AFTER_PAUSE.text(language).to_owned(),
             Self::Pause(Some((max, median))) => {
                 labels::MEASURED_PAUSE.format(language, &[&median.to_string(), &max.to_string()])
             }
@@ -55,7 +55,7 @@ impl Diagram {
             findings.iter().map(|entry| &entry.finding).filter(|finding| finding.severity == Severity::Error);
         let broken = errors
             .clone()
-            .find(|finding| code_sets::NO_CLIENT_CONNECTS.contains(&finding.code))
+            .find(|finding| code_sets::BROKER_UNREACHABLE_CODES.contains(&finding.code))
             .map(|finding| Outage::Broken(finding.code));
         self.with_outage(broken.or_else(|| errors.next().map(|_| Outage::HasErrors)))
     }
@@ -83,7 +83,7 @@ impl Diagram {
         failed.clone_into(&mut self.failed);
         let Some(outcome) = outcome else { return self };
         for client in self.clients.iter_mut().filter(|client| client.verdict != Verdict::Fails) {
-            client.outage = match (client.outage, outage(client, outcome, usual_pause)) {
+            client.outage = match (client.outage, client_outage(client, outcome, usual_pause)) {
                 // A failure never improves an existing outage.
                 (Some(before @ Outage::Broken(_)), _) | (Some(before), None | Some(Outage::Pause(..))) => Some(before),
                 (_, after) => after,
@@ -114,7 +114,7 @@ impl Diagram {
     }
 }
 
-fn outage(client: &Client, outcome: &Outcome, usual_pause: Option<u32>) -> Option<Outage> {
+fn client_outage(client: &Client, outcome: &Outcome, usual_pause: Option<u32>) -> Option<Outage> {
     let is_by_proxy = client.hops.contains(&labels::PROXIES_TO_BROKERS);
     let is_cut_off = outcome.cut_off.iter().any(|cause| match cause {
         CutOff::AtBrokers | CutOff::AtProxies => !client.position.is_in_cluster(),

@@ -12,7 +12,7 @@ use crate::values::Mode;
 pub(super) struct Panel<'a> {
     pub(super) diagram: &'a Diagram,
     pub(super) language: Language,
-    /// The cached result of [`Diagram::columns`].
+    /// The cached result of [`Diagram::column_count`].
     pub(super) columns: usize,
     pub(super) background: SvgWriter,
     pub(super) svg: SvgWriter,
@@ -23,19 +23,19 @@ pub(super) struct Panel<'a> {
 impl<'a> Panel<'a> {
     pub(super) fn new(diagram: &'a Diagram, language: Language, y: i32) -> Self {
         let (background, svg, overlay) = (SvgWriter::default(), SvgWriter::default(), SvgWriter::default());
-        Self { diagram, language, columns: diagram.columns(), background, svg, overlay, y }
+        Self { diagram, language, columns: diagram.column_count(), background, svg, overlay, y }
     }
 
     /// Writes the panel's background and layers to `svg`, with this top left corner.
-    pub(super) fn finish(self, svg: &mut SvgWriter, (left, top): Point, width: i32) {
+    pub(super) fn write_layers(self, svg: &mut SvgWriter, (left, top): Point, width: i32) {
         svg.rect((left, top), (width, self.y - top), 6, "panel");
         for layer in [self.background, self.svg, self.overlay] {
-            svg.raw(&layer.into_text());
+            svg.push_raw(&layer.into_text());
         }
     }
 
     /// Opens the group of a node header, and draws its clickable area.
-    pub(super) fn open_node(&mut self, number: usize, left: i32, size: Point) {
+    pub(super) fn open_node_group(&mut self, number: usize, left: i32, size: Point) {
         let name = self.diagram.node_name(number);
         let failed = if self.diagram.failed.contains(&name) { "gone" } else { "" };
         self.svg.open_group(&[("class", failed), ("data-node", &name), ("data-at", &number.to_string())]);
@@ -54,12 +54,13 @@ impl<'a> Panel<'a> {
     }
 
     /// Returns the note that Kubernetes picks the node, for nodes without a name.
-    pub(super) fn unnamed_note(&self) -> &'static str {
-        if self.diagram.is_one_node { labels::UNNAMED_NODES } else { labels::UNNAMED_NODE }.text(self.language)
+    pub(super) fn unnamed_node_note(&self) -> &'static str {
+        if self.diagram.is_one_node { labels::SCHEDULER_PICKS_NODES } else { labels::SCHEDULER_PICKS_NODE }
+            .text(self.language)
     }
 
     /// Opens the group of a Pod. `node` is the index of its node, if it has one.
-    pub(super) fn open_pod(&mut self, pod: &Pod, node: Option<usize>) {
+    pub(super) fn open_pod_group(&mut self, pod: &Pod, node: Option<usize>) {
         let failed = if self.diagram.is_failed(pod, node) { "gone" } else { "" };
         let at = node.map(|node| node.to_string()).unwrap_or_default();
         // The servers in a config file are not Pods, so the web UI cannot select them or simulate their failure.
@@ -78,7 +79,7 @@ impl<'a> Panel<'a> {
     ) {
         let [first, more @ ..] = pods else { return };
         let name = if more.is_empty() { first.label() } else { format!("{} +{}", first.name, more.len()) };
-        self.open_pod(first, node);
+        self.open_pod_group(first, node);
         self.svg.rect((x, y), (box_width, 30), 4, "box");
         self.svg.text((x + 10, y + 20), &truncate(&name, box_width - 20, Font::Mono(12)), "mono");
         if width(&name, Font::Mono(12)) <= name_width(box_width, &first.ports, has_wide_columns) {
@@ -108,7 +109,7 @@ impl<'a> Panel<'a> {
             ("data-line", &worst.line.to_string()),
             ("data-findings", &each(|finding| format!("{}:{}", finding.code, finding.line)).join(" ")),
         ]);
-        self.overlay.title(&each(|finding| format!("{}: {}", finding.code, finding.message)).join("\n"));
+        self.overlay.push_tooltip(&each(|finding| format!("{}: {}", finding.code, finding.message)).join("\n"));
         let count = all.len().to_string();
         let size = width(&count, Font::Proportional(11)) + 26;
         let left = x + box_width - 6 - size;
@@ -124,7 +125,7 @@ impl<'a> Panel<'a> {
         let [first, more @ ..] = findings else { return };
         let more = if more.is_empty() { String::new() } else { format!(" +{}", more.len()) };
         self.svg.open_group(&[("class", css_class(first.severity)), ("data-finding", &first.code.to_string())]);
-        self.svg.title(&first.message);
+        self.svg.push_tooltip(&first.message);
         self.svg.path(&format!("M{} {}l7 12h-14z", right - 7, y - 10), "sign");
         self.svg.path(&format!("M{} {}v4m0 1.2v1.4", right - 7, y - 6), "cut");
         self.svg.text((right - 20, y), &format!("{} {}{more}", first.code, first.code.name), "small sign end");

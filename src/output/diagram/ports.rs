@@ -35,7 +35,7 @@ fn draw_badge(svg: &mut SvgWriter, (right, y): Point, text: &str, width: i32) {
 }
 
 /// Draws the ports of several brokers as a range from the first to the last.
-pub(super) fn draw_range(svg: &mut SvgWriter, at: Point, first: &Pod, last: &Pod) {
+pub(super) fn draw_port_range(svg: &mut SvgWriter, at: Point, first: &Pod, last: &Pod) {
     let (Some(first), Some(last)) = (first.ports.first(), last.ports.first()) else { return };
     let text = |first: u32, last: u32| if first == last { first.to_string() } else { format!("{first}–{last}") };
     match first.outside.zip(last.outside) {

@@ -15,17 +15,17 @@ impl SvgWriter {
     }
 
     /// Appends markup without escaping it.
-    pub(super) fn raw(&mut self, markup: &str) {
+    pub(super) fn push_raw(&mut self, markup: &str) {
         self.0.push_str(markup);
     }
 
-    pub(super) fn element(&mut self, name: &str, id: &str, text: &str) {
+    pub(super) fn push_element(&mut self, name: &str, id: &str, text: &str) {
         // Writing to a String cannot fail.
         let _ = write!(self.0, "<{name} id=\"{id}\">{}</{name}>", escape(text));
     }
 
     /// Adds the tooltip of the enclosing group.
-    pub(super) fn title(&mut self, text: &str) {
+    pub(super) fn push_tooltip(&mut self, text: &str) {
         let _ = write!(self.0, "<title>{}</title>", escape(text));
     }
 

@@ -2,7 +2,7 @@
 
 use super::model::{Diagram, Pod, Row, format_bytes};
 use super::panel::Panel;
-use super::ports::{draw_ports, draw_range, name_width, port_width};
+use super::ports::{draw_port_range, draw_ports, name_width, port_width};
 use super::svg_writer::{Font, SvgWriter, truncate, width};
 use super::{Drawing, client, labels};
 use crate::i18n::Language;
@@ -10,12 +10,12 @@ use crate::values::Mode;
 
 const WIDTH: i32 = 800;
 /// The left edge, width and top of the cluster panel. `TOP` applies if no clients are drawn above it.
-const LEFT: i32 = 36;
+const PANEL_LEFT: i32 = 36;
 const PANEL_WIDTH: i32 = 728;
-const TOP: i32 = 56;
+const PANEL_TOP: i32 = 56;
 /// The height of the client area, both above and below the panel.
 const CLIENTS_HEIGHT: i32 = 108;
-const RIGHT: i32 = LEFT + PANEL_WIDTH - 14;
+const TEXT_RIGHT: i32 = PANEL_LEFT + PANEL_WIDTH - 14;
 
 /// The maximum number of node columns. With more nodes, the last column represents all remaining nodes.
 const MAX_COLUMNS: usize = 4;
@@ -23,7 +23,7 @@ const MAX_COLUMNS: usize = 4;
 const MAX_GROUPS: usize = 3;
 
 pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
-    let top = if diagram.clients.is_empty() { TOP } else { TOP + CLIENTS_HEIGHT };
+    let top = if diagram.clients.is_empty() { PANEL_TOP } else { PANEL_TOP + CLIENTS_HEIGHT };
     let mut panel = Panel::new(diagram, language, top);
     draw_header(&mut panel);
     draw_nodes(&mut panel);
@@ -40,8 +40,8 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
         svg.rect((20, top - 36), (WIDTH - 40, height - top + 16), 10, "frame");
         svg.text((WIDTH - 36, top - 14), labels::KUBERNETES.text(language), "quiet end");
     }
-    panel.finish(&mut svg, (LEFT, top), PANEL_WIDTH);
-    let places = [(20, 20, 372, top), (408, 20, 372, top), (LEFT, low, 356, bottom), (408, low, 356, bottom)];
+    panel.write_layers(&mut svg, (PANEL_LEFT, top), PANEL_WIDTH);
+    let places = [(20, 20, 372, top), (408, 20, 372, top), (PANEL_LEFT, low, 356, bottom), (408, low, 356, bottom)];
     for (item, (x, y, width, tip)) in diagram.clients.iter().zip(places) {
         client::draw(&mut svg, diagram, language, item, ((x, y), width, tip));
     }
@@ -49,14 +49,16 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
 }
 
 /// Returns the left and right edge of each column.
-fn columns(panel: &Panel) -> Vec<(i32, i32)> {
+fn column_edges(panel: &Panel) -> Vec<(i32, i32)> {
     let count = i32::try_from(panel.columns.min(MAX_COLUMNS)).unwrap_or(1);
-    (0..count).map(|column| (LEFT + column * PANEL_WIDTH / count, LEFT + (column + 1) * PANEL_WIDTH / count)).collect()
+    (0..count)
+        .map(|column| (PANEL_LEFT + column * PANEL_WIDTH / count, PANEL_LEFT + (column + 1) * PANEL_WIDTH / count))
+        .collect()
 }
 
 /// Returns the left edge and the width of a Pod's box in each column.
-fn boxes(panel: &Panel) -> Vec<(i32, i32)> {
-    columns(panel).into_iter().map(|(begin, end)| (begin + 14, (end - begin - 28).min(300))).collect()
+fn pod_box_bounds(panel: &Panel) -> Vec<(i32, i32)> {
+    column_edges(panel).into_iter().map(|(begin, end)| (begin + 14, (end - begin - 28).min(300))).collect()
 }
 
 fn has_wide_columns(panel: &Panel) -> bool {
@@ -64,7 +66,7 @@ fn has_wide_columns(panel: &Panel) -> bool {
 }
 
 /// Returns the Pods of a row or broker group that belong in a column.
-fn in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a Pod> {
+fn pods_in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a Pod> {
     let is_here =
         |(number, pod): &(usize, &Pod)| (pod.column.unwrap_or(*number) % panel.columns).min(MAX_COLUMNS - 1) == column;
     pods.iter().enumerate().filter(is_here).map(|(_, pod)| pod).collect()
@@ -79,12 +81,12 @@ fn draw_header(panel: &mut Panel) {
     let name = truncate(&diagram.name, 200, Font::Mono(13));
     let replication = diagram.replication.map(|replication| replication.text(language)).unwrap_or_default();
     let after = if name.is_empty() { 0 } else { width(&name, Font::Mono(13)) + 10 };
-    let x = LEFT + 14 + after;
-    let max_width = RIGHT - width(&replication, Font::Proportional(12)) - 16 - x;
+    let x = PANEL_LEFT + 14 + after;
+    let max_width = TEXT_RIGHT - width(&replication, Font::Proportional(12)) - 16 - x;
     for (x, text, classes) in [
-        (LEFT + 14, name, "mono head"),
+        (PANEL_LEFT + 14, name, "mono head"),
         (x, truncate(&diagram.subtitle(language), max_width, Font::Proportional(12)), "quiet"),
-        (RIGHT, replication, "end"),
+        (TEXT_RIGHT, replication, "end"),
     ] {
         if !text.is_empty() {
             panel.svg.text((x, panel.y + 23), &text, classes);
@@ -95,12 +97,13 @@ fn draw_header(panel: &mut Panel) {
 
 fn draw_nodes(panel: &mut Panel) {
     let rule = panel.y;
-    panel.background.path(&format!("M{LEFT} {rule}h{PANEL_WIDTH}"), "line");
+    panel.background.path(&format!("M{PANEL_LEFT} {rule}h{PANEL_WIDTH}"), "line");
     if !panel.diagram.has_placement {
         panel.y += 6;
         return;
     }
-    let heads = if panel.diagram.is_one_node { vec![(LEFT, LEFT + PANEL_WIDTH)] } else { columns(panel) };
+    let heads =
+        if panel.diagram.is_one_node { vec![(PANEL_LEFT, PANEL_LEFT + PANEL_WIDTH)] } else { column_edges(panel) };
     for (number, (begin, end)) in heads.into_iter().enumerate() {
         if number + 1 == MAX_COLUMNS && panel.columns > MAX_COLUMNS {
             let rest = labels::MORE_NODES.format(panel.language, &[&(panel.columns - number).to_string()]);
@@ -116,7 +119,7 @@ fn draw_nodes(panel: &mut Panel) {
 /// Draws the header of a node: its name, and its address or a note that Kubernetes picks the node.
 fn draw_node(panel: &mut Panel, number: usize, (begin, end): (i32, i32)) {
     let (diagram, y, max_width) = (panel.diagram, panel.y + 22, end - begin - 28);
-    let unnamed_note = if has_wide_columns(panel) && number == 0 { panel.unnamed_note() } else { "" };
+    let unnamed_note = if has_wide_columns(panel) && number == 0 { panel.unnamed_node_note() } else { "" };
     let (address, font, classes) = panel.node_note(number, max_width, unnamed_note);
     let address = truncate(&address, max_width * 65 / 100, font);
     let name = truncate(
@@ -124,7 +127,7 @@ fn draw_node(panel: &mut Panel, number: usize, (begin, end): (i32, i32)) {
         max_width - width(&address, font) - 8,
         Font::Proportional(13),
     );
-    panel.open_node(number, begin, (end - begin, 34));
+    panel.open_node_group(number, begin, (end - begin, 34));
     panel.svg.text((begin + 14, y), &name, "head");
     if !address.is_empty() {
         panel.svg.text((end - 14, y), &address, classes);
@@ -134,7 +137,7 @@ fn draw_node(panel: &mut Panel, number: usize, (begin, end): (i32, i32)) {
 
 /// Draws the lines between the columns, from `from` down to the current y position.
 fn draw_dividers(panel: &mut Panel, from: i32) {
-    for (x, _) in columns(panel).into_iter().skip(1).filter(|_| !panel.diagram.is_one_node) {
+    for (x, _) in column_edges(panel).into_iter().skip(1).filter(|_| !panel.diagram.is_one_node) {
         panel.background.path(&format!("M{x} {from}V{}", panel.y), "line");
     }
 }
@@ -142,11 +145,11 @@ fn draw_dividers(panel: &mut Panel, from: i32) {
 fn draw_row(panel: &mut Panel, row: &Row) {
     // With narrow columns the title is wider than the first column, so the dividers start below it.
     let from = if has_wide_columns(panel) { panel.y } else { panel.y + 20 };
-    panel.svg.text((LEFT + 14, panel.y + 14), row.title.text(panel.language), "small quiet");
+    panel.svg.text((PANEL_LEFT + 14, panel.y + 14), row.title.text(panel.language), "small quiet");
     draw_findings(panel, panel.y + 14, &[row.role.section()]);
     panel.y += 22;
-    for (column, (x, width)) in boxes(panel).into_iter().enumerate() {
-        let here = in_column(panel, &row.pods, column);
+    for (column, (x, width)) in pod_box_bounds(panel).into_iter().enumerate() {
+        let here = pods_in_column(panel, &row.pods, column);
         panel.draw_pods(&here, Some(node_index(panel, column)), (x, panel.y), width, has_wide_columns(panel));
     }
     panel.y += 42;
@@ -157,7 +160,7 @@ fn draw_brokers(panel: &mut Panel) {
     let groups = &panel.diagram.groups;
     let start = panel.y;
     let is_collapsed = groups.brokers.len() > MAX_GROUPS;
-    panel.svg.text((LEFT + 14, panel.y + 18), &brokers_title(panel, is_collapsed), "small");
+    panel.svg.text((PANEL_LEFT + 14, panel.y + 18), &brokers_title(panel, is_collapsed), "small");
     draw_findings(panel, panel.y + 18, &["broker", "external", "mode"]);
     panel.y += 26;
     let drawn = if is_collapsed { 1 } else { groups.brokers.len() };
@@ -165,9 +168,9 @@ fn draw_brokers(panel: &mut Panel) {
         draw_group(panel, number, is_collapsed);
     }
     if is_collapsed {
-        draw_squares(panel, groups.brokers.len());
+        draw_group_squares(panel, groups.brokers.len());
     }
-    let band = format!("M{} {start}h{}v{}h{}z", LEFT + 1, PANEL_WIDTH - 2, panel.y - start, 2 - PANEL_WIDTH);
+    let band = format!("M{} {start}h{}v{}h{}z", PANEL_LEFT + 1, PANEL_WIDTH - 2, panel.y - start, 2 - PANEL_WIDTH);
     panel.background.path(&band, "band");
 }
 
@@ -177,7 +180,7 @@ fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
     let label = match groups.mode {
         _ if groups.brokers.iter().flatten().any(|pod| pod.role_change.is_some()) => labels::WORST_CASE_FAILOVER,
         Some(Mode::Standalone) if is_collapsed => return labels::STANDALONE_GROUPS.format(panel.language, &[&count]),
-        Some(_) if is_collapsed => return labels::GROUPS.format(panel.language, &[&count]),
+        Some(_) if is_collapsed => return labels::BROKER_GROUP_COUNT.format(panel.language, &[&count]),
         Some(Mode::Dledger) => labels::MODE_DLEDGER,
         Some(Mode::Controller) => labels::MODE_CONTROLLER,
         Some(Mode::Replicated) => labels::MODE_REPLICATED,
@@ -190,17 +193,17 @@ fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
 /// Draws the brokers of one group. If the groups are collapsed, draws all of them as one stack per node.
 fn draw_group(panel: &mut Panel, number: usize, is_collapsed: bool) {
     let groups = &panel.diagram.groups;
-    let boxes = boxes(panel);
+    let boxes = pod_box_bounds(panel);
     let members = groups.brokers.get(number).map_or(0, Vec::len).min(boxes.len());
     if let ([(first, _), .., (last, _)], true) = (boxes.get(..members).unwrap_or_default(), groups.is_replicated()) {
         panel.svg.path(&format!("M{} {}H{}", first + 40, panel.y + 22, last + 9), "copies");
     }
     let shown = if is_collapsed { &groups.brokers } else { groups.brokers.get(number..=number).unwrap_or_default() };
     for (column, (x, width)) in boxes.into_iter().enumerate() {
-        let here: Vec<&Pod> = shown.iter().flat_map(|members| in_column(panel, members, column)).collect();
+        let here: Vec<&Pod> = shown.iter().flat_map(|members| pods_in_column(panel, members, column)).collect();
         if let (Some(first), Some(last)) = (here.first(), here.last()) {
-            panel.open_pod(first, Some(node_index(panel, column)));
-            draw_stack(panel, (x, width), (first, last), here.len());
+            panel.open_pod_group(first, Some(node_index(panel, column)));
+            draw_broker_stack(panel, (x, width), (first, last), here.len());
             panel.svg.close_group();
             panel.draw_pod_findings(&here, (x, panel.y), width);
             panel.draw_role_change(first, (x + width, panel.y + 44));
@@ -209,7 +212,7 @@ fn draw_group(panel: &mut Panel, number: usize, is_collapsed: bool) {
     panel.y += 54;
 }
 
-fn draw_stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (&Pod, &Pod), count: usize) {
+fn draw_broker_stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (&Pod, &Pod), count: usize) {
     let (y, has_wide_columns, language) = (panel.y, has_wide_columns(panel), panel.language);
     if count > 1 {
         panel.svg.rect((x + 4, y + 4), (width, 44), 4, "box");
@@ -221,9 +224,9 @@ fn draw_stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (&Pod, &
         panel.svg.text((x + 10, y + 18), &name, "mono");
         draw_ports(&mut panel.svg, right, &first.ports, has_wide_columns);
     } else {
-        panel.svg.text((x + 10, y + 18), &labels::BROKERS.format(language, &[&count.to_string()]), "");
+        panel.svg.text((x + 10, y + 18), &labels::BROKER_COUNT.format(language, &[&count.to_string()]), "");
         if has_wide_columns {
-            draw_range(&mut panel.svg, right, first, last);
+            draw_port_range(&mut panel.svg, right, first, last);
         }
     }
     let resources_label = resources_label(panel, count);
@@ -244,10 +247,10 @@ fn resources_label(panel: &Panel, count: usize) -> String {
 }
 
 /// Draws one square per group, in blocks of ten. Above 100 groups, each square represents several.
-fn draw_squares(panel: &mut Panel, groups: usize) {
+fn draw_group_squares(panel: &mut Panel, groups: usize) {
     let groups_per_square = groups.div_ceil(100);
     let count = i32::try_from(groups.div_ceil(groups_per_square)).unwrap_or(100);
-    let square_x = |square: i32| LEFT + 14 + square / 10 * 70 + square % 10 * 6;
+    let square_x = |square: i32| PANEL_LEFT + 14 + square / 10 * 70 + square % 10 * 6;
     let paths: Vec<String> =
         (0..count).map(|square| format!("M{} {}v8h4v-8z", square_x(square), panel.y + 6)).collect();
     panel.svg.path(&paths.concat(), "square");
@@ -260,7 +263,7 @@ fn draw_squares(panel: &mut Panel, groups: usize) {
 
 fn draw_unpinned_pods(panel: &mut Panel) {
     let (diagram, language) = (panel.diagram, panel.language);
-    panel.background.path(&format!("M{LEFT} {}h{PANEL_WIDTH}", panel.y), "line");
+    panel.background.path(&format!("M{PANEL_LEFT} {}h{PANEL_WIDTH}", panel.y), "line");
     let is_exposed = |pod: &Pod| pod.ports.iter().any(|port| port.outside.is_some());
     let mut all = diagram.rows.iter().flat_map(|row| &row.pods).chain(diagram.groups.brokers.iter().flatten());
     let has_exposed = all.any(is_exposed) || diagram.unpinned.iter().any(is_exposed);
@@ -268,19 +271,19 @@ fn draw_unpinned_pods(panel: &mut Panel) {
         return;
     }
     if !diagram.unpinned.is_empty() {
-        panel.svg.text((LEFT + 14, panel.y + 18), labels::ANY_NODE.text(language), "small quiet");
+        panel.svg.text((PANEL_LEFT + 14, panel.y + 18), labels::ANY_NODE.text(language), "small quiet");
     }
     if has_exposed {
-        panel.svg.text((RIGHT - 28, panel.y + 18), labels::EXPOSED_PORT.text(language), "small quiet end");
-        panel.svg.rect((RIGHT - 22, panel.y + 8), (22, 12), 3, "open");
+        panel.svg.text((TEXT_RIGHT - 28, panel.y + 18), labels::EXPOSED_PORT.text(language), "small quiet end");
+        panel.svg.rect((TEXT_RIGHT - 22, panel.y + 8), (22, 12), 3, "open");
     }
     panel.y += 26;
-    let mut x = LEFT + 14;
+    let mut x = PANEL_LEFT + 14;
     for pod in &diagram.unpinned {
         let width =
             width(&pod.label(), Font::Mono(12)) + 24 + pod.ports.iter().map(|port| port_width(*port)).sum::<i32>();
-        if x + width > RIGHT {
-            (x, panel.y) = (LEFT + 14, panel.y + 38);
+        if x + width > TEXT_RIGHT {
+            (x, panel.y) = (PANEL_LEFT + 14, panel.y + 38);
         }
         panel.draw_pods(&[pod], None, (x, panel.y), width, true);
         x += width + 12;
@@ -292,5 +295,5 @@ fn draw_unpinned_pods(panel: &mut Panel) {
 fn draw_findings(panel: &mut Panel, y: i32, sections: &[&str]) {
     let is_in_row = |path: &str| path.split(['.', '[']).next().is_some_and(|section| sections.contains(&section));
     let here = panel.diagram.findings.iter().filter(|finding| finding.path.as_deref().is_some_and(is_in_row));
-    panel.draw_row_findings(&here.collect::<Vec<_>>(), (RIGHT, y));
+    panel.draw_row_findings(&here.collect::<Vec<_>>(), (TEXT_RIGHT, y));
 }

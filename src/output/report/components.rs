@@ -11,7 +11,7 @@ use crate::diagnostic::source::{LineIndex, Position, SourceId, Sources};
 use crate::output::one_line;
 
 /// Appends one line per discovered component, and one per unclassified container.
-pub(super) fn push(out: &mut ReportWriter, sources: &Sources, inventory: &Inventory) {
+pub(super) fn push_components(out: &mut ReportWriter, sources: &Sources, inventory: &Inventory) {
     let positions = EvidencePositions::new(sources, inventory);
     for (component, workload) in components(inventory) {
         let label = label_with_template(&workload.identity, workload.template.as_deref());
@@ -20,7 +20,7 @@ pub(super) fn push(out: &mut ReportWriter, sources: &Sources, inventory: &Invent
             container.map(|container| out.translator.format(", container {}", &[&one_line(&container.name)]));
         let why = evidence_text(out.translator, &positions, &component.evidence);
         let container = container.unwrap_or_default();
-        match role_template(component.role) {
+        match role_message_template(component.role) {
             Some(template) => out.push(template, &[&label, &container, &why]),
             None => out.push("found {}: {}{}, because {}", &[component.role.as_str(), &label, &container, &why]),
         }
@@ -34,7 +34,7 @@ pub(super) fn push(out: &mut ReportWriter, sources: &Sources, inventory: &Invent
 }
 
 /// Returns the translatable report line for a role. `None` for roles whose name is printed untranslated.
-fn role_template(role: Role) -> Option<&'static str> {
+fn role_message_template(role: Role) -> Option<&'static str> {
     match role {
         Role::NameServer => Some("found name server: {}{}, because {}"),
         Role::Controller => Some("found controller: {}{}, because {}"),
@@ -101,7 +101,7 @@ struct EvidenceEntry<'a> {
 }
 
 /// Returns two lists of JSON entries: the discovered components, and the containers whose role is unknown.
-pub(super) fn entries<'a>(
+pub(super) fn json_entries<'a>(
     sources: &Sources,
     inventory: &'a Inventory,
 ) -> (Vec<ComponentEntry<'a>>, Vec<ComponentEntry<'a>>) {

@@ -37,12 +37,12 @@ pub fn text(sources: &Sources, output: &Report<PostRendered>, translate: Transla
 /// Like [`text`], but can also translate messages by their templates.
 pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Translator) -> String {
     let mut out = ReportWriter { text: String::new(), translator };
-    output.value.iter().for_each(|output| out.push_not_restarted(output));
+    output.value.iter().for_each(|output| out.push_skipped_restarts(output));
     out.push_findings(sources, &output.diagnostics);
     match &output.value {
         None => out.push("failed: nothing was printed", &[]),
         Some(output) => {
-            components::push(&mut out, sources, &output.found);
+            components::push_components(&mut out, sources, &output.found);
             out.push_findings(sources, &output.lint(sources));
             if output.expanded.is_empty() && output.objects.is_empty() {
                 out.push("nothing was changed", &[]);
@@ -75,9 +75,9 @@ impl ReportWriter {
     fn push_finding(&mut self, positions: &Positions<'_>, diagnostic: &Diagnostic) {
         let translate = |text: &String| {
             let message = diagnostic.said.iter().find(|message| message.as_str() == text);
-            message.map_or_else(|| self.translator.fixed(text), |message| self.translator.message(message))
+            message.map_or_else(|| self.translator.translate_text(text), |message| self.translator.message(message))
         };
-        let mut lines = concise::line(positions, diagnostic, &translate(&diagnostic.message));
+        let mut lines = concise::format_line(positions, diagnostic, &translate(&diagnostic.message));
         let more =
             diagnostic.notes.iter().map(|note| ("note", note)).chain(diagnostic.help.iter().map(|help| ("help", help)));
         for (prefix, text) in more {
@@ -87,12 +87,12 @@ impl ReportWriter {
     }
 
     /// Lists the workloads that were skipped because a restart would lose messages. The report starts with this list.
-    fn push_not_restarted(&mut self, output: &PostRendered) {
+    fn push_skipped_restarts(&mut self, output: &PostRendered) {
         for object in &output.objects {
             if let Some(skipped) = object.left.iter().find(|skipped| skipped.why.starts_with(DATA_LOSS_PREFIX)) {
                 self.push(
                     "not restarted: {}: {}",
-                    &[&label(&object.identity, &object.origin), &self.translator.message(&skipped.why)],
+                    &[&object_label(&object.identity, &object.origin), &self.translator.message(&skipped.why)],
                 );
             }
         }
@@ -100,36 +100,38 @@ impl ReportWriter {
 
     fn push_expansion(&mut self, expansion: &Expansion) {
         let objects = &expansion.objects;
-        let label = label(&expansion.identity, &expansion.origin);
+        let label = object_label(&expansion.identity, &expansion.origin);
         self.push("expanded {}: {} objects: {}", &[&label, &objects.len().to_string(), &objects.join(", ")]);
-        self.push_rewritten(&self.translator.fixed("the list"), expansion.anew);
+        self.push_rewrite_note(&self.translator.translate_text("the list"), expansion.anew);
     }
 
-    fn push_rewritten(&mut self, what: &str, reason: Option<CannotEdit>) {
+    fn push_rewrite_note(&mut self, what: &str, reason: Option<CannotEdit>) {
         if let Some(reason) = reason {
             self.push(
                 "written anew {}: {}; comments inside it are lost",
-                &[what, &self.translator.fixed(reason.as_str())],
+                &[what, &self.translator.translate_text(reason.as_str())],
             );
         }
     }
 
     fn push_object(&mut self, object: &ChangedObject) {
-        let (label, translator) = (label(&object.identity, &object.origin), self.translator);
+        let (label, translator) = (object_label(&object.identity, &object.origin), self.translator);
         for change in &object.changes {
-            let (before, after) =
-                (translator.value(change.before.as_deref()), translator.value(change.after.as_deref()));
+            let (before, after) = (
+                translator.format_change_value(change.before.as_deref()),
+                translator.format_change_value(change.after.as_deref()),
+            );
             let why = change.why.as_ref().map(|why| translator.format(": {}", &[&translator.message(why)]));
-            let (path, effect) = (one_line(&change.path), translator.fixed(describe_effect(change.effect)));
+            let (path, effect) = (one_line(&change.path), translator.translate_text(describe_effect(change.effect)));
             let args = [&label, &path, &before, &after, &why.unwrap_or_default(), change.pass, &effect];
             self.push("changed {}: {}: {} -> {}{} ({}; {})", &args);
         }
         for added in &object.added {
             let (new, effect) =
-                (one_line(&added.identity.to_string()), translator.fixed(describe_effect(added.effect)));
+                (one_line(&added.identity.to_string()), translator.translate_text(describe_effect(added.effect)));
             self.push("added {} beside {} ({}; {})", &[&new, &label, added.pass, &effect]);
         }
-        self.push_rewritten(&label, object.anew);
+        self.push_rewrite_note(&label, object.anew);
         for (why, passes) in skip_reasons(object) {
             self.push("left alone {}: {} ({})", &[&label, &self.translator.message(why), &passes]);
         }
@@ -150,7 +152,7 @@ pub(super) fn skip_reasons(object: &ChangedObject) -> Vec<(&Message, String)> {
     reasons
 }
 
-fn label(identity: &Identity, origin: &Origin) -> String {
+fn object_label(identity: &Identity, origin: &Origin) -> String {
     label_with_template(identity, origin.template())
 }
 
@@ -183,22 +185,22 @@ pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
     let result = output.value.as_ref();
     let lint = result.map(|output| output.lint(sources)).unwrap_or_default();
     let objects = result.map_or(&[][..], |output| &output.objects);
-    let (found, unsure) = result.map(|output| components::entries(sources, &output.found)).unwrap_or_default();
+    let (found, unsure) = result.map(|output| components::json_entries(sources, &output.found)).unwrap_or_default();
     let edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
     let expansions = result.iter().flat_map(|output| &output.expanded);
     let expanded = expansions.map(|expansion| ExpandedEntry {
-        object: entry(&expansion.identity, &expansion.origin),
+        object: object_entry(&expansion.identity, &expansion.origin),
         objects: &expansion.objects,
     });
-    let report = Entries {
+    let report = JsonReport {
         ok: result.is_some(),
         findings: json::findings(sources, &output.diagnostics),
         found,
         lint: json::findings(sources, &lint),
         unsure,
         expanded: expanded.collect(),
-        added: objects.iter().flat_map(added).collect(),
-        changed: objects.iter().flat_map(changes).collect(),
+        added: objects.iter().flat_map(added_entries).collect(),
+        changed: objects.iter().flat_map(changed_entries).collect(),
         left_alone: objects.iter().flat_map(skipped_entries).collect(),
         edits: result.iter().flat_map(|output| &output.edits).map(edit).collect(),
     };
@@ -207,7 +209,7 @@ pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Entries<'a> {
+struct JsonReport<'a> {
     ok: bool,
     findings: Vec<Finding<'a>>,
     found: Vec<components::ComponentEntry<'a>>,
@@ -268,27 +270,27 @@ struct ByteEdit {
     inserted_bytes: usize,
 }
 
-fn entry<'a>(identity: &'a Identity, origin: &'a Origin) -> ObjectEntry<'a> {
+fn object_entry<'a>(identity: &'a Identity, origin: &'a Origin) -> ObjectEntry<'a> {
     ObjectEntry { identity, template: origin.template() }
 }
 
-fn changes(object: &ChangedObject) -> impl Iterator<Item = ChangedEntry<'_>> {
+fn changed_entries(object: &ChangedObject) -> impl Iterator<Item = ChangedEntry<'_>> {
     object.changes.iter().map(|change| ChangedEntry {
-        object: entry(&object.identity, &object.origin),
+        object: object_entry(&object.identity, &object.origin),
         change,
         written_anew: object.anew.is_some(),
     })
 }
 
-fn added(object: &ChangedObject) -> impl Iterator<Item = AddedEntry<'_>> {
+fn added_entries(object: &ChangedObject) -> impl Iterator<Item = AddedEntry<'_>> {
     object.added.iter().map(|added| AddedEntry {
         pass: added.pass,
-        object: entry(&added.identity, &object.origin),
-        beside: entry(&object.identity, &object.origin),
+        object: object_entry(&added.identity, &object.origin),
+        beside: object_entry(&object.identity, &object.origin),
         effect: added.effect,
     })
 }
 
 fn skipped_entries(object: &ChangedObject) -> impl Iterator<Item = SkippedEntry<'_>> {
-    object.left.iter().map(|skipped| SkippedEntry { object: entry(&object.identity, &object.origin), skipped })
+    object.left.iter().map(|skipped| SkippedEntry { object: object_entry(&object.identity, &object.origin), skipped })
 }

@@ -19,18 +19,18 @@ use crate::post_render::Effect;
 pub struct Section {
     object: String,
     template: Option<String>,
-    recognised: Vec<Recognised>,
+    recognised: Vec<RecognisedComponent>,
     /// The objects that a `RocketMQCluster` was expanded into.
     expanded: Vec<String>,
     changes: Vec<Change>,
-    added: Vec<Addition>,
-    skipped: Vec<Skipped>,
+    added: Vec<AddedObject>,
+    skipped: Vec<SkippedPasses>,
     /// True if the document was rewritten, which drops its comments.
     is_rewritten: bool,
 }
 
 #[derive(Clone, Debug, Serialize)]
-struct Recognised {
+struct RecognisedComponent {
     /// `None` if the container belongs to RocketMQ, but its role is unknown.
     role: Option<&'static str>,
     container: Option<String>,
@@ -48,7 +48,7 @@ struct Change {
 }
 
 #[derive(Clone, Debug, Serialize)]
-struct Addition {
+struct AddedObject {
     object: String,
     pass: &'static str,
     effect: Effect,
@@ -56,7 +56,7 @@ struct Addition {
 
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Skipped {
+struct SkippedPasses {
     why: String,
     passes: String,
     /// True if the passes were skipped because a restart would lose messages.
@@ -70,12 +70,12 @@ pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator)
     for (component, workload) in components(&output.found) {
         let container = component.container.as_ref().map(|container| one_line(&container.name));
         let because = evidence_text(translator, &positions, &component.evidence);
-        let entry = Recognised { role: Some(component.role.as_str()), container, because };
+        let entry = RecognisedComponent { role: Some(component.role.as_str()), container, because };
         sections.update(&workload.identity, workload.template.as_deref(), |section| section.recognised.push(entry));
     }
     for unclassified in &output.found.unsure {
         let because = evidence_text(translator, &positions, &unclassified.evidence);
-        let entry = Recognised { role: None, container: Some(one_line(&unclassified.container)), because };
+        let entry = RecognisedComponent { role: None, container: Some(one_line(&unclassified.container)), because };
         sections
             .update(&unclassified.identity, unclassified.template.as_deref(), |section| section.recognised.push(entry));
     }
@@ -86,7 +86,8 @@ pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator)
         });
     }
     for object in &output.objects {
-        sections.update(&object.identity, object.origin.template(), |section| section.record(object, translator));
+        sections
+            .update(&object.identity, object.origin.template(), |section| section.record_changes(object, translator));
     }
     let (mut urgent, rest): (Vec<Section>, Vec<Section>) =
         sections.list.into_iter().partition(|section| section.skipped.iter().any(|skipped| skipped.risks_loss));
@@ -116,21 +117,21 @@ impl Sections {
 }
 
 impl Section {
-    fn record(&mut self, object: &ChangedObject, translator: Translator) {
+    fn record_changes(&mut self, object: &ChangedObject, translator: Translator) {
         self.changes.extend(object.changes.iter().map(|change| Change {
             path: one_line(&change.path),
-            before: change.before.as_deref().map(|value| translator.value(Some(value))),
-            after: change.after.as_deref().map(|value| translator.value(Some(value))),
+            before: change.before.as_deref().map(|value| translator.format_change_value(Some(value))),
+            after: change.after.as_deref().map(|value| translator.format_change_value(Some(value))),
             why: change.why.as_ref().map(|why| translator.message(why)),
             pass: change.pass,
             effect: change.effect,
         }));
-        self.added.extend(object.added.iter().map(|added| Addition {
+        self.added.extend(object.added.iter().map(|added| AddedObject {
             object: one_line(&added.identity.to_string()),
             pass: added.pass,
             effect: added.effect,
         }));
-        self.skipped.extend(skip_reasons(object).into_iter().map(|(why, passes)| Skipped {
+        self.skipped.extend(skip_reasons(object).into_iter().map(|(why, passes)| SkippedPasses {
             why: translator.message(why),
             passes,
             risks_loss: why.starts_with(DATA_LOSS_PREFIX),

@@ -9,7 +9,7 @@ use crate::pipeline::PostRendered;
 use crate::post_render;
 
 /// Returns how many RocketMQ workloads the hardening passes changed and skipped. `report` is the report file, if any.
-pub(crate) fn hardening(output: &PostRendered, report: Option<&str>) -> Message {
+pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> Message {
     let is_hardening = |name: &str| post_render::ALL.iter().any(|pass| pass.name == name && pass.extent.is_hardening());
     let recognised = output.found.workloads.iter().map(|workload| &workload.identity);
     let mut unchanged = BTreeSet::new();

@@ -5,12 +5,12 @@ use crate::analysis::survival::{Assumption, Premise};
 use crate::i18n::{Language, Localized};
 
 /// Returns an assumption as a sentence.
-pub(super) fn sentence(assumption: &Assumption, language: Language) -> String {
-    wording(assumption.premise).format(language, &[&join_names(&assumption.subjects, language)])
+pub(super) fn describe(assumption: &Assumption, language: Language) -> String {
+    premise_template(assumption.premise).format(language, &[&join_names(&assumption.subjects, language)])
 }
 
 /// Returns an assumption as an "only if" clause of the verdict, if the outcome depends on it and it is unconfirmed.
-pub(super) fn condition(assumption: &Assumption, language: Language) -> Option<String> {
+pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> Option<String> {
     let clause = match assumption.premise {
         Premise::UnknownName if assumption.subjects.len() > 1 => {
             Localized("each of {} is a single node", "{} 都是单个节点")
@@ -34,7 +34,7 @@ pub(super) fn condition(assumption: &Assumption, language: Language) -> Option<S
 }
 
 #[expect(clippy::too_many_lines, reason = "a table of sentences")]
-fn wording(premise: Premise) -> Localized {
+fn premise_template(premise: Premise) -> Localized {
     match premise {
         Premise::Pod => {
             Localized("Counted as Pods: {}. Their nodes keep running.", "按 Pod 处理：{}。其所在节点继续运行。")

@@ -20,7 +20,7 @@ impl<'a> Fields<'a> {
     /// Opens a mapping, or reports that the item is not one. The last of two equal keys wins, as in RocketMQ.
     pub(super) fn open(item: Item, owner: &str, warnings: &'a mut Warnings) -> Option<Self> {
         let Content::Map(written) = item.content else {
-            warnings.add_with(Reason::WrongShape, owner, &item.location.to_string());
+            warnings.add_with_detail(Reason::WrongShape, owner, &item.location.to_string());
             return None;
         };
         let (mut entries, mut overridden) = (BTreeMap::new(), Vec::new());
@@ -48,7 +48,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Takes a setting that the values cannot express, and reports it unless it has RocketMQ's default.
-    pub(super) fn expect_default(&mut self, key: &str, default: &str, reason: Reason) {
+    pub(super) fn report_unless_default(&mut self, key: &str, default: &str, reason: Reason) {
         if let Some(item) = self.take(key).filter(|item| !item.is_equivalent_to(default)) {
             self.report(reason, &format!("{key}: {}", item.display_value()));
         }
@@ -64,7 +64,7 @@ impl<'a> Fields<'a> {
     }
 
     pub(super) fn report(&mut self, reason: Reason, detail: &str) {
-        self.warnings.add_with(reason, &self.owner, detail);
+        self.warnings.add_with_detail(reason, &self.owner, detail);
     }
 }
 

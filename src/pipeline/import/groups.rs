@@ -13,7 +13,7 @@ use crate::values::schema::format;
 use crate::yaml::{Value, mapping};
 
 /// The settings that the values cannot express, with RocketMQ's defaults.
-const DEFAULTS: [(&str, &str); 8] = [
+const UNSUPPORTED_SETTING_DEFAULTS: [(&str, &str); 8] = [
     ("brokerId", "0"),
     ("consumeBroadcastEnable", "true"),
     ("consumeFromMinEnable", "true"),
@@ -44,12 +44,12 @@ impl Groups {
         for (name, topics) in document.take_table("forbiddenTable").into_iter().filter(|(_, item)| !item.is_empty()) {
             let topics = match &topics.content {
                 Content::Map(bans) => {
-                    bans.iter().filter(|(_, bits)| bits.count() != Some(0)).map(|ban| &*ban.0).collect()
+                    bans.iter().filter(|(_, bits)| bits.as_non_negative_int() != Some(0)).map(|ban| &*ban.0).collect()
                 }
                 _ => vec![topics.display_value()],
             };
             for topic in topics {
-                document.warnings.add_with(Reason::GroupBlocked, &name, &format!("forbiddenTable: {topic}"));
+                document.warnings.add_with_detail(Reason::GroupBlocked, &name, &format!("forbiddenTable: {topic}"));
                 self.blocked.insert(name.clone());
             }
         }
@@ -57,10 +57,10 @@ impl Groups {
 
     fn add(&mut self, name: &str, item: Item, is_export: bool, warnings: &mut Warnings) {
         let Some(mut fields) = Fields::open(item, name, warnings) else { return };
-        for (key, default) in DEFAULTS.into_iter().chain([("groupName", name)]) {
-            fields.expect_default(key, default, Reason::GroupSetting);
+        for (key, default) in UNSUPPORTED_SETTING_DEFAULTS.into_iter().chain([("groupName", name)]) {
+            fields.report_unless_default(key, default, Reason::GroupSetting);
         }
-        fields.expect_default(
+        fields.report_unless_default(
             "retryQueueNums",
             "1",
             if is_export { Reason::RetryQueues } else { Reason::GroupSetting },
@@ -87,7 +87,7 @@ impl Groups {
         }
     }
 
-    pub(super) fn values(self, warnings: &mut Warnings) -> Vec<Value> {
+    pub(super) fn into_values(self, warnings: &mut Warnings) -> Vec<Value> {
         let mut items = Vec::new();
         for (name, is_ordered) in self.ordered.into_iter().filter(|(name, _)| !self.blocked.contains(name)) {
             if format::CONSUMER_GROUP.accepts(&name) {

@@ -51,7 +51,7 @@ impl Item {
     }
 
     /// Returns a non-negative Java `int` in decimal notation: `8`, `"8"` or `8.0`.
-    pub(super) fn count(&self) -> Option<i64> {
+    pub(super) fn as_non_negative_int(&self) -> Option<i64> {
         let text = self.text()?;
         crate::yaml::parse_int(text.strip_suffix(".0").unwrap_or(text))
             .filter(|count| (0..=i32::MAX.into()).contains(count))
@@ -60,7 +60,7 @@ impl Item {
     /// Returns true if this is the given text, or the same number or boolean in another spelling.
     pub(super) fn is_equivalent_to(&self, text: &str) -> bool {
         self.text() == Some(text)
-            || self.count().is_some_and(|count| count.to_string() == text)
+            || self.as_non_negative_int().is_some_and(|count| count.to_string() == text)
             || self.as_bool().is_some_and(|flag| flag.to_string() == text)
     }
 

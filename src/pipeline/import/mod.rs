@@ -33,9 +33,10 @@ use topics::Topics;
 use warnings::Warnings;
 
 /// A file must have one of these top-level keys.
-const SECTIONS: [&str; 4] = ["topicConfigTable", "subscriptionGroupTable", "accounts", "globalWhiteRemoteAddresses"];
+const IMPORTABLE_KEYS: [&str; 4] =
+    ["topicConfigTable", "subscriptionGroupTable", "accounts", "globalWhiteRemoteAddresses"];
 /// Top-level keys with version counters and timestamps, which the import ignores without a warning.
-const BOOKKEEPING: [&str; 3] = ["dataVersion", "mappingDataVersion", "exportTime"];
+const IGNORED_METADATA_KEYS: [&str; 3] = ["dataVersion", "mappingDataVersion", "exportTime"];
 
 /// The result of an import.
 #[derive(Clone, Debug, Default)]
@@ -76,13 +77,14 @@ pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Im
     if diagnostics.has_errors() {
         return Report::failed(diagnostics);
     }
-    let topics = importer.topics.values(release, &mut warnings);
-    let groups = importer.groups.values(&mut warnings);
-    let (acl, secrets) = importer.accounts.values(release, [names(&topics), names(&groups)], &mut warnings);
+    let topics = importer.topics.into_values(release, &mut warnings);
+    let groups = importer.groups.into_values(&mut warnings);
+    let (acl, secrets) =
+        importer.accounts.into_values_and_secrets(release, [names(&topics), names(&groups)], &mut warnings);
     let sections = [("topics", list_or_null(topics)), ("groups", list_or_null(groups)), ("acl", acl)];
     let is_empty = sections.iter().all(|(_, section)| *section == Value::Null);
     let values = if is_empty { String::new() } else { write::document(&Node::generated(mapping(sections))) };
-    Report::ok(Imported { values: values + &warnings.comments(), secrets }).prepend(warnings.findings())
+    Report::ok(Imported { values: values + &warnings.long_lists_as_comments(), secrets }).prepend(warnings.findings())
 }
 
 #[derive(Default)]
@@ -96,8 +98,8 @@ struct Importer<'a> {
 
 impl<'a> Importer<'a> {
     fn read(&mut self, sources: &'a Sources, file: SourceId, warnings: &mut Warnings) -> Result<(), Diagnostics> {
-        let documents = read::documents(sources, file)?;
-        if !documents.iter().any(|(document, _)| SECTIONS.iter().any(|key| has_key(document, key))) {
+        let documents = read::parse_documents(sources, file)?;
+        if !documents.iter().any(|(document, _)| IMPORTABLE_KEYS.iter().any(|key| has_key(document, key))) {
             return Err(unrecognized_file_error(sources, file).into());
         }
         for (document, text) in documents.into_iter().filter(|(document, _)| !document.is_null()) {
@@ -108,7 +110,7 @@ impl<'a> Importer<'a> {
             }
             let is_export = has_key(&document, "exportTime");
             let Some(mut fields) = Fields::open(document, &location.file, warnings) else { continue };
-            for key in BOOKKEEPING {
+            for key in IGNORED_METADATA_KEYS {
                 fields.take(key);
             }
             self.topics.read(&mut fields);

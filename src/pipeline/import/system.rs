@@ -8,12 +8,12 @@ use super::item::{Content, Item};
 
 /// The default of `brokerClusterName`, and of `clusterName` in the values.
 pub(super) const DEFAULT_CLUSTER: &str = "DefaultCluster";
-pub(super) const REPLY_SUFFIX: &str = "_REPLY_TOPIC";
+pub(super) const REPLY_TOPIC_SUFFIX: &str = "_REPLY_TOPIC";
 pub(super) const RETRY_PREFIX: &str = "%RETRY%";
 /// The bit of `perm` that lets producers create topics from this one.
-const INHERIT: i64 = 1;
+const PERM_INHERIT: i64 = 1;
 
-const TOPICS: [&str; 15] = [
+const SYSTEM_TOPICS: [&str; 15] = [
     "BenchmarkTest",
     "CHECKPOINT_TOPIC",
     "DefaultCluster_REPLY_TOPIC",
@@ -31,11 +31,11 @@ const TOPICS: [&str; 15] = [
     "rmq_sys_wheel_timer",
 ];
 /// A topic prefix that is followed by the cluster name.
-const REVIVE_PREFIX: &str = "rmq_sys_REVIVE_LOG_";
+const REVIVE_TOPIC_PREFIX: &str = "rmq_sys_REVIVE_LOG_";
 /// A topic prefix that is followed by the broker name.
-const MEMBER_PREFIX: &str = "rmq_sys_SYNC_BROKER_MEMBER_";
+const BROKER_MEMBER_TOPIC_PREFIX: &str = "rmq_sys_SYNC_BROKER_MEMBER_";
 
-const GROUPS: [&str; 13] = [
+const SYSTEM_GROUPS: [&str; 13] = [
     "CID_DefaultHeartBeatSyncerTopic",
     "CID_ONS-HTTP-PROXY",
     "CID_ONSAPI_OWNER",
@@ -52,44 +52,47 @@ const GROUPS: [&str; 13] = [
 ];
 
 pub(super) fn is_group(name: &str) -> bool {
-    GROUPS.contains(&name)
+    SYSTEM_GROUPS.contains(&name)
 }
 
 /// Returns the system topics in one topic table.
 ///
 /// A broker also creates topics named after its cluster and itself. The file does not state these names, so they are
 /// inferred from the other system topics. An ambiguous topic counts as a user topic.
-pub(super) fn topics(table: &BTreeMap<String, Item>) -> BTreeSet<String> {
+pub(super) fn find_topics(table: &BTreeMap<String, Item>) -> BTreeSet<String> {
     let is_fixed = |name: &&String| {
-        TOPICS.contains(&name.as_str()) || name.starts_with(REVIVE_PREFIX) || name.starts_with(MEMBER_PREFIX)
+        SYSTEM_TOPICS.contains(&name.as_str())
+            || name.starts_with(REVIVE_TOPIC_PREFIX)
+            || name.starts_with(BROKER_MEMBER_TOPIC_PREFIX)
     };
     let mut system: BTreeSet<String> = table.keys().filter(is_fixed).cloned().collect();
     // `mqadmin exportMetadata` removes all system topics, including those named after the cluster and the broker.
     let is_unfiltered = !system.is_empty();
-    let inherits =
-        |name: &str, topic| !system.contains(name) && count(topic, "perm").is_some_and(|perm| perm & INHERIT != 0);
+    let inherits = |name: &str, topic| {
+        !system.contains(name) && int_field(topic, "perm").is_some_and(|perm| perm & PERM_INHERIT != 0)
+    };
     let names: Vec<&str> =
         table.iter().filter(|(name, topic)| inherits(name, topic)).map(|(name, _)| &**name).collect();
     let has = |prefix: &str, name: &str| table.contains_key(&format!("{prefix}{name}"));
-    let has_one_queue = |name: &str| table.get(name).and_then(|topic| count(topic, "writeQueueNums")) == Some(1);
-    let clusters = identify(
+    let has_one_queue = |name: &str| table.get(name).and_then(|topic| int_field(topic, "writeQueueNums")) == Some(1);
+    let clusters = select_certain_or_likely(
         &names,
-        |name| name == DEFAULT_CLUSTER || has(REVIVE_PREFIX, name),
-        |name| is_unfiltered && has_one_queue(&format!("{name}{REPLY_SUFFIX}")),
+        |name| name == DEFAULT_CLUSTER || has(REVIVE_TOPIC_PREFIX, name),
+        |name| is_unfiltered && has_one_queue(&format!("{name}{REPLY_TOPIC_SUFFIX}")),
     );
-    let brokers = identify(
+    let brokers = select_certain_or_likely(
         &names,
-        |name| has(MEMBER_PREFIX, name),
+        |name| has(BROKER_MEMBER_TOPIC_PREFIX, name),
         |name| is_unfiltered && !clusters.is_empty() && has_one_queue(name),
     );
-    system.extend(clusters.iter().map(|name| format!("{name}{REPLY_SUFFIX}")));
+    system.extend(clusters.iter().map(|name| format!("{name}{REPLY_TOPIC_SUFFIX}")));
     system.extend(clusters.into_iter().chain(brokers).map(str::to_owned));
     system
 }
 
 /// Returns the names that `is_certain` accepts.
 /// If there are none, as in RocketMQ 4, returns the name that `is_likely` accepts, provided that it is the only one.
-fn identify<'a>(
+fn select_certain_or_likely<'a>(
     names: &[&'a str],
     is_certain: impl Fn(&str) -> bool,
     is_likely: impl Fn(&str) -> bool,
@@ -99,7 +102,7 @@ fn identify<'a>(
     if certain.is_empty() && likely.len() == 1 { likely } else { certain }
 }
 
-fn count(topic: &Item, key: &str) -> Option<i64> {
+fn int_field(topic: &Item, key: &str) -> Option<i64> {
     let Content::Map(entries) = &topic.content else { return None };
-    entries.iter().rfind(|(name, _)| name == key)?.1.count()
+    entries.iter().rfind(|(name, _)| name == key)?.1.as_non_negative_int()
 }

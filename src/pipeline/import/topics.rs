@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use super::fields::Fields;
 use super::item::Item;
 use super::reasons::Reason;
-use super::system::{self, DEFAULT_CLUSTER, REPLY_SUFFIX, RETRY_PREFIX};
+use super::system::{self, DEFAULT_CLUSTER, REPLY_TOPIC_SUFFIX, RETRY_PREFIX};
 use super::warnings::Warnings;
 use crate::cluster::naming;
 use crate::values::schema::format;
@@ -15,9 +15,9 @@ use crate::values::{MessageType, TopicAccess};
 use crate::yaml::{Value, mapping};
 
 const MAX_QUEUES: i64 = 1024;
-const READ: i64 = 4;
-const WRITE: i64 = 2;
-const BOTH: i64 = READ | WRITE;
+const PERM_READ: i64 = 4;
+const PERM_WRITE: i64 = 2;
+const PERM_READ_WRITE: i64 = PERM_READ | PERM_WRITE;
 
 const DEFAULT_ATTRIBUTES: [(&str, &str); 3] =
     [("cleanup.policy", "DELETE"), ("queue.type", "SimpleCQ"), ("reserve.time", "-1")];
@@ -39,7 +39,7 @@ impl Topics {
     /// Takes the topics from the top level of a document.
     pub(super) fn read(&mut self, document: &mut Fields<'_>) {
         let table = document.take_table("topicConfigTable");
-        let system = system::topics(&table);
+        let system = system::find_topics(&table);
         for (name, item) in table.into_iter().filter(|(name, _)| !system.contains(name)) {
             if let Some(group) = name.strip_prefix("%DLQ%") {
                 document.warnings.add(Reason::DeadLetters, group);
@@ -56,15 +56,15 @@ impl Topics {
         }
     }
 
-    pub(super) fn values(self, release: &str, warnings: &mut Warnings) -> Vec<Value> {
-        let reply = format!("{DEFAULT_CLUSTER}{REPLY_SUFFIX}");
+    pub(super) fn into_values(self, release: &str, warnings: &mut Warnings) -> Vec<Value> {
+        let reply = format!("{DEFAULT_CLUSTER}{REPLY_TOPIC_SUFFIX}");
         let reserved = [DEFAULT_CLUSTER, &reply, &naming::broker_group(release, 0)];
         let mut items = Vec::new();
         for (name, brokers) in &self.0 {
             if name.starts_with(RETRY_PREFIX) {
                 // The broker creates a retry topic, with both permissions, when the consumer group connects.
-                if let Some(topic) = brokers.iter().find(|topic| topic.permission != BOTH) {
-                    warnings.add_with(Reason::TopicSetting, name, &format!("perm: {}", topic.permission));
+                if let Some(topic) = brokers.iter().find(|topic| topic.permission != PERM_READ_WRITE) {
+                    warnings.add_with_detail(Reason::TopicSetting, name, &format!("perm: {}", topic.permission));
                 }
             } else if !format::TOPIC.accepts(name) || reserved.contains(&name.as_str()) {
                 warnings.add(Reason::TopicName, name);
@@ -80,45 +80,45 @@ impl Topic {
     fn read(name: &str, item: Item, warnings: &mut Warnings) -> Option<Self> {
         let mut fields = Fields::open(item, name, warnings)?;
         for (key, default) in [("topicName", name), ("topicFilterType", "SINGLE_TAG"), ("topicSysFlag", "0")] {
-            fields.expect_default(key, default, Reason::TopicSetting);
+            fields.report_unless_default(key, default, Reason::TopicSetting);
         }
         if fields.take_bool("order", Reason::TopicSetting) {
             fields.report(Reason::TopicSetting, "order: true");
             fields.warnings.add(Reason::MessageOrder, name);
         }
         Some(Self {
-            read_queues: queues(&mut fields, "readQueueNums"),
-            write_queues: queues(&mut fields, "writeQueueNums"),
-            permission: permission(&mut fields),
-            kind: attributes(&mut fields),
+            read_queues: take_queue_count(&mut fields, "readQueueNums"),
+            write_queues: take_queue_count(&mut fields, "writeQueueNums"),
+            permission: take_permission_bits(&mut fields),
+            kind: take_message_type(&mut fields),
         })
     }
 }
 
-fn queues(fields: &mut Fields<'_>, key: &str) -> Option<i64> {
+fn take_queue_count(fields: &mut Fields<'_>, key: &str) -> Option<i64> {
     let item = fields.take(key)?;
-    if item.count().is_none() {
+    if item.as_non_negative_int().is_none() {
         fields.report(Reason::TopicSetting, &format!("{key}: {}", item.display_value()));
     }
-    item.count()
+    item.as_non_negative_int()
 }
 
 /// Returns the read and write bits of `perm`. An unreadable value permits nothing.
-fn permission(fields: &mut Fields<'_>) -> i64 {
-    let Some(item) = fields.take("perm") else { return BOTH };
+fn take_permission_bits(fields: &mut Fields<'_>) -> i64 {
+    let Some(item) = fields.take("perm") else { return PERM_READ_WRITE };
     let detail = format!("perm: {}", item.display_value());
-    let Some(bits) = item.count().filter(|bits| *bits < 16) else {
+    let Some(bits) = item.as_non_negative_int().filter(|bits| *bits < 16) else {
         fields.report(Reason::TopicSetting, &detail);
         return 0;
     };
-    if bits & !BOTH != 0 {
+    if bits & !PERM_READ_WRITE != 0 {
         fields.report(Reason::PermissionBits, &detail);
     }
-    bits & BOTH
+    bits & PERM_READ_WRITE
 }
 
 /// Returns the message type, and reports every other attribute that is not at its default.
-fn attributes(fields: &mut Fields<'_>) -> MessageType {
+fn take_message_type(fields: &mut Fields<'_>) -> MessageType {
     let mut kind = MessageType::Normal;
     for (key, item) in fields.take_table("attributes") {
         let detail = format!("{key}={}", item.display_value());
@@ -139,21 +139,21 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
     let first = brokers.first()?;
     for other in brokers {
         if other.permission != first.permission {
-            warnings.add_with(Reason::BrokersDiffer, name, "perm");
+            warnings.add_with_detail(Reason::BrokersDiffer, name, "perm");
         }
         if other.kind != first.kind {
-            warnings.add_with(Reason::BrokersDiffer, name, "message.type");
+            warnings.add_with_detail(Reason::BrokersDiffer, name, "message.type");
         }
     }
     let sum = |count: fn(&Topic) -> Option<i64>| brokers.iter().filter_map(count).reduce(i64::saturating_add);
     let (read, write) = (sum(|topic| topic.read_queues.or(topic.write_queues)), sum(|topic| topic.write_queues));
     // A topic without read queues or write queues cannot be consumed or produced to, whatever `perm` says.
     let usable = |queues, bit| if queues == Some(0) { 0 } else { bit };
-    let granted = brokers.iter().fold(BOTH, |bits, topic| bits & topic.permission);
-    let allow = match granted & (usable(read, READ) | usable(write, WRITE)) {
-        BOTH => Value::Null,
-        READ => TopicAccess::Subscribe.as_str().into(),
-        WRITE => TopicAccess::Publish.as_str().into(),
+    let granted = brokers.iter().fold(PERM_READ_WRITE, |bits, topic| bits & topic.permission);
+    let allow = match granted & (usable(read, PERM_READ) | usable(write, PERM_WRITE)) {
+        PERM_READ_WRITE => Value::Null,
+        PERM_READ => TopicAccess::Subscribe.as_str().into(),
+        PERM_WRITE => TopicAccess::Publish.as_str().into(),
         _ => {
             warnings.add(Reason::TopicInaccessible, name);
             return None;
@@ -162,11 +162,15 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
     if brokers.iter().any(|topic| topic.write_queues.is_none()) {
         warnings.add(Reason::QueuesUnknown, name);
     } else if let Some((read, write)) = read.zip(write).filter(|(read, write)| read != write) {
-        warnings.add_with(Reason::QueuesDiffer, name, &format!("readQueueNums: {read}, writeQueueNums: {write}"));
+        warnings.add_with_detail(
+            Reason::QueuesDiffer,
+            name,
+            &format!("readQueueNums: {read}, writeQueueNums: {write}"),
+        );
     }
     let queues = write.filter(|queues| *queues > 0).or(read);
     if let Some(queues) = queues.filter(|queues| *queues > MAX_QUEUES) {
-        warnings.add_with(Reason::TooManyQueues, name, &queues.to_string());
+        warnings.add_with_detail(Reason::TooManyQueues, name, &queues.to_string());
     }
     if brokers.iter().any(|topic| topic.kind == MessageType::Fifo) {
         warnings.add(Reason::MessageOrder, name);

@@ -17,19 +17,23 @@ pub(super) struct Warnings(BTreeMap<Reason, BTreeSet<String>>);
 
 impl Warnings {
     pub(super) fn add(&mut self, reason: Reason, name: &str) {
-        self.0.entry(reason).or_default().insert(format!("`{}`", one_line(name)));
+        self.0.entry(reason).or_default().insert(format!("`{}`", escape_and_truncate(name)));
     }
 
-    pub(super) fn add_with(&mut self, reason: Reason, name: &str, detail: &str) {
-        self.0.entry(reason).or_default().insert(format!("`{}` ({})", one_line(name), one_line(detail)));
+    pub(super) fn add_with_detail(&mut self, reason: Reason, name: &str, detail: &str) {
+        self.0.entry(reason).or_default().insert(format!(
+            "`{}` ({})",
+            escape_and_truncate(name),
+            escape_and_truncate(detail)
+        ));
     }
 
     pub(super) fn findings(&self) -> Diagnostics {
-        self.0.iter().map(|(reason, entries)| finding(*reason, entries)).collect()
+        self.0.iter().map(|(reason, entries)| build_warning(*reason, entries)).collect()
     }
 
     /// Returns YAML comments with the lists that are too long for a warning.
-    pub(super) fn comments(&self) -> String {
+    pub(super) fn long_lists_as_comments(&self) -> String {
         let mut text = String::new();
         for (reason, entries) in self.0.iter().filter(|(_, entries)| entries.len() > MAX_LISTED) {
             text.extend(["# RMQ045: ", reason.message().trim_end_matches(" {}"), "\n"]);
@@ -39,7 +43,7 @@ impl Warnings {
     }
 }
 
-fn finding(reason: Reason, entries: &BTreeSet<String>) -> Diagnostic {
+fn build_warning(reason: Reason, entries: &BTreeSet<String>) -> Diagnostic {
     let warning = |list| Diagnostic::warning(code::NOT_IMPORTED, Message::new(reason.message(), vec![list]));
     let first = |count| entries.iter().take(count).map(String::as_str).collect::<Vec<_>>().join(", ");
     if entries.len() <= MAX_LISTED {
@@ -52,7 +56,7 @@ fn finding(reason: Reason, entries: &BTreeSet<String>) -> Diagnostic {
 }
 
 /// Escapes and truncates a text, so that it fits on one line of a YAML comment and between backticks.
-fn one_line(text: &str) -> String {
+fn escape_and_truncate(text: &str) -> String {
     let mut line = String::new();
     for ch in text.chars().take(MAX_TEXT_CHARS) {
         match ch {

@@ -16,13 +16,13 @@ const MAX_LISTED: usize = 10;
 
 /// What one policy blocks.
 #[derive(Default)]
-struct Blocked {
+struct BlockedTraffic {
     location: Option<Location>,
     ports: BTreeSet<u16>,
     notes: Vec<Message>,
 }
 
-impl Blocked {
+impl BlockedTraffic {
     fn add(&mut self, port: u16, note: Message) {
         self.ports.insert(port);
         if self.notes.len() < MAX_LISTED && !self.notes.contains(&note) {
@@ -33,12 +33,13 @@ impl Blocked {
 
 /// Returns a finding for each NetworkPolicy that blocks traffic that RocketMQ needs.
 /// The findings are warnings, because another policy outside the input can allow the traffic.
-pub(super) fn findings(inventory: &Inventory, trees: &[Node]) -> Diagnostics {
+pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) -> Diagnostics {
     let mut policies = BTreeMap::new();
     for object in trees.iter().flat_map(documents::objects) {
         if object.identity.is_kind("networking.k8s.io", "NetworkPolicy") {
             let name = object.node.get("metadata").and_then(|metadata| metadata.get("name")).unwrap_or(object.node);
-            policies.insert(object.identity.key(), Blocked { location: name.location, ..Blocked::default() });
+            policies
+                .insert(object.identity.key(), BlockedTraffic { location: name.location, ..BlockedTraffic::default() });
         }
     }
     if policies.is_empty() {
@@ -58,7 +59,7 @@ pub(super) fn findings(inventory: &Inventory, trees: &[Node]) -> Diagnostics {
             );
         }
     }
-    policies.into_values().filter(|blocked| !blocked.ports.is_empty()).map(finding).collect()
+    policies.into_values().filter(|blocked| !blocked.ports.is_empty()).map(blocked_ports_warning).collect()
 }
 
 fn describe(connection: &BlockedConnection) -> Message {
@@ -73,7 +74,7 @@ fn describe(connection: &BlockedConnection) -> Message {
     }
 }
 
-fn finding(Blocked { location, ports, notes }: Blocked) -> Diagnostic {
+fn blocked_ports_warning(BlockedTraffic { location, ports, notes }: BlockedTraffic) -> Diagnostic {
     let ports: Vec<String> = ports.iter().take(MAX_LISTED).map(u16::to_string).collect();
     let message = msg!("this NetworkPolicy blocks ports that RocketMQ needs: {}", ports.join(", "));
     let help = "add rules that allow these connections; if another policy allows them, lint both together";

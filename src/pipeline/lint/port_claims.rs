@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::connectivity;
-use crate::analysis::discovery::{DiscoveredComponent, Inventory, NodeConstraint, Workload, is_rendered};
+use crate::analysis::discovery::{DiscoveredComponent, Inventory, NodeConstraint, Workload, is_rendered_by_rmq};
 use crate::cluster::{RequestedRelease, Role};
 use crate::diagnostic::source::{Location, Sources};
 use crate::k8s::documents::{self, Document, Identity};
@@ -12,7 +12,7 @@ use crate::pipeline::{self, expand, rendered};
 use crate::yaml::{FieldPath, Node, write};
 
 /// A port that a Service or a workload occupies on nodes: a node port, a host port or a port on the host network.
-pub(super) struct Claim {
+pub(super) struct PortClaim {
     pub(super) port: u16,
     pub(super) placement: Placement,
     /// The Service or the workload that occupies the port.
@@ -43,7 +43,7 @@ pub(super) fn collect(
     inventory: &Inventory,
     documents: &[Document<'_>],
     trees: &[Node],
-) -> Vec<Claim> {
+) -> Vec<PortClaim> {
     let mut claims = manifest_claims(inventory, trees);
     let is_cluster =
         |object: &documents::Object<'_>| expand::classify(object) == Ok(Some(expand::RmqResource::Cluster));
@@ -60,12 +60,12 @@ pub(super) fn collect(
     claims
 }
 
-fn cluster_document_claims(sources: &Sources, document: &Document<'_>, tree: &Node) -> Option<Vec<Claim>> {
+fn cluster_document_claims(sources: &Sources, document: &Document<'_>, tree: &Node) -> Option<Vec<PortClaim>> {
     let manifests = pipeline::render(sources, &[expand::document_input(document)], &RequestedRelease::default(), &[]);
     let (inventory, trees) = rendered::discover(&manifests.value?.objects);
     let owner = Identity::from_object(tree);
     let location = tree.at(&FieldPath::from(["metadata", "name"])).unwrap_or(tree).location;
-    let relocate = |claim: Claim| Claim {
+    let relocate = |claim: PortClaim| PortClaim {
         object: Identity { namespace: owner.namespace.clone(), ..claim.object },
         owner: owner.clone(),
         location,
@@ -80,7 +80,7 @@ fn release_key(namespace: Option<&str>, name: &str) -> String {
     format!("{}/{name}", namespace.unwrap_or("default"))
 }
 
-fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<Claim> {
+fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<PortClaim> {
     let uses_node = |component: &DiscoveredComponent| {
         inventory.workload(component).is_some_and(|workload| workload.is_on_host_network)
             || component.container.as_ref().is_some_and(|container| !container.host_ports.is_empty())
@@ -94,7 +94,7 @@ fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<Claim> {
     }
     for service in &inventory.services {
         let ports = service.ports.iter().filter_map(|port| port.node_port.as_ref()).filter(|port| port.value > 0);
-        claims.extend(ports.map(|port| Claim {
+        claims.extend(ports.map(|port| PortClaim {
             port: port.value,
             placement: Placement::Service,
             object: service.identity.clone(),
@@ -109,7 +109,7 @@ fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<Claim> {
         let unpinned = unpinned_placement(workload, component, trees);
         for ordinal in 0..if workload.is_stateful() { workload.pods() } else { workload.pods().min(1) } {
             let node = inventory.node_of(workload, ordinal);
-            claims.extend(host_ports(inventory, workload, component, ordinal).into_iter().map(|port| Claim {
+            claims.extend(host_ports(inventory, workload, component, ordinal).into_iter().map(|port| PortClaim {
                 port,
                 placement: node.map_or_else(|| unpinned.clone(), |node| Placement::Node(node.to_owned())),
                 object: workload.identity.clone(),
@@ -157,7 +157,8 @@ fn cluster_keys(inventory: &Inventory, trees: &[Node]) -> Vec<String> {
     let key = |(index, workload): (usize, &Workload)| {
         let namespace = workload.identity.namespace.as_deref();
         let object = trees.get(workload.place.document).and_then(|tree| tree.at(&workload.place.path));
-        let release = workload.labels.get("app.kubernetes.io/instance").filter(|_| object.is_some_and(is_rendered));
+        let release =
+            workload.labels.get("app.kubernetes.io/instance").filter(|_| object.is_some_and(is_rendered_by_rmq));
         let mut brokers = inventory.components_of(workload).filter(|component| component.role == Role::Broker);
         match (release, connected.get(&index)) {
             (Some(release), _) => release_key(namespace, release),

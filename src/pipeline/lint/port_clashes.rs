@@ -2,28 +2,28 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::port_claims::{Claim, Placement};
+use super::port_claims::{Placement, PortClaim};
 use crate::analysis::discovery::{Inventory, Workload};
 use crate::analysis::lint::{code_sets, rules};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, msg};
 
 /// A finding lists at most this many ports.
-const MAX_LISTED: usize = 8;
+const MAX_LISTED_PORTS: usize = 8;
 
 /// Each use of a port is compared with at most this many earlier uses on the same nodes, which keeps the check linear.
-const MAX_COMPARED: usize = 8;
+const MAX_COMPARED_CLAIMS: usize = 8;
 
 /// Returns one finding for each pair of clusters, unless `existing` already reports the clash.
-pub(super) fn findings(inventory: &Inventory, claims: &[Claim], existing: &Diagnostics) -> Diagnostics {
-    let [_, node_port_clash] = code_sets::REJECTED_NODE_PORTS;
+pub(super) fn report_clashes(inventory: &Inventory, claims: &[PortClaim], existing: &Diagnostics) -> Diagnostics {
+    let [_, node_port_clash] = code_sets::REJECTED_NODE_PORT_CODES;
     let mut reported = BTreeSet::new();
-    for finding in existing.iter().filter(|finding| code_sets::REJECTED_NODE_PORTS.contains(&finding.code)) {
+    for finding in existing.iter().filter(|finding| code_sets::REJECTED_NODE_PORT_CODES.contains(&finding.code)) {
         let labels = finding.labels.iter().map(|label| Some(label.location));
         reported.extend(labels.chain([finding.location]));
     }
     // The earlier uses of each port, by the nodes that they occupy. The placement `None` lists all uses of a port.
-    let mut earlier: BTreeMap<(u16, Option<&Placement>), Vec<&Claim>> = BTreeMap::new();
-    let mut clashes: BTreeMap<String, (&Claim, &Claim, BTreeSet<u16>)> = BTreeMap::new();
+    let mut earlier: BTreeMap<(u16, Option<&Placement>), Vec<&PortClaim>> = BTreeMap::new();
+    let mut clashes: BTreeMap<String, (&PortClaim, &PortClaim, BTreeSet<u16>)> = BTreeMap::new();
     for claim in claims {
         let is_anywhere = matches!(claim.placement, Placement::Service | Placement::AnyNode);
         let overlapping = [&claim.placement, &Placement::Service, &Placement::AnyNode].map(Some);
@@ -32,20 +32,20 @@ pub(super) fn findings(inventory: &Inventory, claims: &[Claim], existing: &Diagn
         let is_reported = claim.owner == claim.object && reported.contains(&claim.location);
         if let Some(other) = candidates.find(|other| !is_reported && is_clash(inventory, claim, other)) {
             let [ours, theirs] = [claim, other].map(|claim| claim.cluster.clone().unwrap_or_else(|| claim.owner.key()));
-            let key = format!("{ours}\n{theirs}\n{}", are_services(claim, other));
+            let key = format!("{ours}\n{theirs}\n{}", are_both_node_ports(claim, other));
             clashes.entry(key).or_insert_with(|| (claim, other, BTreeSet::new())).2.insert(claim.port);
         }
         for placement in [Some(&claim.placement), None] {
             let list = earlier.entry((claim.port, placement)).or_default();
-            if list.len() < MAX_COMPARED && list.last().is_none_or(|last| last.object != claim.object) {
+            if list.len() < MAX_COMPARED_CLAIMS && list.last().is_none_or(|last| last.object != claim.object) {
                 list.push(claim);
             }
         }
     }
-    let finding = |(claim, other, ports): (&Claim, &Claim, BTreeSet<u16>)| {
-        let mut listed: Vec<String> = ports.iter().take(MAX_LISTED).map(u16::to_string).collect();
-        listed.extend((ports.len() > MAX_LISTED).then(|| "…".to_owned()));
-        let diagnostic = if are_services(claim, other) {
+    let finding = |(claim, other, ports): (&PortClaim, &PortClaim, BTreeSet<u16>)| {
+        let mut listed: Vec<String> = ports.iter().take(MAX_LISTED_PORTS).map(u16::to_string).collect();
+        listed.extend((ports.len() > MAX_LISTED_PORTS).then(|| "…".to_owned()));
+        let diagnostic = if are_both_node_ports(claim, other) {
             // Separate files can be meant for separate Kubernetes clusters.
             let is_one_file = claim.location.map(|at| at.source) == other.location.map(|at| at.source);
             let message = msg!("the API server rejects node ports that are already in use: {}", listed.join(", "));
@@ -64,11 +64,11 @@ pub(super) fn findings(inventory: &Inventory, claims: &[Claim], existing: &Diagn
     clashes.into_values().map(finding).collect()
 }
 
-fn are_services(claim: &Claim, other: &Claim) -> bool {
+fn are_both_node_ports(claim: &PortClaim, other: &PortClaim) -> bool {
     claim.placement == Placement::Service && other.placement == Placement::Service
 }
 
-fn is_clash(inventory: &Inventory, claim: &Claim, other: &Claim) -> bool {
+fn is_clash(inventory: &Inventory, claim: &PortClaim, other: &PortClaim) -> bool {
     let namespaces = claim.object.namespace.as_ref().zip(other.object.namespace.as_ref());
     let is_same_namespace = namespaces.is_none_or(|(ours, theirs)| ours == theirs);
     // An object can be in the input twice, such as in a `RocketMQCluster` document and in the output of `rmq render`.
@@ -77,7 +77,7 @@ fn is_clash(inventory: &Inventory, claim: &Claim, other: &Claim) -> bool {
     if is_same_object || (claim.cluster.is_none() && other.cluster.is_none()) {
         return false;
     }
-    if are_services(claim, other)
+    if are_both_node_ports(claim, other)
         || (matches!(claim.placement, Placement::Node(_)) && claim.placement == other.placement)
     {
         return true;

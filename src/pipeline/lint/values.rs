@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::cluster::{Cluster, RequestedRelease, Role};
 use crate::diagnostic::source::{Location, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, msg};
-use crate::pipeline::rendered::Stream;
+use crate::pipeline::rendered::MultiDocumentYaml;
 use crate::pipeline::{self, Manifests, patch};
 use crate::render::{self, Rendered};
 use crate::values::Input;
@@ -13,7 +13,7 @@ use crate::yaml::{Node, Value};
 
 /// Returns the findings of values, and those of their rendered manifests with errors lowered to warnings.
 /// `tree` is the parsed input.
-pub(super) fn findings(sources: &Sources, input: Input, tree: Option<&Node>) -> Diagnostics {
+pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) -> Diagnostics {
     let Report { value, diagnostics: mut findings } =
         pipeline::render(sources, &[input], &RequestedRelease::default(), &[]);
     let Some(Manifests { objects, cluster }) = value else { return findings };
@@ -33,8 +33,8 @@ pub(super) fn findings(sources: &Sources, input: Input, tree: Option<&Node>) -> 
         let object = finding.location.and_then(|location| objects.get(patched.stream.object_at(location)));
         let text = finding.location.and_then(|location| patched.stream.sources.slice(location));
         let origin = if unpatched.as_ref().is_some_and(|before| !before.contains(&patched.key(finding))) {
-            values.patch(object)
-        } else if let Some((origin, value)) = text.and_then(|line| values.config_key(line)) {
+            values.locate_patch(object)
+        } else if let Some((origin, value)) = text.and_then(|line| values.locate_config_key(line)) {
             if [origin.location, value].iter().any(|location| locations.contains(&(finding.code.number, *location))) {
                 continue;
             }
@@ -42,12 +42,12 @@ pub(super) fn findings(sources: &Sources, input: Input, tree: Option<&Node>) -> 
         } else if codes.contains(&finding.code.number) {
             continue;
         } else {
-            values.field(object.and_then(|object| object.component.role()), text)
+            values.locate_field(object.and_then(|object| object.component.role()), text)
         };
         // All broker groups are rendered from the same values, so each finding is reported only once.
         let template = finding.said.first().map(|message| message.template().to_owned());
         if added.insert((finding.code.number, origin.location, template)) {
-            findings.push(relocate(finding, origin, object));
+            findings.push(move_to_origin(finding, origin, object));
         }
     }
     findings
@@ -55,7 +55,7 @@ pub(super) fn findings(sources: &Sources, input: Input, tree: Option<&Node>) -> 
 
 /// The findings of rendered objects.
 struct RenderedFindings {
-    stream: Stream,
+    stream: MultiDocumentYaml,
     findings: Diagnostics,
 }
 
@@ -64,7 +64,7 @@ type FindingKey = (u16, String, Option<usize>);
 
 impl RenderedFindings {
     fn new(objects: &[Rendered]) -> Self {
-        let stream = Stream::new(objects);
+        let stream = MultiDocumentYaml::new(objects);
         let findings = super::lint(&stream.sources, &[stream.file]).findings;
         Self { stream, findings }
     }
@@ -85,7 +85,7 @@ struct Origin {
 }
 
 /// Moves a finding to its origin in the values. An error becomes a warning, because values that render must pass lint.
-fn relocate(finding: &Diagnostic, Origin { location, path }: Origin, object: Option<&Rendered>) -> Diagnostic {
+fn move_to_origin(finding: &Diagnostic, Origin { location, path }: Origin, object: Option<&Rendered>) -> Diagnostic {
     let severity = finding.severity.min(Severity::Warning);
     let relocated = Diagnostic { severity, location, path: None, labels: Vec::new(), ..finding.clone() };
     let relocated = path.into_iter().fold(relocated, Diagnostic::path);
@@ -100,16 +100,16 @@ struct OriginFinder<'a> {
 
 impl OriginFinder<'_> {
     /// Returns the location of the last patch that targets an object, or of the `patches` section if none does.
-    fn patch(&self, object: Option<&Rendered>) -> Origin {
+    fn locate_patch(&self, object: Option<&Rendered>) -> Origin {
         let mut patches = self.cluster.patches.iter();
         match object.and_then(|object| patches.rfind(|patch| patch::matches_target(object, &patch.target))) {
             Some(patch) => Origin { location: patch.location, path: Some(patch.path.clone()) },
-            None => self.section("patches"),
+            None => self.locate_section("patches"),
         }
     }
 
     /// Returns the key that sets a line of broker.conf, and the location of its value.
-    fn config_key(&self, line: &str) -> Option<(Origin, Option<Location>)> {
+    fn locate_config_key(&self, line: &str) -> Option<(Origin, Option<Location>)> {
         let (key, _) = line.split_once('=')?;
         let brokers = &self.cluster.brokers;
         let entry = brokers.config.iter().chain(&brokers.config_unchecked).rfind(|entry| entry.key.value == key)?;
@@ -117,18 +117,18 @@ impl OriginFinder<'_> {
     }
 
     /// Returns the location of the value that was rendered as `text`, or else of the role's section in the values.
-    fn field(&self, role: Option<Role>, text: Option<&str>) -> Origin {
+    fn locate_field(&self, role: Option<Role>, text: Option<&str>) -> Origin {
         let Some(role) = role else { return Origin { location: self.tree.and_then(|tree| tree.location), path: None } };
         let text = text.map(|text| text.trim_matches(['"', '\'']));
         let find = |section: &str| {
             let node = section.split('.').try_fold(self.tree?, |node, key| node.get(key))?;
             Some(Origin { location: Some(find_scalar(node, text?)?), path: Some(section.to_owned()) })
         };
-        find(role.section()).or_else(|| find("image")).unwrap_or_else(|| self.section(role.section()))
+        find(role.section()).or_else(|| find("image")).unwrap_or_else(|| self.locate_section(role.section()))
     }
 
     /// Returns the top-level key of a section, or the start of the values if they lack it.
-    fn section(&self, path: &str) -> Origin {
+    fn locate_section(&self, path: &str) -> Origin {
         let mut entries = self.tree.and_then(Node::as_mapping).into_iter().flat_map(crate::yaml::Mapping::iter);
         let first = entries.next();
         let matching = first.into_iter().chain(entries).find(|entry| path.split('.').next() == Some(&entry.key));

@@ -54,7 +54,7 @@ pub(super) struct Outcome<'a> {
 /// # Errors
 ///
 /// If the written text would not parse back to the planned tree.
-pub(super) fn change<'a>(
+pub(super) fn apply_passes<'a>(
     passes: &[&'static Pass],
     context: &Context<'_>,
     document: &Document<'a>,
@@ -69,7 +69,7 @@ pub(super) fn change<'a>(
     for (object, plan) in objects.iter().zip(&plans) {
         changes.extend(plan.in_document(&object.path));
         if object.path.steps().is_empty() {
-            added.extend(plan.new_objects().iter().map(|new| new_document(document, &origin, new)));
+            added.extend(plan.new_objects().iter().map(|new| serialize_added_object(document, &origin, new)));
         } else {
             changes.extend(append_to_list(node, object, plan.new_objects(), &mut appended));
         }
@@ -96,7 +96,7 @@ pub(super) fn write_changes<'a>(
     if changes.is_empty() {
         return Ok(None);
     }
-    documents::rewrite(document, node, changes).map(Some).map_err(|error| write_error(document, error))
+    documents::rewrite(document, node, changes).map(Some).map_err(|error| cannot_write_error(document, error))
 }
 
 /// Appends new objects to the list that contains `object`, so that one document stays one document.
@@ -120,7 +120,7 @@ fn append_to_list(
 }
 
 /// Serializes a new object so that Helm attributes it to the same template as `document`.
-fn new_document(document: &Document<'_>, origin: &Origin, new: &Node) -> String {
+fn serialize_added_object(document: &Document<'_>, origin: &Origin, new: &Node) -> String {
     let mut new = new.clone();
     if let Some(filename) = &origin.filename {
         let path = FieldPath::from(["metadata", "annotations", Origin::FILENAME]);
@@ -131,7 +131,7 @@ fn new_document(document: &Document<'_>, origin: &Origin, new: &Node) -> String 
     write::with_line_ends_of(document.content(), format!("---\n{source}{}", write::document(&new)))
 }
 
-fn write_error(document: &Document<'_>, error: CannotWrite) -> Diagnostics {
+fn cannot_write_error(document: &Document<'_>, error: CannotWrite) -> Diagnostics {
     let (code, help) = match error {
         CannotWrite::NotReadBack => (
             code::NOT_READ_BACK,

@@ -12,27 +12,27 @@ use crate::yaml::{FieldPath, Node};
 
 /// The object names and node ports of the clusters seen so far.
 #[derive(Default)]
-pub(super) struct Claims {
+pub(super) struct UsedNamesAndPorts {
     /// The index of the cluster that uses each object name or node port.
     owners: BTreeMap<String, usize>,
-    clusters: Vec<Claimant>,
+    clusters: Vec<ClusterDocument>,
 }
 
 /// The `RocketMQCluster` document that uses a name or port.
-struct Claimant {
+struct ClusterDocument {
     identity: Identity,
     origin: Origin,
     location: Option<Location>,
 }
 
-impl Claims {
+impl UsedNamesAndPorts {
     /// Registers the object names and node ports of a cluster.
     ///
     /// # Diagnostics
     ///
     /// `CONTRADICTION` for the first name, or else the first node port, that another cluster already uses.
     pub(super) fn register(&mut self, node: &Node, origin: &Origin, expanded: &Expanded) -> Diagnostics {
-        let claimant = Claimant {
+        let claimant = ClusterDocument {
             identity: Identity::from_object(node),
             origin: origin.clone(),
             location: node
@@ -46,13 +46,13 @@ impl Claims {
             let key = [object.kind, object.namespace.as_deref().unwrap_or_default(), &object.name].join("/");
             let owner = *self.owners.entry(key).or_insert(index);
             if owner != index && error.is_none() {
-                error = self.clusters.get(owner).map(|other| same_name(&claimant, other, object));
+                error = self.clusters.get(owner).map(|other| duplicate_name_error(&claimant, other, object));
             }
         }
         for (port, field) in &expanded.node_ports {
             let owner = *self.owners.entry(port.to_string()).or_insert(index);
             if owner != index && error.is_none() {
-                error = self.clusters.get(owner).map(|other| same_port(&claimant, other, *port, field));
+                error = self.clusters.get(owner).map(|other| duplicate_node_port_error(&claimant, other, *port, field));
             }
         }
         self.clusters.push(claimant);
@@ -60,9 +60,9 @@ impl Claims {
     }
 }
 
-fn same_name(this: &Claimant, other: &Claimant, object: &Rendered) -> Diagnostic {
+fn duplicate_name_error(this: &ClusterDocument, other: &ClusterDocument, object: &Rendered) -> Diagnostic {
     let Rendered { kind, name, .. } = object;
-    contradiction(
+    cluster_conflict_error(
         this,
         other,
         msg!("`{}` makes the {} `{}` that another cluster of the stream makes", this.identity, kind, name),
@@ -70,8 +70,8 @@ fn same_name(this: &Claimant, other: &Claimant, object: &Rendered) -> Diagnostic
     .help("give the cluster another `metadata.name`, or take one of the two documents out")
 }
 
-fn same_port(this: &Claimant, other: &Claimant, port: u16, field: &str) -> Diagnostic {
-    contradiction(
+fn duplicate_node_port_error(this: &ClusterDocument, other: &ClusterDocument, port: u16, field: &str) -> Diagnostic {
+    cluster_conflict_error(
         this,
         other,
         msg!("`{}` takes the node port {} of another cluster of the stream", this.identity, port),
@@ -80,7 +80,7 @@ fn same_port(this: &Claimant, other: &Claimant, port: u16, field: &str) -> Diagn
     .help(msg!("change `{}` of one of them so that their rows of ports do not meet", field))
 }
 
-fn contradiction(this: &Claimant, other: &Claimant, message: Message) -> Diagnostic {
+fn cluster_conflict_error(this: &ClusterDocument, other: &ClusterDocument, message: Message) -> Diagnostic {
     let error = Diagnostic::error(code::CONTRADICTION, message).at(this.location);
     let error = error.label(other.location, "the other cluster");
     with_template_note(with_template_note(error, "the document", &this.origin), "the other one", &other.origin)

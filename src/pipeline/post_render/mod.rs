@@ -127,7 +127,7 @@ fn run(
 pub fn cluster_documents(sources: &Sources, stream: SourceId) -> Vec<Input> {
     let text = sources.text(stream);
     if let Some(list) = documents::resource_list(stream, text) {
-        return resource_list::clusters(&list);
+        return resource_list::cluster_inputs(&list);
     }
     expand::candidate_documents(sources, stream).iter().map(expand::document_input).collect()
 }

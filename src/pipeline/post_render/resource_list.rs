@@ -80,9 +80,9 @@ fn wrong_config_kind_error(node: &Node, identity: &Identity) -> Diagnostic {
 }
 
 /// Returns the `RocketMQCluster` objects of a `ResourceList` as values inputs.
-pub(super) fn clusters(list: &ResourceList<'_>) -> Vec<Input> {
+pub(super) fn cluster_inputs(list: &ResourceList<'_>) -> Vec<Input> {
     let all = list.items().iter().chain(list.function_config());
-    all.filter(|node| is_cluster(node)).map(|node| input(list, node)).collect()
+    all.filter(|node| is_cluster(node)).map(|node| to_values_input(list, node)).collect()
 }
 
 fn is_cluster(node: &Node) -> bool {
@@ -90,12 +90,12 @@ fn is_cluster(node: &Node) -> bool {
     identity.api_version == values::API_VERSION && identity.kind == values::KIND
 }
 
-fn input(list: &ResourceList<'_>, node: &Node) -> Input {
+fn to_values_input(list: &ResourceList<'_>, node: &Node) -> Input {
     Input::Item { source: list.document.source, node: node.clone() }
 }
 
 /// Returns the `RocketMQCluster` that a kustomize generator receives as its `functionConfig`, unless it is an item too.
-fn function_config<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
+fn function_config_cluster<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
     let node = list.function_config().filter(|node| is_cluster(node))?;
     let identity = Identity::from_object(node);
     (!list.items().iter().any(|item| Identity::from_object(item) == identity)).then_some(node)
@@ -103,7 +103,7 @@ fn function_config<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
 
 /// The planned changes to the items of a `ResourceList`.
 #[derive(Default)]
-struct Items {
+struct ItemChanges {
     /// The items that are removed, replaced or expanded as a whole, by index. The passes skip these items.
     whole: BTreeMap<usize, Option<Change>>,
     /// The objects to append to the list.
@@ -114,14 +114,14 @@ struct Items {
 
 impl Walk<'_> {
     /// Post-renders the items of a `ResourceList`.
-    pub(super) fn resource_list(&mut self, documents: &[Document<'_>], list: &ResourceList<'_>) {
+    pub(super) fn process_resource_list(&mut self, documents: &[Document<'_>], list: &ResourceList<'_>) {
         for document in documents {
             if let Ok(node) = document.read() {
                 self.finder.add_document(document.index, document, &node);
             }
         }
         self.finish_discovery(documents);
-        let mut items = Items::default();
+        let mut items = ItemChanges::default();
         for (index, item) in list.items().iter().enumerate() {
             match self.classify_item(item) {
                 None => {}
@@ -131,7 +131,7 @@ impl Walk<'_> {
                 Some(RmqResource::Cluster) => self.expand_item(list, Some(index), item, &mut items),
             }
         }
-        if let Some(node) = function_config(list) {
+        if let Some(node) = function_config_cluster(list) {
             self.expand_item(list, None, node, &mut items);
         }
         for (index, item) in list.items().iter().enumerate() {
@@ -161,20 +161,21 @@ impl Walk<'_> {
     /// Renders a `RocketMQCluster`. The objects replace its item, follow its item, or go to the end of the list.
     ///
     /// `index` is the cluster's position among the items, or `None` for the `functionConfig`.
-    fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut Items) {
-        let expanded = expand::expand(self.sources, input(list, node), self.release, false).take(&mut self.diagnostics);
+    fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut ItemChanges) {
+        let expanded =
+            expand::expand(self.sources, to_values_input(list, node), self.release, false).take(&mut self.diagnostics);
         let expanded = expanded.unwrap_or_default();
         let (identity, origin) = (Identity::from_object(node), Origin::default());
         self.diagnostics.extend(self.claims.register(node, &origin, &expanded));
         self.result.expanded.push(Expansion {
             identity,
             origin,
-            objects: expand::names(&expanded.objects),
+            objects: expand::qualified_names(&expanded.objects),
             anew: None,
         });
-        let trees = expanded.objects.iter().filter_map(|object| patch::read(&object.text));
+        let trees = expanded.objects.iter().filter_map(|object| patch::parse_without_locations(&object.text));
         let mut objects: Vec<Node> =
-            self.without_hardening(|work| trees.flat_map(|object| work.after_passes(object)).collect());
+            self.without_hardening(|work| trees.flat_map(|object| work.apply_passes_to_object(object)).collect());
         let is_kept = index.is_none() || documents::is_local_config(node);
         if is_kept {
             objects.retain(|object| !update_existing(list, object, items));
@@ -190,19 +191,19 @@ impl Walk<'_> {
     }
 
     /// Runs the passes on a rendered object. Returns it with the objects that they add.
-    fn after_passes(&mut self, object: Node) -> Vec<Node> {
+    fn apply_passes_to_object(&mut self, object: Node) -> Vec<Node> {
         let (identity, path) = (Identity::from_object(&object), FieldPath::root());
         let plan = self.plan(&Object { identity: identity.clone(), path: path.clone(), node: &object });
         let mut changed = object.clone();
         let is_applied = plan.in_document(&path).try_for_each(|change| change.apply(&mut changed)).is_ok();
         let mut objects = vec![if is_applied { changed } else { object }];
         objects.extend_from_slice(plan.new_objects());
-        self.record(identity, plan, None);
+        self.record_changed_object(identity, plan, None);
         objects
     }
 
     /// Plans the changes to a third-party item.
-    fn plan_third_party(&self, index: usize, item: &Node, items: &mut Items) {
+    fn plan_third_party(&self, index: usize, item: &Node, items: &mut ItemChanges) {
         for object in documents::objects(item) {
             // The passes find the object in the inventory by its path in the list.
             let object = Object { path: ResourceList::item_path(index).join(&object.path), ..object };
@@ -212,8 +213,8 @@ impl Walk<'_> {
         }
     }
 
-    fn write_list(&mut self, list: &ResourceList<'_>, items: Items) {
-        let Items { whole, last, plans } = items;
+    fn write_list(&mut self, list: &ResourceList<'_>, items: ItemChanges) {
+        let ItemChanges { whole, last, plans } = items;
         let mut changes: Vec<Change> = plans.iter().flat_map(|(path, _, plan)| plan.in_document(path)).collect();
         // Changes run from the end, so that none shifts the index of another.
         let count = list.items().len();
@@ -235,21 +236,21 @@ impl Walk<'_> {
         let anew = written.as_ref().and_then(|written| written.anew);
         self.result.expanded.iter_mut().for_each(|expansion| expansion.anew = anew);
         for (_, identity, plan) in plans {
-            self.record(identity, plan, anew);
+            self.record_changed_object(identity, plan, anew);
         }
-        self.keep(Span { start: 0, end: list.document.span().start });
+        self.copy_input(Span { start: 0, end: list.document.span().start });
         self.append_edited(&list.document, written);
         let text = self.sources.text(list.document.source);
-        self.keep(Span::new(list.document.span().range().end, text.len()));
+        self.copy_input(Span::new(list.document.span().range().end, text.len()));
     }
 
-    fn record(&mut self, identity: Identity, plan: ObjectPlan, anew: Option<yaml::edit::CannotEdit>) {
+    fn record_changed_object(&mut self, identity: Identity, plan: ObjectPlan, anew: Option<yaml::edit::CannotEdit>) {
         self.result.objects.extend(ChangedObject::from_plan(identity, Origin::default(), plan, anew));
     }
 }
 
 /// Updates the item that an earlier run of `rmq` rendered for this object. Returns false if there is no such item.
-fn update_existing(list: &ResourceList<'_>, object: &Node, items: &mut Items) -> bool {
+fn update_existing(list: &ResourceList<'_>, object: &Node, items: &mut ItemChanges) -> bool {
     let expected = Identity::from_object(object);
     let is_same_object = |item: &Node| {
         let actual = Identity::from_object(item);

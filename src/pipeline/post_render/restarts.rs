@@ -10,7 +10,7 @@ use crate::post_render::{self, Effect, PlannedChange};
 use crate::render::shell_quote;
 
 /// A message names at most this many workloads.
-const MAX_NAMES: usize = 6;
+const MAX_LISTED_WORKLOADS: usize = 6;
 
 /// Marks changes as `FullRestart` if they restart several workloads of one broker group at the same time.
 /// Returns warnings about these restarts, and about the number of nodes that the added anti-affinity needs.
@@ -73,11 +73,11 @@ fn simultaneous_restart_warning(group: &SplitGroup<'_>) -> Diagnostic {
 
 fn join_names(names: &[String]) -> Message {
     match names {
-        [names @ .., last] if !names.is_empty() && names.len() < MAX_NAMES => {
+        [names @ .., last] if !names.is_empty() && names.len() < MAX_LISTED_WORKLOADS => {
             msg!("{} and {}", names.join(", "), last)
         }
         _ => {
-            let shown: Vec<&str> = names.iter().take(MAX_NAMES).map(String::as_str).collect();
+            let shown: Vec<&str> = names.iter().take(MAX_LISTED_WORKLOADS).map(String::as_str).collect();
             msg!("{} and {} more", shown.join(", "), names.len().saturating_sub(shown.len()))
         }
     }

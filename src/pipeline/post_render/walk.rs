@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::change::{self, Outcome};
-use super::claims::Claims;
+use super::claims::UsedNamesAndPorts;
 use super::findings::{downgrade_if_unrelated, nested_in_list_error, with_template_note};
 use super::outcome::{Expansion, Piece, PostRendered};
 use super::restarts;
@@ -36,7 +36,7 @@ pub(super) fn walk(
     Report::from(documents::split(stream, sources.text(stream))).and_then(|documents| {
         let mut walk = Walk::new(sources, stream, config, release, parse_mode, &documents);
         match documents::resource_list_of(&documents) {
-            Some(list) => walk.resource_list(&documents, &list),
+            Some(list) => walk.process_resource_list(&documents, &list),
             None => walk.process_documents(&documents),
         }
         walk.finish()
@@ -67,7 +67,7 @@ pub(super) struct Walk<'a> {
     /// The index of the current document.
     current: usize,
     /// The object names and node ports of the clusters expanded so far.
-    pub(super) claims: Claims,
+    pub(super) claims: UsedNamesAndPorts,
     checksums: Checksums,
     pub(super) result: PostRendered,
     pub(super) diagnostics: Diagnostics,
@@ -75,7 +75,7 @@ pub(super) struct Walk<'a> {
 
 /// Reports a document that is not a YAML mapping. A `RocketMQCluster` with non-ASCII spaces after its colons parses
 /// as a string. That case is an error, because the cluster would be missing from the output.
-fn not_a_mapping(document: &Document<'_>, node: &Node, value: &Value) -> Diagnostic {
+fn not_a_mapping_finding(document: &Document<'_>, node: &Node, value: &Value) -> Diagnostic {
     let message = msg!("the document is {}, not an object", value.type_name());
     let diagnostic = Diagnostic::warning(code::NOT_A_MAPPING, message).at(node.location).secret();
     if document.content().contains(values::KIND) {
@@ -122,7 +122,7 @@ impl<'a> Walk<'a> {
             passes,
             finder: Finder::default(),
             current: 0,
-            claims: Claims::default(),
+            claims: UsedNamesAndPorts::default(),
             checksums: Checksums::default(),
             result: PostRendered::default(),
             diagnostics: Diagnostics::new(),
@@ -220,10 +220,10 @@ impl Walk<'_> {
             }
         };
         match action {
-            Action::Keep => self.keep(document.span()),
+            Action::Keep => self.copy_input(document.span()),
             Action::Drop => {}
             Action::Change(node) => {
-                if self.change(document, &node) && next.is_some_and(|next| !next.is_separated()) {
+                if self.edit_document(document, &node) && next.is_some_and(|next| !next.is_separated()) {
                     self.append("---\n".to_owned());
                     let end = document.span().range().end;
                     self.result.edits.push((end..end, "---\n".to_owned()));
@@ -243,7 +243,7 @@ impl Walk<'_> {
             Value::Null => return Action::Keep,
             Value::Mapping(_) => {}
             other => {
-                self.diagnostics.push(not_a_mapping(document, &node, other));
+                self.diagnostics.push(not_a_mapping_finding(document, &node, other));
                 return Action::Keep;
             }
         }
@@ -272,7 +272,7 @@ impl Walk<'_> {
         let Some(expanded) = value else { return };
         let text = expand::to_documents(document, &origin, &expanded.objects);
         let node = document.read().unwrap_or_else(|_| Node::generated(Value::Null));
-        let (identity, objects) = (Identity::from_object(&node), expand::names(&expanded.objects));
+        let (identity, objects) = (Identity::from_object(&node), expand::qualified_names(&expanded.objects));
         self.diagnostics.extend(self.claims.register(&node, &origin, &expanded));
         self.result.expanded.push(Expansion { identity, origin, objects, anew: None });
         self.separate_line(document);
@@ -309,7 +309,7 @@ impl Walk<'_> {
     }
 
     /// Runs the passes on a document. Returns true if they added documents after it.
-    fn change(&mut self, document: &Document<'_>, node: &Node) -> bool {
+    fn edit_document(&mut self, document: &Document<'_>, node: &Node) -> bool {
         let Some(Outcome { written, added, .. }) = self.run_passes(document, node) else { return false };
         self.append_edited(document, written);
         let has_new = !added.is_empty();
@@ -328,17 +328,17 @@ impl Walk<'_> {
     pub(super) fn append_edited(&mut self, document: &Document<'_>, written: Option<EditedDocument<'_>>) {
         let mut start = document.span().range().start;
         for (range, text) in written.map(EditedDocument::into_edits).unwrap_or_default() {
-            self.keep(Span::new(start, range.start));
+            self.copy_input(Span::new(start, range.start));
             self.append(text.clone());
             start = range.end;
             self.result.edits.push((range, text));
         }
-        self.keep(Span::new(start, document.span().range().end));
+        self.copy_input(Span::new(start, document.span().range().end));
     }
 
     /// Runs the passes on a document, and records their changes for the report.
     fn run_passes<'d>(&mut self, document: &Document<'d>, node: &Node) -> Option<Outcome<'d>> {
-        match change::change(&self.passes, &self.context(), document, node) {
+        match change::apply_passes(&self.passes, &self.context(), document, node) {
             Ok(mut outcome) => {
                 self.result.objects.append(&mut outcome.objects);
                 Some(outcome)
@@ -365,7 +365,7 @@ impl Walk<'_> {
         }
     }
 
-    pub(super) fn keep(&mut self, span: Span) {
+    pub(super) fn copy_input(&mut self, span: Span) {
         match self.result.pieces.last_mut() {
             Some(Piece::Kept(last)) if last.end == span.start => last.end = span.end,
             _ if span.start >= span.end => {}

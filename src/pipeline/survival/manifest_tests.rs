@@ -4,10 +4,10 @@ use super::*;
 use crate::analysis::survival::{Messages, Sending};
 
 /// The effect on producers and on messages, and the remaining and total brokers of each kind of group.
-type Summary = (Sending, Messages, Vec<(u32, u32)>);
+type OutcomeSummary = (Sending, Messages, Vec<(u32, u32)>);
 
 /// Returns the outcome of a failure, or the error message.
-fn outcome_of(stream: &str, loss: &Failure) -> Result<Summary, String> {
+fn outcome_of(stream: &str, loss: &Failure) -> Result<OutcomeSummary, String> {
     let mut sources = Sources::default();
     let file = sources.add("all.yaml", stream);
     let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(loss));
@@ -19,7 +19,7 @@ fn outcome_of(stream: &str, loss: &Failure) -> Result<Summary, String> {
     Ok((outcome.sending, outcome.messages, left))
 }
 
-fn named(names: &[&str]) -> Failure {
+fn failure_of(names: &[&str]) -> Failure {
     Failure::Named(names.iter().map(|name| (*name).to_owned()).collect())
 }
 
@@ -34,10 +34,11 @@ struct Brokers {
     has_anti_affinity: bool,
 }
 
-const BROKERS: Brokers = Brokers { name: "b", replicas: "2", conf: None, container: "", has_anti_affinity: true };
+const DEFAULT_BROKERS: Brokers =
+    Brokers { name: "b", replicas: "2", conf: None, container: "", has_anti_affinity: true };
 
 impl Brokers {
-    fn stream(&self) -> String {
+    fn to_yaml(&self) -> String {
         let Self { name, replicas, conf, container, has_anti_affinity } = self;
         let lines = conf.unwrap_or_default().replace(' ', "\n    ");
         let command = if conf.is_some() { "sh, mqbroker, -c, /conf/broker.conf" } else { "sh, mqbroker" };
@@ -82,24 +83,24 @@ spec:
 fn independent_masters_accept_messages_when_one_fails() {
     use Messages::{Lost, Wait};
     use Sending::{GoesOn, Stops};
-    let brokers = |name, replicas, conf| Brokers { name, replicas, conf, ..BROKERS }.stream();
+    let brokers = |name, replicas, conf| Brokers { name, replicas, conf, ..DEFAULT_BROKERS }.to_yaml();
     let two = brokers("a", "1", Some("brokerName=a")) + &brokers("b", "1", Some("brokerName=b"));
     for (stream, loss, sending, messages, left) in [
-        (BROKERS.stream(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)][..]),
-        (BROKERS.stream(), Failure::TwoNodes, Stops, Lost, &[(0, 1)]),
-        (BROKERS.stream(), named(&["node1"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (BROKERS.stream(), named(&["b-1"]), GoesOn, Wait, &[(1, 1), (0, 1)]),
-        (BROKERS.stream(), named(&["b-1", "node1"]), Stops, Lost, &[(0, 1), (0, 1)]),
-        (Brokers { replicas: "3", ..BROKERS }.stream(), Failure::TwoNodes, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (Brokers { has_anti_affinity: false, ..BROKERS }.stream(), Failure::OneNode, Stops, Lost, &[(0, 1)]),
+        (DEFAULT_BROKERS.to_yaml(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)][..]),
+        (DEFAULT_BROKERS.to_yaml(), Failure::TwoNodes, Stops, Lost, &[(0, 1)]),
+        (DEFAULT_BROKERS.to_yaml(), failure_of(&["node1"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (DEFAULT_BROKERS.to_yaml(), failure_of(&["b-1"]), GoesOn, Wait, &[(1, 1), (0, 1)]),
+        (DEFAULT_BROKERS.to_yaml(), failure_of(&["b-1", "node1"]), Stops, Lost, &[(0, 1), (0, 1)]),
+        (Brokers { replicas: "3", ..DEFAULT_BROKERS }.to_yaml(), Failure::TwoNodes, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (Brokers { has_anti_affinity: false, ..DEFAULT_BROKERS }.to_yaml(), Failure::OneNode, Stops, Lost, &[(0, 1)]),
         (brokers("b", "2", Some("brokerRole=ASYNC_MASTER")), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
         (two.clone(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (two, named(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (two, failure_of(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
         (brokers("b", "1", None), Failure::OneNode, Stops, Lost, &[(0, 1)]),
         // A quoted `replicas` is accepted. Three Pods that share one config file register as the same broker.
         (brokers("b", "'2'", None), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
         (brokers("b", "'3'", Some("brokerName=a")), Failure::OneNode, Stops, Lost, &[(2, 3)]),
-        (brokers("b", "2", None), named(&["other-pod-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (brokers("b", "2", None), failure_of(&["other-pod-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
     ] {
         assert_eq!(outcome_of(&stream, &loss), Ok((sending, messages, left.to_vec())), "without {loss:?}: {stream}");
     }
@@ -109,28 +110,29 @@ fn independent_masters_accept_messages_when_one_fails() {
 fn a_group_can_be_in_several_stateful_sets_in_any_order() {
     use Messages::Kept;
     use Sending::{GoesOn, Stops};
-    let brokers = |name, conf| Brokers { name, replicas: "1", conf: Some(conf), ..BROKERS }.stream();
+    let brokers = |name, conf| Brokers { name, replicas: "1", conf: Some(conf), ..DEFAULT_BROKERS }.to_yaml();
     let (master, replica) = (
         brokers("m", "brokerName=a brokerRole=SYNC_MASTER brokerId=0 inSyncReplicas=2"),
         brokers("r", "brokerName=a brokerRole=SLAVE brokerId=1"),
     );
     for stream in [format!("{master}{replica}"), format!("{replica}{master}")] {
-        assert_eq!(outcome_of(&stream, &named(&["m-0"])), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
+        assert_eq!(outcome_of(&stream, &failure_of(&["m-0"])), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
         assert_eq!(outcome_of(&stream, &Failure::OneNode), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
     }
-    let asynchronous =
-        single_broker("m", "brokerName=a brokerId=0") + &single_broker("r", "brokerName=a brokerId=1 brokerRole=SLAVE");
-    assert_eq!(outcome_of(&asynchronous, &named(&["r-0"])), Ok((GoesOn, Kept, vec![(1, 2)])));
+    let asynchronous = single_broker_yaml("m", "brokerName=a brokerId=0")
+        + &single_broker_yaml("r", "brokerName=a brokerId=1 brokerRole=SLAVE");
+    assert_eq!(outcome_of(&asynchronous, &failure_of(&["r-0"])), Ok((GoesOn, Kept, vec![(1, 2)])));
 }
 
-fn single_broker(name: &'static str, conf: &'static str) -> String {
-    Brokers { name, replicas: "1", conf: Some(conf), ..BROKERS }.stream()
+fn single_broker_yaml(name: &'static str, conf: &'static str) -> String {
+    Brokers { name, replicas: "1", conf: Some(conf), ..DEFAULT_BROKERS }.to_yaml()
 }
 
 /// Returns brokers whose `brokerName` a script sets. The manifest has only the role of the whole StatefulSet.
-fn named_by_script(name: &'static str, replicas: &'static str, env: &str) -> String {
+fn script_named_brokers_yaml(name: &'static str, replicas: &'static str, env: &str) -> String {
     let stream =
-        Brokers { name, replicas, conf: Some("brokerClusterName=c flushDiskType=ASYNC_FLUSH"), ..BROKERS }.stream();
+        Brokers { name, replicas, conf: Some("brokerClusterName=c flushDiskType=ASYNC_FLUSH"), ..DEFAULT_BROKERS }
+            .to_yaml();
     let stream = stream.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
     // All StatefulSets share one ConfigMap.
     stream.replace("configMap: {name: r}", "configMap: {name: m}").replace(
@@ -146,11 +148,13 @@ fn brokers_named_by_a_script_are_grouped_by_broker_id() {
     let env = |id, role| {
         format!("{{name: ROCKETMQ_CONF_brokerId, value: '{id}'}}, {{name: ROCKETMQ_CONF_brokerRole, value: {role}}}")
     };
-    let both =
-        |count| named_by_script("m", count, &env(0, "ASYNC_MASTER")) + &named_by_script("r", count, &env(1, "SLAVE"));
-    assert_eq!(outcome_of(&both("1"), &named(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
-    assert_eq!(outcome_of(&both("2"), &named(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
-    let without_env = named_by_script("m", "2", "");
+    let both = |count| {
+        script_named_brokers_yaml("m", count, &env(0, "ASYNC_MASTER"))
+            + &script_named_brokers_yaml("r", count, &env(1, "SLAVE"))
+    };
+    assert_eq!(outcome_of(&both("1"), &failure_of(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
+    assert_eq!(outcome_of(&both("2"), &failure_of(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
+    let without_env = script_named_brokers_yaml("m", "2", "");
     let why = outcome_of(&without_env, &Failure::OneNode).unwrap_err();
     assert!(why.contains("the config file with `brokerName` is not known: its command starts no program"), "{why}");
 }
@@ -164,8 +168,12 @@ fn operator_resources_are_assessed_from_their_spec() {
     };
     for (spec, loss, want) in [
         ("size: 1, replicaPerGroup: 0, storageMode: EmptyDir", Failure::OneNode, (Stops, Lost, vec![(0, 1)])),
-        ("size: 1, replicaPerGroup: 1, storageMode: EmptyDir", named(&["b-0-master-0"]), (Stops, Lost, vec![(1, 2)])),
-        ("size: 2, storageMode: StorageClass", named(&["b-1-master-0"]), (GoesOn, Wait, vec![(1, 1), (0, 1)])),
+        (
+            "size: 1, replicaPerGroup: 1, storageMode: EmptyDir",
+            failure_of(&["b-0-master-0"]),
+            (Stops, Lost, vec![(1, 2)]),
+        ),
+        ("size: 2, storageMode: StorageClass", failure_of(&["b-1-master-0"]), (GoesOn, Wait, vec![(1, 1), (0, 1)])),
     ] {
         assert_eq!(outcome_of(&resource(spec), &loss), Ok(want), "{spec}");
     }
@@ -173,13 +181,13 @@ fn operator_resources_are_assessed_from_their_spec() {
 
 #[test]
 fn store_outside_a_volume_is_lost() {
-    let stored = Brokers { replicas: "1", ..BROKERS }.stream();
-    let lost = |stream: &str| outcome_of(stream, &named(&["b-0"])).map(|(_, messages, _)| messages);
+    let stored = Brokers { replicas: "1", ..DEFAULT_BROKERS }.to_yaml();
+    let lost = |stream: &str| outcome_of(stream, &failure_of(&["b-0"])).map(|(_, messages, _)| messages);
     let misplaced = stored.replace("mountPath: /home/rocketmq/store", "mountPath: /data");
     assert_eq!(lost(&stored), Ok(Messages::Wait));
     assert_eq!(lost(&misplaced), Ok(Messages::Lost));
     // The image's default config does not use /data, regardless of the mounted file.
-    let unread = Brokers { replicas: "1", conf: Some("storePathRootDir=/data"), ..BROKERS }.stream();
+    let unread = Brokers { replicas: "1", conf: Some("storePathRootDir=/data"), ..DEFAULT_BROKERS }.to_yaml();
     let unread = unread.replace("/home/rocketmq/store", "/data").replace("-c, /conf/", "-c, ../conf/");
     assert_eq!(lost(&unread), Ok(Messages::Lost));
     // A mirror of the official image has the same home directory.

@@ -13,11 +13,13 @@ pub(super) const SMOKE_TEST_TITLE: Localized = Localized("Send a message and rea
 /// Returns the steps that are the same for every tool.
 pub(super) fn steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
     let access = Access::from(cluster);
-    [wait_for_topics(cluster).or_else(|| create_topic(&access)), console(cluster, &access)].into_iter().flatten()
+    [wait_for_topics_step(cluster).or_else(|| create_topic_step(&access)), open_console_step(cluster, &access)]
+        .into_iter()
+        .flatten()
 }
 
 /// Returns the commands that wait for the brokers.
-pub(super) fn rollout(cluster: &Cluster) -> String {
+pub(super) fn rollout_status_commands(cluster: &Cluster) -> String {
     let namespace = shell_quote(&cluster.release.namespace);
     let status = |group: &crate::cluster::BrokerGroup| {
         format!("kubectl -n {namespace} rollout status statefulset/{}", shell_quote(&group.stateful_set))
@@ -26,15 +28,15 @@ pub(super) fn rollout(cluster: &Cluster) -> String {
 }
 
 /// Returns the label selector for a component's Jobs and their Pods.
-fn selector(cluster: &Cluster, role: Role) -> String {
+fn job_selector(cluster: &Cluster, role: Role) -> String {
     format!("app.kubernetes.io/instance={},app.kubernetes.io/component={}", cluster.release.name, role.label())
 }
 
 /// Returns the step that runs the smoke test. It first deletes earlier Jobs and their Pods, whose results the other
 /// commands would otherwise include.
-pub(super) fn smoke_test(cluster: &Cluster, create: &str) -> Step {
+pub(super) fn smoke_test_step(cluster: &Cluster, create: &str) -> Step {
     let namespace = &cluster.release.namespace;
-    let selector = selector(cluster, Role::SmokeTest);
+    let selector = job_selector(cluster, Role::SmokeTest);
     let text = format!(
         "kubectl -n {namespace} delete job --cascade=foreground -l {selector}\n\
          {create}\n\
@@ -59,7 +61,7 @@ fn load_balancer_services(cluster: &Cluster) -> Vec<String> {
 /// Returns the step that collects load balancer addresses, if any are missing from the values.
 ///
 /// Brokers must know these addresses, but Kubernetes assigns them only after the first apply.
-pub(super) fn collect_load_balancer_addresses(cluster: &Cluster) -> Option<Step> {
+pub(super) fn load_balancer_address_step(cluster: &Cluster) -> Option<Step> {
     let is_known = |service: &String| cluster.external.load_balancer_at(service).is_some();
     if load_balancer_services(cluster).iter().all(is_known) {
         return None;
@@ -82,14 +84,14 @@ pub(super) fn collect_load_balancer_addresses(cluster: &Cluster) -> Option<Step>
     Some(step(Phase::Apply, description, &[namespace], text))
 }
 
-fn wait_for_topics(cluster: &Cluster) -> Option<Step> {
+fn wait_for_topics_step(cluster: &Cluster) -> Option<Step> {
     cluster.topics.as_ref()?;
     let description = Localized(
         "Wait until every broker knows the topics, and see what was created",
         "等待主题在所有 Broker 上生效，并查看创建了哪些主题",
     );
     let namespace = &cluster.release.namespace;
-    let selector = selector(cluster, Role::Topics);
+    let selector = job_selector(cluster, Role::Topics);
     let text = format!(
         "kubectl -n {namespace} wait --for=condition=complete --timeout=600s job -l {selector}\n\
          kubectl -n {namespace} logs -l {selector} --tail=-1"
@@ -97,15 +99,15 @@ fn wait_for_topics(cluster: &Cluster) -> Option<Step> {
     Some(step(Phase::Try, description, &[], text))
 }
 
-fn create_topic(access: &Access) -> Option<Step> {
+fn create_topic_step(access: &Access) -> Option<Step> {
     let description =
         Localized("Make topics; sending to a topic that is not there fails", "创建主题；向不存在的主题发送会失败");
     Some(step(Phase::Try, description, &[], topic_command(access, "my-topic")?))
 }
 
-fn console(cluster: &Cluster, access: &Access) -> Option<Step> {
+fn open_console_step(cluster: &Cluster, access: &Access) -> Option<Step> {
     let console = cluster.console.as_ref()?;
-    let mut console_step = console_access(cluster, console, access);
+    let mut console_step = console_address_step(cluster, console, access);
     if console.login == Login::Accounts
         && let Some(acl) = cluster.acl.as_ref()
     {
@@ -118,7 +120,7 @@ fn console(cluster: &Cluster, access: &Access) -> Option<Step> {
     Some(console_step)
 }
 
-fn console_access(cluster: &Cluster, console: &Console, access: &Access) -> Step {
+fn console_address_step(cluster: &Cluster, console: &Console, access: &Access) -> Step {
     let (namespace, name) = (&cluster.release.namespace, naming::console(&cluster.release.name));
     let endpoint = access.services.iter().find(|endpoint| endpoint.role == Role::Console);
     let outside = endpoint.and_then(|endpoint| endpoint.outside.as_ref());

@@ -11,15 +11,15 @@ use crate::values::PersistenceType;
 
 pub(super) fn steps(cluster: &Cluster) -> Vec<Step> {
     let all = [
-        node_port_range(cluster),
-        namespace(cluster),
-        pull_secrets(cluster),
-        storage_class(cluster),
-        store_directories(cluster),
-        acl_secrets(cluster),
-        certificate(cluster),
-        console_users_secret(cluster),
-        console_certificate(cluster),
+        node_port_range_step(cluster),
+        namespace_step(cluster),
+        pull_secrets_step(cluster),
+        storage_class_step(cluster),
+        store_directories_step(cluster),
+        acl_secrets_step(cluster),
+        certificate_step(cluster),
+        console_users_step(cluster),
+        console_certificate_step(cluster),
     ];
     all.into_iter().flatten().collect()
 }
@@ -28,7 +28,7 @@ fn prerequisite(description: Localized, args: &[&str], text: impl Into<String>) 
     step(Phase::Before, description, args, text)
 }
 
-fn node_port_range(cluster: &Cluster) -> Option<Step> {
+fn node_port_range_step(cluster: &Cluster) -> Option<Step> {
     let description = Localized(
         "Run kube-apiserver with this flag, on every control plane node",
         "在每个控制平面节点上以此参数运行 kube-apiserver",
@@ -39,14 +39,14 @@ fn node_port_range(cluster: &Cluster) -> Option<Step> {
 }
 
 /// Returns the step that creates the namespace, which must exist before the Secrets are created in it.
-fn namespace(cluster: &Cluster) -> Option<Step> {
+fn namespace_step(cluster: &Cluster) -> Option<Step> {
     let namespace = &cluster.release.namespace;
     let description = Localized("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");
     let text = || format!("kubectl create namespace {}", shell_quote(namespace));
     (namespace != "default").then(|| prerequisite(description, &[], text()))
 }
 
-fn pull_secrets(cluster: &Cluster) -> Option<Step> {
+fn pull_secrets_step(cluster: &Cluster) -> Option<Step> {
     let description = Localized(
         "Make the Secret that images are pulled with, if it is not there",
         "创建拉取镜像所用的 Secret（若尚不存在）",
@@ -62,7 +62,7 @@ fn pull_secrets(cluster: &Cluster) -> Option<Step> {
 }
 
 /// Returns the step that checks for a default storage class, if the PVCs need one. A new kubeadm cluster has none.
-fn storage_class(cluster: &Cluster) -> Option<Step> {
+fn storage_class_step(cluster: &Cluster) -> Option<Step> {
     let description = Localized(
         "See that one storage class is marked (default); without it the brokers stay Pending",
         "确认有一个存储类标为 (default)；否则 Broker 会一直处于 Pending",
@@ -72,7 +72,7 @@ fn storage_class(cluster: &Cluster) -> Option<Step> {
     is_default.then(|| prerequisite(description, &[], "kubectl get storageclass"))
 }
 
-fn store_directories(cluster: &Cluster) -> Option<Step> {
+fn store_directories_step(cluster: &Cluster) -> Option<Step> {
     let persistence = &cluster.brokers.persistence;
     let is_pinned = persistence.r#type == PersistenceType::Local;
     if !is_pinned && persistence.r#type != PersistenceType::HostPath {
@@ -105,7 +105,7 @@ fn store_directories(cluster: &Cluster) -> Option<Step> {
     Some(Step { machines, ..prerequisite(description, &[], text.trim_end()) })
 }
 
-fn acl_secrets(cluster: &Cluster) -> Option<Step> {
+fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
     let acl = cluster.acl.as_ref()?;
     let description = Localized(
         "Make the Secrets of the accounts, if they are not there; Pods wait for them",
@@ -117,7 +117,7 @@ fn acl_secrets(cluster: &Cluster) -> Option<Step> {
     Some(prerequisite(description, &[], lines.join("\n")))
 }
 
-fn certificate(cluster: &Cluster) -> Option<Step> {
+fn certificate_step(cluster: &Cluster) -> Option<Step> {
     let tls = cluster.tls.as_ref()?;
     let namespace = &cluster.release.namespace;
     if !tls.issuer.is_empty() {
@@ -136,7 +136,7 @@ fn certificate(cluster: &Cluster) -> Option<Step> {
     Some(prerequisite(description, &[], certificate_command(namespace, &tls.secret)))
 }
 
-fn console_users_secret(cluster: &Cluster) -> Option<Step> {
+fn console_users_step(cluster: &Cluster) -> Option<Step> {
     let Login::Users(secret) = &cluster.console.as_ref()?.login else { return None };
     let description = Localized(
         "Make the Secret with the users of the console, a line `name=password` for each, which ends in `,1` for administrators. \
@@ -152,7 +152,7 @@ fn console_users_secret(cluster: &Cluster) -> Option<Step> {
     Some(prerequisite(description, &[], text))
 }
 
-fn console_certificate(cluster: &Cluster) -> Option<Step> {
+fn console_certificate_step(cluster: &Cluster) -> Option<Step> {
     let ingress = cluster.console.as_ref()?.ingress.as_ref()?;
     let description = Localized(
         "Make the Secret with the certificate for {}, if it is not there",

@@ -68,10 +68,10 @@ pub struct NodeCommands {
 pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
     let release = &cluster.release;
     let methods = [
-        ("kubectl", "kubectl", tools::kubectl(cluster)),
-        ("helm3", "Helm 3", tools::helm3(release)),
-        ("helm4", "Helm 4", tools::helm4(release)),
-        ("argocd", "Argo CD", tools::argocd(release)),
+        ("kubectl", "kubectl", tools::kubectl_steps(cluster)),
+        ("helm3", "Helm 3", tools::helm3_steps(release)),
+        ("helm4", "Helm 4", tools::helm4_steps(release)),
+        ("argocd", "Argo CD", tools::argocd_steps(release)),
     ];
     let method = |(word, title, tool_steps): (&'static str, &'static str, Vec<Step>)| {
         let mut steps = before::steps(cluster);
@@ -80,7 +80,7 @@ pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
         steps.extend(
             apply
                 .into_iter()
-                .chain(after::collect_load_balancer_addresses(cluster))
+                .chain(after::load_balancer_address_step(cluster))
                 .chain(verify)
                 .chain(after::steps(cluster)),
         );

@@ -31,24 +31,22 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
         "Apply, and wait for the brokers. In a running cluster, wait for them first as well",
         "部署，并等待 Broker 就绪。更新运行中的集群时，部署之前也要先等它们就绪",
     );
-    let commands = format!("{}\n{}", invocation.apply, after::rollout(cluster));
+    let commands = format!("{}\n{}", invocation.apply, after::rollout_status_commands(cluster));
     let tool_steps = [
         step(Phase::Apply, apply, &[], commands),
-        after::smoke_test(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render)),
+        after::smoke_test_step(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render)),
     ];
     let mut steps = before::steps(cluster);
-    steps.extend(
-        tool_steps.into_iter().chain(after::collect_load_balancer_addresses(cluster)).chain(after::steps(cluster)),
-    );
+    steps.extend(tool_steps.into_iter().chain(after::load_balancer_address_step(cluster)).chain(after::steps(cluster)));
     let mut text = headline(cluster, language);
     for (index, step) in steps.iter().enumerate() {
-        text.push_str(&numbered(index + 1, step, language));
+        text.push_str(&format_numbered_step(index + 1, step, language));
     }
-    text.push_str(&addresses(cluster, &access, language));
+    text.push_str(&client_address_lines(cluster, &access, language));
     text
 }
 
-fn numbered(number: usize, step: &Step, language: Language) -> String {
+fn format_numbered_step(number: usize, step: &Step, language: Language) -> String {
     let lines: String = step.text.lines().flat_map(|line| ["\n   ", line]).collect();
     let colon = if lines.is_empty() { "" } else { Localized(":", "：").text(language) };
     format!("\n{number}. {}{colon}{lines}\n", language.pick(&step.about, &step.about_zh))
@@ -73,7 +71,7 @@ fn headline(cluster: &Cluster, language: Language) -> String {
 }
 
 /// Returns the line with the gRPC endpoints, if there are any.
-fn grpc(access: &Access, language: Language) -> Option<String> {
+fn grpc_address_line(access: &Access, language: Language) -> Option<String> {
     let [inside, outside] = [Position::SameNamespace, Position::Outside].map(|from| access.reach_by_grpc(from));
     let inside = inside.name_servers.first()?;
     let outside = outside.name_servers.first();
@@ -82,10 +80,10 @@ fn grpc(access: &Access, language: Language) -> Option<String> {
     Some(line.format(language, &[inside, &outside.unwrap_or_default()]))
 }
 
-fn addresses(cluster: &Cluster, access: &Access, language: Language) -> String {
+fn client_address_lines(cluster: &Cluster, access: &Access, language: Language) -> String {
     let inside = Localized("\nClients in the Kubernetes cluster: {}\n", "\n集群内的客户端：{}\n");
     let mut text = inside.format(language, &[&cluster.name_servers.address_list]);
-    text.extend(grpc(access, language));
+    text.extend(grpc_address_line(access, language));
     let outside = |role| {
         access
             .endpoints

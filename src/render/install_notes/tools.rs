@@ -6,13 +6,13 @@ use crate::i18n::Localized;
 use crate::render::shell_quote;
 
 /// The file name of the chart, both in a release and in the web UI's download.
-const CHART: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
+const CHART_FILE_NAME: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
 
 /// Where `cargo xtask install` puts the Helm 4 plugin. In the default directory, it would break the plugins of Helm 3.
-const HELM4_PLUGINS: &str = "~/.local/share/rmq/helm4";
+const HELM4_PLUGINS_DIR: &str = "~/.local/share/rmq/helm4";
 
 /// Returns the steps for kubectl. They use files from the web UI, whose users may not have `rmq` installed.
-pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
+pub(super) fn kubectl_steps(cluster: &Cluster) -> Vec<Step> {
     let apply = |description, text: &str| step(Phase::Apply, description, &[], text);
     vec![
         apply(Localized("See what would change", "查看将有哪些改动"), "kubectl diff --server-side -f manifests.yaml"),
@@ -23,24 +23,24 @@ pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
             ),
             "kubectl apply --server-side -f manifests.yaml",
         ),
-        apply(Localized("Wait for the brokers", "等待 Broker 就绪"), &after::rollout(cluster)),
-        after::smoke_test(cluster, "kubectl create -f smoke-test.yaml"),
+        apply(Localized("Wait for the brokers", "等待 Broker 就绪"), &after::rollout_status_commands(cluster)),
+        after::smoke_test_step(cluster, "kubectl create -f smoke-test.yaml"),
     ]
 }
 
 /// Returns the steps for Helm 3, whose post-renderer is an executable.
-pub(super) fn helm3(release: &Release) -> Vec<Step> {
+pub(super) fn helm3_steps(release: &Release) -> Vec<Step> {
     let description = Localized(
         "Install the chart, or upgrade the release while all its brokers are ready. \
          `rmq` must be on the `PATH`, and every upgrade needs the post-renderer",
         "安装 chart，或在所有 Broker 就绪时升级 release。`rmq` 须在 `PATH` 中，每次升级都需要 post-renderer",
     );
-    let install = upgrade(release, "--post-renderer rmq --post-renderer-args post-render");
-    vec![step(Phase::Apply, description, &[], install), test(release)]
+    let install = helm_upgrade_command(release, "--post-renderer rmq --post-renderer-args post-render");
+    vec![step(Phase::Apply, description, &[], install), helm_test_step(release)]
 }
 
 /// Returns the steps for Helm 4, whose post-renderer is an installed plugin.
-pub(super) fn helm4(release: &Release) -> Vec<Step> {
+pub(super) fn helm4_steps(release: &Release) -> Vec<Step> {
     let description = Localized(
         "Install the chart, or upgrade the release while all its brokers are ready. \
          `cargo xtask install` puts the post-renderer into this `HELM_PLUGINS` directory. \
@@ -49,13 +49,13 @@ pub(super) fn helm4(release: &Release) -> Vec<Step> {
          `cargo xtask install` 把 post-renderer 安装在此 `HELM_PLUGINS` 目录中。\
          Helm 4 不显示它的错误信息，请查看 `report.txt`",
     );
-    let upgrade = upgrade(release, "--post-renderer rmq-post-renderer");
-    let install = format!("HELM_PLUGINS={HELM4_PLUGINS} RMQ_REPORT=report.txt {upgrade}");
-    vec![step(Phase::Apply, description, &[], install), test(release)]
+    let upgrade = helm_upgrade_command(release, "--post-renderer rmq-post-renderer");
+    let install = format!("HELM_PLUGINS={HELM4_PLUGINS_DIR} RMQ_REPORT=report.txt {upgrade}");
+    vec![step(Phase::Apply, description, &[], install), helm_test_step(release)]
 }
 
 /// Returns the steps for Argo CD, which runs no post-renderer and so needs the rendered manifests.
-pub(super) fn argocd(release: &Release) -> Vec<Step> {
+pub(super) fn argocd_steps(release: &Release) -> Vec<Step> {
     let repository = Localized(
         "Put values and manifests into the repository, again after every change of the values, and commit them while all brokers are ready",
         "将 values 和清单放入代码仓库，并在所有 Broker 就绪时提交；每次修改 values 后重做",
@@ -65,10 +65,10 @@ pub(super) fn argocd(release: &Release) -> Vec<Step> {
         "告知 Argo CD：填入仓库地址，存为 application.yaml 并部署",
     );
     let write = "mkdir -p manifests\ncp manifests.yaml manifests/\ngit add values.yaml manifests";
-    vec![step(Phase::Apply, repository, &[], write), step(Phase::Apply, register, &[], application(release))]
+    vec![step(Phase::Apply, repository, &[], write), step(Phase::Apply, register, &[], argocd_application(release))]
 }
 
-fn application(release: &Release) -> String {
+fn argocd_application(release: &Release) -> String {
     format!(
         "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata:\n  name: \"{name}\"\n  namespace: argocd\nspec:\n  \
          project: default\n  source:\n    repoURL: https://git.example/platform.git\n    targetRevision: HEAD\n    \
@@ -80,16 +80,16 @@ fn application(release: &Release) -> String {
 }
 
 /// Returns the `helm upgrade --install` command.
-fn upgrade(release: &Release, post_renderer: &str) -> String {
+fn helm_upgrade_command(release: &Release, post_renderer: &str) -> String {
     format!(
-        "helm upgrade --install {name} ./{CHART} -n {namespace} --create-namespace -f values.yaml {post_renderer}",
+        "helm upgrade --install {name} ./{CHART_FILE_NAME} -n {namespace} --create-namespace -f values.yaml {post_renderer}",
         name = shell_quote(&release.name),
         namespace = shell_quote(&release.namespace)
     )
 }
 
 /// Returns the `helm test` step.
-fn test(release: &Release) -> Step {
+fn helm_test_step(release: &Release) -> Step {
     let text = format!("helm test {} -n {}", shell_quote(&release.name), shell_quote(&release.namespace));
     step(Phase::Try, after::SMOKE_TEST_TITLE, &[], text)
 }

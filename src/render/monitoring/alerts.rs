@@ -1,9 +1,9 @@
 //! The Prometheus alerts. There are few, and each needs action. docs/metrics.md has a section for each.
 
-use super::{Series, controller_container};
+use super::{QueryBuilder, controller_container};
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
 use crate::render::broker_config::config_number;
-use crate::render::objects::CLAIM;
+use crate::render::objects::CLAIM_TEMPLATE_NAME;
 use crate::values::PersistenceType;
 use crate::values::schema::format;
 
@@ -25,23 +25,23 @@ pub(in crate::render) struct Alert {
 
 /// Returns the alerts for a cluster.
 pub(in crate::render) fn all(cluster: &Cluster) -> Vec<Alert> {
-    let series = Series::new(cluster);
-    let mut all = vec![not_scraped(cluster, &series)];
+    let series = QueryBuilder::new(cluster);
+    let mut all = vec![not_scraped_alert(cluster, &series)];
     for group in &cluster.groups {
-        all.push(no_master(cluster, &series, group));
-        all.extend(replicas_missing(cluster, &series, group));
+        all.push(no_master_alert(cluster, &series, group));
+        all.extend(replicas_missing_alerts(cluster, &series, group));
     }
-    all.push(sends_rejected(cluster, &series));
-    all.extend(disk_almost_full(cluster));
-    all.extend(consumer_lag(cluster, &series));
-    all.extend(no_consumers(cluster, &series));
-    all.extend(proxies_failing(cluster, &series));
-    all.extend(controllers_missing(cluster, &series));
+    all.push(sends_rejected_alert(cluster, &series));
+    all.extend(disk_almost_full_alert(cluster));
+    all.extend(consumer_lag_alert(cluster, &series));
+    all.extend(no_consumers_alert(cluster, &series));
+    all.extend(proxies_failing_alert(cluster, &series));
+    all.extend(controllers_missing_alert(cluster, &series));
     all
 }
 
 /// Alerts when Prometheus has no series of the cluster. The other alerts would then either all fire or all stay silent.
-fn not_scraped(cluster: &Cluster, series: &Series) -> Alert {
+fn not_scraped_alert(cluster: &Cluster, series: &QueryBuilder) -> Alert {
     Alert {
         name: "RocketMQNotScraped",
         severity: "critical",
@@ -54,9 +54,9 @@ fn not_scraped(cluster: &Cluster, series: &Series) -> Alert {
     }
 }
 
-fn no_master(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> Alert {
+fn no_master_alert(cluster: &Cluster, series: &QueryBuilder, group: &BrokerGroup) -> Alert {
     let name = group.broker_name.as_str();
-    let masters = series.masters(&format!("node_id=\"{name}\""));
+    let masters = series.masters_query(&format!("node_id=\"{name}\""));
     Alert {
         name: "RocketMQNoMaster",
         severity: "critical",
@@ -70,7 +70,7 @@ fn no_master(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> Alert {
 }
 
 /// Returns the alerts for missing in-sync replicas. A broker Pod is ready while it is the master or in sync.
-fn replicas_missing(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> Vec<Alert> {
+fn replicas_missing_alerts(cluster: &Cluster, series: &QueryBuilder, group: &BrokerGroup) -> Vec<Alert> {
     let (name, members) = (group.broker_name.as_str(), *cluster.brokers.replicas);
     let pods_of_group = format!("container=\"broker\", pod=~\"{}-[0-9]+\", ready=\"true\"", group.stateful_set);
     let in_sync = series.count_up(&pods_of_group);
@@ -102,7 +102,7 @@ fn replicas_missing(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> 
 
 /// Alerts on the share of send responses with a server-side error. With `flush_…` and `slave_…`, the message is stored
 /// but not replicated or flushed as configured. Client errors (unknown topic, oversized message) have other codes.
-fn sends_rejected(cluster: &Cluster, series: &Series) -> Alert {
+fn sends_rejected_alert(cluster: &Cluster, series: &QueryBuilder) -> Alert {
     let responses = "rocketmq_rpc_latency_milliseconds_count";
     let rejected = "request_code=~\"send_.*\", response_code=~\"system_error|system_busy|service_not_available|\
                    flush_slave_timeout|slave_not_available|flush_disk_timeout\"";
@@ -122,7 +122,7 @@ fn sends_rejected(cluster: &Cluster, series: &Series) -> Alert {
 
 /// The default, minimum and maximum of `diskSpaceWarningLevelRatio`, the disk usage at which a broker rejects messages
 /// (`store/.../DefaultMessageStore.java`).
-const DISK_FULL_RATIO: (u32, u32, u32) = (90, 35, 90);
+const DISK_FULL_PERCENT_BOUNDS: (u32, u32, u32) = (90, 35, 90);
 
 /// How many percentage points below the broker's disk usage limit the disk alert fires.
 const ALERT_MARGIN_PERCENT: u32 = 5;
@@ -130,9 +130,12 @@ const ALERT_MARGIN_PERCENT: u32 = 5;
 /// Returns the query for each broker's disk usage, computed as RocketMQ computes it.
 ///
 /// The kubelet reports these series only for PVCs, not for `hostPath` or `emptyDir` volumes.
-pub(super) fn disk_usage(cluster: &Cluster) -> Option<String> {
+pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
     let kind = cluster.brokers.persistence.r#type;
-    let claims = naming::claim(CLAIM, &format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0)));
+    let claims = naming::claim(
+        CLAIM_TEMPLATE_NAME,
+        &format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0)),
+    );
     let claims = format!("namespace=\"{}\", persistentvolumeclaim=~\"{claims}\"", cluster.release.namespace);
     let bytes = |kind: &str| format!("kubelet_volume_stats_{kind}_bytes{{{claims}}}");
     let (used, free) = (bytes("used"), bytes("available"));
@@ -140,13 +143,13 @@ pub(super) fn disk_usage(cluster: &Cluster) -> Option<String> {
     is_claim.then(|| format!("{used}\n/ ({used} + {free})"))
 }
 
-fn disk_almost_full(cluster: &Cluster) -> Option<Alert> {
-    let (default, min, max) = DISK_FULL_RATIO;
+fn disk_almost_full_alert(cluster: &Cluster) -> Option<Alert> {
+    let (default, min, max) = DISK_FULL_PERCENT_BOUNDS;
     let full_ratio =
         config_number(cluster, "diskSpaceWarningLevelRatio").map_or(default, |ratio| ratio.clamp(min, max));
     let broker = naming::pod(&naming::broker_group(&cluster.release.name, 0), 0);
     let directory = cluster.groups.first().map_or("/", |group| &group.store_path);
-    disk_usage(cluster).map(|usage| Alert {
+    disk_usage_query(cluster).map(|usage| Alert {
         name: "RocketMQDiskAlmostFull",
         severity: "critical",
         query: format!("{usage}\n> 0.{:02}", full_ratio.saturating_sub(ALERT_MARGIN_PERCENT)),
@@ -158,12 +161,12 @@ fn disk_almost_full(cluster: &Cluster) -> Option<Alert> {
             "{{{{ $labels.persistentvolumeclaim }}}} 已用 {{{{ $value | humanizePercentage }}}}：达到 {full_ratio}% 时 Broker 不再接收消息。"
         ),
         group: None,
-        command: format!("{} exec {broker} -- df -h {directory}", kubectl(cluster)),
+        command: format!("{} exec {broker} -- df -h {directory}", kubectl_prefix(cluster)),
     })
 }
 
 /// Alerts on consumer lag. A new group that starts with old messages also lags, so it gets five minutes to catch up.
-fn consumer_lag(cluster: &Cluster, series: &Series) -> Option<Alert> {
+fn consumer_lag_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
     let lag = series.select("rocketmq_consumer_lag_latency_milliseconds", "is_retry=\"false\", is_system=\"false\"");
     let seconds = format::seconds(delay)?;
@@ -172,19 +175,19 @@ fn consumer_lag(cluster: &Cluster, series: &Series) -> Option<Alert> {
         severity: "critical",
         query: format!(
             "max by (consumer_group, topic) (\n  {lag}\n  and on (pod) ({})\n) / 1000\n> {seconds}",
-            series.masters("")
+            series.masters_query("")
         ),
         duration: "5m".to_owned(),
         summary: "Messages of {{ $labels.topic }} wait for consumer group {{ $labels.consumer_group }}, the oldest for {{ $value | humanizeDuration }}.".to_owned(),
         summary_zh: "主题 {{ $labels.topic }} 的消息在等待消费组 {{ $labels.consumer_group }}，最久的已等待 {{ $value | humanizeDuration }}。".to_owned(),
         group: None,
-        command: mqadmin(cluster, "consumerProgress"),
+        command: mqadmin_command(cluster, "consumerProgress"),
     })
 }
 
 /// Alerts when a consumer group loses all its consumers. Such a group has no series, so no other alert would notice.
 /// Consumers that were connected only for a moment, such as tests, do not trigger the alert.
-fn no_consumers(cluster: &Cluster, series: &Series) -> Option<Alert> {
+fn no_consumers_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
     let lag = series.select("rocketmq_consumer_lag_messages", "is_system=\"false\"");
     let interval = format::seconds(&cluster.monitoring.pod_monitor.interval)?;
@@ -201,12 +204,12 @@ fn no_consumers(cluster: &Cluster, series: &Series) -> Option<Alert> {
             .to_owned(),
         summary_zh: "消费组 {{ $labels.consumer_group }} 已没有消费者：主题 {{ $labels.topic }} 无人消费。".to_owned(),
         group: None,
-        command: mqadmin(cluster, "consumerProgress"),
+        command: mqadmin_command(cluster, "consumerProgress"),
     })
 }
 
 /// Alerts on unready proxies. A proxy is ready while it can return topic routes.
-fn proxies_failing(cluster: &Cluster, series: &Series) -> Option<Alert> {
+fn proxies_failing_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert> {
     let replicas = *cluster.proxies.as_ref()?.replicas;
     let ready = series.count_up("container=\"proxy\", ready=\"true\"");
     Some(Alert {
@@ -223,7 +226,7 @@ fn proxies_failing(cluster: &Cluster, series: &Series) -> Option<Alert> {
     })
 }
 
-fn controllers_missing(cluster: &Cluster, series: &Series) -> Option<Alert> {
+fn controllers_missing_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert> {
     let replicas = *cluster.controllers.as_ref()?.replicas;
     let running = series.count_up(&format!("container=\"{}\"", controller_container(cluster)));
     Some(Alert {
@@ -240,12 +243,12 @@ fn controllers_missing(cluster: &Cluster, series: &Series) -> Option<Alert> {
     })
 }
 
-fn kubectl(cluster: &Cluster) -> String {
+fn kubectl_prefix(cluster: &Cluster) -> String {
     format!("kubectl -n {}", cluster.release.namespace)
 }
 
 fn pods_command(cluster: &Cluster) -> String {
-    format!("{} get pods -o wide -l app.kubernetes.io/instance={}", kubectl(cluster), cluster.release.name)
+    format!("{} get pods -o wide -l app.kubernetes.io/instance={}", kubectl_prefix(cluster), cluster.release.name)
 }
 
 fn logs_command(cluster: &Cluster) -> String {
@@ -254,12 +257,16 @@ fn logs_command(cluster: &Cluster) -> String {
         cluster.release.name,
         Role::Broker.label()
     );
-    format!("{} logs --tail=50 --prefix -l {labels}", kubectl(cluster))
+    format!("{} logs --tail=50 --prefix -l {labels}", kubectl_prefix(cluster))
 }
 
-fn mqadmin(cluster: &Cluster, command: &str) -> String {
+fn mqadmin_command(cluster: &Cluster, command: &str) -> String {
     if cluster.toolbox.is_none() {
         return pods_command(cluster);
     }
-    format!("{} exec deploy/{} -- sh mqadmin {command}", kubectl(cluster), naming::toolbox(&cluster.release.name))
+    format!(
+        "{} exec deploy/{} -- sh mqadmin {command}",
+        kubectl_prefix(cluster),
+        naming::toolbox(&cluster.release.name)
+    )
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Series, alerts};
+use super::{QueryBuilder, alerts};
 use crate::cluster::Cluster;
 use crate::k8s::digest;
 
@@ -26,7 +26,7 @@ struct Panel {
 }
 
 /// The number of columns in Grafana's grid.
-const WIDTH: usize = 24;
+const GRID_COLUMNS: usize = 24;
 
 /// Returns the dashboard as JSON.
 pub(in crate::render) fn to_json(cluster: &Cluster) -> String {
@@ -42,18 +42,18 @@ pub(in crate::render) fn to_json(cluster: &Cluster) -> String {
         "refresh": "30s",
         "time": {"from": "now-3h", "to": "now"},
         "templating": {"list": [datasource]},
-        "panels": panels(cluster).iter().enumerate().map(|(index, item)| panel(index, item)).collect::<Vec<_>>(),
+        "panels": panels(cluster).iter().enumerate().map(|(index, item)| panel_json(index, item)).collect::<Vec<_>>(),
     });
     format!("{dashboard:#}\n")
 }
 
 /// Lays out a panel: one row of four stat panels, then two graphs per row.
-fn panel(index: usize, panel: &Panel) -> Value {
+fn panel_json(index: usize, panel: &Panel) -> Value {
     let (kind, width, height, x, y) = match panel.kind {
-        PanelKind::Stat => ("stat", WIDTH / 4, 4, index % 4 * (WIDTH / 4), 0),
+        PanelKind::Stat => ("stat", GRID_COLUMNS / 4, 4, index % 4 * (GRID_COLUMNS / 4), 0),
         PanelKind::TimeSeries => {
             let index = index.saturating_sub(4);
-            ("timeseries", WIDTH / 2, 8, index % 2 * (WIDTH / 2), 4 + index / 2 * 8)
+            ("timeseries", GRID_COLUMNS / 2, 8, index % 2 * (GRID_COLUMNS / 2), 4 + index / 2 * 8)
         }
     };
     json!({
@@ -68,17 +68,18 @@ fn panel(index: usize, panel: &Panel) -> Value {
 }
 
 fn panels(cluster: &Cluster) -> Vec<Panel> {
-    let series = Series::new(cluster);
+    let series = QueryBuilder::new(cluster);
     let mut panels = stat_panels(&series);
     panels.extend(message_panels(&series));
     panels.extend(server_panels(&series));
-    let disk = alerts::disk_usage(cluster);
-    panels
-        .extend(disk.map(|query| graph("Disk used", "磁盘使用率", "percentunit", query, "{{persistentvolumeclaim}}")));
+    let disk = alerts::disk_usage_query(cluster);
+    panels.extend(
+        disk.map(|query| graph_panel("Disk used", "磁盘使用率", "percentunit", query, "{{persistentvolumeclaim}}")),
+    );
     panels
 }
 
-fn graph(
+fn graph_panel(
     title: &'static str,
     title_zh: &'static str,
     unit: &'static str,
@@ -89,41 +90,41 @@ fn graph(
 }
 
 /// Returns the queries for messages produced and consumed per second.
-fn message_rates(series: &Series) -> [String; 2] {
+fn message_rate_queries(series: &QueryBuilder) -> [String; 2] {
     ["in", "out"].map(|direction| series.rate(&format!("rocketmq_messages_{direction}_total"), "is_system=\"false\""))
 }
 
-fn stat_panels(series: &Series) -> Vec<Panel> {
+fn stat_panels(series: &QueryBuilder) -> Vec<Panel> {
     let stat = |title, title_zh, unit, query| Panel { title, title_zh, kind: PanelKind::Stat, unit, query, legend: "" };
-    let [sent, read] = message_rates(series);
+    let [sent, read] = message_rate_queries(series);
     let in_sync = series.count_up("container=\"broker\", ready=\"true\"");
     vec![
-        stat("Masters", "主节点", "none", format!("count({})", series.masters(""))),
+        stat("Masters", "主节点", "none", format!("count({})", series.masters_query(""))),
         stat("Brokers with all messages", "数据完整的 Broker", "none", in_sync),
         stat("Messages taken", "写入消息", "cps", format!("sum({sent})")),
         stat("Messages handed out", "投递消息", "cps", format!("sum({read})")),
     ]
 }
 
-fn message_panels(series: &Series) -> Vec<Panel> {
-    let [sent, read] = message_rates(series).map(|rate| format!("({rate})"));
+fn message_panels(series: &QueryBuilder) -> Vec<Panel> {
+    let [sent, read] = message_rate_queries(series).map(|rate| format!("({rate})"));
     let sent = format!("topk(10, sum by (topic) {sent})");
     let read = format!("topk(10, sum by (consumer_group) {read})");
     let lag = |name| {
         let lag = series.select(name, "is_system=\"false\"");
-        format!("max by (consumer_group, topic) ({lag} and on (pod) ({}))", series.masters(""))
+        format!("max by (consumer_group, topic) ({lag} and on (pod) ({}))", series.masters_query(""))
     };
     let (oldest, count) = (lag("rocketmq_consumer_lag_latency_milliseconds"), lag("rocketmq_consumer_lag_messages"));
     let legend = "{{consumer_group}} {{topic}}";
     vec![
-        graph("Taken, by topic", "写入，按主题", "cps", sent, "{{topic}}"),
-        graph("Handed out, by consumer group", "投递，按消费组", "cps", read, "{{consumer_group}}"),
-        graph("How long the oldest message waits", "最早未消费消息的等待时间", "ms", oldest, legend),
-        graph("Messages that wait", "未消费的消息数", "short", count, legend),
+        graph_panel("Taken, by topic", "写入，按主题", "cps", sent, "{{topic}}"),
+        graph_panel("Handed out, by consumer group", "投递，按消费组", "cps", read, "{{consumer_group}}"),
+        graph_panel("How long the oldest message waits", "最早未消费消息的等待时间", "ms", oldest, legend),
+        graph_panel("Messages that wait", "未消费的消息数", "short", count, legend),
     ]
 }
 
-fn server_panels(series: &Series) -> Vec<Panel> {
+fn server_panels(series: &QueryBuilder) -> Vec<Panel> {
     let response_rate =
         |suffix: &str| series.rate(&format!("rocketmq_rpc_latency_milliseconds_{suffix}"), "request_code=~\"send_.*\"");
     let results = format!("sum by (response_code) ({})", response_rate("count"));
@@ -133,9 +134,9 @@ fn server_panels(series: &Series) -> Vec<Panel> {
         ["producer", "consumer"].map(|kind| series.select(&format!("rocketmq_{kind}_connections"), ""));
     let clients = format!("sum by (language) ({producers} or {consumers})");
     vec![
-        graph("Answers to producers", "对生产者的应答", "cps", results, "{{response_code}}"),
-        graph("Time to take a message, 99 of 100", "写入耗时，第 99 百分位", "ms", time, "{{node_id}}"),
-        graph("Requests in queues", "排队的请求", "short", queued, "{{processor}}"),
-        graph("Connected clients", "已连接的客户端", "short", clients, "{{language}}"),
+        graph_panel("Answers to producers", "对生产者的应答", "cps", results, "{{response_code}}"),
+        graph_panel("Time to take a message, 99 of 100", "写入耗时，第 99 百分位", "ms", time, "{{node_id}}"),
+        graph_panel("Requests in queues", "排队的请求", "short", queued, "{{processor}}"),
+        graph_panel("Connected clients", "已连接的客户端", "short", clients, "{{language}}"),
     ]
 }

@@ -6,7 +6,7 @@
 //! Observed properties and limits of the built-in metrics:
 //! - `node_id` is the name of the broker group. Only `pod` distinguishes its replicas.
 //! - No series identifies the master. However, only a master scans its POP buffer, ten times a second even without
-//!   clients, and a counter records this: see [`Series::masters`].
+//!   clients, and a counter records this: see [`QueryBuilder::masters_query`].
 //! - No series shows whether a replica is in sync. Pod readiness does, and the PodMonitor adds it to `up` as the label
 //!   `ready`.
 //! - A consumer group without connected consumers has no series at all, regardless of its lag.
@@ -23,14 +23,14 @@ use crate::cluster::{Cluster, Role, naming};
 use crate::values::schema::format;
 
 /// Builds queries for the series of one cluster.
-pub(super) struct Series {
+pub(super) struct QueryBuilder {
     /// `NAMESPACE/NAME` of the PodMonitor, which the Prometheus Operator uses as the `job` label.
     job: String,
     /// The range for `rate`: four scrape intervals, which tolerates a failed scrape.
     window: String,
 }
 
-impl Series {
+impl QueryBuilder {
     pub(super) fn new(cluster: &Cluster) -> Self {
         let interval = format::seconds(&cluster.monitoring.pod_monitor.interval).unwrap_or(30);
         Self {
@@ -51,7 +51,7 @@ impl Series {
     }
 
     /// Returns a query with one series per broker that was master within the rate window. It tolerates a failed scrape.
-    fn masters(&self, matchers: &str) -> String {
+    fn masters_query(&self, matchers: &str) -> String {
         format!("{} > 0", self.rate("rocketmq_pop_buffer_scan_time_consume_milliseconds_count", matchers))
     }
 

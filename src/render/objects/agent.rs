@@ -6,7 +6,7 @@ use minijinja::context;
 
 use super::metadata::Metadata;
 use super::network::File;
-use super::{Sink, object, pod};
+use super::{ObjectRenderer, object, pod};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::k8s::digest;
@@ -18,11 +18,11 @@ use crate::yaml;
 pub(in crate::render) const TEMPLATE: &str = "agent.yaml.j2";
 
 const JAR: &[u8] = include_bytes!("../../../agent/rmq-agent.jar");
-const RUN: &str = include_str!("../../../agent/scripts/run.sh");
-const PROBE: &str = include_str!("../../../agent/scripts/probe.sh");
+const RUN_SCRIPT: &str = include_str!("../../../agent/scripts/run.sh");
+const PROBE_SCRIPT: &str = include_str!("../../../agent/scripts/probe.sh");
 
 /// The memory request and limit of a sidecar or init container that runs the agent with its default heap.
-pub(super) const MEMORY: [&str; 2] = ["64Mi", "128Mi"];
+pub(super) const MEMORY_REQUEST_AND_LIMIT: [&str; 2] = ["64Mi", "128Mi"];
 
 /// The maximum heap of commands that read the metadata of all topics. The JVM commits only what it uses.
 pub(super) const LARGE_HEAP_MIB: u64 = 256;
@@ -30,24 +30,27 @@ pub(super) const LARGE_HEAP_MIB: u64 = 256;
 static JAR_BASE64: LazyLock<String> = LazyLock::new(|| yaml::to_base64(JAR));
 static JAR_SHA256: LazyLock<String> = LazyLock::new(|| digest::sha256(JAR));
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     if !Role::ALL.iter().any(|role| cluster.mounts_agent(*role)) {
         return Ok(());
     }
-    let mut meta = Metadata::new(cluster, Component::Shared, name(cluster));
+    let mut meta = Metadata::new(cluster, Component::Shared, config_map_name(cluster));
     let provenance = [("source", "agent/"), ("build", "cargo xtask agent"), ("sha256", &JAR_SHA256)];
     meta.annotations.extend(provenance.map(|(key, value)| (format!("rmq.dev/agent-{key}"), value.to_owned())));
-    sink.put(object(TEMPLATE, meta, context! { run => RUN, probe => PROBE, jar => JAR_BASE64.as_str() }))
+    sink.put(object(TEMPLATE, meta, context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, jar => JAR_BASE64.as_str() }))
 }
 
-fn name(cluster: &Cluster) -> String {
-    naming::agent(&cluster.release.name, &digest::hex([&JAR_SHA256, RUN, PROBE].join("\0").as_bytes()))
+fn config_map_name(cluster: &Cluster) -> String {
+    naming::agent_config_map(
+        &cluster.release.name,
+        &digest::hex([&JAR_SHA256, RUN_SCRIPT, PROBE_SCRIPT].join("\0").as_bytes()),
+    )
 }
 
 /// Returns the agent's volume, if the Pods of a role need it.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     cluster.mounts_agent(role).then(|| {
-        let source = mapping([("name", name(cluster).into())]);
+        let source = mapping([("name", config_map_name(cluster).into())]);
         mapping([("name", cluster.agent_volume(role).into()), ("configMap", source)])
     })
 }
@@ -57,7 +60,7 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> yaml::Value {
 }
 
 /// Returns the agent's mount if the main container runs the agent. Some broker Pods run it only in an init container.
-pub(super) fn main_mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
+pub(super) fn main_container_mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let is_needed = if role == Role::Broker { cluster.has_broker_agent() } else { cluster.mounts_agent(role) };
     is_needed.then(|| mount(cluster, role))
 }
@@ -80,11 +83,11 @@ pub(super) fn command(cluster: &Cluster, role: Role) -> Vec<String> {
 }
 
 /// Returns the command of a probe or of the preStop hook.
-pub(super) fn probe(cluster: &Cluster, role: Role, check: &str) -> Vec<String> {
+pub(super) fn probe_command(cluster: &Cluster, role: Role, check: &str) -> Vec<String> {
     vec!["bash".to_owned(), format!("{}/probe.sh", cluster.agent_dir(role)), check.to_owned()]
 }
 
 /// Returns a script that forwards to `probe.sh`. Users' own probes and hooks may call it by this name.
-pub(super) fn forwarder(cluster: &Cluster, role: Role, name: &str) -> File {
-    File { name: name.to_owned(), text: format!("exec {}\n", probe(cluster, role, "\"$@\"").join(" ")) }
+pub(super) fn probe_wrapper_script(cluster: &Cluster, role: Role, name: &str) -> File {
+    File { name: name.to_owned(), text: format!("exec {}\n", probe_command(cluster, role, "\"$@\"").join(" ")) }
 }

@@ -9,7 +9,9 @@ use super::network::{File, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
 
-use super::{Object, Sink, agent, coordinator, credentials, disruption_budget, network, store, tls, workload};
+use super::{
+    Object, ObjectRenderer, agent, coordinator, credentials, disruption_budget, network, store, tls, workload_object,
+};
 use crate::cluster::{BrokerGroup, Cluster, Listener, Member, Replication, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::builtin_metrics::BuiltinMetrics;
@@ -18,14 +20,14 @@ use crate::render::{Component, broker_config};
 use crate::values::{Exposure, Mode, OnConfigChange, ServiceType};
 
 /// Lenient probes: recovering a large store is slow, and a disk stall must not kill a master.
-const TIMINGS: Timings = Timings {
+const PROBE_TIMINGS: Timings = Timings {
     startup: Timing { period: 10, timeout: 5, failures: 360 },
     liveness: Timing { period: 30, timeout: 10, failures: 10 },
     readiness: Timing { period: 10, timeout: 5, failures: 3 },
 };
 
 /// The probe timings with a coordinator sidecar. Liveness only reads the sidecar's result, so two failures are enough.
-const COORDINATED_TIMINGS: Timings = Timings {
+const COORDINATOR_PROBE_TIMINGS: Timings = Timings {
     startup: Timing { period: 2, timeout: 5, failures: 1800 },
     liveness: Timing { period: 5, timeout: 60, failures: 2 },
     readiness: Timing { period: 5, timeout: 5, failures: 3 },
@@ -34,23 +36,28 @@ const COORDINATED_TIMINGS: Timings = Timings {
 /// The seconds that a broker gets to close its store. After a SIGKILL, the next start runs crash recovery for minutes.
 const GRACE_PERIOD: u32 = 120;
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
-    let logback = logback::file(cluster, Role::Broker, sink)?;
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+    let logback = logback::render_config_file(cluster, Role::Broker, sink)?;
     for group in &cluster.groups {
         render_group(cluster, group, &logback, sink)?;
     }
     Ok(())
 }
 
-fn render_group(cluster: &Cluster, group: &BrokerGroup, logback: &File, sink: &mut Sink) -> Result<(), Diagnostics> {
+fn render_group(
+    cluster: &Cluster,
+    group: &BrokerGroup,
+    logback: &File,
+    sink: &mut ObjectRenderer,
+) -> Result<(), Diagnostics> {
     let (component, name) = (Component::Broker(group.index), &group.stateful_set);
     let mut files: Vec<File> = group.members.iter().map(|member| config_file(cluster, group, member)).collect();
     files.push(logback.clone());
     files.extend(cluster.acl.iter().map(|acl| credentials::users_file(acl)));
-    let checksum = network::checksum(&files);
-    files.extend(cluster.has_broker_agent().then(|| agent::forwarder(cluster, Role::Broker, "broker.sh")));
-    sink.put(network::config_map(Metadata::new(cluster, component, config_name(cluster, name)), files)?)?;
-    sink.put(network::headless(cluster, component, naming::headless(name), headless_ports(cluster, group)))?;
+    let checksum = network::checksum_annotation(&files);
+    files.extend(cluster.has_broker_agent().then(|| agent::probe_wrapper_script(cluster, Role::Broker, "broker.sh")));
+    sink.put(network::config_map(Metadata::new(cluster, component, config_map_name(cluster, name)), files)?)?;
+    sink.put(network::headless_service(cluster, component, naming::headless(name), headless_ports(cluster, group)))?;
     for member in &group.members {
         let kind = match *cluster.external.exposure {
             Exposure::Inside | Exposure::HostNetwork => continue,
@@ -69,10 +76,10 @@ fn render_group(cluster: &Cluster, group: &BrokerGroup, logback: &File, sink: &m
 }
 
 /// Returns the ConfigMap name. Each replication mode has its own ConfigMap, because a broker cannot change its mode.
-fn config_name(cluster: &Cluster, stateful_set: &str) -> String {
+fn config_map_name(cluster: &Cluster, stateful_set: &str) -> String {
     let kind = if *cluster.mode == Mode::Dledger { "" } else { cluster.mode.as_str() };
     if cluster.has_broker_agent() {
-        naming::scriptless_config(stateful_set, kind)
+        naming::config_map_v2(stateful_set, kind)
     } else {
         naming::config(stateful_set, kind)
     }
@@ -119,31 +126,31 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
     let settings = PodSettings { component, process, grace_period, anti_affinity, annotations, uid: group.uid };
     let extra = context! {
         headless => naming::headless(&name),
-        config => config_name(cluster, &name),
+        config => config_map_name(cluster, &name),
         replicas => *cluster.brokers.replicas,
         keeps_config => cluster.mounts_startup_config(),
         coordinator => subtree(sequence(coordinator::container(cluster, group))),
         is_raft => matches!(group.replication, Replication::Dledger(_)),
         logback_mount => logback::mount(cluster, Role::Broker),
-        store => store::store(cluster, &group.store_path, &cluster.brokers.persistence.size),
+        store => store::store_context(cluster, &group.store_path, &cluster.brokers.persistence.size),
     };
-    workload("broker-statefulset.yaml.j2", cluster, name, settings, container(cluster, group), extra)
+    workload_object("broker-statefulset.yaml.j2", cluster, name, settings, container(cluster, group), extra)
 }
 
 fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
-    let (process, users) = (&cluster.brokers.process, credentials::users_option(cluster));
+    let (process, users) = (&cluster.brokers.process, credentials::acl_file_option(cluster));
     let args = java::arguments(cluster, process, users, "org.apache.rocketmq.broker.BrokerStartup");
     let config = format!("{}/{POD_CONFIG_FILE}", credentials::config_dir(cluster, Role::Broker));
-    let server = java::server(cluster, args, config, with_rocksdb_directory(cluster, Env::pod_identity()));
+    let server = java::server_container(cluster, args, config, with_rocksdb_directory(cluster, Env::pod_identity()));
     ContainerSettings {
-        env: tls::script_env(cluster, server.env),
+        env: tls::with_tls_env(cluster, server.env),
         ports: container_ports(group).into_iter().chain(BuiltinMetrics::for_group(cluster, group).port()).collect(),
         probes: Some((
             probe_handlers(cluster, group),
-            if cluster.has_coordinator() { &COORDINATED_TIMINGS } else { &TIMINGS },
+            if cluster.has_coordinator() { &COORDINATOR_PROBE_TIMINGS } else { &PROBE_TIMINGS },
         )),
         pre_stop: if matches!(group.replication, Replication::Controller) {
-            agent::probe(cluster, Role::Broker, "hand-over")
+            agent::probe_command(cluster, Role::Broker, "hand-over")
         } else {
             Vec::new()
         },
@@ -184,9 +191,9 @@ fn container_ports(group: &BrokerGroup) -> Vec<Port> {
 fn probe_handlers(cluster: &Cluster, group: &BrokerGroup) -> ProbeHandlers {
     let port = if group.has_one_port() { group.members.first().map(|member| member.port) } else { None };
     if !cluster.has_broker_agent() {
-        return ProbeHandlers::port(port.unwrap_or(group.copy_port));
+        return ProbeHandlers::tcp(port.unwrap_or(group.copy_port));
     }
-    let check = |name| ProbeHandler::Command(agent::probe(cluster, Role::Broker, name));
+    let check = |name| ProbeHandler::Command(agent::probe_command(cluster, Role::Broker, name));
     let startup = port.map_or_else(|| check("alive"), ProbeHandler::Port);
     let liveness = if cluster.has_coordinator() { check("live") } else { startup.clone() };
     ProbeHandlers { startup, liveness, readiness: check("in-sync") }

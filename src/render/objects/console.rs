@@ -2,10 +2,10 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, pairs, selector};
+use super::metadata::{Metadata, map_value, selector};
 use super::pod::{ContainerSettings, Env, PodSettings, file_mount};
-use super::probe::{ProbeHandlers, SPRING_BOOT};
-use super::{Object, Sink, network, object, workload};
+use super::probe::{ProbeHandlers, SPRING_BOOT_TIMINGS};
+use super::{Object, ObjectRenderer, network, object, workload_object};
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -21,10 +21,10 @@ const USERS_FILE: &str = "users.properties";
 
 /// Sticky-session annotations: for ingress-nginx on the Ingress, and for Traefik on the Service. Ingress controllers
 /// route directly to Pods, bypassing the Service's session affinity. Other controllers ignore these annotations.
-const STICKY_INGRESS: (&str, &str) = ("nginx.ingress.kubernetes.io/affinity", "cookie");
-const STICKY_SERVICE: (&str, &str) = ("traefik.ingress.kubernetes.io/service.sticky.cookie", "true");
+const STICKY_INGRESS_ANNOTATION: (&str, &str) = ("nginx.ingress.kubernetes.io/affinity", "cookie");
+const STICKY_SERVICE_ANNOTATION: (&str, &str) = ("traefik.ingress.kubernetes.io/service.sticky.cookie", "true");
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(console) = &cluster.console else { return Ok(()) };
     sink.put(service(cluster, console))?;
     if let Some(spec) = &console.ingress {
@@ -37,18 +37,18 @@ fn service(cluster: &Cluster, console: &Console) -> Object {
     let node_port = if *console.service == ServiceType::NodePort { console.node_port.as_ref() } else { None };
     let extra = context! {
         session_affinity => subtree(text_or_null(if console.has_sessions() { "ClientIP" } else { "" })),
-        selector => pairs(selector(cluster, COMPONENT)),
+        selector => map_value(selector(cluster, COMPONENT)),
         port => console.port,
         node_port => subtree(port_or_null(node_port.map(|port| **port))),
     };
     let mut meta = Metadata::new(cluster, COMPONENT, naming::console(&cluster.release.name));
-    meta.annotations.extend(sticky(console, STICKY_SERVICE));
+    meta.annotations.extend(sticky_session_annotation(console, STICKY_SERVICE_ANNOTATION));
     network::service(cluster, "console-service.yaml.j2", meta, *console.service, extra)
 }
 
 fn ingress(cluster: &Cluster, console: &Console, spec: &Ingress) -> Object {
     let mut meta = Metadata::new(cluster, COMPONENT, naming::console(&cluster.release.name));
-    meta.annotations.extend(sticky(console, STICKY_INGRESS));
+    meta.annotations.extend(sticky_session_annotation(console, STICKY_INGRESS_ANNOTATION));
     meta.annotations.extend(spec.annotations.clone());
     let hosts = ("hosts", sequence([spec.host.as_str().into()]));
     let tls = || sequence([mapping([hosts, ("secretName", spec.tls_secret.as_str().into())])]);
@@ -61,7 +61,7 @@ fn ingress(cluster: &Cluster, console: &Console, spec: &Ingress) -> Object {
     object("console-ingress.yaml.j2", meta, extra)
 }
 
-fn sticky(console: &Console, (name, value): (&str, &str)) -> Option<(String, String)> {
+fn sticky_session_annotation(console: &Console, (name, value): (&str, &str)) -> Option<(String, String)> {
     (console.ingress.is_some() && console.has_sessions()).then(|| (name.to_owned(), value.to_owned()))
 }
 
@@ -75,7 +75,7 @@ fn deployment(cluster: &Cluster, console: &Console) -> Object {
         users_volume => subtree(sequence(users.map(|secret| users_volume(secret)))),
     };
     let name = naming::console(&cluster.release.name);
-    workload("console-deployment.yaml.j2", cluster, name, settings, container(cluster, console), extra)
+    workload_object("console-deployment.yaml.j2", cluster, name, settings, container(cluster, console), extra)
 }
 
 fn users_volume(secret: &str) -> yaml::Value {
@@ -111,14 +111,14 @@ fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
         env = env.set("ROCKETMQ_CONFIG_AUTHMODE", "acl");
     }
     if let Some(acl) = &cluster.acl {
-        env = env.secret("ROCKETMQ_CONFIG_ACCESSKEY", &acl.admin_secret, "username");
-        env = env.secret("ROCKETMQ_CONFIG_SECRETKEY", &acl.admin_secret, "password");
+        env = env.set_from_secret("ROCKETMQ_CONFIG_ACCESSKEY", &acl.admin_secret, "username");
+        env = env.set_from_secret("ROCKETMQ_CONFIG_SECRETKEY", &acl.admin_secret, "password");
     }
     let ports = vec![("http".to_owned(), port)];
     ContainerSettings {
         env,
         ports,
-        probes: Some((ProbeHandlers::port(port), &SPRING_BOOT)),
+        probes: Some((ProbeHandlers::tcp(port), &SPRING_BOOT_TIMINGS)),
         ..ContainerSettings::default()
     }
 }

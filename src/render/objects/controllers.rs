@@ -9,7 +9,7 @@ use super::network::{File, Port};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
 
-use super::{Object, Sink, disruption_budget, network, store as storage, workload};
+use super::{Object, ObjectRenderer, disruption_budget, network, store as storage, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -21,7 +21,7 @@ const COMPONENT: Component = Component::Part(Role::Controller);
 /// The mount path of the store volume.
 const STORE_PATH: &str = "/home/rocketmq/store";
 
-pub(super) const TIMINGS: Timings = Timings {
+pub(super) const PROBE_TIMINGS: Timings = Timings {
     startup: Timing { period: 5, timeout: 5, failures: 60 },
     liveness: Timing { period: 3, timeout: 10, failures: 2 },
     readiness: Timing { period: 10, timeout: 5, failures: 3 },
@@ -46,20 +46,20 @@ pub(super) fn port() -> Port {
 pub(super) fn probe_handlers(port: u32) -> ProbeHandlers {
     ProbeHandlers {
         liveness: ProbeHandler::Command(EPOCH_LIVENESS_COMMAND.iter().map(|arg| (*arg).to_owned()).collect()),
-        ..ProbeHandlers::port(port)
+        ..ProbeHandlers::tcp(port)
     }
 }
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(controllers) = &cluster.controllers else { return Ok(()) };
     let Some(process) = &controllers.process else { return Ok(()) };
     let name = &controllers.stateful_set;
-    let mut files = files(cluster, controllers, &[]);
-    files.push(logback::file(cluster, Role::Controller, sink)?);
-    let checksum = network::checksum(&files);
+    let mut files = config_files(cluster, controllers, &[]);
+    files.push(logback::render_config_file(cluster, Role::Controller, sink)?);
+    let checksum = network::checksum_annotation(&files);
     sink.put(network::config_map(Metadata::new(cluster, COMPONENT, naming::config(name, "")), files)?)?;
-    sink.put(network::headless(cluster, COMPONENT, naming::headless(name), vec![port()]))?;
-    for volume in volumes(cluster, COMPONENT, controllers) {
+    sink.put(network::headless_service(cluster, COMPONENT, naming::headless(name), vec![port()]))?;
+    for volume in local_volumes(cluster, COMPONENT, controllers) {
         sink.put(volume)?;
     }
     sink.put(stateful_set(cluster, controllers, process, checksum))?;
@@ -71,7 +71,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
 /// A silent broker failure is detected by the next heartbeat scan, which runs every second instead of every five. A new
 /// leader has no heartbeats yet, so it waits for all brokers to reconnect before it looks for inactive masters.
 /// Otherwise it would replace a healthy master, which keeps accepting messages that are then lost (5.5.0).
-pub(super) fn files(cluster: &Cluster, controllers: &Controllers, extra: &[(&str, &str)]) -> Vec<File> {
+pub(super) fn config_files(cluster: &Cluster, controllers: &Controllers, extra: &[(&str, &str)]) -> Vec<File> {
     let metrics: Vec<_> = BuiltinMetrics::for_controllers(cluster).settings().collect();
     let file = |ordinal| {
         let id = format!("n{ordinal}");
@@ -91,12 +91,12 @@ pub(super) fn files(cluster: &Cluster, controllers: &Controllers, extra: &[(&str
 }
 
 /// Returns the template context for a controller's store.
-pub(super) fn store(cluster: &Cluster, controllers: &Controllers) -> Value {
-    storage::store(cluster, STORE_PATH, &controllers.size)
+pub(super) fn store_context(cluster: &Cluster, controllers: &Controllers) -> Value {
+    storage::store_context(cluster, STORE_PATH, &controllers.size)
 }
 
 /// Returns the controllers' local PVs, if the persistence type is `local`. Controller i is on node i.
-pub(super) fn volumes(cluster: &Cluster, component: Component, controllers: &Controllers) -> Vec<Object> {
+pub(super) fn local_volumes(cluster: &Cluster, component: Component, controllers: &Controllers) -> Vec<Object> {
     let volume = |ordinal: u32| {
         let pod = naming::pod(&controllers.stateful_set, ordinal);
         storage::local_volume(cluster, component, (&pod, usize::try_from(ordinal).ok()), &controllers.size)
@@ -115,9 +115,16 @@ fn stateful_set(cluster: &Cluster, controllers: &Controllers, process: &Process,
         headless => naming::headless(name),
         config => naming::config(name, ""),
         replicas => *controllers.replicas,
-        store => store(cluster, controllers),
+        store => store_context(cluster, controllers),
     };
-    workload("controller-statefulset.yaml.j2", cluster, name.clone(), settings, container(cluster, process), extra)
+    workload_object(
+        "controller-statefulset.yaml.j2",
+        cluster,
+        name.clone(),
+        settings,
+        container(cluster, process),
+        extra,
+    )
 }
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
@@ -127,7 +134,7 @@ fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
 
     ContainerSettings {
         ports: [port()].into_iter().chain(metrics).collect(),
-        probes: Some((probe_handlers(ports::CONTROLLER.into()), &TIMINGS)),
-        ..java::server(cluster, args, config, Env::pod_identity())
+        probes: Some((probe_handlers(ports::CONTROLLER.into()), &PROBE_TIMINGS)),
+        ..java::server_container(cluster, args, config, Env::pod_identity())
     }
 }

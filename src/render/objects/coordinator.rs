@@ -34,8 +34,8 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
         .chain(credentials::mount(cluster, Role::Broker))
         .chain([agent::mount(cluster, Role::Broker)]);
     let copy_offsets = cluster.version.replicas_miss_consumer_offsets().then(|| "--copy-offsets".to_owned());
-    let env = Env::default().set("TZ", &cluster.timezone).field("POD_NAME", "metadata.name");
-    let env = env.field("POD_NAMESPACE", "metadata.namespace").field("POD_IP", "status.podIP");
+    let env = Env::default().set("TZ", &cluster.timezone).set_from_field("POD_NAME", "metadata.name");
+    let env = env.set_from_field("POD_NAMESPACE", "metadata.namespace").set_from_field("POD_IP", "status.podIP");
     // Values written for the first `rmq` release may already have a container named `coordinator`, and must still work.
     let workload = &cluster.brokers.process.workload;
     let mut names =
@@ -44,9 +44,9 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
         name: if names.any(|name| name == "coordinator") { "rmq-coordinator" } else { "coordinator" },
         command: agent::command(cluster, Role::Broker),
         args: ["watch".to_owned(), disabled.join(" ")].into_iter().chain(copy_offsets).collect(),
-        env: tls::script_env(cluster, env),
+        env: tls::with_tls_env(cluster, env),
         cpu: "20m",
-        memory: agent::MEMORY,
+        memory: agent::MEMORY_REQUEST_AND_LIMIT,
         mounts: mounts.collect(),
     };
     Some(helper_container(cluster, container))

@@ -15,13 +15,13 @@ use crate::values::{AccessRule, Acl, Permission};
 use crate::yaml;
 
 const SECRETS_DIR: &str = "/secrets";
-const VOLUME: &str = "credentials";
-const SECRETS: &str = "secrets";
-const SCRIPT: &str = include_str!("../../../templates/credentials.sh");
+const CREDENTIALS_VOLUME: &str = "credentials";
+const SECRETS_VOLUME: &str = "secrets";
+const CREDENTIALS_SCRIPT: &str = include_str!("../../../templates/credentials.sh");
 
 /// The script that merges a broker's config with the user's `configSecret`.
 const CONFIG_SCRIPT: &str = include_str!("../../../templates/config-secret.sh");
-const CONFIG_KEY: &str = "broker.conf";
+const CONFIG_SECRET_KEY: &str = "broker.conf";
 
 /// The ACL file from which brokers create users. The init container inserts the passwords.
 const USERS_FILE: &str = "users.yml";
@@ -34,7 +34,7 @@ pub(super) struct Credentials {
 }
 
 /// Returns true if a role's config file is merged with a Secret.
-fn merges_config(cluster: &Cluster, role: Role) -> bool {
+fn merges_config_with_secret(cluster: &Cluster, role: Role) -> bool {
     match role {
         Role::Broker => cluster.acl.is_some() || !cluster.brokers.config_secret.is_empty(),
         _ => cluster.acl.is_some() && role == Role::Proxy,
@@ -43,18 +43,18 @@ fn merges_config(cluster: &Cluster, role: Role) -> bool {
 
 /// Returns the directory from which a role reads its config files.
 pub(super) fn config_dir(cluster: &Cluster, role: Role) -> &'static str {
-    if merges_config(cluster, role) { DIR } else { CONFIG_DIR }
+    if merges_config_with_secret(cluster, role) { DIR } else { CONFIG_DIR }
 }
 
 /// Returns the main container's mount for the config and credential files that the init container writes.
 pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    if merges_config(cluster, role) {
-        return Some(pod::read_only_mount(VOLUME, DIR));
+    if merges_config_with_secret(cluster, role) {
+        return Some(pod::read_only_mount(CREDENTIALS_VOLUME, DIR));
     }
     cluster.acl.as_ref()?;
     match role {
-        Role::Broker | Role::Proxy | Role::Topics => Some(pod::read_only_mount(VOLUME, DIR)),
-        Role::Toolbox | Role::SmokeTest => Some(tools_mount(cluster)),
+        Role::Broker | Role::Proxy | Role::Topics => Some(pod::read_only_mount(CREDENTIALS_VOLUME, DIR)),
+        Role::Toolbox | Role::SmokeTest => Some(mqadmin_credentials_mount(cluster)),
         Role::NameServer | Role::Controller | Role::Console | Role::Exporter => None,
     }
 }
@@ -64,22 +64,22 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
     if mount(cluster, role).is_none() {
         return Credentials::default();
     }
-    let config = merges_config(cluster, role).then(|| pod::read_only_mount("config", CONFIG_DIR));
+    let config = merges_config_with_secret(cluster, role).then(|| pod::read_only_mount("config", CONFIG_DIR));
     let mounts = config
         .into_iter()
-        .chain([pod::read_only_mount(SECRETS, SECRETS_DIR), pod::writable_mount(VOLUME, DIR)])
+        .chain([pod::read_only_mount(SECRETS_VOLUME, SECRETS_DIR), pod::writable_mount(CREDENTIALS_VOLUME, DIR)])
         .collect();
     let config_secret = Some(&cluster.brokers.config_secret).filter(|name| role == Role::Broker && !name.is_empty());
     let account_sources = cluster.acl.iter().flat_map(|acl| account_secrets(acl, role));
-    let sources = account_sources.chain(config_secret.map(|name| secret_projection(name, "", &[CONFIG_KEY])));
-    let scripts = [(cluster.acl.is_some(), SCRIPT), (config_secret.is_some(), CONFIG_SCRIPT)];
+    let sources = account_sources.chain(config_secret.map(|name| secret_projection(name, "", &[CONFIG_SECRET_KEY])));
+    let scripts = [(cluster.acl.is_some(), CREDENTIALS_SCRIPT), (config_secret.is_some(), CONFIG_SCRIPT)];
     let text: String = scripts.iter().filter(|(is_needed, _)| *is_needed).map(|(_, script)| *script).collect();
     let in_memory = mapping([("medium", "Memory".into()), ("sizeLimit", "1Mi".into())]);
     Credentials {
-        init_container: Some(pod::script_container(cluster, VOLUME, &text, Env::default(), mounts)),
+        init_container: Some(pod::script_container(cluster, CREDENTIALS_VOLUME, &text, Env::default(), mounts)),
         volumes: vec![
-            mapping([("name", SECRETS.into()), ("projected", mapping([("sources", sequence(sources))]))]),
-            mapping([("name", VOLUME.into()), ("emptyDir", in_memory)]),
+            mapping([("name", SECRETS_VOLUME.into()), ("projected", mapping([("sources", sequence(sources))]))]),
+            mapping([("name", CREDENTIALS_VOLUME.into()), ("emptyDir", in_memory)]),
         ],
     }
 }
@@ -94,13 +94,13 @@ fn account_secrets(acl: &Acl, role: Role) -> Vec<yaml::Value> {
 }
 
 /// Mounts credentials for `mqadmin` over `conf/tools.yml`, which holds well-known defaults in the image.
-fn tools_mount(cluster: &Cluster) -> yaml::Value {
-    pod::file_mount(VOLUME, format!("{}/conf/tools.yml", cluster.image.home), "tools.yml")
+fn mqadmin_credentials_mount(cluster: &Cluster) -> yaml::Value {
+    pod::file_mount(CREDENTIALS_VOLUME, format!("{}/conf/tools.yml", cluster.image.home), "tools.yml")
 }
 
 /// Returns the mount for the credentials with which toolbox scripts sign requests.
 pub(super) fn account_mount(cluster: &Cluster) -> Option<yaml::Value> {
-    cluster.acl.as_ref().map(|_| pod::file_mount(VOLUME, format!("{DIR}/account"), "account"))
+    cluster.acl.as_ref().map(|_| pod::file_mount(CREDENTIALS_VOLUME, format!("{DIR}/account"), "account"))
 }
 
 fn secret_projection(name: &str, directory: &str, keys: &[&str]) -> yaml::Value {
@@ -145,7 +145,7 @@ fn write_permissions(
 }
 
 /// Returns the JVM option with the path of the ACL file, which RocketMQ resolves relative to `ROCKETMQ_HOME`.
-pub(super) fn users_option(cluster: &Cluster) -> Option<String> {
+pub(super) fn acl_file_option(cluster: &Cluster) -> Option<String> {
     let up = "../".repeat(cluster.image.home.split('/').filter(|segment| !segment.is_empty()).count());
     cluster.acl.as_ref().map(|_| format!("-Drocketmq.acl.plain.file={up}{}/{USERS_FILE}", DIR.trim_start_matches('/')))
 }

@@ -27,7 +27,7 @@ pub(super) fn arguments(cluster: &Cluster, process: &Process, option: Option<Str
     arguments.push("-Dsun.net.inetaddr.ttl=5".to_owned());
     arguments.push(format!("-Duser.home={USER_HOME}"));
     arguments.push(format!("-Duser.timezone={}", cluster.timezone));
-    arguments.extend(tls::options(cluster));
+    arguments.extend(tls::server_jvm_options(cluster));
     arguments.push(logback::system_property(cluster, process.role));
     arguments.extend(option);
     arguments.extend(options.iter().cloned());
@@ -37,7 +37,12 @@ pub(super) fn arguments(cluster: &Cluster, process: &Process, option: Option<Str
 }
 
 /// Returns a container that runs Java with these arguments and reads this config file.
-pub(super) fn server(cluster: &Cluster, mut args: Vec<String>, config: String, env: Env) -> ContainerSettings {
+pub(super) fn server_container(
+    cluster: &Cluster,
+    mut args: Vec<String>,
+    config: String,
+    env: Env,
+) -> ContainerSettings {
     args.extend(["-c".to_owned(), config]);
     let env = env.set("ROCKETMQ_HOME", &cluster.image.home);
     ContainerSettings { command: vec!["java".to_owned()], args, env, ..ContainerSettings::default() }
@@ -46,9 +51,9 @@ pub(super) fn server(cluster: &Cluster, mut args: Vec<String>, config: String, e
 /// Sets `JAVA_TOOL_OPTIONS` for JVMs that a script or a user starts.
 ///
 /// A UID that the image does not know has no home directory, so `mqadmin` could not write its log.
-pub(super) fn tool_env(cluster: &Cluster, env: Env) -> Env {
+pub(super) fn with_tool_options(cluster: &Cluster, env: Env) -> Env {
     let home = (!cluster.has_fixed_ids).then(|| format!("-Duser.home={USER_HOME}"));
-    let options: Vec<String> = home.into_iter().chain(tls::client_option(cluster).map(str::to_owned)).collect();
+    let options: Vec<String> = home.into_iter().chain(tls::client_jvm_option(cluster).map(str::to_owned)).collect();
     if options.is_empty() { env } else { env.set("JAVA_TOOL_OPTIONS", &options.join(" ")) }
 }
 

@@ -17,63 +17,65 @@ use crate::yaml;
 const SCRIPT_NAME: &str = "broker-groups";
 /// A second name for the `broker-groups` script, which is mounted only when the cluster joins another cluster.
 const OLD_CLUSTER_ALIAS: &str = "old-cluster";
-const VOLUME: &str = "rmq-scripts";
+const SCRIPTS_VOLUME: &str = "rmq-scripts";
 
 /// Returns the init container that checks that the broker name is unused in the other cluster.
 pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
-    if !matches!(component, Component::Broker(_)) || !is_joined(cluster) {
+    if !matches!(component, Component::Broker(_)) || !joins_other_cluster(cluster) {
         return None;
     }
-    let env = env(cluster, Env::default()).set("NAMESRV_ADDR", &cluster.name_servers.address_list);
+    let env = with_joined_env(cluster, Env::default()).set("NAMESRV_ADDR", &cluster.name_servers.address_list);
     let container = HelperContainer {
         name: "join",
         command: agent::command(cluster, Role::Broker),
         args: vec!["join".to_owned()],
-        env: env.field("POD_NAME", "metadata.name"),
+        env: env.set_from_field("POD_NAME", "metadata.name"),
         cpu: "10m",
-        memory: agent::MEMORY,
+        memory: agent::MEMORY_REQUEST_AND_LIMIT,
         mounts: vec![pod::read_only_mount("config", CONFIG_DIR), agent::mount(cluster, Role::Broker)],
     };
     Some(pod::helper_container(cluster, container))
 }
 
-fn is_joined(cluster: &Cluster) -> bool {
+fn joins_other_cluster(cluster: &Cluster) -> bool {
     !cluster.name_servers.joined.is_empty()
 }
 
 /// Sets the variable `JOINED` to the name servers of the cluster that this one joins (`namesrv.join`), if any.
-pub(super) fn env(cluster: &Cluster, env: Env) -> Env {
+pub(super) fn with_joined_env(cluster: &Cluster, env: Env) -> Env {
     let joined: Vec<&str> = cluster.name_servers.joined.iter().map(|address| address.as_str()).collect();
     if joined.is_empty() { env } else { env.set("JOINED", &joined.join(" ")) }
 }
 
 /// Returns the ConfigMap with the toolbox's `broker-groups` script.
-pub(super) fn scripts(cluster: &Cluster, component: Component) -> Option<Result<Object, Diagnostics>> {
+pub(super) fn script_config_map(cluster: &Cluster, component: Component) -> Option<Result<Object, Diagnostics>> {
     let run = agent::command(cluster, Role::Toolbox).join(" ");
     // The command reads the metadata of all topics and consumer groups.
     let text =
         format!("RMQ_AGENT_HEAP=${{RMQ_AGENT_HEAP:-{}m}} exec {run} broker-groups \"$@\"\n", agent::LARGE_HEAP_MIB);
     let file = File { name: SCRIPT_NAME.to_owned(), text };
     let name = naming::toolbox(&cluster.release.name);
-    has_script(cluster, Role::Toolbox).then(|| network::config_map(Metadata::new(cluster, component, name), vec![file]))
+    has_broker_groups_script(cluster, Role::Toolbox)
+        .then(|| network::config_map(Metadata::new(cluster, component, name), vec![file]))
 }
 
 /// Returns the volume for the script's ConfigMap.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let source = mapping([("name", naming::toolbox(&cluster.release.name).into())]);
-    has_script(cluster, role).then(|| mapping([("name", VOLUME.into()), ("configMap", source)]))
+    has_broker_groups_script(cluster, role).then(|| mapping([("name", SCRIPTS_VOLUME.into()), ("configMap", source)]))
 }
 
 /// Returns the toolbox's mounts for the script and for its credentials.
 pub(super) fn mounts(cluster: &Cluster, role: Role) -> Vec<yaml::Value> {
-    if !has_script(cluster, role) {
+    if !has_broker_groups_script(cluster, role) {
         return Vec::new();
     }
-    let names = [Some(SCRIPT_NAME), is_joined(cluster).then_some(OLD_CLUSTER_ALIAS)];
-    let script = |name: &str| pod::file_mount(VOLUME, format!("{}/bin/{name}", cluster.image.home), SCRIPT_NAME);
+    let names = [Some(SCRIPT_NAME), joins_other_cluster(cluster).then_some(OLD_CLUSTER_ALIAS)];
+    let script =
+        |name: &str| pod::file_mount(SCRIPTS_VOLUME, format!("{}/bin/{name}", cluster.image.home), SCRIPT_NAME);
     names.into_iter().flatten().map(script).chain(credentials::account_mount(cluster)).collect()
 }
 
-fn has_script(cluster: &Cluster, role: Role) -> bool {
+fn has_broker_groups_script(cluster: &Cluster, role: Role) -> bool {
     role == Role::Toolbox && cluster.mounts_agent(role)
 }

@@ -9,12 +9,12 @@ use super::network::File;
 use super::pod;
 use crate::cluster::{Cluster, Role};
 use crate::diagnostic::Diagnostics;
-use crate::render::Sink;
+use crate::render::ObjectRenderer;
 use crate::render::subtree::{sequence, subtree};
 use crate::yaml;
 
 /// The number of rotated log files to keep.
-const ROTATED_FILES: u64 = 7;
+const MAX_ROTATED_FILES: u64 = 7;
 
 /// 5.x loggers that write dozens of lines a second while idle (measured on 5.1.4), and the logger that writes four
 /// lines per connection, including probes.
@@ -27,14 +27,18 @@ fn file_name(cluster: &Cluster, role: Role) -> String {
 }
 
 /// Returns the config file. Logs use at most half of the volume's size limit, at which the kubelet evicts the Pod.
-pub(super) fn file(cluster: &Cluster, role: Role, sink: &mut Sink) -> Result<File, Diagnostics> {
+pub(super) fn render_config_file(
+    cluster: &Cluster,
+    role: Role,
+    sink: &mut ObjectRenderer,
+) -> Result<File, Diagnostics> {
     let mut quiet = if cluster.version.is_v5() { CHATTY_LOGGERS.to_vec() } else { Vec::new() };
     // A proxy logs the length of each of its queues every three seconds.
     quiet.extend((role == Role::Proxy).then_some("RocketmqProxyWatermark"));
     let context = context! {
         name => role.label(),
-        old_files => ROTATED_FILES,
-        file_kilobytes => *cluster.logs.size_limit / 2 / (ROTATED_FILES + 1) / 1024,
+        old_files => MAX_ROTATED_FILES,
+        file_kilobytes => *cluster.logs.size_limit / 2 / (MAX_ROTATED_FILES + 1) / 1024,
         stdout => cluster.logs.stdout,
         counts => role == Role::Controller || (role == Role::NameServer && cluster.has_embedded_controllers()),
         quiet,

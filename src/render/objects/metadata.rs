@@ -10,16 +10,16 @@ pub(super) use crate::values::StringMap;
 use crate::yaml;
 
 /// The Argo CD sync wave of the first broker group, which starts after name servers and controllers.
-const WAVE_BROKERS: u32 = 2;
+const FIRST_BROKER_SYNC_WAVE: u32 = 2;
 
 /// Helm adopts an object only if this label is `Helm`, so the value in the input document takes precedence.
-const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
+const MANAGED_BY_LABEL: &str = "app.kubernetes.io/managed-by";
 
 /// Makes Argo CD ask for confirmation before it prunes a broker group, whose messages would become unavailable.
 const CONFIRM_PRUNE: (&str, &str) = ("argocd.argoproj.io/sync-options", "Prune=confirm");
 
 /// Protects local PVs: `helm uninstall` keeps the PVCs, but would delete the PVs that they are bound to.
-const HELM_POLICY: &str = "helm.sh/resource-policy";
+const HELM_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
 
 /// The `metadata` of an object.
 pub(super) struct Metadata {
@@ -31,17 +31,17 @@ pub(super) struct Metadata {
 }
 
 /// A label or an annotation.
-type Pair = (String, String);
+type KeyValue = (String, String);
 
 impl Metadata {
     /// Returns the metadata of an object in the cluster's namespace, with the user's labels and annotations.
     pub(super) fn new(cluster: &Cluster, component: Component, name: String) -> Self {
-        Self::with_annotations(cluster, component, name, wave_annotation(wave(cluster, component)))
+        Self::with_annotations(cluster, component, name, wave_annotation(sync_wave(cluster, component)))
     }
 
     /// Like [`Self::new`], but in the last sync wave: for an object that no Pod of the cluster depends on.
-    pub(super) fn for_clients(cluster: &Cluster, component: Component, name: String) -> Self {
-        Self::with_annotations(cluster, component, name, wave_annotation(last_wave(cluster)))
+    pub(super) fn in_last_sync_wave(cluster: &Cluster, component: Component, name: String) -> Self {
+        Self::with_annotations(cluster, component, name, wave_annotation(last_sync_wave(cluster)))
     }
 
     /// Adds labels by which other tools select the object.
@@ -58,14 +58,14 @@ impl Metadata {
             cluster,
             component,
             name,
-            wave_annotation(wave(cluster, component)).into_iter().chain(confirm),
+            wave_annotation(sync_wave(cluster, component)).into_iter().chain(confirm),
         )
     }
 
     /// Returns the metadata of a PV, which is cluster-scoped and must be kept as long as its PVC.
     pub(super) fn for_volume(cluster: &Cluster, component: Component, name: String) -> Self {
-        let keep = (manager(cluster) == "Helm").then(|| (HELM_POLICY.to_owned(), "keep".to_owned()));
-        let defaults = wave_annotation(wave(cluster, component)).into_iter().chain(keep);
+        let keep = (managed_by(cluster) == "Helm").then(|| (HELM_POLICY_ANNOTATION.to_owned(), "keep".to_owned()));
+        let defaults = wave_annotation(sync_wave(cluster, component)).into_iter().chain(keep);
         Self { namespace: None, ..Self::with_annotations(cluster, component, name, defaults) }
     }
 
@@ -74,7 +74,7 @@ impl Metadata {
         cluster: &Cluster,
         component: Component,
         name: String,
-        defaults: impl IntoIterator<Item = Pair>,
+        defaults: impl IntoIterator<Item = KeyValue>,
     ) -> Self {
         let (mut labels, mut annotations) = (cluster.labels.clone(), StringMap::new());
         annotations.extend(defaults);
@@ -95,18 +95,18 @@ impl Metadata {
 /// Each broker group has its own wave, including its config and Services, so a config that prevents startup reaches
 /// only one group. A load balancer must be in its broker's wave: some get an address only once they have a backend Pod,
 /// and a broker that advertises a name waits for that address.
-fn wave(cluster: &Cluster, component: Component) -> u32 {
+fn sync_wave(cluster: &Cluster, component: Component) -> u32 {
     match component {
         Component::Shared | Component::Part(Role::NameServer) => 0,
         Component::Part(Role::Controller) => 1,
-        Component::Broker(group) => WAVE_BROKERS.saturating_add(group),
-        Component::Part(_) => last_wave(cluster),
+        Component::Broker(group) => FIRST_BROKER_SYNC_WAVE.saturating_add(group),
+        Component::Part(_) => last_sync_wave(cluster),
     }
 }
 
 /// Returns the last Argo CD sync wave. No later wave waits for its objects, such as an Ingress without an address.
-fn last_wave(cluster: &Cluster) -> u32 {
-    WAVE_BROKERS.saturating_add(*cluster.brokers.groups)
+fn last_sync_wave(cluster: &Cluster) -> u32 {
+    FIRST_BROKER_SYNC_WAVE.saturating_add(*cluster.brokers.groups)
 }
 
 /// Returns the Argo CD sync wave annotation; `None` for wave 0, which is the default.
@@ -140,8 +140,8 @@ pub(super) fn pod_labels(cluster: &Cluster, component: Component) -> StringMap {
     labels
 }
 
-fn manager(cluster: &Cluster) -> &str {
-    cluster.labels.get(MANAGED_BY).map_or("rmq", String::as_str)
+fn managed_by(cluster: &Cluster) -> &str {
+    cluster.labels.get(MANAGED_BY_LABEL).map_or("rmq", String::as_str)
 }
 
 fn standard_labels(cluster: &Cluster, component: Component) -> StringMap {
@@ -149,17 +149,17 @@ fn standard_labels(cluster: &Cluster, component: Component) -> StringMap {
     if component == Component::Shared {
         labels.remove("app.kubernetes.io/component");
     }
-    labels.insert(MANAGED_BY.to_owned(), manager(cluster).to_owned());
+    labels.insert(MANAGED_BY_LABEL.to_owned(), managed_by(cluster).to_owned());
     labels.insert("app.kubernetes.io/version".to_owned(), cluster.version.to_string());
     labels
 }
 
 /// Converts labels or annotations to a template value.
-pub(super) fn pairs<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> Value {
-    subtree(pairs_node(pairs))
+pub(super) fn map_value<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> Value {
+    subtree(map_node(pairs))
 }
 
 /// Converts labels or annotations to a YAML mapping.
-pub(super) fn pairs_node<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> yaml::Value {
+pub(super) fn map_node<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> yaml::Value {
     mapping(pairs.into_iter().map(|(name, value)| (name, value.into().into())))
 }

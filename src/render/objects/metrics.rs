@@ -2,17 +2,17 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, StringMap, pairs, selector};
+use super::metadata::{Metadata, StringMap, map_value, selector};
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::probe::{ProbeHandlers, SPRING_BOOT};
-use super::{Object, Sink, object, workload};
+use super::probe::{ProbeHandlers, SPRING_BOOT_TIMINGS};
+use super::{Object, ObjectRenderer, object, workload_object};
 use crate::cluster::{Cluster, Exporter, Metrics, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 
 const COMPONENT: Component = Component::Part(Role::Exporter);
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     match &cluster.metrics {
         Metrics::None => Ok(()),
         Metrics::Brokers(port) => sink.put(service(cluster, *port, &selector(cluster, Component::Part(Role::Broker)))),
@@ -25,13 +25,13 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
 
 fn service(cluster: &Cluster, port: u16, selector: &StringMap) -> Object {
     let meta = Metadata::new(cluster, COMPONENT, naming::metrics(&cluster.release.name));
-    object("metrics-service.yaml.j2", meta, context! { selector => pairs(selector), port })
+    object("metrics-service.yaml.j2", meta, context! { selector => map_value(selector), port })
 }
 
 fn deployment(cluster: &Cluster, exporter: &Exporter) -> Object {
     let settings = PodSettings::new(&exporter.process);
     let name = naming::exporter(&cluster.release.name);
-    workload("exporter-deployment.yaml.j2", cluster, name, settings, container(cluster, exporter), context! {})
+    workload_object("exporter-deployment.yaml.j2", cluster, name, settings, container(cluster, exporter), context! {})
 }
 
 /// The exporter is a Spring Boot application, so environment variables work with any image entrypoint.
@@ -46,7 +46,7 @@ fn container(cluster: &Cluster, exporter: &Exporter) -> ContainerSettings {
     ContainerSettings {
         env,
         ports,
-        probes: Some((ProbeHandlers::port(port), &SPRING_BOOT)),
+        probes: Some((ProbeHandlers::tcp(port), &SPRING_BOOT_TIMINGS)),
         ..ContainerSettings::default()
     }
 }

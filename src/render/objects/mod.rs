@@ -28,19 +28,19 @@ mod wait_for_dns;
 
 use minijinja::{Value, context};
 
-use super::environment::type_of;
+use super::environment::api_version_and_kind;
 use super::subtree::subtree;
-use super::{Component, Rendered, Sink};
+use super::{Component, ObjectRenderer, Rendered};
 use crate::cluster::Cluster;
 use crate::diagnostic::Diagnostics;
 use crate::yaml;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
-use metadata::{Metadata, pairs, pod_labels};
+use metadata::{Metadata, map_value, pod_labels};
 pub use pod::UID;
 use pod::{ContainerSettings, PodSettings};
 pub use smoke_test::deadline;
 pub(in crate::render) use smoke_test::smoke_test;
-pub(in crate::render) use store::CLAIM;
+pub(in crate::render) use store::CLAIM_TEMPLATE_NAME;
 
 /// An object that is about to be rendered.
 pub(in crate::render) struct Object {
@@ -50,7 +50,7 @@ pub(in crate::render) struct Object {
 }
 
 /// Renders every object of the cluster except the smoke test.
-pub(super) fn render_all(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render_all(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let account = Metadata::new(cluster, Component::Shared, cluster.release.name.clone());
     sink.put(object("service-account.yaml.j2", account, context! {}))?;
     tls::render(cluster, sink)?;
@@ -69,7 +69,7 @@ pub(super) fn render_all(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagn
 }
 
 /// Returns a workload. Its template receives the Pod and the main container in addition to `extra`.
-fn workload(
+fn workload_object(
     template: &'static str,
     cluster: &Cluster,
     name: String,
@@ -79,9 +79,9 @@ fn workload(
 ) -> Object {
     let meta = Metadata::for_workload(cluster, pod.component, name);
     let context = context! {
-        selector => pairs(pod_labels(cluster, pod.component)),
-        container => pod::container(cluster, pod.process, main),
-        pod => pod::pod(cluster, pod),
+        selector => map_value(pod_labels(cluster, pod.component)),
+        container => pod::container_context(cluster, pod.process, main),
+        pod => pod::pod_context(cluster, pod),
         logs_limit => logback::volume_size(cluster),
         ..extra
     };
@@ -94,10 +94,10 @@ fn object(template: &'static str, meta: Metadata, extra: Value) -> Object {
     let meta = context! {
         name => &name,
         namespace => subtree(namespace.as_deref().map_or(yaml::Value::Null, Into::into)),
-        labels => pairs(labels),
-        annotations => pairs(annotations),
+        labels => map_value(labels),
+        annotations => map_value(annotations),
     };
-    let [api_version, kind] = type_of(template);
+    let [api_version, kind] = api_version_and_kind(template);
     let head = Rendered { template, component, api_version, kind, name, namespace, text: String::new() };
     Object { head, context: context! { meta, ..extra } }
 }

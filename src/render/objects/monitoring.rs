@@ -2,9 +2,9 @@
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, StringMap, pairs, selector};
+use super::metadata::{Metadata, StringMap, map_value, selector};
 use super::network::{File, config_map};
-use super::{Object, Sink, object};
+use super::{Object, ObjectRenderer, object};
 use crate::cluster::{Cluster, Release, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -17,9 +17,9 @@ const COMPONENT: Component = Component::Part(Role::Exporter);
 const DASHBOARD_LABEL: (&str, &str) = ("grafana_dashboard", "1");
 
 /// The page that explains each alert and how to resolve it.
-const RUNBOOK: &str = "docs/metrics.md";
+const RUNBOOK_PATH: &str = "docs/metrics.md";
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let monitoring = &cluster.monitoring;
     if monitoring.pod_monitor.enabled {
         sink.put(pod_monitor(cluster))?;
@@ -29,7 +29,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
         return Ok(());
     }
     if monitoring.alerts.enabled {
-        sink.put(rules(cluster))?;
+        sink.put(prometheus_rule(cluster))?;
     }
     if monitoring.dashboard.enabled {
         sink.put(dashboard(cluster)?)?;
@@ -37,7 +37,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
     Ok(())
 }
 
-fn meta(cluster: &Cluster, labels: &StringMap) -> Metadata {
+fn monitoring_metadata(cluster: &Cluster, labels: &StringMap) -> Metadata {
     Metadata::new(cluster, COMPONENT, naming::monitoring(&cluster.release.name)).with_labels(labels)
 }
 
@@ -45,23 +45,24 @@ fn pod_monitor(cluster: &Cluster) -> Object {
     let pod_monitor = &cluster.monitoring.pod_monitor;
     let mut selector = selector(cluster, COMPONENT);
     selector.remove("app.kubernetes.io/component");
-    let extra = context! { selector => pairs(selector), interval => &pod_monitor.interval };
-    object("pod-monitor.yaml.j2", meta(cluster, &pod_monitor.labels), extra)
+    let extra = context! { selector => map_value(selector), interval => &pod_monitor.interval };
+    object("pod-monitor.yaml.j2", monitoring_metadata(cluster, &pod_monitor.labels), extra)
 }
 
-fn rules(cluster: &Cluster) -> Object {
+fn prometheus_rule(cluster: &Cluster) -> Object {
     let Release { name, namespace } = &cluster.release;
-    let alerts: Vec<Value> = alerts::all(cluster).into_iter().map(|alert| rule(&cluster.release, alert)).collect();
+    let alerts: Vec<Value> =
+        alerts::all(cluster).into_iter().map(|alert| alert_rule_context(&cluster.release, alert)).collect();
     let extra = context! { group => format!("{namespace}/{name}"), alerts };
-    object("prometheus-rule.yaml.j2", meta(cluster, &cluster.monitoring.alerts.labels), extra)
+    object("prometheus-rule.yaml.j2", monitoring_metadata(cluster, &cluster.monitoring.alerts.labels), extra)
 }
 
 /// Returns the context of one alerting rule. Its labels distinguish the clusters and groups that share an alert name.
-fn rule(release: &Release, alert: Alert) -> Value {
+fn alert_rule_context(release: &Release, alert: Alert) -> Value {
     let Alert { name, severity, query, duration, summary, summary_zh, group, command } = alert;
     let common = [("severity", severity), ("namespace", &release.namespace), ("rocketmq", &release.name)];
-    let labels = pairs(common.into_iter().chain(group.as_deref().map(|group| ("broker_group", group))));
-    let runbook = format!("{RUNBOOK}, {name}");
+    let labels = map_value(common.into_iter().chain(group.as_deref().map(|group| ("broker_group", group))));
+    let runbook = format!("{RUNBOOK_PATH}, {name}");
     context! { name, labels, query, lasts => duration, summary, summary_zh, command, runbook }
 }
 

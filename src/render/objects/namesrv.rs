@@ -4,11 +4,11 @@ use minijinja::context;
 
 use super::java::{self, CONFIG_DIR, POD_CONFIG_FILE};
 use super::logback;
-use super::metadata::{Metadata, StringMap, pairs, selector};
+use super::metadata::{Metadata, StringMap, map_value, selector};
 use super::network::{File, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandlers, Timing, Timings};
-use super::{Object, Sink, controllers, disruption_budget, network, store, workload};
+use super::{Object, ObjectRenderer, controllers, disruption_budget, network, store, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -19,21 +19,21 @@ use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
 const COMPONENT: Component = Component::Part(Role::NameServer);
 const CONFIG_FILE: &str = "namesrv.conf";
 
-const TIMINGS: Timings = Timings {
+const PROBE_TIMINGS: Timings = Timings {
     startup: Timing { period: 5, timeout: 5, failures: 60 },
     liveness: Timing { period: 20, timeout: 5, failures: 6 },
     readiness: Timing { period: 10, timeout: 5, failures: 3 },
 };
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let name = naming::name_servers(&cluster.release.name);
-    let files = files(cluster, sink)?;
-    let checksum = network::checksum(&files);
+    let files = config_files(cluster, sink)?;
+    let checksum = network::checksum_annotation(&files);
     sink.put(network::config_map(
         Metadata::new(cluster, COMPONENT, naming::config(&name, config_suffix(cluster))),
         files,
     )?)?;
-    sink.put(network::headless(cluster, COMPONENT, naming::headless(&name), ports(cluster)))?;
+    sink.put(network::headless_service(cluster, COMPONENT, naming::headless(&name), ports(cluster)))?;
     if let Some(first) = &cluster.name_servers.first_node_port {
         for ordinal in 0..*cluster.name_servers.replicas {
             let node_port = Some(u32::from(**first) + ordinal);
@@ -48,13 +48,14 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
         }
     }
     if *cluster.external.exposure == Exposure::LoadBalancer {
-        let extra = context! { selector => pairs(selector(cluster, COMPONENT)), port => *cluster.name_servers.port };
-        let meta = Metadata::for_clients(cluster, COMPONENT, name.clone());
+        let extra =
+            context! { selector => map_value(selector(cluster, COMPONENT)), port => *cluster.name_servers.port };
+        let meta = Metadata::in_last_sync_wave(cluster, COMPONENT, name.clone());
         sink.put(network::service(cluster, "namesrv-service.yaml.j2", meta, ServiceType::LoadBalancer, extra))?;
     }
     for volume in embedded_controllers(cluster)
         .iter()
-        .flat_map(|controllers| controllers::volumes(cluster, COMPONENT, controllers))
+        .flat_map(|controllers| controllers::local_volumes(cluster, COMPONENT, controllers))
     {
         sink.put(volume)?;
     }
@@ -80,23 +81,23 @@ fn config_suffix(cluster: &Cluster) -> &'static str {
 
 /// Delays route responses after startup. A new name server knows only some brokers, and routes without a master make
 /// sends fail. Meanwhile, clients keep their cached routes. Brokers register every ten seconds.
-const WAIT_FOR_BROKERS: [(&str, &str); 2] = [("needWaitForService", "true"), ("waitSecondsForService", "12")];
+const STARTUP_DELAY_SETTINGS: [(&str, &str); 2] = [("needWaitForService", "true"), ("waitSecondsForService", "12")];
 
 /// Returns the config files. Name servers share one file, unless they embed controllers.
-fn files(cluster: &Cluster, sink: &mut Sink) -> Result<Vec<File>, Diagnostics> {
+fn config_files(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<Vec<File>, Diagnostics> {
     let listen_port = cluster.name_servers.port.to_string();
     let mut settings = vec![("listenPort", listen_port.as_str())];
     if *cluster.mode == Mode::Controller && cluster.version.supports_wait_for_service() {
-        settings.extend(WAIT_FOR_BROKERS);
+        settings.extend(STARTUP_DELAY_SETTINGS);
     }
     let mut files = match embedded_controllers(cluster) {
         None => vec![File { name: CONFIG_FILE.to_owned(), text: properties::write(settings) }],
         Some(controllers) => {
             settings.push(("enableControllerInNamesrv", "true"));
-            controllers::files(cluster, controllers, &settings)
+            controllers::config_files(cluster, controllers, &settings)
         }
     };
-    files.push(logback::file(cluster, Role::NameServer, sink)?);
+    files.push(logback::render_config_file(cluster, Role::NameServer, sink)?);
     Ok(files)
 }
 
@@ -116,9 +117,9 @@ fn stateful_set(cluster: &Cluster, name: String, checksum: StringMap) -> Object 
         replicas => *cluster.name_servers.replicas,
         logback_mount => logback::mount(cluster, Role::NameServer),
         store => embedded_controllers(cluster)
-            .map_or_else(store::none, |controllers| controllers::store(cluster, controllers)),
+            .map_or_else(store::no_store_context, |controllers| controllers::store_context(cluster, controllers)),
     };
-    workload("namesrv-statefulset.yaml.j2", cluster, name, settings, container(cluster, process), extra)
+    workload_object("namesrv-statefulset.yaml.j2", cluster, name, settings, container(cluster, process), extra)
 }
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
@@ -133,9 +134,9 @@ fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
     ContainerSettings {
         ports: ports(cluster).into_iter().chain(metrics).collect(),
         probes: Some(match embedded_controllers(cluster) {
-            None => (ProbeHandlers::port(port), &TIMINGS),
-            Some(_) => (controllers::probe_handlers(port), &controllers::TIMINGS),
+            None => (ProbeHandlers::tcp(port), &PROBE_TIMINGS),
+            Some(_) => (controllers::probe_handlers(port), &controllers::PROBE_TIMINGS),
         }),
-        ..java::server(cluster, args, config, env)
+        ..java::server_container(cluster, args, config, env)
     }
 }

@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, StringMap, pairs, selector};
+use super::metadata::{Metadata, StringMap, map_value, selector};
 use super::{Object, object};
 use crate::cluster::{Cluster, External, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
@@ -25,9 +25,9 @@ pub(super) struct File {
 }
 
 /// Returns the headless Service that gives the Pods of a StatefulSet their DNS names.
-pub(super) fn headless(cluster: &Cluster, component: Component, name: String, ports: Vec<Port>) -> Object {
+pub(super) fn headless_service(cluster: &Cluster, component: Component, name: String, ports: Vec<Port>) -> Object {
     let ports: Vec<Value> = ports.into_iter().map(|(name, port)| context! { name, port }).collect();
-    let extra = context! { selector => pairs(selector(cluster, component)), ports };
+    let extra = context! { selector => map_value(selector(cluster, component)), ports };
     object("headless-service.yaml.j2", Metadata::new(cluster, component, name), extra)
 }
 
@@ -53,7 +53,7 @@ pub(super) fn pod_service(
         context! { name, port, on_nodes => subtree(port_or_null(node_port)) }
     };
     let ports: Vec<Value> = ports.into_iter().map(port).collect();
-    let extra = context! { selector => pairs(selector), ports };
+    let extra = context! { selector => map_value(selector), ports };
     service(cluster, "pod-service.yaml.j2", Metadata::new(cluster, component, pod.to_owned()), kind, extra)
 }
 
@@ -72,13 +72,13 @@ pub(super) fn service(
 ) -> Object {
     let balancer = match kind {
         ServiceType::ClusterIp | ServiceType::NodePort => yaml::Value::Null,
-        ServiceType::LoadBalancer => load_balancer(&cluster.external, &mut meta),
+        ServiceType::LoadBalancer => load_balancer_spec(&cluster.external, &mut meta),
     };
     let service = context! { type => kind.as_str(), balancer => subtree(balancer) };
     object(template, meta, context! { service, ..extra })
 }
 
-fn load_balancer(external: &External, meta: &mut Metadata) -> yaml::Value {
+fn load_balancer_spec(external: &External, meta: &mut Metadata) -> yaml::Value {
     let settings = &external.load_balancer;
     let domain = Some(&external.domain.value).filter(|domain| !domain.is_empty());
     // If the user sets one of the two annotations, its value is used for both.
@@ -119,7 +119,7 @@ pub(super) fn config_map(meta: Metadata, files: Vec<File>) -> Result<Object, Dia
 }
 
 /// Returns the checksum annotation that restarts Pods when their config files change.
-pub(super) fn checksum(files: &[File]) -> StringMap {
+pub(super) fn checksum_annotation(files: &[File]) -> StringMap {
     let texts: Vec<&str> = files.iter().flat_map(|file| [file.name.as_str(), file.text.as_str()]).collect();
     StringMap::from([("rmq.dev/config-checksum".to_owned(), digest::hex(texts.join("\0").as_bytes()))])
 }

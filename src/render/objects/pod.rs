@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use minijinja::{Value, context};
 
-use super::metadata::{StringMap, pairs, pairs_node, pod_labels, selector};
+use super::metadata::{StringMap, map_node, map_value, pod_labels, selector};
 use super::network::Port;
 use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings, exec_action, probe};
 use super::{agent, credentials, joined, tls, wait_for_dns};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
 use crate::k8s::Quantity;
 use crate::render::Component;
-use crate::render::subtree::{Lists, mapping, merge, sequence, subtree};
+use crate::render::subtree::{ListMerge, mapping, merge, sequence, subtree};
 use crate::values::AntiAffinity;
 use crate::yaml::{self, Node};
 
@@ -37,7 +37,7 @@ impl<'a> PodSettings<'a> {
 }
 
 /// Returns the context of `_pod.yaml.j2`.
-pub(super) fn pod(cluster: &Cluster, settings: PodSettings<'_>) -> Value {
+pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value {
     let workload = &settings.process.workload;
     let mut labels = workload.labels.clone();
     labels.extend(pod_labels(cluster, settings.component));
@@ -49,7 +49,8 @@ pub(super) fn pod(cluster: &Cluster, settings: PodSettings<'_>) -> Value {
         credentials.init_container.into_iter().chain(wait_for_dns::init_container(cluster, settings.component));
     let init_containers = init_containers.chain(joined::init_container(cluster, settings.component));
     let volumes = credentials.volumes.into_iter().chain(tls::volume(cluster, settings.process.role));
-    let volumes = volumes.chain(joined::volume(cluster, settings.process.role)).chain(values(&workload.extra_volumes));
+    let volumes =
+        volumes.chain(joined::volume(cluster, settings.process.role)).chain(yaml_values(&workload.extra_volumes));
     // The agent's volume and mount come last, because users' JSON patches address the other items by index.
     let volumes = volumes.chain(agent::volume(cluster, settings.process.role));
     let pull_secrets = cluster.image.pull_secrets.iter().map(|name| mapping([("name", name.as_str().into())]));
@@ -57,23 +58,23 @@ pub(super) fn pod(cluster: &Cluster, settings: PodSettings<'_>) -> Value {
     let is_on_host_network = is_broker && cluster.external.is_on_host_network();
     let affinity = anti_affinity(settings.anti_affinity, selector(cluster, settings.component));
     context! {
-        labels => pairs(labels),
-        annotations => pairs(annotations),
+        labels => map_value(labels),
+        annotations => map_value(annotations),
         service_account => if account.is_empty() { &cluster.release.name } else { account },
         image_pull_secrets => subtree(sequence(pull_secrets)),
         priority_class_name => subtree(workload.priority_class_name.as_str()),
         grace_period => settings.grace_period,
         ids => subtree(security_ids(cluster, settings.uid)),
         host_aliases => host_aliases(cluster, settings.component),
-        node_selector => pairs(&workload.node_selector),
-        affinity => subtree(merge(affinity, &workload.affinity.value, Lists::Join)),
-        tolerations => nodes(&workload.tolerations),
-        topology_spread => nodes(&workload.topology_spread),
+        node_selector => map_value(&workload.node_selector),
+        affinity => subtree(merge(affinity, &workload.affinity.value, ListMerge::Join)),
+        tolerations => yaml_list_value(&workload.tolerations),
+        topology_spread => yaml_list_value(&workload.topology_spread),
         host_network => subtree(if is_on_host_network { true.into() } else { yaml::Value::Null }),
         // By default, a Pod on the host network uses the node's resolver, which cannot resolve cluster DNS names.
         dns_policy => subtree(if is_on_host_network { "ClusterFirstWithHostNet" } else { "" }),
-        init_containers => subtree(sequence(init_containers.chain(values(&workload.init_containers)))),
-        sidecars => nodes(&workload.sidecars),
+        init_containers => subtree(sequence(init_containers.chain(yaml_values(&workload.init_containers)))),
+        sidecars => yaml_list_value(&workload.sidecars),
         extra_volumes => subtree(sequence(volumes)),
     }
 }
@@ -118,7 +119,7 @@ fn host_aliases(cluster: &Cluster, component: Component) -> Value {
 fn anti_affinity(kind: AntiAffinity, selector: StringMap) -> yaml::Value {
     let term = mapping([
         ("topologyKey", "kubernetes.io/hostname".into()),
-        ("labelSelector", mapping([("matchLabels", pairs_node(selector))])),
+        ("labelSelector", mapping([("matchLabels", map_node(selector))])),
     ]);
     let rule = match kind {
         AntiAffinity::None => return mapping::<&str>([]),
@@ -146,7 +147,7 @@ pub(super) struct ContainerSettings {
 }
 
 /// Returns the context of `_container.yaml.j2`.
-pub(super) fn container(cluster: &Cluster, process: &Process, settings: ContainerSettings) -> Value {
+pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: ContainerSettings) -> Value {
     let workload = &process.workload;
     let overrides = workload.probes.as_ref();
     let probe =
@@ -158,7 +159,7 @@ pub(super) fn container(cluster: &Cluster, process: &Process, settings: Containe
             subtree(probe.unwrap_or(yaml::Value::Null))
         };
     let mounts = [credentials::mount(cluster, process.role), tls::mount(cluster, process.role)].into_iter().flatten();
-    let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(values(&workload.extra_volume_mounts));
+    let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(yaml_values(&workload.extra_volume_mounts));
     let pre_stop = match settings.pre_stop.as_slice() {
         [] => yaml::Value::Null,
         command => mapping([("preStop", mapping([("exec", exec_action(command))]))]),
@@ -167,16 +168,16 @@ pub(super) fn container(cluster: &Cluster, process: &Process, settings: Containe
         image => &process.image,
         pull_policy => &cluster.image.pull_policy,
         working_dir => subtree(settings.working_dir.as_str()),
-        command => arguments(&settings.command),
-        args => arguments(&settings.args),
+        command => escaped_arguments(&settings.command),
+        args => escaped_arguments(&settings.args),
         env => settings.env.into_value(cluster, &workload.extra_env),
-        ports => ports(settings.ports),
+        ports => container_ports(settings.ports),
         startup_probe => probe(|all| all.startup, |all| &all.startup, overrides.map(|all| &all.startup)),
         liveness_probe => probe(|all| all.liveness, |all| &all.liveness, overrides.map(|all| &all.liveness)),
         readiness_probe => probe(|all| all.readiness, |all| &all.readiness, overrides.map(|all| &all.readiness)),
         lifecycle => subtree(pre_stop),
         resources => resources(&process.memory.resources),
-        extra_mounts => subtree(sequence(mounts.chain(agent::main_mount(cluster, process.role)))),
+        extra_mounts => subtree(sequence(mounts.chain(agent::main_container_mount(cluster, process.role)))),
     }
 }
 
@@ -187,11 +188,13 @@ pub(super) struct Env(Vec<yaml::Value>);
 impl Env {
     /// Returns `POD_NAME` and `POD_NAMESPACE`.
     pub(super) fn pod_identity() -> Self {
-        Self::default().field("POD_NAME", "metadata.name").field("POD_NAMESPACE", "metadata.namespace")
+        Self::default()
+            .set_from_field("POD_NAME", "metadata.name")
+            .set_from_field("POD_NAMESPACE", "metadata.namespace")
     }
 
     pub(super) fn set(mut self, name: &str, value: &str) -> Self {
-        self.0.push(variable(name, value));
+        self.0.push(env_variable(name, value));
         self
     }
 
@@ -202,36 +205,36 @@ impl Env {
     }
 
     /// Sets a variable from a field of the Pod (downward API).
-    pub(super) fn field(mut self, name: &str, path: &str) -> Self {
+    pub(super) fn set_from_field(mut self, name: &str, path: &str) -> Self {
         let field = mapping([("fieldRef", mapping([("fieldPath", path.into())]))]);
         self.0.push(mapping([("name", name.into()), ("valueFrom", field)]));
         self
     }
 
     /// Sets a variable from a key of a Secret.
-    pub(super) fn secret(mut self, name: &str, secret: &str, key: &str) -> Self {
+    pub(super) fn set_from_secret(mut self, name: &str, secret: &str, key: &str) -> Self {
         let source = mapping([("secretKeyRef", mapping([("name", secret.into()), ("key", key.into())]))]);
         self.0.push(mapping([("name", name.into()), ("valueFrom", source)]));
         self
     }
 
     fn into_value(self, cluster: &Cluster, extra: &[Node]) -> Value {
-        subtree(sequence([variable("TZ", &cluster.timezone)].into_iter().chain(self.0).chain(values(extra))))
+        subtree(sequence([env_variable("TZ", &cluster.timezone)].into_iter().chain(self.0).chain(yaml_values(extra))))
     }
 }
 
-fn variable(name: &str, value: &str) -> yaml::Value {
+fn env_variable(name: &str, value: &str) -> yaml::Value {
     mapping([("name", name.into()), ("value", escape_dollars(value).into())])
 }
 
-fn ports(ports: Vec<Port>) -> Value {
+fn container_ports(ports: Vec<Port>) -> Value {
     let port = |(name, port): Port| {
         mapping([("name", name.into()), ("containerPort", i64::from(port).into()), ("protocol", "TCP".into())])
     };
     subtree(sequence(ports.into_iter().map(port)))
 }
 
-fn arguments(arguments: &[String]) -> Value {
+fn escaped_arguments(arguments: &[String]) -> Value {
     subtree(sequence(arguments.iter().map(|arg| escape_dollars(arg).into())))
 }
 
@@ -250,11 +253,11 @@ fn escape_dollars(text: &str) -> String {
 }
 
 /// Returns a list of Kubernetes objects as the user wrote them.
-fn nodes(nodes: &[Node]) -> Value {
-    subtree(sequence(values(nodes)))
+fn yaml_list_value(nodes: &[Node]) -> Value {
+    subtree(sequence(yaml_values(nodes)))
 }
 
-fn values(nodes: &[Node]) -> impl Iterator<Item = yaml::Value> {
+fn yaml_values(nodes: &[Node]) -> impl Iterator<Item = yaml::Value> {
     nodes.iter().map(|node| node.value.clone())
 }
 
@@ -285,7 +288,7 @@ pub(super) fn script_container(
         name,
         command: vec!["bash".to_owned(), "-c".to_owned()],
         args: vec![text.to_owned()],
-        env: env.field("POD_NAME", "metadata.name"),
+        env: env.set_from_field("POD_NAME", "metadata.name"),
         cpu: "10m",
         memory: ["32Mi", "64Mi"],
         mounts,

@@ -2,8 +2,8 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, pairs, pairs_node, selector};
-use super::{Sink, object};
+use super::metadata::{Metadata, map_node, map_value, selector};
+use super::{ObjectRenderer, object};
 use crate::cluster::{BrokerGroup, Cluster, Member, Metrics, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -22,12 +22,12 @@ enum Peer {
     Roles(&'static [Role]),
 }
 
-type Ports = Vec<(u32, Peer)>;
+type AllowedPorts = Vec<(u32, Peer)>;
 
 /// The component that a policy selects, the policy's name, and the allowed ports.
-type Policy = (Component, String, Ports);
+type Policy = (Component, String, AllowedPorts);
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     if !cluster.has_network_policies {
         return Ok(());
     }
@@ -36,15 +36,16 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
     let broker_policies = groups
         .iter()
         .map(|group| (Component::Broker(group.index), group.stateful_set.clone(), broker_ports(cluster, group)));
-    let all = name_server_policies(cluster).into_iter().chain(broker_policies).chain(other_policies(cluster));
+    let all = name_server_policies(cluster).into_iter().chain(broker_policies).chain(auxiliary_policies(cluster));
     all.into_iter().try_for_each(|(component, name, ports)| {
-        let ingress = ports.into_iter().map(|(port, from)| rule(cluster, port, from));
-        let extra = context! { selector => pairs(selector(cluster, component)), ingress => subtree(sequence(ingress)) };
+        let ingress = ports.into_iter().map(|(port, from)| ingress_rule(cluster, port, from));
+        let extra =
+            context! { selector => map_value(selector(cluster, component)), ingress => subtree(sequence(ingress)) };
         sink.put(object("network-policy.yaml.j2", Metadata::new(cluster, component, name), extra))
     })
 }
 
-fn policy(cluster: &Cluster, role: Role, name: fn(&str) -> String, ports: Ports) -> Policy {
+fn policy(cluster: &Cluster, role: Role, name: fn(&str) -> String, ports: AllowedPorts) -> Policy {
     (Component::Part(role), name(&cluster.release.name), ports)
 }
 
@@ -55,9 +56,9 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
     let controller = |roles| {
         // Connections from a broker on the host network come from the node's address.
         let from = if cluster.external.is_on_host_network() { Peer::Anywhere } else { Peer::Roles(roles) };
-        [(u32::from(ports::CONTROLLER), from)].into_iter().chain(metrics).collect::<Ports>()
+        [(u32::from(ports::CONTROLLER), from)].into_iter().chain(metrics).collect::<AllowedPorts>()
     };
-    let mut name_server_ports: Ports = vec![(u32::from(*cluster.name_servers.port), Peer::Anywhere)];
+    let mut name_server_ports: AllowedPorts = vec![(u32::from(*cluster.name_servers.port), Peer::Anywhere)];
     if cluster.has_embedded_controllers() {
         name_server_ports.extend(controller(&[Role::NameServer, Role::Broker, Role::Toolbox]));
     }
@@ -69,7 +70,7 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
         .collect()
 }
 
-fn other_policies(cluster: &Cluster) -> Vec<Policy> {
+fn auxiliary_policies(cluster: &Cluster) -> Vec<Policy> {
     let mut all: Vec<Policy> = Vec::new();
     all.extend(cluster.proxies.iter().map(|proxies| {
         let clients = [ports::PROXY_GRPC, *proxies.remoting_port].map(|port| (u32::from(port), Peer::Anywhere));
@@ -89,7 +90,7 @@ fn other_policies(cluster: &Cluster) -> Vec<Policy> {
     all
 }
 
-fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> Ports {
+fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
     let same_group = Peer::BrokerGroup(group.index);
     // Traffic through a node port or a load balancer has a node's source address, even if a broker sent it.
     let vip_peer = if cluster.external.brokers_use_external_addresses() { Peer::Anywhere } else { same_group };
@@ -98,15 +99,15 @@ fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> Ports {
         let topics = group.vip_port(member).map(|port| (port, vip_peer));
         [(member.port, Peer::Anywhere)].into_iter().chain(topics)
     };
-    let mut ports: Ports = members.flat_map(member_ports).collect();
+    let mut ports: AllowedPorts = members.flat_map(member_ports).collect();
     ports.extend(group.copy_port().map(|(_, port)| (port, same_group)));
     ports.extend(cluster.metrics_port(group).map(|port| (port, Peer::AllPods)));
     ports
 }
 
-fn rule(cluster: &Cluster, port: u32, from: Peer) -> yaml::Value {
+fn ingress_rule(cluster: &Cluster, port: u32, from: Peer) -> yaml::Value {
     let pods =
-        |component| mapping([("podSelector", mapping([("matchLabels", pairs_node(selector(cluster, component)))]))]);
+        |component| mapping([("podSelector", mapping([("matchLabels", map_node(selector(cluster, component)))]))]);
     let from = match from {
         Peer::Anywhere => yaml::Value::Null,
         Peer::AllPods => sequence([mapping([("namespaceSelector", mapping::<&str>([]))])]),

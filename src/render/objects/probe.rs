@@ -1,6 +1,6 @@
 //! Lenient probes: a broker's recovery may take an hour, and a disk stall must not kill it.
 
-use crate::render::subtree::{Lists, mapping, merge, sequence};
+use crate::render::subtree::{ListMerge, mapping, merge, sequence};
 use crate::yaml::{self, Node};
 
 /// The period and timeout of a probe in seconds, and its failure threshold.
@@ -19,7 +19,7 @@ pub(super) struct Timings {
 }
 
 /// The probe timings of the console and the exporter.
-pub(super) const SPRING_BOOT: Timings = Timings {
+pub(super) const SPRING_BOOT_TIMINGS: Timings = Timings {
     startup: Timing { period: 5, timeout: 5, failures: 60 },
     liveness: Timing { period: 30, timeout: 10, failures: 5 },
     readiness: Timing { period: 10, timeout: 5, failures: 3 },
@@ -30,7 +30,7 @@ pub(super) fn exec_action(command: &[String]) -> yaml::Value {
     mapping([("command", sequence(command.iter().map(|arg| arg.as_str().into())))])
 }
 
-const HANDLERS: [&str; 4] = ["exec", "grpc", "httpGet", "tcpSocket"];
+const HANDLER_FIELDS: [&str; 4] = ["exec", "grpc", "httpGet", "tcpSocket"];
 
 /// The handler of a probe.
 #[derive(Clone)]
@@ -50,7 +50,7 @@ pub(super) struct ProbeHandlers {
 
 impl ProbeHandlers {
     /// Returns handlers that all check the same TCP port.
-    pub(super) fn port(port: u32) -> Self {
+    pub(super) fn tcp(port: u32) -> Self {
         Self {
             startup: ProbeHandler::Port(port),
             liveness: ProbeHandler::Port(port),
@@ -64,7 +64,7 @@ impl ProbeHandlers {
 /// A handler in the overrides replaces the default one, because the API server rejects a probe with two handlers.
 pub(super) fn probe(handler: &ProbeHandler, timing: Timing, overrides: Option<&Node>) -> yaml::Value {
     let overridden = |name: &&str| overrides.and_then(|overrides| overrides.get(name));
-    let is_replaced = HANDLERS.iter().filter_map(overridden).any(|handler| handler.value != yaml::Value::Null);
+    let is_replaced = HANDLER_FIELDS.iter().filter_map(overridden).any(|handler| handler.value != yaml::Value::Null);
     let (name, action) = match handler {
         ProbeHandler::Port(port) => ("tcpSocket", mapping([("port", yaml::Value::Int(i64::from(*port)))])),
         ProbeHandler::Command(command) => ("exec", exec_action(command)),
@@ -76,7 +76,7 @@ pub(super) fn probe(handler: &ProbeHandler, timing: Timing, overrides: Option<&N
         ("failureThreshold", yaml::Value::Int(timing.failures)),
     ]);
     match overrides {
-        Some(overrides) => merge(defaults, &overrides.value, Lists::Replace),
+        Some(overrides) => merge(defaults, &overrides.value, ListMerge::Replace),
         None => defaults,
     }
 }

@@ -5,11 +5,11 @@ use serde_json::json;
 
 use super::java;
 use super::logback;
-use super::metadata::{Metadata, StringMap, pairs, selector};
+use super::metadata::{Metadata, StringMap, map_value, selector};
 use super::network::File;
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
-use super::{Object, Sink, agent, credentials, disruption_budget, network, tls, workload};
+use super::{Object, ObjectRenderer, agent, credentials, disruption_budget, network, tls, workload_object};
 use crate::cluster::{Cluster, Proxies, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -23,7 +23,7 @@ const COMPONENT: Component = Component::Part(Role::Proxy);
 const CONFIG_FILE: &str = "rmq-proxy.json";
 
 /// The startup probe allows a proxy to wait as long as broker recovery may take.
-const TIMINGS: Timings = Timings {
+const PROBE_TIMINGS: Timings = Timings {
     startup: Timing { period: 5, timeout: 5, failures: 720 },
     liveness: Timing { period: 20, timeout: 5, failures: 6 },
     readiness: Timing { period: 3, timeout: 5, failures: 3 },
@@ -31,16 +31,16 @@ const TIMINGS: Timings = Timings {
 
 /// The termination grace period in seconds. It includes the preStop delay, in which nodes stop routing to the proxy.
 const GRACE_PERIOD: u32 = 60;
-const PRE_STOP: [&str; 2] = ["sleep", "5"];
+const PRE_STOP_COMMAND: [&str; 2] = ["sleep", "5"];
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(proxies) = &cluster.proxies else { return Ok(()) };
     let name = naming::proxies(&cluster.release.name);
-    let settings = File { name: CONFIG_FILE.to_owned(), text: settings(cluster, proxies) };
-    let mut files = vec![settings, logback::file(cluster, Role::Proxy, sink)?];
-    let checksum = network::checksum(&files);
-    files.push(agent::forwarder(cluster, Role::Proxy, "proxy.sh"));
-    sink.put(network::config_map(Metadata::new(cluster, COMPONENT, naming::scriptless_config(&name, "")), files)?)?;
+    let settings = File { name: CONFIG_FILE.to_owned(), text: config_json(cluster, proxies) };
+    let mut files = vec![settings, logback::render_config_file(cluster, Role::Proxy, sink)?];
+    let checksum = network::checksum_annotation(&files);
+    files.push(agent::probe_wrapper_script(cluster, Role::Proxy, "proxy.sh"));
+    sink.put(network::config_map(Metadata::new(cluster, COMPONENT, naming::config_map_v2(&name, "")), files)?)?;
     sink.put(service(cluster, proxies))?;
     sink.put(deployment(cluster, proxies, checksum))?;
     sink.put(disruption_budget::build(cluster, COMPONENT, name))
@@ -51,7 +51,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
 /// A proxy advertises the port that the client connected to, which node ports require. After a failover, it finds the
 /// new master in three seconds instead of twenty. The shutdown time is short: a terminating proxy keeps its clients'
 /// telemetry streams open, for 30 s by default, and meanwhile other proxies reject those clients as unknown.
-fn settings(cluster: &Cluster, proxies: &Proxies) -> String {
+fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
     let mut settings = json!({
         "rocketMQClusterName": cluster.cluster_name,
         "namesrvAddr": &*cluster.name_servers.address_list,
@@ -95,7 +95,7 @@ const ACL_SETTINGS: [(&str, &str); 6] = [
 fn service(cluster: &Cluster, proxies: &Proxies) -> Object {
     let node_port = |port: Option<u16>| subtree(port_or_null(port));
     let extra = context! {
-        selector => pairs(selector(cluster, COMPONENT)),
+        selector => map_value(selector(cluster, COMPONENT)),
         grpc => ports::PROXY_GRPC,
         grpc_on_nodes => node_port(proxies.node_port.as_ref().map(|port| **port)),
         remoting => *proxies.remoting_port,
@@ -114,16 +114,16 @@ fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Obje
         ..PodSettings::new(&proxies.process)
     };
     let extra = context! {
-        config => naming::scriptless_config(&name, ""),
+        config => naming::config_map_v2(&name, ""),
         replicas => *proxies.replicas,
     };
-    workload("proxy-deployment.yaml.j2", cluster, name, settings, container(cluster, proxies), extra)
+    workload_object("proxy-deployment.yaml.j2", cluster, name, settings, container(cluster, proxies), extra)
 }
 
 fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
     let offsets = Some("-Drocketmq.client.localOffsetStoreDir=/tmp/offsets".to_owned());
     let java = java::arguments(cluster, &proxies.process, offsets, "org.apache.rocketmq.proxy.ProxyStartup");
-    let readiness = ProbeHandler::Command(agent::probe(cluster, Role::Proxy, "ready"));
+    let readiness = ProbeHandler::Command(agent::probe_command(cluster, Role::Proxy, "ready"));
     let options = ["-pc".to_owned(), format!("{}/{CONFIG_FILE}", credentials::config_dir(cluster, Role::Proxy))];
     let grpc = u32::from(ports::PROXY_GRPC);
     let ports = [("grpc".to_owned(), grpc), ("remoting".to_owned(), u32::from(*proxies.remoting_port))];
@@ -135,10 +135,10 @@ fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
     ContainerSettings {
         command: vec!["java".to_owned()],
         args: java.into_iter().chain(options).collect(),
-        env: tls::script_env(cluster, env),
+        env: tls::with_tls_env(cluster, env),
         ports: ports.into_iter().chain(BuiltinMetrics::new(cluster).port()).collect(),
-        probes: Some((ProbeHandlers { readiness, ..ProbeHandlers::port(grpc) }, &TIMINGS)),
-        pre_stop: PRE_STOP.map(str::to_owned).to_vec(),
+        probes: Some((ProbeHandlers { readiness, ..ProbeHandlers::tcp(grpc) }, &PROBE_TIMINGS)),
+        pre_stop: PRE_STOP_COMMAND.map(str::to_owned).to_vec(),
         ..ContainerSettings::default()
     }
 }

@@ -4,17 +4,17 @@ use minijinja::context;
 
 use super::java;
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::{Object, workload};
+use super::{Object, workload_object};
 use crate::cluster::{Cluster, naming};
 
 const SCRIPT: &str = include_str!("../../../templates/smoke-test.sh");
 
 /// The seconds between the smoke test script's own timeout and the Job's deadline, so that the script can exit first.
-const MARGIN: u32 = 60;
+const DEADLINE_MARGIN_SECONDS: u32 = 60;
 
 /// Returns the Job's `activeDeadlineSeconds`.
 pub fn deadline(cluster: &Cluster) -> u32 {
-    cluster.smoke_test.timeout.saturating_add(MARGIN)
+    cluster.smoke_test.timeout.saturating_add(DEADLINE_MARGIN_SECONDS)
 }
 
 /// Returns the Job. `content_hash` is the suffix of its name.
@@ -22,16 +22,16 @@ pub(in crate::render) fn smoke_test(cluster: &Cluster, content_hash: &str) -> Ob
     let test = &cluster.smoke_test;
     let settings = PodSettings { grace_period: 5, ..PodSettings::new(&test.process) };
     let env = Env::default()
-        .field("POD_UID", "metadata.uid")
+        .set_from_field("POD_UID", "metadata.uid")
         .set("ROCKETMQ_HOME", &cluster.image.home)
         .set("CLASS_PATH", &java::class_path(cluster))
         .set("NAMESRV_ADDR", &cluster.name_servers.address_list)
         .set("CLUSTER_NAME", &cluster.cluster_name)
         .set("TIMEOUT", &test.timeout.to_string());
     let command = ["/bin/sh", "-c"].map(str::to_owned).to_vec();
-    let env = java::tool_env(cluster, env);
+    let env = java::with_tool_options(cluster, env);
     let container = ContainerSettings { command, args: vec![SCRIPT.to_owned()], env, ..ContainerSettings::default() };
     let extra = context! { deadline => deadline(cluster) };
     let name = naming::smoke_test(&cluster.release.name, content_hash);
-    workload("smoke-test-job.yaml.j2", cluster, name, settings, container, extra)
+    workload_object("smoke-test-job.yaml.j2", cluster, name, settings, container, extra)
 }

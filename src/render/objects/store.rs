@@ -11,16 +11,16 @@ use crate::render::subtree::{mapping, sequence, subtree};
 use crate::values::PersistenceType;
 use crate::yaml;
 
-pub(in crate::render) const CLAIM: &str = "store";
+pub(in crate::render) const CLAIM_TEMPLATE_NAME: &str = "store";
 
 /// Returns the template context for Pods without a store.
-pub(super) fn none() -> Value {
+pub(super) fn no_store_context() -> Value {
     let null = || subtree(yaml::Value::Null);
     context! { claims => false, mounts => null(), volumes => null() }
 }
 
 /// Returns the template context for a store that is mounted at `path`.
-pub(super) fn store(cluster: &Cluster, path: &str, size: &Quantity) -> Value {
+pub(super) fn store_context(cluster: &Cluster, path: &str, size: &Quantity) -> Value {
     let persistence = &cluster.brokers.persistence;
     let storage_class = match (persistence.r#type, persistence.storage_class.as_str()) {
         (PersistenceType::Local, _) => "".into(),
@@ -41,7 +41,7 @@ pub(super) fn mount(kind: PersistenceType, path: &str) -> yaml::Value {
         PersistenceType::HostPath => "$(POD_NAMESPACE)/$(POD_NAME)".into(),
         _ => yaml::Value::Null,
     };
-    mapping([("name", CLAIM.into()), ("mountPath", path.into()), ("subPathExpr", sub_path)])
+    mapping([("name", CLAIM_TEMPLATE_NAME.into()), ("mountPath", path.into()), ("subPathExpr", sub_path)])
 }
 
 fn volume(cluster: &Cluster) -> Option<yaml::Value> {
@@ -53,17 +53,17 @@ fn volume(cluster: &Cluster) -> Option<yaml::Value> {
             ("hostPath", mapping([("path", persistence.path.as_str().into()), ("type", "Directory".into())]))
         }
     };
-    Some(mapping([("name", CLAIM.into()), source]))
+    Some(mapping([("name", CLAIM_TEMPLATE_NAME.into()), source]))
 }
 
 /// A Pod name, and the index of the node that has its volume.
-type Placement<'a> = (&'a str, Option<usize>);
+type PodAndNode<'a> = (&'a str, Option<usize>);
 
 /// Returns the local PV of a Pod, if the persistence type is `local`.
 pub(super) fn local_volume(
     cluster: &Cluster,
     component: Component,
-    (pod, node): Placement<'_>,
+    (pod, node): PodAndNode<'_>,
     size: &Quantity,
 ) -> Option<Object> {
     let persistence = &cluster.brokers.persistence;
@@ -75,7 +75,7 @@ pub(super) fn local_volume(
     let extra = context! {
         size => size.to_string(),
         claim_namespace => namespace,
-        claim => naming::claim(CLAIM, pod),
+        claim => naming::claim(CLAIM_TEMPLATE_NAME, pod),
         path => naming::node_directory(&persistence.path, namespace, pod),
         node => &node.name.value,
     };

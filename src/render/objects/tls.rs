@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::metadata::Metadata;
 use super::pod::{Env, read_only_mount};
-use super::{Sink, object};
+use super::{ObjectRenderer, object};
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -19,13 +19,13 @@ use crate::render::subtree::{mapping, sequence, subtree};
 use crate::yaml;
 
 const VOLUME: &str = "certificate";
-const DIR: &str = "/run/tls";
+const MOUNT_DIR: &str = "/run/tls";
 
 /// The certificate and key, under their standard names in a TLS Secret.
 const CERTIFICATE_FILE: &str = "/run/tls/tls.crt";
 const KEY_FILE: &str = "/run/tls/tls.key";
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(tls) = cluster.tls.as_ref().filter(|tls| !tls.issuer.is_empty()) else { return Ok(()) };
     let hosts = Access::from(cluster).hosts();
     let (addresses, names): (Vec<&String>, Vec<&String>) =
@@ -46,7 +46,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
 ///
 /// By default RocketMQ accepts TLS with a self-signed certificate, which it generates at each start and no client can
 /// verify.
-pub(super) fn options(cluster: &Cluster) -> Vec<String> {
+pub(super) fn server_jvm_options(cluster: &Cluster) -> Vec<String> {
     if cluster.tls.is_none() {
         return vec!["-Dtls.server.mode=disabled".to_owned()];
     }
@@ -57,16 +57,16 @@ pub(super) fn options(cluster: &Cluster) -> Vec<String> {
         format!("-Dtls.server.certPath={CERTIFICATE_FILE}"),
         format!("-Dtls.server.keyPath={KEY_FILE}"),
     ];
-    server.into_iter().chain(client_option(cluster).map(str::to_owned)).collect()
+    server.into_iter().chain(client_jvm_option(cluster).map(str::to_owned)).collect()
 }
 
 /// Returns the JVM option that enables TLS for outgoing connections.
-pub(super) fn client_option(cluster: &Cluster) -> Option<&'static str> {
+pub(super) fn client_jvm_option(cluster: &Cluster) -> Option<&'static str> {
     cluster.uses_internal_tls().then_some("-Dtls.enable=true")
 }
 
 /// Sets `TLS` for scripts that connect to servers, if the servers require it.
-pub(super) fn script_env(cluster: &Cluster, env: Env) -> Env {
+pub(super) fn with_tls_env(cluster: &Cluster, env: Env) -> Env {
     if cluster.requires_tls() { env.set("TLS", "required") } else { env }
 }
 
@@ -93,7 +93,7 @@ fn is_server(role: Role) -> bool {
 /// Returns the main container's mount for the certificate.
 pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let is_needed = cluster.tls.is_some() && is_server(role);
-    is_needed.then(|| read_only_mount(VOLUME, DIR))
+    is_needed.then(|| read_only_mount(VOLUME, MOUNT_DIR))
 }
 
 /// Returns the certificate volume. The kubelet propagates an updated Secret within a minute or two.

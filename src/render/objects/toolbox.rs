@@ -3,14 +3,14 @@
 use minijinja::context;
 
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::{Sink, java, joined, workload};
+use super::{ObjectRenderer, java, joined, workload_object};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 
 const COMPONENT: Component = Component::Part(Role::Toolbox);
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(toolbox) = &cluster.toolbox else { return Ok(()) };
     let settings = PodSettings { grace_period: 1, ..PodSettings::new(toolbox) };
     let env = Env::default()
@@ -19,10 +19,10 @@ pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnosti
     let container = ContainerSettings {
         working_dir: format!("{}/bin", cluster.image.home),
         command: ["sleep", "infinity"].map(str::to_owned).to_vec(),
-        env: joined::env(cluster, java::tool_env(cluster, env)),
+        env: joined::with_joined_env(cluster, java::with_tool_options(cluster, env)),
         ..ContainerSettings::default()
     };
-    joined::scripts(cluster, COMPONENT).map_or(Ok(()), |config| sink.put(config?))?;
+    joined::script_config_map(cluster, COMPONENT).map_or(Ok(()), |config| sink.put(config?))?;
     let name = naming::toolbox(&cluster.release.name);
-    sink.put(workload("toolbox-deployment.yaml.j2", cluster, name, settings, container, context! {}))
+    sink.put(workload_object("toolbox-deployment.yaml.j2", cluster, name, settings, container, context! {}))
 }

@@ -3,18 +3,18 @@
 use minijinja::context;
 
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::{Sink, agent, tls, workload};
+use super::{ObjectRenderer, agent, tls, workload_object};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::{Cluster, Role, Topics, naming};
 use crate::diagnostic::Diagnostics;
 use crate::values::{ConsumerGroup, Topic, TopicAccess};
 
-pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(topics) = &cluster.topics else { return Ok(()) };
     sink.put_job(|content_hash| {
         let settings = PodSettings { grace_period: 1, ..PodSettings::new(&topics.process) };
         let name = naming::topics(&cluster.release.name, content_hash);
-        workload("topics-job.yaml.j2", cluster, name, settings, container(cluster, topics), context! {})
+        workload_object("topics-job.yaml.j2", cluster, name, settings, container(cluster, topics), context! {})
     })
 }
 
@@ -29,7 +29,7 @@ fn permission(access: TopicAccess) -> &'static str {
 }
 
 /// Sizes the Java agent's heap to fit the Job's memory limit, unless the user sets `RMQ_AGENT_HEAP`.
-fn with_heap(topics: &Topics, env: Env) -> Env {
+fn with_agent_heap(topics: &Topics, env: Env) -> Env {
     let process = &topics.process;
     let limit = process.memory.resources.limits.get("memory").map_or(u64::MAX, |limit| limit.units() >> 20);
     let heap = limit.saturating_sub(JVM_OVERHEAD_MIB).clamp(MIN_HEAP_MIB, agent::LARGE_HEAP_MIB);
@@ -55,7 +55,7 @@ fn container(cluster: &Cluster, topics: &Topics) -> ContainerSettings {
     ContainerSettings {
         command: agent::command(cluster, Role::Topics),
         args: ["topics".to_owned()].into_iter().chain(lines).collect(),
-        env: with_heap(topics, tls::script_env(cluster, env)),
+        env: with_agent_heap(topics, tls::with_tls_env(cluster, env)),
         ..ContainerSettings::default()
     }
 }

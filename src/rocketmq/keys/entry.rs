@@ -38,7 +38,7 @@ pub enum ConfigClass {
 
 impl ConfigClass {
     /// Returns the embedded list of this class's config keys, one per line, sorted bytewise by key.
-    pub(super) fn text(self) -> &'static str {
+    pub(super) fn key_data_text(self) -> &'static str {
         match self {
             Self::BrokerStartup => {
                 "listenPort\tint\t..\t=10911\n\
@@ -61,10 +61,10 @@ impl ConfigClass {
     }
 
     /// Returns the data lines for a key. There are several if its type or default changed between versions.
-    pub(super) fn lines(self, name: &str) -> impl Iterator<Item = Line> {
-        let text = self.text();
+    pub(super) fn lines_for_key(self, name: &str) -> impl Iterator<Item = KeyDataLine> {
+        let text = self.key_data_text();
         let rest = text.get(lower_bound(text, name)..).unwrap_or_default();
-        Line::all(rest).take_while(move |line| line.name == name)
+        KeyDataLine::parse_all(rest).take_while(move |line| line.name == name)
     }
 }
 
@@ -127,7 +127,7 @@ pub struct Key {
 
 impl Key {
     /// Returns true for string and enum keys, whose values RocketMQ 5.2.0 and later trim.
-    pub(crate) fn is_text(&self) -> bool {
+    pub(crate) fn is_string_or_enum(&self) -> bool {
         matches!(self.kind, KeyType::String | KeyType::Enum(_))
     }
 }
@@ -166,16 +166,16 @@ impl fmt::Display for VersionRange {
 
 /// One line of a `data/*.txt` file: a config key with its type and default in a range of versions.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Line {
+pub(super) struct KeyDataLine {
     pub(super) name: &'static str,
     pub(super) versions: VersionRange,
     kind: &'static str,
     default: &'static str,
 }
 
-impl Line {
+impl KeyDataLine {
     /// Parses all lines of a data file, in order.
-    pub(super) fn all(text: &'static str) -> impl Iterator<Item = Self> {
+    pub(super) fn parse_all(text: &'static str) -> impl Iterator<Item = Self> {
         text.lines().filter_map(Self::parse)
     }
 
@@ -186,7 +186,7 @@ impl Line {
     }
 
     /// Returns the key that this line describes.
-    pub(super) fn key(self, class: ConfigClass) -> Key {
+    pub(super) fn to_key(self, class: ConfigClass) -> Key {
         Key { name: self.name, kind: parse_type(self.kind), default: parse_default(self.default), class }
     }
 }

@@ -27,6 +27,6 @@ pub fn about(key: &str) -> Option<[&'static str; 2]> {
 }
 
 pub use entry::{Choices, ConfigClass, DefaultValue, Key, KeyType, VersionRange};
-pub(crate) use renames::rename;
+pub(crate) use renames::find_rename;
 pub use table::{Absence, ConfigFile, Table, TableMatch, for_version, versions_with};
 pub use value::{ValueProblem, check_value};

@@ -8,7 +8,7 @@ use super::ConfigFile::{self, Broker, Proxy};
 
 /// A key under its old and its new name.
 #[derive(Clone, Copy)]
-pub(crate) struct Rename {
+pub(crate) struct KeyRename {
     file: ConfigFile,
     pub(crate) old: &'static str,
     pub(crate) new: &'static str,
@@ -16,24 +16,36 @@ pub(crate) struct Rename {
     pub(crate) since: Version,
 }
 
-const fn since(minor: u16, patch: u16, file: ConfigFile, old: &'static str, new: &'static str) -> Rename {
-    Rename { file, old, new, since: Version::new(5, minor, patch) }
+const fn renamed_in_v5(minor: u16, patch: u16, file: ConfigFile, old: &'static str, new: &'static str) -> KeyRename {
+    KeyRename { file, old, new, since: Version::new(5, minor, patch) }
 }
 
-const RENAMES: [Rename; 8] = [
-    since(1, 0, Proxy, "grpcTlsTestModeEnable", "tlsTestModeEnable"),
-    since(1, 0, Proxy, "grpcTlsKeyPath", "tlsKeyPath"),
-    since(1, 0, Proxy, "grpcTlsCertPath", "tlsCertPath"),
-    since(1, 0, Proxy, "grpcClientConsumerLongPollingTimeoutMillis", "grpcClientConsumerMaxLongPollingTimeoutMillis"),
-    since(1, 4, Proxy, "topicRouteServiceCacheExpiredInSeconds", "topicRouteServiceCacheExpiredSeconds"),
-    since(1, 4, Proxy, "topicConfigCacheExpiredInSeconds", "topicConfigCacheExpiredSeconds"),
-    since(1, 4, Proxy, "subscriptionGroupConfigCacheExpiredInSeconds", "subscriptionGroupConfigCacheExpiredSeconds"),
-    since(2, 0, Broker, "memTableFlushInterval", "memTableFlushIntervalMs"),
+const RENAMED_KEYS: [KeyRename; 8] = [
+    renamed_in_v5(1, 0, Proxy, "grpcTlsTestModeEnable", "tlsTestModeEnable"),
+    renamed_in_v5(1, 0, Proxy, "grpcTlsKeyPath", "tlsKeyPath"),
+    renamed_in_v5(1, 0, Proxy, "grpcTlsCertPath", "tlsCertPath"),
+    renamed_in_v5(
+        1,
+        0,
+        Proxy,
+        "grpcClientConsumerLongPollingTimeoutMillis",
+        "grpcClientConsumerMaxLongPollingTimeoutMillis",
+    ),
+    renamed_in_v5(1, 4, Proxy, "topicRouteServiceCacheExpiredInSeconds", "topicRouteServiceCacheExpiredSeconds"),
+    renamed_in_v5(1, 4, Proxy, "topicConfigCacheExpiredInSeconds", "topicConfigCacheExpiredSeconds"),
+    renamed_in_v5(
+        1,
+        4,
+        Proxy,
+        "subscriptionGroupConfigCacheExpiredInSeconds",
+        "subscriptionGroupConfigCacheExpiredSeconds",
+    ),
+    renamed_in_v5(2, 0, Broker, "memTableFlushInterval", "memTableFlushIntervalMs"),
 ];
 
 /// Returns the rename that has this key as its old or its new name.
-pub(crate) fn rename(file: ConfigFile, key: &str) -> Option<Rename> {
-    RENAMES.iter().copied().find(|rename| rename.file == file && (rename.old == key || rename.new == key))
+pub(crate) fn find_rename(file: ConfigFile, key: &str) -> Option<KeyRename> {
+    RENAMED_KEYS.iter().copied().find(|rename| rename.file == file && (rename.old == key || rename.new == key))
 }
 
 #[cfg(test)]
@@ -43,7 +55,7 @@ mod tests {
 
     #[test]
     fn each_rename_agrees_with_the_tables() {
-        for Rename { file, old, new, since } in RENAMES {
+        for KeyRename { file, old, new, since } in RENAMED_KEYS {
             let before = Table::all().filter(|table| table.version() < since).last().unwrap();
             let after = Table::all().find(|table| table.version() == since).unwrap();
             let has = |table: Table| [old, new].map(|key| table.key(file, key).is_some());

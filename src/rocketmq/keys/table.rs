@@ -3,10 +3,10 @@
 use std::fmt;
 
 use super::super::Version;
-use super::entry::{ConfigClass, Key, Line, VersionRange};
+use super::entry::{ConfigClass, Key, KeyDataLine, VersionRange};
 
 /// Returns the RocketMQ versions whose config keys are known, oldest first.
-fn versions() -> impl DoubleEndedIterator<Item = Version> {
+fn table_versions() -> impl DoubleEndedIterator<Item = Version> {
     include_str!("data/releases.txt").lines().filter_map(|line| Version::parse(line.split(' ').next()?))
 }
 
@@ -28,7 +28,7 @@ impl ConfigFile {
     ///
     /// Source: `BrokerStartup.java`, `NamesrvStartup.java` and `ControllerStartup.java` of 4.9.3, 5.0.0, 5.1.4, 5.3.3.
     /// `AuthConfig` is filled from 5.3.0 on; a name server reads the controller's keys only when it embeds one.
-    fn classes(self, version: Version) -> &'static [ConfigClass] {
+    fn config_classes(self, version: Version) -> &'static [ConfigClass] {
         use ConfigClass as C;
         match self {
             Self::Broker => &[
@@ -67,7 +67,7 @@ pub struct Table {
 impl Table {
     /// Returns the key table of every known RocketMQ version, oldest first.
     pub fn all() -> impl Iterator<Item = Self> {
-        versions().map(|version| Self { version })
+        table_versions().map(|version| Self { version })
     }
 
     /// Returns the RocketMQ version that this table describes.
@@ -77,18 +77,19 @@ impl Table {
 
     /// Looks up a key of the given file by its exact name.
     pub fn key(self, file: ConfigFile, name: &str) -> Option<Key> {
-        file.classes(self.version).iter().find_map(|class| {
-            let line = class.lines(name).find(|line| line.versions.contains(self.version))?;
-            Some(line.key(*class))
+        file.config_classes(self.version).iter().find_map(|class| {
+            let line = class.lines_for_key(name).find(|line| line.versions.contains(self.version))?;
+            Some(line.to_key(*class))
         })
     }
 
     /// Returns every key of the file once, grouped by class and sorted bytewise within each class.
     pub fn keys(self, file: ConfigFile) -> impl Iterator<Item = Key> {
-        file.classes(self.version).iter().flat_map(move |class| {
-            let lines = Line::all(class.text()).filter(move |line| line.versions.contains(self.version));
+        file.config_classes(self.version).iter().flat_map(move |class| {
+            let lines =
+                KeyDataLine::parse_all(class.key_data_text()).filter(move |line| line.versions.contains(self.version));
             let is_first = move |key: &Key| self.key(file, key.name).is_some_and(|first| first.class == *class);
-            lines.map(|line| line.key(*class)).filter(is_first)
+            lines.map(|line| line.to_key(*class)).filter(is_first)
         })
     }
 
@@ -110,7 +111,7 @@ impl Table {
         }
         let added_in = ranges.iter().filter_map(|range| range.first).find(|first| *first > self.version);
         let last_supported = || ranges.iter().filter_map(|range| range.last).filter(|last| *last < self.version).max();
-        added_in.map(Absence::Until).or_else(|| Some(Absence::Since(next_version(last_supported()?)?)))
+        added_in.map(Absence::Until).or_else(|| Some(Absence::Since(next_table_version(last_supported()?)?)))
     }
 }
 
@@ -170,8 +171,8 @@ impl TableMatch {
 
 /// Returns the key table that applies to a version.
 pub fn for_version(version: Version) -> TableMatch {
-    let older = versions().rev().find(|known| *known <= version);
-    match (older, next_version(version)) {
+    let older = table_versions().rev().find(|known| *known <= version);
+    match (older, next_table_version(version)) {
         (None, nearest) => TableMatch::TooOld { nearest: nearest.unwrap_or(version) },
         (Some(known), _) if known == version => TableMatch::Exact(Table { version }),
         (Some(known), None) if known.major == version.major => TableMatch::Newest(Table { version: known }),
@@ -182,7 +183,7 @@ pub fn for_version(version: Version) -> TableMatch {
 
 /// Returns the version ranges in which the file has this key, oldest first. The list is empty for an unknown key.
 pub fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
-    let all: Vec<Version> = versions().collect();
+    let all: Vec<Version> = table_versions().collect();
     let has = |version: &Version| Table { version: *version }.key(file, name).is_some();
     let bound = |version: Option<&Version>, end: Option<&Version>| if version == end { None } else { version.copied() };
     all.chunk_by(|a, b| has(a) == has(b))
@@ -191,8 +192,8 @@ pub fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
         .collect()
 }
 
-fn next_version(version: Version) -> Option<Version> {
-    versions().find(|known| *known > version)
+fn next_table_version(version: Version) -> Option<Version> {
+    table_versions().find(|known| *known > version)
 }
 
 #[cfg(test)]
@@ -224,10 +225,19 @@ mod tests {
     fn lines_are_sorted_so_that_every_key_is_found() {
         for table in Table::all() {
             for file in [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy] {
-                for class in file.classes(table.version()) {
-                    assert!(Line::all(class.text()).is_sorted_by(|a, b| a.name <= b.name), "{class:?}");
-                    assert_eq!(Line::all(class.text()).count(), class.text().lines().count(), "{class:?}");
-                    for line in Line::all(class.text()).filter(|line| line.versions.contains(table.version())) {
+                for class in file.config_classes(table.version()) {
+                    assert!(
+                        KeyDataLine::parse_all(class.key_data_text()).is_sorted_by(|a, b| a.name <= b.name),
+                        "{class:?}"
+                    );
+                    assert_eq!(
+                        KeyDataLine::parse_all(class.key_data_text()).count(),
+                        class.key_data_text().lines().count(),
+                        "{class:?}"
+                    );
+                    for line in KeyDataLine::parse_all(class.key_data_text())
+                        .filter(|line| line.versions.contains(table.version()))
+                    {
                         assert!(table.key(file, line.name).is_some(), "{} {class:?}", line.name);
                     }
                 }
@@ -289,8 +299,9 @@ mod tests {
     #[test]
     fn data_stays_small() {
         let version = Version::new(5, 5, 0);
-        let classes = [ConfigFile::Broker.classes(version), ConfigFile::NameServer.classes(version)];
-        let bytes: usize = classes.iter().flat_map(|classes| classes.iter()).map(|class| class.text().len()).sum();
+        let classes = [ConfigFile::Broker.config_classes(version), ConfigFile::NameServer.config_classes(version)];
+        let bytes: usize =
+            classes.iter().flat_map(|classes| classes.iter()).map(|class| class.key_data_text().len()).sum();
         assert!(bytes < 60_000, "{bytes} bytes before compression");
     }
 }

@@ -65,7 +65,7 @@ pub fn check_value(key: &Key, text: &str) -> Result<(), ValueProblem> {
     }
     let require = |is_valid: bool, problem| if is_valid { Ok(()) } else { Err(problem) };
     match key.kind {
-        KeyType::String if key.name == "deleteWhen" => require(are_hours(text), ValueProblem::NotHours),
+        KeyType::String if key.name == "deleteWhen" => require(is_valid_hour_list(text), ValueProblem::NotHours),
         KeyType::String => Ok(()),
         KeyType::Bool => check_bool(text),
         KeyType::Int => match text.parse::<i32>() {
@@ -88,7 +88,7 @@ fn check_bool(text: &str) -> Result<(), ValueProblem> {
 }
 
 /// Validates hours as `UtilAll.isItTimeToDo` parses them. An unparsable hour aborts every cleanup run.
-fn are_hours(text: &str) -> bool {
+fn is_valid_hour_list(text: &str) -> bool {
     text.trim_end_matches(';').split(';').all(|hour| hour.parse::<u8>().is_ok_and(|hour| hour < 24))
 }
 
@@ -103,7 +103,7 @@ mod tests {
     use super::super::for_version;
     use super::*;
 
-    fn check(name: &str, text: &str) -> Result<(), ValueProblem> {
+    fn check_broker_value(name: &str, text: &str) -> Result<(), ValueProblem> {
         let table = for_version(Version::new(5, 5, 0)).table().unwrap();
         check_value(&table.broker_key(name).unwrap(), text)
     }
@@ -124,7 +124,7 @@ mod tests {
             ("deleteWhen", "4;16;"),
             ("maxErrorRateOfBloomFilter", "20"),
         ] {
-            assert_eq!(check(name, text), Ok(()), "{name}={text}");
+            assert_eq!(check_broker_value(name, text), Ok(()), "{name}={text}");
         }
     }
 
@@ -146,15 +146,15 @@ mod tests {
             ("deleteWhen", "25", ValueProblem::NotHours),
             ("fileReservedTime", "0", ValueProblem::KeepsNothing),
         ] {
-            assert_eq!(check(name, text), Err(want), "{name}={text}");
+            assert_eq!(check_broker_value(name, text), Err(want), "{name}={text}");
         }
-        let problem = check("flushDiskType", "async_flush").unwrap_err().to_string();
+        let problem = check_broker_value("flushDiskType", "async_flush").unwrap_err().to_string();
         assert_eq!(problem, "expected one of `SYNC_FLUSH`, `ASYNC_FLUSH`");
     }
 
     #[test]
     fn numeric_enum_aliases_are_not_suggested() {
-        let problem = check("metricsExporterType", "PROMETHEUS").unwrap_err().to_string();
+        let problem = check_broker_value("metricsExporterType", "PROMETHEUS").unwrap_err().to_string();
         assert_eq!(problem, "expected one of `DISABLE`, `OTLP_GRPC`, `PROM`, `LOG`");
     }
 }

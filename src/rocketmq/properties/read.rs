@@ -26,7 +26,7 @@ pub fn read(text: &str) -> Vec<Entry> {
         let head = text.get(first.clone()).unwrap_or_default().trim_start_matches(is_whitespace);
         let is_entry = !head.is_empty() && !head.starts_with(['#', '!']);
         let mut end = first.end;
-        while is_entry && is_continued(text, start..end) && next_line_start(text, end) < text.len() {
+        while is_entry && has_line_continuation(text, start..end) && next_line_start(text, end) < text.len() {
             end = physical_line(text, next_line_start(text, end)).end;
         }
         let next = next_line_start(text, end);
@@ -59,7 +59,7 @@ fn count_line_endings(text: &str) -> usize {
     text.matches('\n').count() + text.replace("\r\n", "").matches('\r').count()
 }
 
-fn is_continued(text: &str, range: Range<usize>) -> bool {
+fn has_line_continuation(text: &str, range: Range<usize>) -> bool {
     let line = text.get(range).unwrap_or_default();
     let backslashes = line.len() - line.trim_end_matches('\\').len();
     backslashes % 2 == 1
@@ -111,7 +111,7 @@ fn unescape(text: &str) -> String {
                 }
             }
             ('\\', Some('\n' | '\r')) => rest = skip_continuation_indent(rest.as_str()),
-            ('\\', Some(escaped)) => push_utf16(&mut units, escaped_char(escaped)),
+            ('\\', Some(escaped)) => push_utf16(&mut units, decode_escape(escaped)),
             (_, Some(literal)) => push_utf16(&mut units, literal),
             (_, None) => {}
         }
@@ -124,7 +124,7 @@ fn skip_continuation_indent(rest: &str) -> std::str::Chars<'_> {
     rest.trim_start_matches('\n').trim_start_matches(is_whitespace).chars()
 }
 
-fn escaped_char(escaped: char) -> char {
+fn decode_escape(escaped: char) -> char {
     match escaped {
         't' => '\t',
         'n' => '\n',

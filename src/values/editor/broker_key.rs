@@ -7,7 +7,7 @@ use crate::values;
 use crate::yaml::Node;
 
 /// Returns the key table for the file's `version`, or for the default version.
-pub(super) fn table(text: &str) -> Option<Table> {
+pub(super) fn key_table_for_file(text: &str) -> Option<Table> {
     let specified = top_level_value(text, "version");
     let mode = values::mode_of(top_level_value(text, "mode"), specified);
     let (version, default_version) =
@@ -17,7 +17,7 @@ pub(super) fn table(text: &str) -> Option<Table> {
 }
 
 /// Returns true if the path is `broker.config`.
-pub(super) fn is_config(path: &[String]) -> bool {
+pub(super) fn is_broker_config_path(path: &[String]) -> bool {
     matches!(path, [broker, config] if broker == "broker" && config == "config")
 }
 

@@ -5,7 +5,7 @@ use std::ops::Range;
 use serde::Serialize;
 
 use super::broker_key;
-use super::context::{Context, context};
+use super::context::{Context, cursor_context_at};
 use super::line::document_range_at;
 use crate::rocketmq::keys::{Key, Table};
 use crate::values::ROOT;
@@ -43,7 +43,7 @@ pub struct Completions {
 pub fn complete(text: &str, offset: usize) -> Option<Completions> {
     let document = document_range_at(text, offset)?;
     let (text, offset) = (text.get(document.clone())?, offset - document.start);
-    let context = context(text, offset)?;
+    let context = cursor_context_at(text, offset)?;
     let mut items = match &context.key {
         None => complete_keys(text, &context),
         Some(key) => complete_values(text, &context, key),
@@ -59,8 +59,8 @@ pub fn complete(text: &str, offset: usize) -> Option<Completions> {
 
 fn complete_keys(text: &str, context: &Context) -> Vec<Completion> {
     let is_new = |name: &str| context.siblings.iter().all(|sibling| sibling != name);
-    if broker_key::is_config(&context.path) {
-        let all_keys = broker_key::table(text).into_iter().flat_map(Table::broker_keys);
+    if broker_key::is_broker_config_path(&context.path) {
+        let all_keys = broker_key::key_table_for_file(text).into_iter().flat_map(Table::broker_keys);
         let available = all_keys.filter(|key| is_new(key.name) && !is_derived_key(key.name));
         return available.map(|key| config_key_completion(&key, context)).collect();
     }
@@ -103,8 +103,8 @@ fn field_completion(field: &'static Field, context: &Context, newline: &str) -> 
 }
 
 fn complete_values(text: &str, context: &Context, key: &str) -> Vec<Completion> {
-    let words: Vec<String> = if broker_key::is_config(&context.path) {
-        let broker_key_info = broker_key::table(text).and_then(|table| table.broker_key(key));
+    let words: Vec<String> = if broker_key::is_broker_config_path(&context.path) {
+        let broker_key_info = broker_key::key_table_for_file(text).and_then(|table| table.broker_key(key));
         broker_key_info.iter().flat_map(broker_key::allowed_values).map(str::to_owned).collect()
     } else {
         let field = nested_fields_at(ROOT, &context.path).and_then(|fields| find(fields, key));

@@ -23,7 +23,7 @@ pub(super) struct Context {
 }
 
 /// Returns the context at a byte offset, or `None` inside a comment or a line ending.
-pub(super) fn context(text: &str, offset: usize) -> Option<Context> {
+pub(super) fn cursor_context_at(text: &str, offset: usize) -> Option<Context> {
     let start = text.get(..offset)?.rfind('\n').map_or(0, |end| end + 1);
     let typed = text.get(start..offset)?;
     if is_comment(typed) || typed.ends_with('\r') {
@@ -33,7 +33,7 @@ pub(super) fn context(text: &str, offset: usize) -> Option<Context> {
     let (path, column) = (ancestor_keys(text, start, line), line.column);
     let word = word_range(text, line, offset)?;
     let has_colon = text.get(word.end..)?.trim_start_matches(' ').starts_with(':');
-    let siblings = siblings(text, start, &line);
+    let siblings = sibling_keys(text, start, &line);
     Some(Context {
         path: strip_spec_prefix(text, path)?,
         key: line.key.map(str::to_owned),
@@ -99,7 +99,7 @@ fn ancestor_keys(text: &str, start: usize, line: Line<'_>) -> Vec<String> {
 }
 
 /// Returns the sibling keys above and below a line.
-fn siblings(text: &str, start: usize, line: &Line<'_>) -> Vec<String> {
+fn sibling_keys(text: &str, start: usize, line: &Line<'_>) -> Vec<String> {
     let mut keys = Vec::new();
     if line.dash.is_none() {
         for above in lines_above(text, start) {
@@ -124,7 +124,8 @@ fn siblings(text: &str, start: usize, line: &Line<'_>) -> Vec<String> {
 
 /// Strips the leading `spec` from a path in a `RocketMQCluster` document. Returns `None` for a path outside `spec`.
 fn strip_spec_prefix(text: &str, mut path: Vec<String>) -> Option<Vec<String>> {
-    let is_wrapped = text.lines().any(|line| line.strip_prefix("kind:").is_some_and(|kind| bare_value(kind) == KIND));
+    let is_wrapped =
+        text.lines().any(|line| line.strip_prefix("kind:").is_some_and(|kind| strip_quotes_and_comment(kind) == KIND));
     if is_wrapped {
         if path.first().is_none_or(|first| first != "spec") {
             return None;
@@ -142,11 +143,11 @@ pub(super) fn top_level_value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
         let is_top = line.key == Some(key)
             && strip_spec_prefix(text, ancestor_keys(text, start, line)).is_some_and(|path| path.is_empty());
         start += content.len();
-        is_top.then(|| bare_value(line.value))
+        is_top.then(|| strip_quotes_and_comment(line.value))
     })
 }
 
 /// Strips the quotes and trailing comment from a single-line value.
-fn bare_value(value: &str) -> &str {
+fn strip_quotes_and_comment(value: &str) -> &str {
     value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\''])
 }

@@ -18,7 +18,7 @@ pub(super) struct Document {
 /// Returns the first non-empty document of a file, or the first document if all are empty.
 ///
 /// The error is the byte offset at which parsing failed.
-pub(super) fn read(text: &str) -> Result<Document, Option<usize>> {
+pub(super) fn parse_values_document(text: &str) -> Result<Document, Option<usize>> {
     let source = Sources::new().add("", "");
     let parse_span = |span| {
         let error_offset =

@@ -13,14 +13,15 @@ use crate::yaml::{FieldPath, Node, Step, Value};
 ///
 /// Returns RMQ061 if the value cannot be edited in place.
 pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edit>, Diagnostics> {
-    let document = document::read(text).map_err(|at| not_editable_error(text, path, CannotEdit::Unreadable, at))?;
+    let document = document::parse_values_document(text)
+        .map_err(|at| not_editable_error(text, path, CannotEdit::Unreadable, at))?;
     let full_path = document.root.clone().join(path);
     if value.is_none() && document.node.at(&full_path).is_none() {
         return Ok(Vec::new());
     }
     let change = match value {
         Some(value) => Change::Set(full_path, value),
-        None => Change::Remove(removal_root(&document, full_path)),
+        None => Change::Remove(outermost_removable_path(&document, full_path)),
     };
     let start = document.span.range().start;
     let content = text.get(document.span.range()).unwrap_or_default();
@@ -31,7 +32,7 @@ pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edi
 }
 
 /// Returns the outermost ancestor that contains nothing but the value at `path`, or `path` itself.
-fn removal_root(document: &Document, mut path: FieldPath) -> FieldPath {
+fn outermost_removable_path(document: &Document, mut path: FieldPath) -> FieldPath {
     loop {
         let mut parent = path.clone();
         let is_item = matches!(parent.pop(), Some(Step::Index(_)));

@@ -40,7 +40,7 @@ pub fn hover(text: &str, offset: usize) -> Option<Hover> {
     let (path, key) = key_at(text, offset - document.start)?;
     let range = document.start + key.start..document.start + key.end;
     let (title, parent_path) = path.split_last()?;
-    if broker_key::is_config(parent_path) {
+    if broker_key::is_broker_config_path(parent_path) {
         return config_key_hover(text, title, range);
     }
     let field = find_path(ROOT, &path)?;
@@ -56,7 +56,7 @@ pub fn hover(text: &str, offset: usize) -> Option<Hover> {
 }
 
 fn config_key_hover(text: &str, name: &str, range: Range<usize>) -> Option<Hover> {
-    let table = broker_key::table(text)?;
+    let table = broker_key::key_table_for_file(text)?;
     let ranges = versions_with(ConfigFile::Broker, name);
     let versions: Vec<String> = ranges.iter().map(VersionRange::to_string).collect();
     let versions_zh: Vec<String> = ranges.iter().map(format_range_zh).collect();

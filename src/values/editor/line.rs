@@ -57,7 +57,7 @@ pub(super) fn document_range_at(text: &str, offset: usize) -> Option<std::ops::R
     let (mut from, mut start) = (0, 0);
     for line in text.split_inclusive('\n') {
         let end = start + line.len();
-        if is_separator(line) {
+        if is_document_separator(line) {
             if start > offset {
                 return Some(from..start);
             }
@@ -71,6 +71,6 @@ pub(super) fn document_range_at(text: &str, offset: usize) -> Option<std::ops::R
     Some(from..text.len())
 }
 
-fn is_separator(line: &str) -> bool {
+fn is_document_separator(line: &str) -> bool {
     line.strip_prefix("---").is_some_and(|after| after.is_empty() || after.starts_with([' ', '\t', '\r', '\n']))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::common::{OPTIONS, Workload, heap, limits, requests, resources};
+use super::common::{JVM_OPTIONS_FIELD, Workload, heap_field, limits_field, requests_field, resources_field};
 use crate::k8s::Quantity;
 use crate::values::schema::{Field, Kind, format};
 use crate::values::{Acknowledge, AntiAffinity, OnConfigChange, PersistenceType, StringMap};
@@ -49,10 +49,10 @@ section! {
         "A Secret whose key `broker.conf` has more lines for that file, such as passwords. They override the lines \
          before them. Brokers read them when they start.",
         "Secret 的名称，其 `broker.conf` 键中的行会加到该文件末尾，例如密码，并覆盖前面的同名配置。Broker 启动时读取。";
-    "jvm" jvm: BrokerJvm = Kind::Section(&[&[heap("1Gi"), DIRECT, OPTIONS]]),
+    "jvm" jvm: BrokerJvm = Kind::Section(&[&[heap_field("1Gi"), DIRECT_MEMORY_FIELD, JVM_OPTIONS_FIELD]]),
         "JVM settings of the brokers.",
         "Broker 的 JVM 设置。";
-    + resources(&[&[requests(&[("cpu", "500m"), ("memory", "2Gi")]), limits(&[("memory", "3Gi")])]]);
+    + resources_field(&[&[requests_field(&[("cpu", "500m"), ("memory", "2Gi")]), limits_field(&[("memory", "3Gi")])]]);
     "persistence" persistence: Persistence = Kind::Section(&[Persistence::FIELDS]),
         "Where a broker keeps its messages.",
         "Broker 的消息保存在哪里。";
@@ -97,7 +97,7 @@ pub struct BrokerJvm {
     pub options: Vec<String>,
 }
 
-const DIRECT: Field = Field::new(
+const DIRECT_MEMORY_FIELD: Field = Field::new(
     "direct",
     Kind::Amount { default: "768Mi", format: &format::SIZE },
     "The direct memory of the JVM. Each thread that stores messages takes 4 MiB of it, so raise it before a \

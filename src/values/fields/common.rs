@@ -9,8 +9,8 @@ use crate::values::StringMap;
 use crate::values::schema::{Field, Fragment, Kind, format};
 use crate::yaml::Node;
 
-pub(super) const LABELS: Kind = Kind::TextMap { key: &format::USER_LABEL_KEY, value: &format::LABEL_VALUE };
-pub(super) const ANNOTATIONS: Kind = Kind::TextMap { key: &format::ANNOTATION_KEY, value: &format::TEXT };
+pub(super) const LABELS_KIND: Kind = Kind::TextMap { key: &format::USER_LABEL_KEY, value: &format::LABEL_VALUE };
+pub(super) const ANNOTATIONS_KIND: Kind = Kind::TextMap { key: &format::ANNOTATION_KEY, value: &format::TEXT };
 
 /// The fields that every component has.
 pub const COMMON: &[Field] = Workload::FIELDS;
@@ -24,13 +24,13 @@ section! {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         probes: Option<Probes>
     };
-    "labels" labels: StringMap = LABELS,
+    "labels" labels: StringMap = LABELS_KIND,
         "Labels for all objects and Pods.",
         "所有对象和 Pod 的标签。";
-    "annotations" annotations: StringMap = ANNOTATIONS,
+    "annotations" annotations: StringMap = ANNOTATIONS_KIND,
         "Annotations for all objects, but not for Pods.",
         "所有对象（不含 Pod）的注解。";
-    "podAnnotations" pod_annotations: StringMap = ANNOTATIONS,
+    "podAnnotations" pod_annotations: StringMap = ANNOTATIONS_KIND,
         "Annotations for the Pods. A change restarts them.",
         "Pod 的注解，修改会重启 Pod。";
     "nodeSelector" node_selector: StringMap = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE },
@@ -70,7 +70,7 @@ section! {
 }
 
 /// The `probes` field, for components that have probes.
-pub(super) const PROBES: &[Field] = &[Field::new(
+pub(super) const PROBES_FIELD: &[Field] = &[Field::new(
     "probes",
     Kind::Section(&[Probes::FIELDS]),
     "Changes to the probes of `rmq`, which are slow on purpose: a stalled disk must not restart a broker.",
@@ -101,20 +101,20 @@ pub struct Resources {
 }
 
 /// Resources of Pods that run `mqadmin`. Without a CPU request, its requests time out on a busy node.
-pub(super) const TOOL_RESOURCES: &[Field] =
-    &[resources(&[&[requests(&[("cpu", "100m"), ("memory", "128Mi")]), limits(&[])]])];
+pub(super) const MQADMIN_RESOURCES: &[Field] =
+    &[resources_field(&[&[requests_field(&[("cpu", "100m"), ("memory", "128Mi")]), limits_field(&[])]])];
 
 /// Resources of Pods that run only the agent.
 pub(super) const AGENT_RESOURCES: &[Field] =
-    &[resources(&[&[requests(&[("cpu", "50m"), ("memory", "64Mi")]), limits(&[])]])];
+    &[resources_field(&[&[requests_field(&[("cpu", "50m"), ("memory", "64Mi")]), limits_field(&[])]])];
 
 /// Resources of name servers, controllers, RocketMQ Dashboard and the exporter. Without requests, their Pods would be
 /// the first to be killed when a node runs out of memory.
 pub(super) const SMALL_RESOURCES: &[Field] =
-    &[resources(&[&[requests(&[("cpu", "100m"), ("memory", "256Mi")]), limits(&[])]])];
+    &[resources_field(&[&[requests_field(&[("cpu", "100m"), ("memory", "256Mi")]), limits_field(&[])]])];
 
 /// Returns the `resources` field with the given nested fields.
-pub(super) const fn resources(fields: &'static [&'static [Field]]) -> Field {
+pub(super) const fn resources_field(fields: &'static [&'static [Field]]) -> Field {
     Field::new(
         "resources",
         Kind::Section(fields),
@@ -124,7 +124,7 @@ pub(super) const fn resources(fields: &'static [&'static [Field]]) -> Field {
 }
 
 /// Returns the field `requests` with this default.
-pub(super) const fn requests(default: &'static [(&'static str, &'static str)]) -> Field {
+pub(super) const fn requests_field(default: &'static [(&'static str, &'static str)]) -> Field {
     Field::new(
         "requests",
         Kind::Amounts { key: &format::RESOURCE_NAME, value: &format::QUANTITY, default },
@@ -134,7 +134,7 @@ pub(super) const fn requests(default: &'static [(&'static str, &'static str)]) -
 }
 
 /// Returns the field `limits` with this default.
-pub(super) const fn limits(default: &'static [(&'static str, &'static str)]) -> Field {
+pub(super) const fn limits_field(default: &'static [(&'static str, &'static str)]) -> Field {
     Field::new(
         "limits",
         Kind::Amounts { key: &format::RESOURCE_NAME, value: &format::QUANTITY, default },
@@ -154,7 +154,7 @@ pub struct Jvm {
 }
 
 /// Returns the field `heap` with this default.
-pub(super) const fn heap(default: &'static str) -> Field {
+pub(super) const fn heap_field(default: &'static str) -> Field {
     Field::new(
         "heap",
         Kind::Amount { default, format: &format::SIZE },
@@ -164,7 +164,7 @@ pub(super) const fn heap(default: &'static str) -> Field {
 }
 
 /// The field for additional JVM options.
-pub(super) const OPTIONS: Field = Field::new(
+pub(super) const JVM_OPTIONS_FIELD: Field = Field::new(
     "options",
     Kind::Texts(&format::JVM_OPTION),
     "More options of the JVM, one per item. `$(NAME)` becomes the environment variable of this name.",

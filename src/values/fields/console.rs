@@ -1,6 +1,6 @@
 //! RocketMQ Dashboard, which the values call `console`.
 
-use super::common::{ANNOTATIONS, Workload};
+use super::common::{ANNOTATIONS_KIND, Workload};
 use crate::values::schema::{Kind, format};
 use crate::values::{ServiceType, StringMap};
 
@@ -47,7 +47,7 @@ section! {
          issuer. Without it, passwords are not encrypted on their way.",
         "保存该域名证书的 Secret，含 `tls.crt` 和 `tls.key`；`annotations` 指定了 issuer 时由 cert-manager 创建。\
          没有它，密码以明文传输。";
-    "annotations" annotations: StringMap = ANNOTATIONS,
+    "annotations" annotations: StringMap = ANNOTATIONS_KIND,
         "Annotations of the Ingress, such as `cert-manager.io/cluster-issuer: letsencrypt`.",
         "Ingress 的注解，如 `cert-manager.io/cluster-issuer: letsencrypt`。";
 }

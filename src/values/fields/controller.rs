@@ -1,6 +1,6 @@
 //! The controllers.
 
-use super::common::{Jvm, OPTIONS, Workload, heap};
+use super::common::{JVM_OPTIONS_FIELD, Jvm, Workload, heap_field};
 use crate::k8s::Quantity;
 use crate::values::Placement;
 use crate::values::schema::{Kind, format};
@@ -20,7 +20,7 @@ section! {
         "The size of the volume of each. Never delete more than one of these volumes: controllers know their brokers \
          from them.",
         "每个控制器的卷大小。控制器靠这些卷记住各 Broker，绝不要删除两个或更多。";
-    "jvm" jvm: Jvm = Kind::Section(&[&[heap("256Mi"), OPTIONS]]),
+    "jvm" jvm: Jvm = Kind::Section(&[&[heap_field("256Mi"), JVM_OPTIONS_FIELD]]),
         "JVM settings of the controllers.",
         "控制器的 JVM 设置。";
 }

@@ -1,7 +1,7 @@
 //! Cluster-wide fields.
 
-use super::common::{AGENT_RESOURCES, PROBES, SMALL_RESOURCES, TOOL_RESOURCES};
-use super::patches::PATCH;
+use super::common::{AGENT_RESOURCES, MQADMIN_RESOURCES, PROBES_FIELD, SMALL_RESOURCES};
+use super::patches::PATCH_FIELDS;
 use super::{
     Acl, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv, NetworkPolicy,
     Proxy, SmokeTest, Tls, Toolbox, Topic, TopicsJob,
@@ -63,16 +63,16 @@ section! {
         "Your Kubernetes nodes, in order: member i of every broker group belongs to node i. Needed for clients \
          outside and for local volumes.",
         "按顺序列出 Kubernetes 节点：每个 Broker 组的第 i 个成员对应第 i 个节点。集群外的客户端和本地卷需要。";
-    "namesrv" namesrv: Namesrv = Kind::Section(&[Namesrv::FIELDS, SMALL_RESOURCES, PROBES, COMMON]),
+    "namesrv" namesrv: Namesrv = Kind::Section(&[Namesrv::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
         "The name servers tell clients where the brokers are.",
         "NameServer（路由注册中心）：客户端从这里得知 Broker 的地址。";
-    "controller" controller: Controller = Kind::Section(&[Controller::FIELDS, SMALL_RESOURCES, PROBES, COMMON]),
+    "controller" controller: Controller = Kind::Section(&[Controller::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
         "The controllers of `mode: controller` elect a master when one fails. Messages do not pass through them.",
         "`mode: controller` 的控制器：主 Broker 故障时选出新的。消息不经过它们。";
-    "broker" broker: Broker = Kind::Section(&[Broker::FIELDS, PROBES, COMMON]),
+    "broker" broker: Broker = Kind::Section(&[Broker::FIELDS, PROBES_FIELD, COMMON]),
         "The brokers store the messages. The brokers of a group all hold the same ones.",
         "Broker：存储消息，按组部署，同组的 Broker 保存相同的消息。";
-    "proxy" proxy: Proxy = Kind::Section(&[Proxy::FIELDS, PROBES, COMMON]),
+    "proxy" proxy: Proxy = Kind::Section(&[Proxy::FIELDS, PROBES_FIELD, COMMON]),
         "The proxies of RocketMQ 5. Clients that speak gRPC connect through them, and others can.",
         "RocketMQ 5 的 Proxy：使用 gRPC 的客户端经由它连接，其他客户端也可以。";
     "acl" acl: Acl = Kind::Section(&[Acl::FIELDS]),
@@ -81,7 +81,7 @@ section! {
     "tls" tls: Tls = Kind::Section(&[Tls::FIELDS]),
         "TLS for clients, and between the parts of the cluster: docs/tls.md.",
         "客户端连接以及集群内部连接的 TLS：见 docs/zh/tls.md。";
-    "console" console: Console = Kind::Section(&[Console::FIELDS, SMALL_RESOURCES, PROBES, COMMON]),
+    "console" console: Console = Kind::Section(&[Console::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
         "The RocketMQ dashboard, a web page for topics, consumers and messages.",
         "RocketMQ Dashboard 网页控制台，可查看主题、消费者和消息。";
     "metrics" metrics: Metrics = Kind::Section(&[Metrics::FIELDS]),
@@ -90,10 +90,10 @@ section! {
     "logs" logs: Logs = Kind::Section(&[Logs::FIELDS]),
         "Logs of name servers and brokers.",
         "NameServer 和 Broker 的日志。";
-    "toolbox" toolbox: Toolbox = Kind::Section(&[Toolbox::FIELDS, TOOL_RESOURCES, COMMON]),
+    "toolbox" toolbox: Toolbox = Kind::Section(&[Toolbox::FIELDS, MQADMIN_RESOURCES, COMMON]),
         "A Pod in which you run `mqadmin`. In a broker, it would take the memory of the broker.",
         "用来运行 `mqadmin` 的 Pod。在 Broker 中运行会占用 Broker 的内存。";
-    "smokeTest" smoke_test: SmokeTest = Kind::Section(&[SmokeTest::FIELDS, TOOL_RESOURCES, COMMON]),
+    "smokeTest" smoke_test: SmokeTest = Kind::Section(&[SmokeTest::FIELDS, MQADMIN_RESOURCES, COMMON]),
         "A Job that sends a message and reads it back. Only `--only smoke-test` prints it.",
         "发送并消费一条消息的 Job。仅由 `--only smoke-test` 输出。";
     "topics" topics: Vec<Topic> = Kind::Rows(&[Topic::FIELDS]),
@@ -117,7 +117,7 @@ section! {
     "dns" dns: Dns = Kind::Section(&[Dns::FIELDS]),
         "Names inside the Kubernetes cluster.",
         "Kubernetes 集群内的域名。";
-    "patches" patches: Vec<Node> = Kind::Rows(&[PATCH]),
+    "patches" patches: Vec<Node> = Kind::Rows(&[PATCH_FIELDS]),
         "Changes to single objects, for what no other value does. They are applied in order, and each must fit an \
          object.",
         "对单个对象的改动，用于其他值做不到的事。按顺序应用；找不到对象时报错。";

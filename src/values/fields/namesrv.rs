@@ -1,6 +1,6 @@
 //! The name servers.
 
-use super::common::{Jvm, OPTIONS, Workload, heap};
+use super::common::{JVM_OPTIONS_FIELD, Jvm, Workload, heap_field};
 use crate::values::schema::{Kind, format};
 
 section! {
@@ -15,12 +15,12 @@ section! {
     "nodePort" node_port: u16 = Kind::port(30_001),
         "The node port of name server 0 with `external.type: nodePort`. Name server i has this port plus i.",
         "`external.type: nodePort` 时 0 号 NameServer 的节点端口；第 i 个为此端口加 i。";
-    "join" join: Vec<String> = Kind::Texts(&format::SERVER),
+    "join" join: Vec<String> = Kind::Texts(&format::SERVER_ADDRESS),
         "Name servers of another RocketMQ cluster, as `HOST:PORT`. The brokers register there too, so that you can \
          move without an interruption: docs/guides/move.md.",
         "另一个 RocketMQ 集群的 NameServer，写作 `主机:端口`。Broker 也会注册到那里，迁移时业务不中断：\
          见 docs/zh/guides/move.md。";
-    "jvm" jvm: Jvm = Kind::Section(&[&[heap("256Mi"), OPTIONS]]),
+    "jvm" jvm: Jvm = Kind::Section(&[&[heap_field("256Mi"), JVM_OPTIONS_FIELD]]),
         "JVM settings of the name servers.",
         "NameServer 的 JVM 设置。";
 }

@@ -1,6 +1,6 @@
 //! External access, network policies and DNS.
 
-use super::common::ANNOTATIONS;
+use super::common::ANNOTATIONS_KIND;
 use crate::k8s::PortRange;
 use crate::values::schema::{Kind, format};
 use crate::values::{Advertise, DnsStrategy, Exposure, StringMap, TrafficPolicy};
@@ -49,7 +49,7 @@ section! {
     "trafficPolicy" traffic_policy: TrafficPolicy = Kind::Choice { default: "Cluster", words: TrafficPolicy::NAMES },
         "The `externalTrafficPolicy`. With `Local`, brokers see the addresses of their clients.",
         "即 `externalTrafficPolicy`。取 `Local` 时 Broker 能看到客户端的真实地址。";
-    "annotations" annotations: StringMap = ANNOTATIONS,
+    "annotations" annotations: StringMap = ANNOTATIONS_KIND,
         "Annotations for your cloud, such as one for an internal load balancer.",
         "给云平台的注解，例如创建内网负载均衡器。";
 }

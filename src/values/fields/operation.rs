@@ -1,6 +1,6 @@
 //! Metrics, logs, the toolbox and the smoke test.
 
-use super::common::{COMMON, LABELS, PROBES, SMALL_RESOURCES, Workload};
+use super::common::{COMMON, LABELS_KIND, PROBES_FIELD, SMALL_RESOURCES, Workload};
 use crate::k8s::Quantity;
 use crate::values::StringMap;
 use crate::values::schema::{Kind, format};
@@ -14,7 +14,7 @@ section! {
     "port" port: u16 = Kind::port(5557),
         "The port of the metrics in each Pod.",
         "每个 Pod 提供指标的端口。";
-    "exporter" exporter: Exporter = Kind::Section(&[Exporter::FIELDS, SMALL_RESOURCES, PROBES, COMMON]),
+    "exporter" exporter: Exporter = Kind::Section(&[Exporter::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
         "The exporter for 4.9, one for the whole cluster.",
         "用于 4.9 的 exporter，整个集群一个。";
     "podMonitor" pod_monitor: PodMonitor = Kind::Section(&[PodMonitor::FIELDS]),
@@ -37,7 +37,7 @@ section! {
     "interval" interval: String = Kind::text("30s", &format::INTERVAL),
         "How often Prometheus asks each Pod.",
         "Prometheus 抓取每个 Pod 的间隔。";
-    "labels" labels: StringMap = LABELS,
+    "labels" labels: StringMap = LABELS_KIND,
         "Labels by which your Prometheus finds it, such as `release: kube-prometheus-stack`.",
         "供 Prometheus 选中它的标签，例如 `release: kube-prometheus-stack`。";
 }
@@ -51,7 +51,7 @@ section! {
     "consumerDelay" consumer_delay: String = Kind::text("10m", &format::DURATION),
         "How long a message may wait for its consumer before an alert fires.",
         "消息等待消费超过多久才告警。";
-    "labels" labels: StringMap = LABELS,
+    "labels" labels: StringMap = LABELS_KIND,
         "Labels by which your Prometheus finds it.",
         "供 Prometheus 选中它的标签。";
 }
@@ -62,7 +62,7 @@ section! {
     "enabled" enabled: bool = Kind::Switch(false),
         "Whether it is rendered. It needs `podMonitor`.",
         "是否生成。需要启用 `podMonitor`。";
-    "labels" labels: StringMap = LABELS,
+    "labels" labels: StringMap = LABELS_KIND,
         "Labels by which Grafana finds it. `grafana_dashboard: \"1\"` is always there.",
         "供 Grafana 选中它的标签。`grafana_dashboard: \"1\"` 始终存在。";
 }

@@ -2,10 +2,10 @@
 
 use crate::values::schema::{Field, Kind, format};
 
-pub(super) const PATCH: &[Field] = &[
+pub(super) const PATCH_FIELDS: &[Field] = &[
     Field::new(
         "target",
-        Kind::Section(&[TARGET]),
+        Kind::Section(&[PATCH_TARGET_FIELDS]),
         "The objects to change: those that match everything given here.",
         "要改动的对象：符合此处全部条件的对象。",
     ),
@@ -24,13 +24,13 @@ pub(super) const PATCH: &[Field] = &[
     ),
     Field::new(
         "json",
-        Kind::Rows(&[OPERATION]),
+        Kind::Rows(&[JSON_OPERATION_FIELDS]),
         "A JSON patch (RFC 6902), applied last.",
         "JSON 补丁（RFC 6902），最后应用。",
     ),
 ];
 
-const TARGET: &[Field] = &[
+const PATCH_TARGET_FIELDS: &[Field] = &[
     Field::new(
         "kind",
         Kind::optional_text(&format::KIND),
@@ -51,7 +51,7 @@ const TARGET: &[Field] = &[
     ),
 ];
 
-const OPERATION: &[Field] = &[
+const JSON_OPERATION_FIELDS: &[Field] = &[
     Field::new(
         "op",
         Kind::required_text(&format::PATCH_OPERATION),

@@ -1,6 +1,6 @@
 //! The proxies.
 
-use super::common::{Jvm, OPTIONS, Workload, heap, limits, requests, resources};
+use super::common::{JVM_OPTIONS_FIELD, Jvm, Workload, heap_field, limits_field, requests_field, resources_field};
 use crate::values::ServiceType;
 use crate::values::schema::{Kind, format};
 
@@ -28,9 +28,9 @@ section! {
          inside. Empty takes the first of `nodes`.",
         "`service: NodePort` 时集群外客户端连接的地址或域名，指向各节点，在集群内也须可用。\
          留空则取 `nodes` 中的第一个。";
-    "jvm" jvm: Jvm = Kind::Section(&[&[heap("512Mi"), OPTIONS]]),
+    "jvm" jvm: Jvm = Kind::Section(&[&[heap_field("512Mi"), JVM_OPTIONS_FIELD]]),
         "JVM settings of the proxies.",
         "Proxy 的 JVM 设置。";
     // A proxy must query a name server within three seconds of starting. With TLS and less CPU, it can time out.
-    + resources(&[&[requests(&[("cpu", "500m"), ("memory", "1Gi")]), limits(&[])]]);
+    + resources_field(&[&[requests_field(&[("cpu", "500m"), ("memory", "1Gi")]), limits_field(&[])]]);
 }

@@ -11,29 +11,29 @@ use super::json_schema;
 use crate::yaml::{Entry, Mapping, Node, Value};
 
 /// Returns a section in which every unset field has its default.
-pub(crate) fn section(fields: Fields, user: Option<&Node>) -> Node {
+pub(crate) fn section_with_defaults(fields: Fields, user: Option<&Node>) -> Node {
     let mut mapping = Mapping::with_capacity(fields.iter().map(|group| group.len()).sum());
     for field in iter_fields(fields) {
         let entry = user.and_then(Node::as_mapping).and_then(|mapping| mapping.get(field.name));
         mapping.insert(Entry {
             key: field.name.to_owned(),
             key_location: entry.and_then(|entry| entry.key_location),
-            value: field_value(&field.kind, entry.map(|entry| &entry.value)),
+            value: value_or_default(&field.kind, entry.map(|entry| &entry.value)),
         });
     }
     with_user_location(mapping, user)
 }
 
-fn field_value(kind: &Kind, user: Option<&Node>) -> Node {
+fn value_or_default(kind: &Kind, user: Option<&Node>) -> Node {
     match (kind, user.filter(|node| !is_null(node))) {
-        (Kind::Section(fields), _) => section(fields, user),
+        (Kind::Section(fields), _) => section_with_defaults(fields, user),
         (Kind::Amounts { default, .. }, _) => merge_quantities(default, user),
         (Kind::Text { default: None, .. }, None) => Node::generated(""),
         (_, None) => Node::generated(json_schema::default(kind).unwrap_or(Value::Null)),
         (Kind::TextMap { .. }, Some(node)) => map_entries(node, Node::clone),
         (Kind::Settings(_), Some(node)) => map_entries(node, stringify),
-        (Kind::Table { fields, .. }, Some(node)) => map_entries(node, |row| section(fields, Some(row))),
-        (Kind::Rows(fields), Some(node)) => rows(fields, node),
+        (Kind::Table { fields, .. }, Some(node)) => map_entries(node, |row| section_with_defaults(fields, Some(row))),
+        (Kind::Rows(fields), Some(node)) => rows_with_defaults(fields, node),
         (Kind::Amount { .. }, Some(node)) => stringify(node),
         (_, Some(node)) => node.clone(),
     }
@@ -57,9 +57,9 @@ fn merge_quantities(default: &[(&str, &str)], user: Option<&Node>) -> Node {
     with_user_location(mapping, user)
 }
 
-fn rows(fields: Fields, user: &Node) -> Node {
+fn rows_with_defaults(fields: Fields, user: &Node) -> Node {
     let items = user.as_sequence().unwrap_or_default();
-    let rows: Vec<Node> = items.iter().map(|item| section(fields, Some(item))).collect();
+    let rows: Vec<Node> = items.iter().map(|item| section_with_defaults(fields, Some(item))).collect();
     Node { value: rows.into(), location: user.location }
 }
 

@@ -5,13 +5,13 @@ use crate::diagnostic::{Message, msg};
 use crate::yaml::typo::is_invisible;
 
 /// The maximum number of characters of a value that a message includes.
-const MAX_CHARS: usize = 60;
+const MAX_EXCERPT_CHARS: usize = 60;
 
 /// Prepares a string for a message: masks secrets, escapes invisible characters, and truncates it.
 pub(crate) fn clip(text: &str) -> String {
     let text = hide(text, TextKind::Value);
-    let mut excerpt: String = text.chars().take(MAX_CHARS).flat_map(escape_invisible).collect();
-    if text.chars().nth(MAX_CHARS).is_some() {
+    let mut excerpt: String = text.chars().take(MAX_EXCERPT_CHARS).flat_map(escape_invisible).collect();
+    if text.chars().nth(MAX_EXCERPT_CHARS).is_some() {
         excerpt.push('…');
     }
     excerpt

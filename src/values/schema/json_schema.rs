@@ -7,7 +7,7 @@ use crate::i18n::Language;
 use crate::yaml::{Value, list, mapping};
 
 /// The members of a JSON object, in order. Null members are omitted from the output.
-type Members = Vec<(&'static str, Value)>;
+type JsonMembers = Vec<(&'static str, Value)>;
 
 /// Returns the JSON Schema for `fields`, with descriptions in the given language. The output is deterministic.
 ///
@@ -16,42 +16,42 @@ type Members = Vec<(&'static str, Value)>;
 pub fn schema(fields: Fields, title: &str, description: &str, language: Language) -> String {
     let draft = "http://json-schema.org/draft-07/schema#".into();
     let mut root = vec![("$schema", draft), ("title", title.into()), ("description", description.into())];
-    root.extend(section(fields, types(&["object", "null"]), language));
+    root.extend(section_schema(fields, string_array(&["object", "null"]), language));
     serde_json::to_string_pretty(&mapping(root)).unwrap_or_default() + "\n"
 }
 
-fn types(names: &[&str]) -> Value {
+fn string_array(names: &[&str]) -> Value {
     list(names.iter().map(|name| Value::from(*name)))
 }
 
-fn section(fields: Fields, section_types: Value, language: Language) -> Members {
+fn section_schema(fields: Fields, section_types: Value, language: Language) -> JsonMembers {
     let required: Vec<&str> =
         iter_fields(fields).filter(|field| field.kind.is_required()).map(|field| field.name).collect();
     vec![
         ("type", section_types),
-        ("required", if required.is_empty() { Value::Null } else { types(&required) }),
+        ("required", if required.is_empty() { Value::Null } else { string_array(&required) }),
         ("additionalProperties", false.into()),
-        ("properties", mapping(iter_fields(fields).map(|field| (field.name, property(field, language))))),
+        ("properties", mapping(iter_fields(fields).map(|field| (field.name, property_schema(field, language))))),
     ]
 }
 
-fn property(field: &Field, language: Language) -> Value {
+fn property_schema(field: &Field, language: Language) -> Value {
     let mut members = vec![("description", language.doc(field).into())];
-    members.extend(constraints(&field.kind, language));
+    members.extend(kind_constraints(&field.kind, language));
     members.push(("default", default(&field.kind).unwrap_or(Value::Null)));
     mapping(members)
 }
 
-fn constraints(kind: &Kind, language: Language) -> Members {
+fn kind_constraints(kind: &Kind, language: Language) -> JsonMembers {
     match kind {
-        Kind::Section(fields) => section(fields, types(&["object", "null"]), language),
+        Kind::Section(fields) => section_schema(fields, string_array(&["object", "null"]), language),
         // Editors must accept whatever `rmq` accepts, including quoted booleans and numbers. `pattern` applies only to
         // strings, and the bounds only to numbers.
         Kind::Switch(_) => {
-            vec![("type", types(&["boolean", "string", "null"])), ("pattern", quoted::BOOLEAN_PATTERN.into())]
+            vec![("type", string_array(&["boolean", "string", "null"])), ("pattern", quoted::BOOLEAN_PATTERN.into())]
         }
         Kind::Number { min, max, .. } => vec![
-            ("type", types(&["integer", "string", "null"])),
+            ("type", string_array(&["integer", "string", "null"])),
             ("pattern", quoted::INTEGER_PATTERN.into()),
             ("minimum", (*min).into()),
             ("maximum", (*max).into()),
@@ -64,28 +64,34 @@ fn constraints(kind: &Kind, language: Language) -> Members {
         Kind::Texts(format) => array_schema(string_schema(&["string"], format, false)),
         Kind::TextMap { key, value } => map_schema(key, string_schema(&["string", "null"], value, false)),
         Kind::Amounts { key, value, .. } => map_schema(key, string_schema(&["string", "number", "null"], value, false)),
-        Kind::Settings(key) => map_schema(key, vec![("type", types(&["string", "number", "boolean", "null"]))]),
-        Kind::Rows(fields) => array_schema(section(fields, "object".into(), language)),
-        Kind::Table { key, fields } => map_schema(key, section(fields, types(&["object", "null"]), language)),
-        Kind::Object(_) | Kind::Tree => vec![("type", types(&["object", "null"]))],
+        Kind::Settings(key) => map_schema(key, vec![("type", string_array(&["string", "number", "boolean", "null"]))]),
+        Kind::Rows(fields) => array_schema(section_schema(fields, "object".into(), language)),
+        Kind::Table { key, fields } => {
+            map_schema(key, section_schema(fields, string_array(&["object", "null"]), language))
+        }
+        Kind::Object(_) | Kind::Tree => vec![("type", string_array(&["object", "null"]))],
         Kind::Any => Vec::new(),
         Kind::Objects(_) => array_schema(vec![("type", "object".into())]),
     }
 }
 
-fn string_schema(type_names: &[&str], format: &Format, may_be_empty: bool) -> Members {
+fn string_schema(type_names: &[&str], format: &Format, may_be_empty: bool) -> JsonMembers {
     let empty = if may_be_empty { "^$|" } else { "" };
     let pattern = format.pattern.map_or(Value::Null, |pattern| format!("{empty}{pattern}").into());
-    vec![("type", types(type_names)), ("pattern", pattern)]
+    vec![("type", string_array(type_names)), ("pattern", pattern)]
 }
 
-fn array_schema(items: Members) -> Members {
-    vec![("type", types(&["array", "null"])), ("items", mapping(items))]
+fn array_schema(items: JsonMembers) -> JsonMembers {
+    vec![("type", string_array(&["array", "null"])), ("items", mapping(items))]
 }
 
-fn map_schema(key: &Format, values: Members) -> Members {
+fn map_schema(key: &Format, values: JsonMembers) -> JsonMembers {
     let names = key.pattern.map_or(Value::Null, |pattern| mapping([("pattern", pattern.into())]));
-    vec![("type", types(&["object", "null"])), ("propertyNames", names), ("additionalProperties", mapping(values))]
+    vec![
+        ("type", string_array(&["object", "null"])),
+        ("propertyNames", names),
+        ("additionalProperties", mapping(values)),
+    ]
 }
 
 /// Returns the default of a field, if it has one. A section has none: its fields have their own.

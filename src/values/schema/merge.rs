@@ -44,7 +44,7 @@ pub(crate) fn empty_key_warnings(base: &Mapping, overlay: &Mapping, path: &str) 
 mod tests {
     use super::*;
 
-    fn tree(json: &str) -> Mapping {
+    fn mapping_from_json(json: &str) -> Mapping {
         let node: Node = serde_json::from_str(json).expect("a tree");
         node.as_mapping().expect("a mapping").clone()
     }
@@ -63,9 +63,9 @@ mod tests {
             (r#"{"a": {"b": {"c": 1}}}"#, r#"{"a": {"b": {"d": null}}}"#, r#"{"a": {"b": {"c": 1, "d": null}}}"#),
             (r#"{"a": 1}"#, "{}", r#"{"a": 1}"#),
         ] {
-            let mut merged = tree(base);
-            merge(&mut merged, tree(overlay));
-            assert_eq!(merged, tree(want), "{base} + {overlay}");
+            let mut merged = mapping_from_json(base);
+            merge(&mut merged, mapping_from_json(overlay));
+            assert_eq!(merged, mapping_from_json(want), "{base} + {overlay}");
         }
     }
 }

@@ -14,12 +14,12 @@ pub(crate) fn join(path: &str, key: &str) -> String {
 }
 
 /// Appends a list index to a path.
-pub(crate) fn item(path: &str, index: usize) -> String {
+pub(crate) fn join_index(path: &str, index: usize) -> String {
     format!("{path}[{index}]")
 }
 
 /// The result of following a path through a tree.
-pub(crate) struct Walk<'a> {
+pub(crate) struct WalkResult<'a> {
     /// The deepest node on the path that exists, which may be the root.
     pub(crate) node: &'a Node,
     /// The mapping entry that holds `node`, if any.
@@ -29,18 +29,18 @@ pub(crate) struct Walk<'a> {
 }
 
 /// Follows a path as far as it exists in the tree.
-pub(crate) fn walk<'a>(root: &'a Node, path: &str) -> Walk<'a> {
-    let mut walk = Walk { node: root, entry: None, is_complete: true };
-    for segment in segments(path) {
-        match step(walk.node, segment) {
-            Some((node, entry)) => walk = Walk { node, entry, is_complete: true },
-            None => return Walk { is_complete: false, ..walk },
+pub(crate) fn walk<'a>(root: &'a Node, path: &str) -> WalkResult<'a> {
+    let mut walk = WalkResult { node: root, entry: None, is_complete: true };
+    for segment in split_segments(path) {
+        match child_at_segment(walk.node, segment) {
+            Some((node, entry)) => walk = WalkResult { node, entry, is_complete: true },
+            None => return WalkResult { is_complete: false, ..walk },
         }
     }
     walk
 }
 
-fn step<'a>(node: &'a Node, segment: &str) -> Option<(&'a Node, Option<&'a Entry>)> {
+fn child_at_segment<'a>(node: &'a Node, segment: &str) -> Option<(&'a Node, Option<&'a Entry>)> {
     if let Some(items) = node.as_sequence() {
         return Some((items.get(segment.parse::<usize>().ok()?)?, None));
     }
@@ -49,7 +49,7 @@ fn step<'a>(node: &'a Node, segment: &str) -> Option<(&'a Node, Option<&'a Entry
 }
 
 /// Splits a path into its keys and indexes, without brackets and quotes.
-fn segments(path: &str) -> impl Iterator<Item = &str> {
+fn split_segments(path: &str) -> impl Iterator<Item = &str> {
     let mut rest = path;
     std::iter::from_fn(move || {
         rest = rest.strip_prefix('.').unwrap_or(rest);
@@ -83,7 +83,7 @@ mod tests {
             ("[x", vec!["x"]),
             ("..", vec![]),
         ] {
-            assert_eq!(segments(path).filter(|segment| !segment.is_empty()).collect::<Vec<_>>(), want, "{path}");
+            assert_eq!(split_segments(path).filter(|segment| !segment.is_empty()).collect::<Vec<_>>(), want, "{path}");
         }
     }
 
@@ -92,6 +92,6 @@ mod tests {
         assert_eq!(join("a", "b"), "a.b");
         assert_eq!(join("", "b"), "b");
         assert_eq!(join("a", "team.io/b"), "a[team.io/b]");
-        assert_eq!(item("a", 1), "a[1]");
+        assert_eq!(join_index("a", 1), "a[1]");
     }
 }

@@ -1,13 +1,13 @@
 //! Masks secrets in values. Some fields are defined as secret; other secrets are detected by key and content.
 
 use super::field::{Fields, Kind, find};
-use crate::diagnostic::redact::words::WordFilter;
+use crate::diagnostic::redact::words::FreeTextMasker;
 use crate::diagnostic::redact::{MASK, TextKind, is_secret_name, is_secret_reference_key};
 use crate::diagnostic::source::Location;
 use crate::yaml::{Node, Value};
 
 /// Kubernetes lists whose items have a `name` and a user-defined `value`.
-const NAMED_VALUES: [&str; 2] = ["env", "httpHeaders"];
+const NAME_VALUE_LIST_FIELDS: [&str; 2] = ["env", "httpHeaders"];
 
 /// Returns a copy of `node`, the value of `key` in any object, with every secret masked.
 pub fn without_secrets(key: &str, node: &Node) -> Node {
@@ -19,7 +19,7 @@ pub fn without_secrets(key: &str, node: &Node) -> Node {
 /// Masks every secret under `fields`, and returns the source locations of the secrets.
 pub(crate) fn mask(fields: Fields, node: &mut Node) -> Vec<Location> {
     let mut masker = Masker { masks_commands: true, ..Masker::default() };
-    masker.section(fields, node);
+    masker.mask_section(fields, node);
     masker.locations
 }
 
@@ -31,23 +31,25 @@ struct Masker {
 }
 
 impl Masker {
-    fn section(&mut self, fields: Fields, node: &mut Node) {
+    fn mask_section(&mut self, fields: Fields, node: &mut Node) {
         let Value::Mapping(mapping) = &mut node.value else { return self.mask_untyped(node) };
         for entry in mapping {
             match find(fields, &entry.key) {
                 Some(field) if field.secret => self.mask_secret_field(&mut entry.value),
-                Some(field) => self.field(&field.kind, &mut entry.value),
+                Some(field) => self.mask_field(&field.kind, &mut entry.value),
                 None => self.mask_untyped_entry(&entry.key, &mut entry.value),
             }
         }
     }
 
-    fn field(&mut self, kind: &Kind, node: &mut Node) {
+    fn mask_field(&mut self, kind: &Kind, node: &mut Node) {
         match (kind, &mut node.value) {
-            (Kind::Section(fields), _) => self.section(fields, node),
-            (Kind::Rows(fields), Value::Sequence(rows)) => rows.iter_mut().for_each(|row| self.section(fields, row)),
+            (Kind::Section(fields), _) => self.mask_section(fields, node),
+            (Kind::Rows(fields), Value::Sequence(rows)) => {
+                rows.iter_mut().for_each(|row| self.mask_section(fields, row))
+            }
             (Kind::Table { fields, .. }, Value::Mapping(mapping)) => {
-                mapping.iter_mut().for_each(|entry| self.section(fields, &mut entry.value));
+                mapping.iter_mut().for_each(|entry| self.mask_section(fields, &mut entry.value));
             }
             _ => self.mask_untyped(node),
         }
@@ -83,7 +85,7 @@ impl Masker {
             Value::String(text) => {
                 let masked = crate::diagnostic::redact::hide(text, TextKind::Value);
                 if masked != *text {
-                    self.replace(node, masked);
+                    self.replace_and_record(node, masked);
                 }
             }
             _ => {}
@@ -108,7 +110,7 @@ impl Masker {
     fn mask_untyped_entry(&mut self, key: &str, node: &mut Node) {
         let is_secret = is_secret_name(key);
         match &mut node.value {
-            Value::Sequence(_) if NAMED_VALUES.contains(&key) => self.mask_secret_field(node),
+            Value::Sequence(_) if NAME_VALUE_LIST_FIELDS.contains(&key) => self.mask_secret_field(node),
             Value::Sequence(items) if is_secret => items.iter_mut().for_each(|item| self.mask_untyped_entry(key, item)),
             Value::Mapping(_) if is_secret && is_secret_reference_key(key) => self.mask_untyped(node),
             _ if is_secret => self.mask_all(node),
@@ -126,11 +128,11 @@ impl Masker {
             Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| self.mask_all(&mut entry.value)),
             Value::Sequence(items) => items.iter_mut().for_each(|item| self.mask_all(item)),
             Value::Null => {}
-            _ => self.replace(node, MASK.to_owned()),
+            _ => self.replace_and_record(node, MASK.to_owned()),
         }
     }
 
-    fn replace(&mut self, node: &mut Node, masked: String) {
+    fn replace_and_record(&mut self, node: &mut Node, masked: String) {
         self.locations.extend(node.location);
         node.value = masked.into();
     }
@@ -142,7 +144,7 @@ fn mask_tokens(node: &mut Node) {
     match &mut node.value {
         Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| mask_tokens(&mut entry.value)),
         Value::Sequence(items) => items.iter_mut().for_each(mask_tokens),
-        Value::String(text) => *text = WordFilter { public: Vec::new(), is_setting: |_| false }.hide(text),
+        Value::String(text) => *text = FreeTextMasker { public: Vec::new(), is_setting: |_| false }.mask_text(text),
         _ => {}
     }
 }

@@ -1,7 +1,7 @@
 //! Tests how defaults are applied, overridden and removed.
 
 use crate::values::ROOT;
-use crate::values::schema::defaults::section;
+use crate::values::schema::defaults::section_with_defaults;
 use crate::values::schema::path::walk;
 use crate::yaml::Node;
 
@@ -36,7 +36,7 @@ fn values_override_defaults_and_null_removes_entries() {
         (r#"{"broker": {"jvm": {"heap": 1073741824}}}"#, "broker.jvm.heap", r#""1073741824""#),
     ] {
         let user: Node = serde_json::from_str(user).expect("a tree");
-        let with_defaults = section(ROOT, Some(&user));
+        let with_defaults = section_with_defaults(ROOT, Some(&user));
         assert_eq!(serde_json::to_string(walk(&with_defaults, path).node).expect("JSON"), want, "{user:?} {path}");
     }
 }

@@ -9,12 +9,12 @@ mod validate;
 use serde::Deserialize;
 
 use super::{ROOT, Values};
-use crate::values::schema::defaults::section;
+use crate::values::schema::defaults::section_with_defaults;
 use crate::values::schema::{Field, Fields, Kind, iter_fields};
 use crate::yaml::Node;
 
 /// Values with an item in every list and an entry in every map, so that nested fields are covered too.
-const FULL: &str = r#"{
+const FULLY_POPULATED_VALUES: &str = r#"{
     "nodes": [{"name": "a", "address": "10.0.0.1"}],
     "image": {"pullSecrets": ["s"]},
     "broker": {
@@ -27,12 +27,12 @@ const FULL: &str = r#"{
     "smokeTest": {"nodeSelector": {"a": "b"}}
 }"#;
 
-fn visit(fields: Fields, path: &str, check: &mut impl FnMut(&Field, &str)) {
+fn visit_fields(fields: Fields, path: &str, check: &mut impl FnMut(&Field, &str)) {
     for field in iter_fields(fields) {
         let path = crate::values::schema::path::join(path, field.name);
         check(field, &path);
         if let Kind::Section(nested) | Kind::Rows(nested) | Kind::Table { fields: nested, .. } = &field.kind {
-            visit(nested, &path, check);
+            visit_fields(nested, &path, check);
         }
     }
 }
@@ -43,9 +43,9 @@ fn as_json(tree: &Node) -> serde_json::Value {
 
 #[test]
 fn the_field_table_matches_the_structs() {
-    for user in ["{}", FULL] {
+    for user in ["{}", FULLY_POPULATED_VALUES] {
         let user: Node = serde_json::from_str(user).expect("a tree");
-        let tree = section(ROOT, Some(&user));
+        let tree = section_with_defaults(ROOT, Some(&user));
         let values = Values::deserialize(&tree).expect("values");
         let serialized = serde_json::to_value(&values).expect("JSON");
         assert_eq!(serialized, as_json(&tree));
@@ -54,7 +54,7 @@ fn the_field_table_matches_the_structs() {
 
 #[test]
 fn every_field_is_documented_in_both_languages() {
-    visit(ROOT, "", &mut |field, path| {
+    visit_fields(ROOT, "", &mut |field, path| {
         assert!(field.doc.len() > 20 && field.doc.ends_with(['.', ')']), "{path}: {}", field.doc);
         assert!(field.doc_zh.ends_with('。'), "{path}: {}", field.doc_zh);
         assert!(!field.doc.contains("  ") && !field.doc_zh.contains("  "), "{path}");
@@ -64,7 +64,7 @@ fn every_field_is_documented_in_both_languages() {
 
 #[test]
 fn every_default_is_valid() {
-    visit(ROOT, "", &mut |field, path| match &field.kind {
+    visit_fields(ROOT, "", &mut |field, path| match &field.kind {
         Kind::Number { default, min, max } => {
             assert!(default.is_none_or(|number| (*min..=*max).contains(&number)), "{path}");
         }
@@ -80,7 +80,7 @@ fn every_default_is_valid() {
 
 #[test]
 fn no_section_has_duplicate_keys() {
-    visit(ROOT, "", &mut |field, path| {
+    visit_fields(ROOT, "", &mut |field, path| {
         let Kind::Section(nested) = &field.kind else { return };
         let mut names: Vec<&str> = iter_fields(nested).map(|field| field.name).collect();
         names.sort_unstable();

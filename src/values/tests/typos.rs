@@ -1,10 +1,10 @@
 //! Tests common typos and quirks in hand-written values.
 
-use super::validate::{check, findings, loaded};
+use super::validate::{assert_findings, findings, load_valid_values};
 
 #[test]
 fn an_empty_section_has_its_defaults() {
-    let defaults = loaded("").values;
+    let defaults = load_valid_values("").values;
     for text in [
         "broker:\n  # groups: 2\n",
         "broker:\nnamesrv:\ncontroller:\nexternal:\nnodes:\nimage:\n",
@@ -16,7 +16,7 @@ fn an_empty_section_has_its_defaults() {
         "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nspec:\n  # broker:\n",
         "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nspec:\n  broker:\n",
     ] {
-        assert_eq!(loaded(text).values, defaults, "{text}");
+        assert_eq!(load_valid_values(text).values, defaults, "{text}");
     }
 }
 
@@ -27,7 +27,7 @@ fn null_removes_default_quantities() {
         "--set broker.resources.limits=null",
         "--set broker.resources.limits.memory=null",
     ] {
-        let resources = loaded(text).values.broker.workload.resources;
+        let resources = load_valid_values(text).values.broker.workload.resources;
         assert!(resources.limits.is_empty() && resources.requests.len() == 2, "{text}: {resources:?}");
     }
 }
@@ -41,10 +41,10 @@ fn quoted_numbers_and_booleans_are_accepted() {
         "--set namesrv.port=9877,console.enabled=off",
         "--set-json namesrv.port=\"9877\",console.enabled=\"OFF\"",
     ] {
-        let values = loaded(text).values;
+        let values = load_valid_values(text).values;
         assert_eq!((values.namesrv.port, values.console.enabled), (9877, false), "{text}");
     }
-    check(&[
+    assert_findings(&[
         (
             "namesrv: {port: \"70000\"}",
             "RMQ012 1:17 `namesrv.port` is 70000, but it must lie between 1 and 65535 | write a whole number from 1 to 65535",
@@ -65,13 +65,13 @@ fn quoted_scalars_are_accepted_in_kubernetes_types() {
         .replace("'300'", "300")
         .replace("'yes'", "true")
         .replace("containerPort: '80'", "containerPort: 80");
-    assert_eq!(loaded(text).values, loaded(&unquoted).values);
+    assert_eq!(load_valid_values(text).values, load_valid_values(&unquoted).values);
 }
 
 #[test]
 fn octal_numbers_are_reported() {
-    assert_eq!(loaded("broker: {groups: 010}").values.broker.groups, 8);
-    check(&[
+    assert_eq!(load_valid_values("broker: {groups: 010}").values.broker.groups, 8);
+    assert_findings(&[
         (
             "broker: {groups: 010}",
             "RMQ013 1:18 `broker.groups` is `010`, which YAML reads as `8` | write `8`, or `10` if that is meant",
@@ -86,7 +86,7 @@ fn octal_numbers_are_reported() {
 
 #[test]
 fn quoting_is_not_suggested_for_an_invalid_string() {
-    check(&[
+    assert_findings(&[
         ("version: 5.5", "RMQ011 1:10 `version` is a number, but a string is expected | write `5.5.0`"),
         (
             "version: \"5.5\"",
@@ -106,7 +106,7 @@ fn quoting_is_not_suggested_for_an_invalid_string() {
 
 #[test]
 fn two_jvm_options_in_one_item_are_reported() {
-    check(&[
+    assert_findings(&[
         (
             "broker: {jvm: {options: ['-Xss1m -XX:+UseG1GC']}}",
             "RMQ013 1:26 `broker.jvm.options[0]` is `-Xss1m -XX:+UseG1GC`, but one option of the Java machine is expected | \
@@ -121,18 +121,28 @@ fn two_jvm_options_in_one_item_are_reported() {
     ]);
 }
 
-const SPACE: &str = "stands in the place of a space | type an ordinary space instead; at the end of a line, remove it";
-const KEYBOARD: &str = "type it again with the keyboard switched to English";
+const INVISIBLE_SPACE_MESSAGE: &str =
+    "stands in the place of a space | type an ordinary space instead; at the end of a line, remove it";
+const ENGLISH_KEYBOARD_HELP: &str = "type it again with the keyboard switched to English";
 
 #[test]
 fn lookalike_characters_are_reported_with_their_location() {
     for (text, want) in [
-        ("broker:\n  groups: 2\u{a0}", format!("RMQ011 2:12 an invisible character, U+00A0, {SPACE}")),
-        ("broker:\n  groups:\u{a0}2", format!("RMQ011 2:10 an invisible character, U+00A0, {SPACE}")),
-        ("broker:\n  groups:\u{a0}2\n  replicas: 3", format!("RMQ001 2:10 an invisible character, U+00A0, {SPACE}")),
-        ("timezone:\u{a0}UTC\nbroker:\n  groups: 2", format!("RMQ001 1:10 an invisible character, U+00A0, {SPACE}")),
-        ("timezone:\u{3000}UTC", format!("RMQ004 1:10 an invisible character, U+3000, {SPACE}")),
-        ("broker:\n\u{3000}groups: 2", format!("RMQ010 2:1 an invisible character, U+3000, {SPACE}")),
+        (
+            "broker:\n  groups: 2\u{a0}",
+            format!("RMQ011 2:12 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
+        ),
+        ("broker:\n  groups:\u{a0}2", format!("RMQ011 2:10 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}")),
+        (
+            "broker:\n  groups:\u{a0}2\n  replicas: 3",
+            format!("RMQ001 2:10 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
+        ),
+        (
+            "timezone:\u{a0}UTC\nbroker:\n  groups: 2",
+            format!("RMQ001 1:10 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
+        ),
+        ("timezone:\u{3000}UTC", format!("RMQ004 1:10 an invisible character, U+3000, {INVISIBLE_SPACE_MESSAGE}")),
+        ("broker:\n\u{3000}groups: 2", format!("RMQ010 2:1 an invisible character, U+3000, {INVISIBLE_SPACE_MESSAGE}")),
         ("timezone: UTC\u{200b}", "RMQ013 1:14 an invisible character, U+200B, stands here | remove it".to_owned()),
         ("mode: \u{feff}controller", "RMQ013 1:7 an invisible character, U+FEFF, stands here | remove it".to_owned()),
         (
@@ -147,22 +157,34 @@ fn lookalike_characters_are_reported_with_their_location() {
             "broker:\n  groups：2",
             "RMQ011 2:9 `：` is not the colon of YAML | type `: `, a colon and a space".to_owned(),
         ),
-        ("timezone: “UTC”", format!("RMQ013 1:11 `“` (U+201C) stands in the place of `\"` | {KEYBOARD}")),
+        ("timezone: “UTC”", format!("RMQ013 1:11 `“` (U+201C) stands in the place of `\"` | {ENGLISH_KEYBOARD_HELP}")),
         (
             "nodes:\n- {name: a，address: b}",
-            format!("RMQ001 2:11 `，` (U+FF0C) stands in the place of `,` | {KEYBOARD}"),
+            format!("RMQ001 2:11 `，` (U+FF0C) stands in the place of `,` | {ENGLISH_KEYBOARD_HELP}"),
         ),
-        ("image: {pullSecrets: [a，b]}", format!("RMQ013 1:24 `，` (U+FF0C) stands in the place of `,` | {KEYBOARD}")),
-        ("broker: {groups: ２}", format!("RMQ011 1:18 `２` (U+FF12) stands in the place of `2` | {KEYBOARD}")),
+        (
+            "image: {pullSecrets: [a，b]}",
+            format!("RMQ013 1:24 `，` (U+FF0C) stands in the place of `,` | {ENGLISH_KEYBOARD_HELP}"),
+        ),
+        (
+            "broker: {groups: ２}",
+            format!("RMQ011 1:18 `２` (U+FF12) stands in the place of `2` | {ENGLISH_KEYBOARD_HELP}"),
+        ),
         (
             "timezone: \"UTC”\nmode: controller",
-            format!("RMQ001 1:15 `”` (U+201D) stands in the place of `\"` | {KEYBOARD}"),
+            format!("RMQ001 1:15 `”` (U+201D) stands in the place of `\"` | {ENGLISH_KEYBOARD_HELP}"),
         ),
-        ("broker:\n  groups: 2\u{a0}# two", format!("RMQ011 2:12 an invisible character, U+00A0, {SPACE}")),
-        ("nodes:\n– name: a", format!("RMQ010 2:1 `–` (U+2013) stands in the place of `-` | {KEYBOARD}")),
-        ("nodes:\n– name: a\n– name: b", format!("RMQ002 3:1 `–` (U+2013) stands in the place of `-` | {KEYBOARD}")),
+        (
+            "broker:\n  groups: 2\u{a0}# two",
+            format!("RMQ011 2:12 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
+        ),
+        ("nodes:\n– name: a", format!("RMQ010 2:1 `–` (U+2013) stands in the place of `-` | {ENGLISH_KEYBOARD_HELP}")),
+        (
+            "nodes:\n– name: a\n– name: b",
+            format!("RMQ002 3:1 `–` (U+2013) stands in the place of `-` | {ENGLISH_KEYBOARD_HELP}"),
+        ),
     ] {
-        check(&[(text, &want)]);
+        assert_findings(&[(text, &want)]);
     }
 }
 
@@ -179,7 +201,7 @@ fn missing_spaces_are_reported() {
         ),
         ("broker\n  groups: 2", "RMQ001 1:6 no colon stands behind this key | put `: ` behind it".to_owned()),
     ] {
-        check(&[(text, &want)]);
+        assert_findings(&[(text, &want)]);
     }
 }
 
@@ -187,13 +209,16 @@ fn missing_spaces_are_reported() {
 fn strings_may_contain_lookalike_characters() {
     for text in ["broker: {annotations: {a: '说明：“一，二”'}}", "broker:\n  annotations:\n    a: 一　二：三 - 四\n"]
     {
-        check(&[(text, "")]);
+        assert_findings(&[(text, "")]);
     }
-    check(&[(
+    assert_findings(&[(
         "broker: {annotations: {a: \"x\u{a0}\"}}",
-        &format!("RMQ013 1:29 an invisible character, U+00A0, {SPACE}"),
+        &format!("RMQ013 1:29 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
     )]);
-    assert_eq!(loaded("broker: {annotations: {a: \"x\u{a0}\"}}").values.broker.workload.annotations["a"], "x\u{a0}");
+    assert_eq!(
+        load_valid_values("broker: {annotations: {a: \"x\u{a0}\"}}").values.broker.workload.annotations["a"],
+        "x\u{a0}"
+    );
 }
 
 #[test]
@@ -222,7 +247,7 @@ fn non_yaml_lines_are_reported() {
             "RMQ001 1:1 this is no comment in YAML | begin comments with `#`".to_owned(),
         ),
     ] {
-        check(&[(text, &want)]);
+        assert_findings(&[(text, &want)]);
     }
 }
 

@@ -32,12 +32,12 @@ pub(super) fn findings(text: &str) -> Vec<String> {
     report.diagnostics.iter().map(line).collect()
 }
 
-pub(super) fn loaded(text: &str) -> Loaded {
+pub(super) fn load_valid_values(text: &str) -> Loaded {
     let (sources, inputs) = input_from(text);
     load(&sources, &inputs).value.unwrap_or_else(|| panic!("{text}: {:?}", findings(text)))
 }
 
-pub(super) fn check(rows: &[(&str, &str)]) {
+pub(super) fn assert_findings(rows: &[(&str, &str)]) {
     for (text, want) in rows {
         assert_eq!(findings(text).join("\n"), *want, "{text}");
     }
@@ -46,7 +46,7 @@ pub(super) fn check(rows: &[(&str, &str)]) {
 #[test]
 fn empty_input_yields_the_defaults() {
     for text in ["", "\n", "# only a comment\n", "---\n", "{}", "null", "--set broker.replicas=null"] {
-        let values = loaded(text).values;
+        let values = load_valid_values(text).values;
         assert_eq!((values.broker.replicas, values.version.as_str()), (3, "5.5.0"), "{text}");
     }
 }
@@ -66,7 +66,7 @@ fn numbers_that_yaml_parsing_changes_are_rejected() {
 
 #[test]
 fn unknown_keys() {
-    check(&[
+    assert_findings(&[
         ("brokr: {}", "RMQ010 1:1 unknown key `brokr` | did you mean `broker`?"),
         ("broker:\n  Replicas: 3", "RMQ010 2:3 unknown key `Replicas` in `broker` | did you mean `replicas`?"),
         ("dashboard: {enabled: true}", "RMQ010 1:1 unknown key `dashboard` | did you mean `console`?"),
@@ -98,7 +98,7 @@ fn unknown_keys() {
 
 #[test]
 fn wrong_types() {
-    check(&[
+    assert_findings(&[
         (
             "broker: {replicas: \"03\"}",
             "RMQ011 1:20 `broker.replicas` is a string, but an integer is expected | write `3`",
@@ -157,7 +157,7 @@ fn wrong_types() {
 
 #[test]
 fn ranges_choices_and_formats() {
-    check(&[
+    assert_findings(&[
         (
             "namesrv: {port: 70000}",
             "RMQ012 1:17 `namesrv.port` is 70000, but it must lie between 1 and 65535 | \
@@ -218,7 +218,10 @@ fn ranges_choices_and_formats() {
 
 #[test]
 fn documents() {
-    check(&[("- a", "RMQ004 1:1 the values are a list, but a mapping is expected | write `key: value` lines")]);
+    assert_findings(&[(
+        "- a",
+        "RMQ004 1:1 the values are a list, but a mapping is expected | write `key: value` lines",
+    )]);
     let two = findings("mode: dledger\n---\nmode: dledger\n");
     assert!(two[0].starts_with("RMQ003 3:1"), "{two:?}");
     let kind = findings("apiVersion: v1\nkind: ConfigMap\n");
@@ -233,7 +236,7 @@ fn documents() {
 fn a_wrapped_document_gives_name_and_values() {
     let text = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata:\n  name: mq\n  namespace: prod\n  \
                 labels: {a: b}\n  uid: x\nspec:\n  broker: {groups: 2}\n";
-    let loaded = loaded(text);
+    let loaded = load_valid_values(text);
     assert_eq!(loaded.values.broker.groups, 2);
     assert_eq!(loaded.name.as_ref().map(|name| name.text.as_str()), Some("mq"));
     assert_eq!(loaded.namespace.as_ref().map(|name| name.text.as_str()), Some("prod"));
@@ -313,7 +316,7 @@ fn inputs_merge_with_helm_precedence() {
 
 #[test]
 fn kubernetes_fragments_are_validated_against_their_schema() {
-    check(&[
+    assert_findings(&[
         (
             "broker: {sidecars: [{name: a, imag: x}]}",
             "RMQ101 1:31 unknown field `imag` in `broker.sidecars` | did you mean `image`?",

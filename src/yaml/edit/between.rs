@@ -6,11 +6,11 @@ use crate::yaml::{FieldPath, Node, Value};
 /// Returns the smallest changes that turn `before` into `after` without moving list items.
 pub fn diff(before: &Node, after: &Node) -> Vec<Change> {
     let mut changes = Vec::new();
-    compare(before, after, &FieldPath::root(), &mut changes);
+    collect_changes(before, after, &FieldPath::root(), &mut changes);
     changes
 }
 
-fn compare(before: &Node, after: &Node, path: &FieldPath, changes: &mut Vec<Change>) {
+fn collect_changes(before: &Node, after: &Node, path: &FieldPath, changes: &mut Vec<Change>) {
     match (&before.value, &after.value) {
         _ if before.is_same(after) => {}
         (Value::Mapping(old), Value::Mapping(new)) if !new.is_empty() => {
@@ -20,7 +20,7 @@ fn compare(before: &Node, after: &Node, path: &FieldPath, changes: &mut Vec<Chan
             for entry in new {
                 let path = path.clone().key(&entry.key);
                 match old.get(&entry.key) {
-                    Some(existing) => compare(&existing.value, &entry.value, &path, changes),
+                    Some(existing) => collect_changes(&existing.value, &entry.value, &path, changes),
                     None => changes.push(Change::Set(path, entry.value.clone())),
                 }
             }
@@ -29,7 +29,7 @@ fn compare(before: &Node, after: &Node, path: &FieldPath, changes: &mut Vec<Chan
             for (index, item) in new.iter().enumerate() {
                 let path = path.clone().index(index);
                 match old.get(index) {
-                    Some(existing) => compare(existing, item, &path, changes),
+                    Some(existing) => collect_changes(existing, item, &path, changes),
                     None => changes.push(Change::Set(path, item.clone())),
                 }
             }

@@ -67,7 +67,7 @@ impl Change {
 }
 
 /// Returns true if `node` is a collection that has, or can be given, a child at `step`. Null is not a collection.
-pub(super) fn is_container(node: &Node, step: &Step) -> bool {
+pub(super) fn can_hold_child(node: &Node, step: &Step) -> bool {
     match (&node.value, step) {
         (Value::Mapping(_), Step::Key(_)) => true,
         (Value::Sequence(items), Step::Index(index)) => *index <= items.len(),
@@ -76,7 +76,7 @@ pub(super) fn is_container(node: &Node, step: &Step) -> bool {
 }
 
 /// Wraps `value` in a mapping or list that has it as its only child, at `step`.
-pub(super) fn wrap(step: Step, value: Node) -> Node {
+pub(super) fn wrap_in_collection(step: Step, value: Node) -> Node {
     match step {
         Step::Key(key) => {
             let mut mapping = Mapping::new();

@@ -1,46 +1,46 @@
 //! Adds a key to a mapping or items to a list.
 
 use super::tree::{SyntaxNode, SyntaxTree};
-use super::{Attempt, CannotEdit, Edit, change, set};
+use super::{CannotEdit, Edit, EditStrategy, change, set};
 use crate::yaml::{Node, Step, write};
 
-pub(super) fn edits(
+pub(super) fn plan_insertion(
     tree: &SyntaxTree<'_>,
     steps: &[Step],
     value: &Node,
-    attempt: Attempt,
+    attempt: EditStrategy,
 ) -> Result<Vec<Edit>, CannotEdit> {
     let (step, parent_steps) = steps.split_last().ok_or(CannotEdit::NoSuchPlace)?;
     let target = tree.find(parent_steps)?;
     let parent = target.node;
     if parent.children.is_empty() && !target.is_in_flow && !(parent.is_flow && parent_steps.is_empty()) {
-        return set::replace(tree, &target, &change::wrap(step.clone(), value.clone()));
+        return set::replace(tree, &target, &change::wrap_in_collection(step.clone(), value.clone()));
     }
     if parent.keys().any(|key| key.is_merge) {
         return Err(CannotEdit::Merged);
     }
     let position = match (step, attempt) {
         (Step::Index(index), _) => *index,
-        (Step::Key(_), Attempt::First) => parent.children.len(),
-        (Step::Key(_), Attempt::Second) => 0,
+        (Step::Key(_), EditStrategy::First) => parent.children.len(),
+        (Step::Key(_), EditStrategy::Second) => 0,
     };
     if target.is_in_flow || parent.is_flow {
-        return Ok(vec![flow_insertion(parent, step, value, position)]);
+        return Ok(vec![flow_insertion_edit(parent, step, value, position)]);
     }
-    let first = tree.slot(parent, 0)?;
+    let first = tree.entry_position(parent, 0)?;
     let (mut entry, indent) = (String::new(), " ".repeat(first.column));
     match step {
         Step::Key(name) => write::push_entry(&mut entry, name, value, first.column),
         Step::Index(_) => write::push_items(&mut entry, std::slice::from_ref(value), first.column),
     }
     let Some(before) = position.checked_sub(1) else {
-        return Ok(vec![tree.edit(first.start..first.start, &format!("{entry}\n{indent}"))]);
+        return Ok(vec![tree.build_edit(first.start..first.start, &format!("{entry}\n{indent}"))]);
     };
-    let (_, end) = tree.slot_and_end(parent, before)?;
-    Ok(vec![tree.edit(end..end, &format!("\n{indent}{entry}"))])
+    let (_, end) = tree.entry_position_and_end(parent, before)?;
+    Ok(vec![tree.build_edit(end..end, &format!("\n{indent}{entry}"))])
 }
 
-fn flow_insertion(parent: &SyntaxNode, step: &Step, value: &Node, position: usize) -> Edit {
+fn flow_insertion_edit(parent: &SyntaxNode, step: &Step, value: &Node, position: usize) -> Edit {
     let mut text = String::new();
     if let Step::Key(name) = step {
         write::push_flow_key(&mut text, name);
@@ -62,7 +62,7 @@ pub(super) enum SpliceMode {
 }
 
 /// Replaces a list item with `items`, or inserts them after it.
-pub(super) fn splice(
+pub(super) fn plan_splice(
     tree: &SyntaxTree<'_>,
     steps: &[Step],
     items: &[Node],
@@ -77,11 +77,11 @@ pub(super) fn splice(
             SpliceMode::InsertAfter => (range.end..range.end, format!(", {text}")),
         }]);
     }
-    let (slot, end) = tree.slot_and_end(parent, position)?;
+    let (slot, end) = tree.entry_position_and_end(parent, position)?;
     let (start, mut text) = match mode {
         SpliceMode::Replace => (slot.start, String::new()),
         SpliceMode::InsertAfter => (end, format!("\n{}", " ".repeat(slot.column))),
     };
     write::push_items(&mut text, items, slot.column);
-    Ok(vec![tree.edit(start..end, &text)])
+    Ok(vec![tree.build_edit(start..end, &text)])
 }

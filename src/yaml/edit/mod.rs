@@ -79,8 +79,8 @@ pub fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
     }
     let tree = SyntaxTree::read(text)?;
     let mut last_error = CannotEdit::NotReadBack;
-    for attempt in [Attempt::First, Attempt::Second] {
-        match edits(&tree, change, &before, attempt) {
+    for attempt in [EditStrategy::First, EditStrategy::Second] {
+        match edits_for_change(&tree, change, &before, attempt) {
             Ok(edits) if parse_document(&apply(text, &edits)).is_ok_and(|after| after.is_same(&planned)) => {
                 return Ok(edits);
             }
@@ -129,12 +129,12 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], planned: &Node) -
     if !parse_document(&after)?.is_same(planned) {
         return Err(CannotEdit::NotReadBack);
     }
-    Ok(vec![difference(text, &after)])
+    Ok(vec![single_diff_edit(text, &after)])
 }
 
 /// Rewrites changes so that all can be planned against the same text. Each `Set` is moved up to the first missing step
 /// of its path, and `Set` changes that then have the same path are merged.
-fn coalesce(before: &Node, changes: &[Change], planned: &Node) -> Vec<Change> {
+fn coalesce_changes(before: &Node, changes: &[Change], planned: &Node) -> Vec<Change> {
     let hoist = |change: &Change| match change {
         Change::Set(path, value) => append_as_insert(before, path, value).unwrap_or_else(|| {
             let (path, value) = hoist_to_missing_step(before, path, value);
@@ -174,9 +174,11 @@ fn plan_batch(text: &str, before: &Node, changes: &[Change], planned: &Node) -> 
         Change::Set(path, value) => !before.at(path).is_some_and(|old| old.is_same(value)),
         _ => true,
     };
-    for change in coalesce(before, changes, planned).into_iter().filter(is_new) {
+    for change in coalesce_changes(before, changes, planned).into_iter().filter(is_new) {
         let depth = change.path().steps().len();
-        all.extend(edits(&tree, &change, before, Attempt::First).ok()?.into_iter().map(|edit| (edit, depth)));
+        all.extend(
+            edits_for_change(&tree, &change, before, EditStrategy::First).ok()?.into_iter().map(|edit| (edit, depth)),
+        );
     }
     // At the same offset, an insertion into an inner collection precedes an insertion into an outer one.
     let sort_keys = all.iter().map(|((range, _), depth)| [range.start, range.end, usize::MAX - depth]);
@@ -194,7 +196,7 @@ fn plan_batch(text: &str, before: &Node, changes: &[Change], planned: &Node) -> 
 }
 
 /// Returns a single edit that turns `before` into `after`.
-fn difference(before: &str, after: &str) -> Edit {
+fn single_diff_edit(before: &str, after: &str) -> Edit {
     let same = |(a, b): &(char, char)| a == b;
     let head: usize = before.chars().zip(after.chars()).take_while(same).map(|(a, _)| a.len_utf8()).sum();
     let (old, new) = (before.get(head..).unwrap_or_default(), after.get(head..).unwrap_or_default());
@@ -222,7 +224,7 @@ pub fn apply(text: &str, edits: &[Edit]) -> String {
 /// The editing strategy. If `First` fails verification, `Second` is tried: it inserts a new key at the start of its
 /// mapping instead of the end, and replaces a literal block scalar entirely instead of line by line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Attempt {
+enum EditStrategy {
     First,
     Second,
 }
@@ -232,19 +234,24 @@ fn parse_document(text: &str) -> Result<Node, CannotEdit> {
     parse(source, text, Span::new(0, text.len()), Duplicates::LastWins).map_err(|_| CannotEdit::Unreadable)
 }
 
-fn edits(tree: &SyntaxTree<'_>, change: &Change, before: &Node, attempt: Attempt) -> Result<Vec<Edit>, CannotEdit> {
+fn edits_for_change(
+    tree: &SyntaxTree<'_>,
+    change: &Change,
+    before: &Node,
+    attempt: EditStrategy,
+) -> Result<Vec<Edit>, CannotEdit> {
     let steps = change.path().steps();
     match change {
         Change::Set(path, value) => {
             let (path, value) = hoist_to_missing_step(before, path, value);
-            let edits = if before.at(&path).is_some() { set::edits } else { insert::edits };
+            let edits = if before.at(&path).is_some() { set::plan_replacement } else { insert::plan_insertion };
             edits(tree, path.steps(), &value, attempt)
         }
-        Change::Insert(_, value) => insert::edits(tree, steps, value, attempt),
-        Change::Replace(_, items) if !items.is_empty() => insert::splice(tree, steps, items, SpliceMode::Replace),
-        Change::Remove(_) | Change::Replace(..) => remove::edits(tree, steps),
+        Change::Insert(_, value) => insert::plan_insertion(tree, steps, value, attempt),
+        Change::Replace(_, items) if !items.is_empty() => insert::plan_splice(tree, steps, items, SpliceMode::Replace),
+        Change::Remove(_) | Change::Replace(..) => remove::plan_removal(tree, steps),
         Change::Follow(_, items) if items.is_empty() => Ok(Vec::new()),
-        Change::Follow(_, items) => insert::splice(tree, steps, items, SpliceMode::InsertAfter),
+        Change::Follow(_, items) => insert::plan_splice(tree, steps, items, SpliceMode::InsertAfter),
     }
 }
 
@@ -254,10 +261,10 @@ fn hoist_to_missing_step(before: &Node, path: &FieldPath, value: &Node) -> (Fiel
     while before.at(&path).is_none() {
         let mut parent = path.clone();
         let Some(step) = parent.pop() else { break };
-        if before.at(&parent).is_some_and(|parent| change::is_container(parent, &step)) {
+        if before.at(&parent).is_some_and(|parent| change::can_hold_child(parent, &step)) {
             break;
         }
-        (path, value) = (parent, change::wrap(step, value));
+        (path, value) = (parent, change::wrap_in_collection(step, value));
     }
     (path, value)
 }

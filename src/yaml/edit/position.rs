@@ -8,7 +8,7 @@ use crate::yaml::write::with_line_ends_of;
 
 /// The position of the key or `-` that introduces a value in a block collection.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Slot {
+pub(super) struct EntryPosition {
     /// The offset of the key or the `-`.
     pub(super) start: usize,
     /// The offset just after the `:` or `-`.
@@ -20,20 +20,24 @@ pub(super) struct Slot {
 
 impl SyntaxTree<'_> {
     /// Returns the position of the key or `-` that introduces a child of a block collection.
-    pub(super) fn slot(&self, parent: &SyntaxNode, position: usize) -> Result<Slot, CannotEdit> {
+    pub(super) fn entry_position(&self, parent: &SyntaxNode, position: usize) -> Result<EntryPosition, CannotEdit> {
         match &parent.child(position)?.key {
-            Some(key) => self.key_slot(&key.range),
-            None => self.item_slot(parent, position),
+            Some(key) => self.key_position(&key.range),
+            None => self.dash_position(parent, position),
         }
     }
 
     /// Returns the position of the key or `-` of a block collection's child, and the end of the child's last line.
-    pub(super) fn slot_and_end(&self, parent: &SyntaxNode, position: usize) -> Result<(Slot, usize), CannotEdit> {
-        let slot = self.slot(parent, position)?;
+    pub(super) fn entry_position_and_end(
+        &self,
+        parent: &SyntaxNode,
+        position: usize,
+    ) -> Result<(EntryPosition, usize), CannotEdit> {
+        let slot = self.entry_position(parent, position)?;
         Ok((slot, self.line_end_after_value(parent.child(position)?.range.end.max(slot.after))?))
     }
 
-    fn key_slot(&self, range: &Range<usize>) -> Result<Slot, CannotEdit> {
+    fn key_position(&self, range: &Range<usize>) -> Result<EntryPosition, CannotEdit> {
         let before = self.line_prefix(range.start);
         let rest = self.text.get(range.end..).unwrap_or_default();
         let gap = rest.len() - rest.trim_start_matches([' ', '\t']).len();
@@ -41,11 +45,11 @@ impl SyntaxTree<'_> {
         if !is_usual || rest.as_bytes().get(gap) != Some(&b':') {
             return Err(CannotEdit::UnusualLayout);
         }
-        Ok(Slot { start: range.start, after: range.end + gap + 1, column: before.len(), is_item: false })
+        Ok(EntryPosition { start: range.start, after: range.end + gap + 1, column: before.len(), is_item: false })
     }
 
     /// Finds the `-` of a list item, which is in the same column as the `-` of the first item.
-    fn item_slot(&self, list: &SyntaxNode, position: usize) -> Result<Slot, CannotEdit> {
+    fn dash_position(&self, list: &SyntaxNode, position: usize) -> Result<EntryPosition, CannotEdit> {
         let column = self.line_prefix(list.range.start).len();
         let start = match position.checked_sub(1) {
             None => Some(list.range.start),
@@ -53,18 +57,18 @@ impl SyntaxTree<'_> {
         };
         let start = start.filter(|start| self.text.as_bytes().get(*start) == Some(&b'-'));
         let start = start.ok_or(CannotEdit::UnusualLayout)?;
-        Ok(Slot { start, after: start + 1, column, is_item: true })
+        Ok(EntryPosition { start, after: start + 1, column, is_item: true })
     }
 
     fn find_dash(&self, gap: Range<usize>, column: usize) -> Option<usize> {
-        let mut line = self.next_line(gap.start);
+        let mut line = self.next_line_start(gap.start);
         while line < gap.end {
             let text = self.text.get(line..)?;
             let indent = text.len() - text.trim_start_matches(' ').len();
             if indent == column && text.as_bytes().get(indent) == Some(&b'-') {
                 return Some(line + indent);
             }
-            line = self.next_line(line);
+            line = self.next_line_start(line);
         }
         None
     }
@@ -87,7 +91,7 @@ impl SyntaxTree<'_> {
         offset + rest.split('\n').next().map_or(0, |line| line.strip_suffix('\r').unwrap_or(line).len())
     }
 
-    pub(super) fn next_line(&self, offset: usize) -> usize {
+    pub(super) fn next_line_start(&self, offset: usize) -> usize {
         let rest = self.text.get(offset..).unwrap_or_default();
         rest.find('\n').map_or(self.text.len(), |newline| offset + newline + 1)
     }
@@ -115,7 +119,7 @@ impl SyntaxTree<'_> {
     }
 
     /// Builds an edit that uses the document's line endings.
-    pub(super) fn edit(&self, range: Range<usize>, text: &str) -> Edit {
+    pub(super) fn build_edit(&self, range: Range<usize>, text: &str) -> Edit {
         let rest = self.text.get(range.start..).unwrap_or_default();
         // Text appended to a line uses that line's ending, which may differ from the first line's.
         let is_appended = text.starts_with('\n') && (rest.starts_with('\n') || rest.starts_with("\r\n"));

@@ -4,7 +4,7 @@ use super::tree::SyntaxTree;
 use super::{CannotEdit, Edit, set};
 use crate::yaml::{Mapping, Node, Step};
 
-pub(super) fn edits(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<Edit>, CannotEdit> {
+pub(super) fn plan_removal(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<Edit>, CannotEdit> {
     let target = tree.find(steps)?;
     let ((parent, position), (_, parent_steps)) =
         target.parent.zip(steps.split_last()).ok_or(CannotEdit::NoSuchPlace)?;
@@ -21,16 +21,16 @@ pub(super) fn edits(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<Edit>, 
         };
         return Ok(vec![(range, String::new())]);
     }
-    let (slot, end) = tree.slot_and_end(parent, position)?;
+    let (slot, end) = tree.entry_position_and_end(parent, position)?;
     let range = if !tree.line_prefix(slot.start).trim_start().is_empty() {
         // Keep the dash of `- a: 1`, and move the next entry up to follow it.
         let rest = tree.text.get(end..).unwrap_or_default();
         slot.start..end + rest.len() - rest.trim_start().len()
     } else if parent_steps.is_empty() && position == 0 {
         // Keep the comments above the first key: they are the document's header.
-        tree.line_start(slot.start)..tree.next_line(end)
+        tree.line_start(slot.start)..tree.next_line_start(end)
     } else {
-        tree.attached_comments_start(slot.start)..tree.next_line(end)
+        tree.attached_comments_start(slot.start)..tree.next_line_start(end)
     };
     Ok(vec![(range, String::new())])
 }

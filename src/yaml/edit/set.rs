@@ -2,21 +2,21 @@
 
 use std::ops::Range;
 
-use super::position::Slot;
-use super::tree::{SyntaxNode, SyntaxTree, Target};
-use super::{Attempt, CannotEdit, Edit};
+use super::position::EntryPosition;
+use super::tree::{ResolvedNode, SyntaxNode, SyntaxTree};
+use super::{CannotEdit, Edit, EditStrategy};
 use crate::yaml::write::with_line_ends_of;
 use crate::yaml::{Node, Step, write};
 
-pub(super) fn edits(
+pub(super) fn plan_replacement(
     tree: &SyntaxTree<'_>,
     steps: &[Step],
     value: &Node,
-    attempt: Attempt,
+    attempt: EditStrategy,
 ) -> Result<Vec<Edit>, CannotEdit> {
     let target = tree.find(steps)?;
-    match value.as_str().and_then(|text| edit_literal(tree, target.node.range.clone(), text)) {
-        Some(edit) if attempt == Attempt::First => Ok(vec![edit]),
+    match value.as_str().and_then(|text| edit_literal_block(tree, target.node.range.clone(), text)) {
+        Some(edit) if attempt == EditStrategy::First => Ok(vec![edit]),
         _ => replace(tree, &target, value),
     }
 }
@@ -24,14 +24,14 @@ pub(super) fn edits(
 /// Edits only the changed lines of a literal (`|`) block scalar.
 ///
 /// Trailing blank lines are left unchanged, so the caller must verify the result.
-fn edit_literal(tree: &SyntaxTree<'_>, old: Range<usize>, text: &str) -> Option<Edit> {
+fn edit_literal_block(tree: &SyntaxTree<'_>, old: Range<usize>, text: &str) -> Option<Edit> {
     // Trailing whitespace on the last line is part of the value.
     let ends_with_newline = tree.text.get(..old.end)?.ends_with('\n');
     let end = if ends_with_newline { old.end } else { tree.line_end(old.end) };
     let source = tree.text.get(old.start..end)?.strip_prefix('|')?;
     let (header, body) = source.split_once('\n')?;
     let start = old.start + '|'.len_utf8() + header.len() + '\n'.len_utf8();
-    let lines = lines(body, start);
+    let lines = split_block_lines(body, start);
     let (first, _) = lines.first()?;
     let indent = first.get(..first.len() - first.trim_start_matches(' ').len())?;
     let indented = |line: &str| if line.is_empty() { String::new() } else { indent.to_owned() + line };
@@ -53,28 +53,32 @@ fn edit_literal(tree: &SyntaxTree<'_>, old: Range<usize>, text: &str) -> Option<
             let before = lines.get(before)?;
             // The last line of a document may have no line ending. In that case, remove the preceding one.
             let has_same_ending = ["", line_ending(tree, before)].contains(&line_ending(tree, to));
-            let range = if has_same_ending { end_of(before)..end_of(to) } else { from.1..tree.next_line(to.1) };
+            let range = if has_same_ending {
+                line_end_offset(before)..line_end_offset(to)
+            } else {
+                from.1..tree.next_line_start(to.1)
+            };
             (range, String::new())
         }
         (None, _, Some(before)) if !new.is_empty() => {
-            let offset = end_of(lines.get(before)?);
+            let offset = line_end_offset(lines.get(before)?);
             (offset..offset, format!("\n{}", new.join("\n")))
         }
         (None, Some(next), None) if !new.is_empty() => (next.1..next.1, new.join("\n") + "\n"),
         _ => return None,
     };
-    Some(tree.edit(edit.0, &edit.1))
+    Some(tree.build_edit(edit.0, &edit.1))
 }
 
 /// A line without its line ending, and its start offset.
 type Line<'a> = (&'a str, usize);
 
-fn end_of((line, start): &Line<'_>) -> usize {
+fn line_end_offset((line, start): &Line<'_>) -> usize {
     start + line.len()
 }
 
 fn line_ending<'a>(tree: &SyntaxTree<'a>, line: &Line<'_>) -> &'a str {
-    tree.text.get(end_of(line)..tree.next_line(line.1)).unwrap_or_default()
+    tree.text.get(line_end_offset(line)..tree.next_line_start(line.1)).unwrap_or_default()
 }
 
 /// Joins the new lines. If the old lines mix LF and CRLF, each unchanged line keeps its line ending.
@@ -98,13 +102,13 @@ fn replace_lines(tree: &SyntaxTree<'_>, start: usize, to: &Line<'_>, text: &str)
     let end = line_ending(tree, to);
     let without_ending = || text.strip_suffix('\n').map(|text| text.strip_suffix('\r').unwrap_or(text));
     match if end.is_empty() { without_ending() } else { text.strip_suffix(end) } {
-        Some(kept) => (start..end_of(to), kept.to_owned()),
-        None => (start..tree.next_line(to.1), text.to_owned()),
+        Some(kept) => (start..line_end_offset(to), kept.to_owned()),
+        None => (start..tree.next_line_start(to.1), text.to_owned()),
     }
 }
 
 /// Splits a block scalar's body into lines, omitting trailing blank lines.
-fn lines(body: &str, start: usize) -> Vec<Line<'_>> {
+fn split_block_lines(body: &str, start: usize) -> Vec<Line<'_>> {
     let mut lines = Vec::new();
     let mut offset = start;
     for line in body.split_inclusive('\n') {
@@ -117,12 +121,12 @@ fn lines(body: &str, start: usize) -> Vec<Line<'_>> {
     lines
 }
 
-pub(super) fn replace(tree: &SyntaxTree<'_>, target: &Target<'_>, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
+pub(super) fn replace(tree: &SyntaxTree<'_>, target: &ResolvedNode<'_>, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
     let old = target.node.range.clone();
     match target.parent {
         None => replace_root(tree, target.node, value),
         Some(_) if target.is_in_flow => Ok(vec![replace_in_flow(tree, old, value)]),
-        Some((parent, position)) => replace_in_block(tree, tree.slot(parent, position)?, old, value),
+        Some((parent, position)) => replace_in_block(tree, tree.entry_position(parent, position)?, old, value),
     }
 }
 
@@ -144,21 +148,21 @@ fn replace_root(tree: &SyntaxTree<'_>, node: &SyntaxNode, value: &Node) -> Resul
     if node.range.is_empty() {
         let (end, line_end) =
             (tree.text.len(), if tree.text.is_empty() || tree.text.ends_with('\n') { "" } else { "\n" });
-        return Ok(vec![tree.edit(end..end, &format!("{line_end}{}\n", write::block(value, 0)))]);
+        return Ok(vec![tree.build_edit(end..end, &format!("{line_end}{}\n", write::block(value, 0)))]);
     }
     let column = tree.line_prefix(node.range.start).len();
     if column > 0 && !node.is_flow {
         return Err(CannotEdit::UnusualLayout);
     }
     let text = if node.is_flow { write::flow(value) } else { write::block(value, 0) };
-    Ok(vec![tree.edit(node.range.clone(), &text)])
+    Ok(vec![tree.build_edit(node.range.clone(), &text)])
 }
 
 /// Replaces a value in a block collection. The value's first line goes after the `:` or `-`, and the rest goes after
 /// the end of that line, which preserves a trailing comment.
 fn replace_in_block(
     tree: &SyntaxTree<'_>,
-    slot: Slot,
+    slot: EntryPosition,
     old: Range<usize>,
     value: &Node,
 ) -> Result<Vec<Edit>, CannotEdit> {
@@ -174,12 +178,12 @@ fn replace_in_block(
     if old.start > head_end {
         tree.line_end_after_value(slot.after)?;
         let end = tree.line_end_after_value(old.end)?;
-        return Ok(vec![tree.edit(slot.after..slot.after, first), tree.edit(head_end..end, rest)]);
+        return Ok(vec![tree.build_edit(slot.after..slot.after, first), tree.build_edit(head_end..end, rest)]);
     }
     let end = tree.line_end_after_value(old.end.max(slot.after))?;
     if let (Some(text), false, "") = (first.strip_prefix(' '), old.is_empty(), rest) {
-        return Ok(vec![tree.edit(old, text)]);
+        return Ok(vec![tree.build_edit(old, text)]);
     }
     let old_end = old.end.max(slot.after);
-    Ok(vec![tree.edit(slot.after..old_end, first), tree.edit(end..end, rest)])
+    Ok(vec![tree.build_edit(slot.after..old_end, first), tree.build_edit(end..end, rest)])
 }

@@ -34,7 +34,7 @@ pub(super) struct SyntaxTree<'a> {
 }
 
 /// The node that a path resolves to.
-pub(super) struct Target<'a> {
+pub(super) struct ResolvedNode<'a> {
     pub(super) node: &'a SyntaxNode,
     /// The parent collection, and the node's index in it.
     pub(super) parent: Option<(&'a SyntaxNode, usize)>,
@@ -55,12 +55,12 @@ impl<'a> SyntaxTree<'a> {
     }
 
     /// Resolves a path. Fails at tags, anchors, aliases, merge keys and duplicate keys.
-    pub(super) fn find(&self, steps: &[Step]) -> Result<Target<'_>, CannotEdit> {
-        let mut target = Target { node: self.root.ensure_editable()?, parent: None, is_in_flow: false };
+    pub(super) fn find(&self, steps: &[Step]) -> Result<ResolvedNode<'_>, CannotEdit> {
+        let mut target = ResolvedNode { node: self.root.ensure_editable()?, parent: None, is_in_flow: false };
         for step in steps {
-            let position = target.node.position(step)?;
+            let position = target.node.child_index(step)?;
             let node = target.node.child(position)?.ensure_editable()?;
-            target = Target {
+            target = ResolvedNode {
                 node,
                 parent: Some((target.node, position)),
                 is_in_flow: target.is_in_flow || target.node.is_flow,
@@ -88,7 +88,7 @@ impl SyntaxNode {
         self.edit_error.map_or(Ok(self), Err)
     }
 
-    fn position(&self, step: &Step) -> Result<usize, CannotEdit> {
+    fn child_index(&self, step: &Step) -> Result<usize, CannotEdit> {
         let name = match step {
             Step::Index(_) if self.is_mapping => return Err(CannotEdit::NoSuchPlace),
             Step::Index(index) => return Ok(*index),
@@ -135,7 +135,7 @@ impl Builder {
             Some((parent, key @ None)) if parent.is_mapping => {
                 let name = match node.edit_error {
                     Some(_) => None,
-                    None if is_plain => scalar::key_text(scalar::resolve_plain(text)).ok(),
+                    None if is_plain => scalar::key_to_string(scalar::resolve_plain(text)).ok(),
                     None => Some(text.to_owned()),
                 };
                 *key = Some(Key { range: node.range, name, is_merge: text == "<<" });

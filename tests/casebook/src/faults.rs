@@ -10,15 +10,15 @@ pub struct Fault {
     /// The name of the file with the healthy manifests.
     pub base: String,
     /// A description of the fault.
-    pub about: String,
+    pub description: String,
     /// The manifests with the fault.
     pub text: String,
     /// The expected findings.
-    pub wanted: Vec<String>,
+    pub expected_findings: Vec<String>,
 }
 
 /// Returns the expected findings that a file lists in `#! ` comments.
-pub fn expected(text: &str) -> Vec<String> {
+pub fn annotated_findings(text: &str) -> Vec<String> {
     text.lines().filter_map(|line| line.strip_prefix("#! ")).map(str::to_owned).collect()
 }
 
@@ -33,7 +33,7 @@ fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
     let invalid = |line: &str| Error::other(format!("{head}: `{line}` is invalid or does not match"));
     let (base, about) = head.split_once(": ").ok_or_else(|| invalid(head))?;
     let mut text = fs::read_to_string(dir.join(base))?;
-    let mut wanted = expected(&text);
+    let mut wanted = annotated_findings(&text);
     while let Some(line) = lines.next() {
         match line.split_at_checked(2) {
             Some(("- ", old)) => {
@@ -48,7 +48,7 @@ fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
             _ => return Err(invalid(line)),
         }
     }
-    Ok(Fault { base: base.to_owned(), about: about.to_owned(), text, wanted })
+    Ok(Fault { base: base.to_owned(), description: about.to_owned(), text, expected_findings: wanted })
 }
 
 /// Replaces the only occurrence of `old`. If `old` is `OLD | ANCHOR`, replaces the last `OLD` before `ANCHOR`.

@@ -20,17 +20,17 @@ impl Deadline {
     /// Returns true if the timeout has expired. Each call samples the load, so call it often.
     pub fn has_expired(&mut self) -> bool {
         let now = Instant::now();
-        let passed = now.duration_since(self.last_sample).mul_f64(cpu_share(&load(), processors()));
+        let passed = now.duration_since(self.last_sample).mul_f64(cpu_share(&read_loadavg(), cpu_count()));
         (self.remaining, self.last_sample) = (self.remaining.saturating_sub(passed), now);
         self.remaining.is_zero()
     }
 }
 
-fn processors() -> f64 {
+fn cpu_count() -> f64 {
     std::thread::available_parallelism().ok().and_then(|count| u32::try_from(count.get()).ok()).map_or(1.0, f64::from)
 }
 
-fn load() -> String {
+fn read_loadavg() -> String {
     std::fs::read_to_string("/proc/loadavg").unwrap_or_default()
 }
 

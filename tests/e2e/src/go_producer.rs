@@ -9,14 +9,14 @@ use anyhow::{Context, Result};
 use crate::kubelet::client_container::{self, ClientConfig};
 use crate::network::Host;
 use crate::network::dns::resolv_conf;
-use crate::process::output;
+use crate::process::capture_stdout;
 use crate::release::Release;
 use crate::tools::Tools;
 
 /// Each Go producer program, with the directory in templates/clients whose `go.mod` it is built with.
 const PROGRAMS: [(&str, &str); 2] = [("remoting", "go"), ("grpc", "go-grpc")];
 
-fn directory(tools: &Tools) -> PathBuf {
+fn build_directory(tools: &Tools) -> PathBuf {
     tools.project.join("target/e2e/go")
 }
 
@@ -26,8 +26,8 @@ pub fn build(tools: &Tools) -> Result<()> {
         let mut go = Command::new("go");
         go.current_dir(tools.project.join("templates/clients").join(template));
         go.env("CGO_ENABLED", "0").env("GOTOOLCHAIN", "local");
-        go.args(["build", "-trimpath", "-buildvcs=false", "-o"]).arg(directory(tools).join(program));
-        output(go.arg(tools.project.join("tests/e2e/go").join(program).join("main.go"))).map(drop)
+        go.args(["build", "-trimpath", "-buildvcs=false", "-o"]).arg(build_directory(tools).join(program));
+        capture_stdout(go.arg(tools.project.join("tests/e2e/go").join(program).join("main.go"))).map(drop)
     })
 }
 
@@ -45,17 +45,17 @@ impl GoProducer {
         let (testbed, name) = (&release.testbed, format!("go-{program}"));
         let host = testbed.network.add_pod(&name)?;
         let config = ClientConfig {
-            namespace: host.namespace().into(),
+            namespace: host.netns_path().into(),
             hosts: String::new(),
             resolv_conf: Some(resolv_conf(&release.namespace)),
-            mounts: vec![directory(&testbed.tools)],
+            mounts: vec![build_directory(&testbed.tools)],
             variables: vec![("HOME".to_owned(), "/tmp".to_owned())],
         };
-        let line =
-            [&[directory(&testbed.tools).join(program).display().to_string(), topic.to_owned()], servers].concat();
-        let mut command = client_container::program(&testbed.tools, &testbed.scratch, &name, &config, &line)?;
+        let line = [&[build_directory(&testbed.tools).join(program).display().to_string(), topic.to_owned()], servers]
+            .concat();
+        let mut command = client_container::program_command(&testbed.tools, &testbed.scratch, &name, &config, &line)?;
         let journal = testbed.scratch.path(&format!("{name}.tsv"));
-        let log = File::create(testbed.kubelet.logs().join(format!("{name}.log")))?;
+        let log = File::create(testbed.kubelet.log_dir().join(format!("{name}.log")))?;
         command.stdin(Stdio::null()).stdout(File::create(&journal)?).stderr(log);
         Ok(Self { journal, child: command.spawn().with_context(|| format!("cannot start {name}"))?, _host: host })
     }

@@ -9,7 +9,7 @@ use crate::process;
 use crate::testbed::Testbed;
 
 /// The plugin name of the post-renderer in Helm 4.
-const PLUGIN: &str = "rmq-post-renderer";
+const POST_RENDERER_PLUGIN: &str = "rmq-post-renderer";
 
 /// A Helm binary with its own home directory.
 #[derive(Debug)]
@@ -43,14 +43,14 @@ impl Helm {
     /// Returns Helm 3, which selects the post-renderer by the path of its executable.
     pub fn v3(testbed: &Testbed) -> Result<Self> {
         let helm_tools = testbed.tools.helm()?;
-        let program = helm_tools.post_renderer.join("bin").join(PLUGIN).display().to_string();
+        let program = helm_tools.post_renderer.join("bin").join(POST_RENDERER_PLUGIN).display().to_string();
         Self::new(testbed, "helm-3", &helm_tools.three, vec!["--post-renderer".to_owned(), program])
     }
 
     /// Returns Helm 4, which selects the post-renderer by plugin name, and installs that plugin.
     pub fn v4(testbed: &Testbed) -> Result<Self> {
         let helm_tools = testbed.tools.helm()?;
-        let post_renderer = ["--post-renderer", PLUGIN].map(str::to_owned).to_vec();
+        let post_renderer = ["--post-renderer", POST_RENDERER_PLUGIN].map(str::to_owned).to_vec();
         let helm =
             Self { shows_renderer_errors: false, ..Self::new(testbed, "helm-4", &helm_tools.four, post_renderer)? };
         if !helm.home.join("HELM_DATA_HOME/plugins").is_dir() {
@@ -73,9 +73,9 @@ impl Helm {
 
     /// Runs Helm without the post-renderer and returns its stdout. Fails if Helm fails or prints a warning.
     pub fn run(&self, args: &[&str]) -> Result<String> {
-        let output = self.call(args)?;
-        ensure!(output.status.success(), "{} {}: {}", self.name, args.join(" "), stderr(&output));
-        let diagnostics = stderr(&output);
+        let output = self.run_unchecked(args)?;
+        ensure!(output.status.success(), "{} {}: {}", self.name, args.join(" "), stderr_text(&output));
+        let diagnostics = stderr_text(&output);
         ensure!(!diagnostics.to_lowercase().contains("warn"), "{} {} warns: {diagnostics}", self.name, args.join(" "));
         Ok(String::from_utf8(output.stdout)?)
     }
@@ -87,11 +87,11 @@ impl Helm {
 
     /// Runs a Helm command that must fail.
     pub fn expect_failure(&self, args: &[&str]) -> Result<Failure> {
-        let report = self.report();
+        let report = self.report_path();
         let _ = std::fs::remove_file(&report);
-        let output = self.call(args)?;
+        let output = self.run_unchecked(args)?;
         ensure!(!output.status.success(), "{} {} was not refused", self.name, args.join(" "));
-        Ok(Failure { stderr: stderr(&output), report: std::fs::read_to_string(report).unwrap_or_default() })
+        Ok(Failure { stderr: stderr_text(&output), report: std::fs::read_to_string(report).unwrap_or_default() })
     }
 
     /// Like [`Self::expect_failure`], with the post-renderer.
@@ -103,15 +103,15 @@ impl Helm {
         args.iter().copied().chain(self.post_renderer.iter().map(String::as_str)).collect()
     }
 
-    fn report(&self) -> PathBuf {
+    fn report_path(&self) -> PathBuf {
         self.home.join("report.txt")
     }
 
     /// Runs Helm. Paths in `args` are relative to the repository root.
-    fn call(&self, args: &[&str]) -> Result<Output> {
+    fn run_unchecked(&self, args: &[&str]) -> Result<Output> {
         let mut helm = Command::new(&self.program);
         helm.args(args).env_clear().current_dir(&self.project).env("HOME", &self.home);
-        helm.env("KUBECONFIG", &self.kubeconfig).env("RMQ_REPORT", self.report());
+        helm.env("KUBECONFIG", &self.kubeconfig).env("RMQ_REPORT", self.report_path());
         for variable in ["HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME"] {
             helm.env(variable, self.home.join(variable));
         }
@@ -125,10 +125,10 @@ pub fn parse_objects(testbed: &Testbed, name: &str, stream: &str) -> Result<Vec<
     std::fs::write(&file, stream)?;
     let mut kubectl = testbed.kubectl();
     kubectl.args(["create", "--dry-run=client", "--validate=false", "-o", "json", "-f"]).arg(file);
-    let printed = process::output(&mut kubectl)?;
+    let printed = process::capture_stdout(&mut kubectl)?;
     Ok(serde_json::Deserializer::from_slice(&printed).into_iter().collect::<Result<_, _>>()?)
 }
 
-fn stderr(output: &Output) -> String {
+fn stderr_text(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).trim_end().to_owned()
 }

@@ -31,8 +31,8 @@ use std::collections::BTreeSet;
 use std::process::ExitCode;
 
 use anyhow::Result;
-use node::Nodes;
-use options::{List, Options};
+use node::NodeMode;
+use options::{ListMode, Options};
 use scenario::harness::Harness;
 use testbed::Testbed;
 use tools::Tool;
@@ -40,14 +40,14 @@ use tools::Tool;
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let result = match args.split_first() {
-        Some((first, rest)) if first == sandbox::INSIDE_SUBCOMMAND => run(rest),
-        Some((first, [file, more @ ..])) if first == kubelet::runtime::CONTAINER => {
+        Some((first, rest)) if first == sandbox::INSIDE_SUBCOMMAND => run_in_sandbox(rest),
+        Some((first, [file, more @ ..])) if first == kubelet::runtime::CONTAINER_SUBCOMMAND => {
             kubelet::runtime::exec_container(file.as_ref(), more).map(|()| ExitCode::SUCCESS)
         }
         Some((first, [file])) if first == node::init::SUBCOMMAND => {
             node::init::run(file.as_ref()).map(|()| ExitCode::SUCCESS)
         }
-        _ => start(&args),
+        _ => list_or_enter_sandbox(&args),
     };
     result.unwrap_or_else(|error| {
         eprintln!("e2e: {error:#}");
@@ -56,7 +56,7 @@ fn main() -> ExitCode {
 }
 
 /// Handles `--list` and `--tools`; otherwise starts the run in the sandbox.
-fn start(args: &[String]) -> Result<ExitCode> {
+fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
     let options = Options::parse(args)?;
     let scenarios = scenario::select(&options.scenarios, options.all, options.nodes)?;
     match options.list {
@@ -67,13 +67,13 @@ fn start(args: &[String]) -> Result<ExitCode> {
             }
             return sandbox::enter(args);
         }
-        Some(List::Scenarios) => {
+        Some(ListMode::Scenarios) => {
             for scenario in if options.scenarios.is_empty() { scenario::ALL } else { &scenarios } {
-                println!("{:20} {:?}\t{}", scenario.name, scenario.extent, scenario.about);
+                println!("{:20} {:?}\t{}", scenario.name, scenario.tier, scenario.about);
             }
         }
-        Some(List::Tools) => {
-            let real = (options.nodes == Nodes::Real).then_some(&Tool::RealNodes);
+        Some(ListMode::Tools) => {
+            let real = (options.nodes == NodeMode::Real).then_some(&Tool::RealNodes);
             let needed: BTreeSet<String> =
                 scenarios.iter().flat_map(|scenario| scenario.tools).chain(real).map(Tool::to_string).collect();
             for tool in needed {
@@ -84,9 +84,9 @@ fn start(args: &[String]) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-fn run(args: &[String]) -> Result<ExitCode> {
+fn run_in_sandbox(args: &[String]) -> Result<ExitCode> {
     let tools = tools::Tools::from_environment()?;
-    let scratch = sandbox::Scratch::new()?;
+    let scratch = sandbox::ScratchDir::new()?;
     let options = Options::parse(args)?;
     let scenarios = scenario::select(&options.scenarios, options.all, options.nodes)?;
     let failure_logs = tools.project.join("target/e2e");
@@ -99,13 +99,13 @@ fn run(args: &[String]) -> Result<ExitCode> {
         report.write(file)?;
     }
     if options.keep {
-        keep(&harness);
+        keep_cluster_running(&harness);
     }
     Ok(if report.all_passed() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// Keeps the cluster running for inspection until the process is killed.
-fn keep(harness: &Harness) {
+fn keep_cluster_running(harness: &Harness) {
     let kubectl = harness.testbed.tools.kubernetes.join("kubectl");
     progress::log_progress("kept; Ctrl-C ends it. From another shell, as root:");
     eprintln!("  in=$(pgrep -f 'e2e {}' | tail -1)", sandbox::INSIDE_SUBCOMMAND);

@@ -15,7 +15,7 @@ use crate::tools::Tools;
 pub fn render(tools: &Tools, name: &str, namespace: &str, args: &[&str]) -> Result<Vec<Value>> {
     let mut rmq = Command::new(&tools.rmq);
     rmq.current_dir(&tools.project).args(["render", name, "-n", namespace, "-q", "-o", "json"]).args(args);
-    let printed = process::output(&mut rmq).with_context(|| format!("rmq render {}", args.join(" ")))?;
+    let printed = process::capture_stdout(&mut rmq).with_context(|| format!("rmq render {}", args.join(" ")))?;
     let mut list: Value = serde_json::from_slice(&printed).context("rmq printed no JSON")?;
     match list["items"].take() {
         Value::Array(items) => Ok(items),
@@ -34,7 +34,7 @@ pub fn run_rmq(tools: &Tools, args: &[&str], stdin: &str) -> Result<String> {
 }
 
 /// Runs `rmq render` and returns its findings in the concise text format.
-pub fn findings(tools: &Tools, args: &[&str]) -> Result<String> {
+pub fn render_findings(tools: &Tools, args: &[&str]) -> Result<String> {
     let mut rmq = Command::new(&tools.rmq);
     rmq.current_dir(&tools.project).args(["render", "-q", "--message-format", "concise"]).args(args);
     let printed = rmq.output().context("cannot start rmq")?;
@@ -59,6 +59,6 @@ pub fn is_broker_group(object: &Value) -> bool {
 }
 
 /// Returns the path of the values file that reduces a cluster's resource use for the tests.
-pub fn small_values(tools: &Tools) -> std::path::PathBuf {
+pub fn small_values_path(tools: &Tools) -> std::path::PathBuf {
     tools.project.join(Path::new("tests/e2e/values/small.yaml"))
 }

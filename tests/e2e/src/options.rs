@@ -4,9 +4,10 @@ use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail};
 
-use crate::node::Nodes;
+use crate::node::NodeMode;
 
-const FLAGS: &str = "[--all] [--real] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
+const USAGE_FLAGS: &str =
+    "[--all] [--real] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
 or:    e2e change OLD NEW [--orphan]";
 
 /// The parsed command line.
@@ -17,21 +18,21 @@ pub struct Options {
     /// `--all`: also run the scenarios that are skipped by default (`Extent::All`).
     pub all: bool,
     /// Whether to use real or simulated nodes. Naming a scenario that needs real nodes also selects real nodes.
-    pub nodes: Nodes,
+    pub nodes: NodeMode,
     /// Keep the cluster running after the last scenario, until the process is killed.
     pub keep: bool,
     /// List the scenarios (`--list`) or their required tools (`--tools`) instead of running them.
-    pub list: Option<List>,
+    pub list: Option<ListMode>,
     /// The directory for container logs. By default they are in the scratch directory and kept only on failure.
     pub logs: Option<PathBuf>,
-    pub inputs: Inputs,
+    pub inputs: ScenarioInputs,
     /// The file for the JSON report.
     pub json: Option<PathBuf>,
 }
 
 /// What to list instead of running scenarios.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum List {
+pub enum ListMode {
     Scenarios,
     /// The tools that the scenarios need. `cargo xtask e2e` reads this list.
     Tools,
@@ -39,7 +40,7 @@ pub enum List {
 
 /// Command-line inputs for the `manifests`, `commands` and `change` scenarios, which run only when named.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Inputs {
+pub struct ScenarioInputs {
     /// Files for the scenario `manifests`.
     pub manifests: Vec<PathBuf>,
     /// The directory for the scenario `commands`.
@@ -68,17 +69,17 @@ impl Options {
             let mut path = || arguments.next().map(PathBuf::from).with_context(|| format!("{argument} takes a path"));
             match argument.as_str() {
                 "--all" => options.all = true,
-                "--real" => options.nodes = Nodes::Real,
+                "--real" => options.nodes = NodeMode::Real,
                 "--keep" => options.keep = true,
                 "--orphan" => options.inputs.rejected = OnRejection::Orphan,
-                "--list" => options.list = Some(List::Scenarios),
-                "--tools" => options.list = Some(List::Tools),
+                "--list" => options.list = Some(ListMode::Scenarios),
+                "--tools" => options.list = Some(ListMode::Tools),
                 "--logs" => options.logs = Some(path()?),
                 "--json" => options.json = Some(path()?),
                 "--manifests" => options.inputs.manifests.push(path()?),
                 "--commands" => options.inputs.commands = Some(path()?),
                 flag if flag.starts_with('-') => {
-                    bail!("no flag {flag}; usage: e2e [SCENARIO…] {FLAGS}")
+                    bail!("no flag {flag}; usage: e2e [SCENARIO…] {USAGE_FLAGS}")
                 }
                 name => {
                     if name == "change" {

@@ -29,7 +29,7 @@ impl Daemon {
     }
 
     /// Fails with the tail of the log if the process has exited.
-    pub fn check(&mut self) -> Result<()> {
+    pub fn ensure_running(&mut self) -> Result<()> {
         match self.child.try_wait()? {
             None => Ok(()),
             Some(status) => bail!("{} ended ({status}); its log ends with\n{}", self.name, tail(&self.log, 20)),
@@ -58,7 +58,7 @@ pub fn exit_code(status: ExitStatus) -> i32 {
 }
 
 /// Runs a command and returns its stdout. On failure, the error contains its stderr.
-pub fn output(command: &mut Command) -> Result<Vec<u8>> {
+pub fn capture_stdout(command: &mut Command) -> Result<Vec<u8>> {
     let name = command.get_program().to_string_lossy().into_owned();
     let output = command.stdin(Stdio::null()).output().with_context(|| format!("cannot start {name}"))?;
     if !output.status.success() {
@@ -67,7 +67,7 @@ pub fn output(command: &mut Command) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-/// Like [`output`], with this text on stdin.
+/// Like [`capture_stdout`], with this text on stdin.
 pub fn output_with_stdin(command: &mut Command, stdin: &str) -> Result<Vec<u8>> {
     let name = command.get_program().to_string_lossy().into_owned();
     let piped = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());

@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use crate::kubelet::pods::PodHandle;
-use crate::kubelet::volumes::node_path;
+use crate::kubelet::volumes::node_disk_path;
 use crate::manifest;
 use crate::process::wait_for;
 use crate::rocketmq::cluster::Cluster;
@@ -32,7 +32,7 @@ pub struct Release {
 
 impl Release {
     /// The default release name. Releases in the tests share this name and use different namespaces.
-    pub const NAME: &'static str = "rocketmq";
+    pub const DEFAULT_NAME: &'static str = "rocketmq";
 
     /// Renders a test-sized cluster and applies it to a new namespace.
     pub fn install(testbed: &Arc<Testbed>, namespace: &str, arguments: &[&str]) -> Result<Self> {
@@ -59,13 +59,13 @@ impl Release {
         arguments: &[&str],
         change: impl FnOnce(&mut Vec<Value>) -> Result<()>,
     ) -> Result<Self> {
-        let small = manifest::small_values(&testbed.tools).display().to_string();
+        let small = manifest::small_values_path(&testbed.tools).display().to_string();
         let mut arguments: Vec<String> = arguments.iter().map(|argument| (*argument).to_owned()).collect();
         arguments.extend(["-f".to_owned(), small]);
         let mut release = Self {
             testbed: Arc::clone(testbed),
             namespace: namespace.to_owned(),
-            name: Self::NAME,
+            name: Self::DEFAULT_NAME,
             objects: Vec::new(),
             applied: Instant::now(),
             arguments,
@@ -79,7 +79,7 @@ impl Release {
 
     /// Wraps objects that were rendered elsewhere under the default release name, without applying them.
     pub fn from_objects(testbed: &Arc<Testbed>, namespace: &str, objects: Vec<Value>) -> Self {
-        Self::from_named_objects(testbed, namespace, Self::NAME, objects)
+        Self::from_named_objects(testbed, namespace, Self::DEFAULT_NAME, objects)
     }
 
     /// Like [`Self::from_objects`], with another release name.
@@ -94,14 +94,14 @@ impl Release {
     }
 
     /// Returns the arguments that were passed to `rmq render`.
-    pub fn arguments(&self) -> &[String] {
+    pub fn render_arguments(&self) -> &[String] {
         &self.arguments
     }
 
     /// Renders the same values with additional arguments.
     pub fn render(&self, more: &[&str]) -> Result<Vec<Value>> {
         let arguments: Vec<&str> = self.arguments.iter().map(String::as_str).chain(more.iter().copied()).collect();
-        manifest::render(&self.testbed.tools, Self::NAME, &self.namespace, &arguments)
+        manifest::render(&self.testbed.tools, Self::DEFAULT_NAME, &self.namespace, &arguments)
     }
 
     /// Renders with additional arguments, applies the result, and returns the updated release.
@@ -133,7 +133,7 @@ impl Release {
             let node = &volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
             let (node, path) = (node["values"][0].as_str(), volume["spec"]["local"]["path"].as_str());
             let (node, path) = node.zip(path).context("a volume that is not local")?;
-            std::fs::create_dir_all(node_path(&self.testbed.scratch, node, path))?;
+            std::fs::create_dir_all(node_disk_path(&self.testbed.scratch, node, path))?;
         }
         Ok(())
     }
@@ -160,7 +160,7 @@ impl Release {
     }
 
     /// Calls the closure with a RocketMQ admin client for the running name servers.
-    pub fn cluster<T>(&self, query: impl FnOnce(&Cluster) -> Result<T>) -> Result<T> {
+    pub fn with_admin_client<T>(&self, query: impl FnOnce(&Cluster) -> Result<T>) -> Result<T> {
         let mut name_servers = Vec::new();
         for pod in self.pods("namesrv") {
             let is_up = pod.snapshot().is_running && !self.testbed.kubelet.is_unreachable(&pod.node);
@@ -168,24 +168,24 @@ impl Release {
                 name_servers.push(SocketAddr::new(address.into(), NAME_SERVER_PORT));
             }
         }
-        let resolve = |name: &str| self.testbed.resolve(&self.namespace, name);
+        let resolve = |name: &str| self.testbed.resolve_host(&self.namespace, name);
         query(&Cluster::new(&name_servers, &resolve))
     }
 
     /// Returns the Pod of the broker that advertises this address.
-    pub fn pod_at(&self, advertised: &str) -> Result<Arc<PodHandle>> {
-        let advertisement = self.advertisements().into_iter().find(|(_, address)| address == advertised);
+    pub fn pod_advertising(&self, advertised: &str) -> Result<Arc<PodHandle>> {
+        let advertisement = self.advertised_addresses().into_iter().find(|(_, address)| address == advertised);
         self.pod(&advertisement.with_context(|| format!("no broker is advertised at {advertised}"))?.0)
     }
 
     /// Returns the address that a broker advertises.
-    pub fn advertised(&self, pod: &PodHandle) -> Result<String> {
-        let advertisement = self.advertisements().into_iter().find(|(name, _)| *name == pod.name);
+    pub fn advertised_address(&self, pod: &PodHandle) -> Result<String> {
+        let advertisement = self.advertised_addresses().into_iter().find(|(name, _)| *name == pod.name);
         Ok(advertisement.with_context(|| format!("{} has no file that advertises it", pod.name))?.1)
     }
 
     /// Returns each broker's Pod name with the advertised address from its config file.
-    fn advertisements(&self) -> Vec<(String, String)> {
+    fn advertised_addresses(&self) -> Vec<(String, String)> {
         let configs = self.objects.iter().filter(|object| object["kind"] == "ConfigMap");
         let parse_file = |(file, text): (&String, &Value)| {
             let value = |key: &str| text.as_str()?.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
@@ -195,7 +195,7 @@ impl Release {
     }
 
     /// Runs the smoke test Job and returns whether it succeeded, with its log.
-    pub fn smoke_test(&self, more: &[&str]) -> Result<(bool, String)> {
+    pub fn run_smoke_test(&self, more: &[&str]) -> Result<(bool, String)> {
         let mut arguments = vec!["--only", "smoke-test"];
         arguments.extend(more);
         let job = self.render(&arguments)?;
@@ -218,18 +218,18 @@ impl Release {
 
     /// Waits until the Job that creates the topics finishes, and returns whether it succeeded, with its log.
     pub fn await_topics_job(&self) -> Result<(bool, String)> {
-        self.await_job(self.topics_job()?)
+        self.await_job(self.topics_job_name()?)
     }
 
     /// Returns the name of the Job that creates the topics.
-    pub fn topics_job(&self) -> Result<&str> {
+    pub fn topics_job_name(&self) -> Result<&str> {
         let job = self.objects.iter().find(|object| object["kind"] == "Job").context("no Job makes topics")?;
         job["metadata"]["name"].as_str().context("a Job without a name")
     }
 
     fn await_job(&self, name: &str) -> Result<(bool, String)> {
         let succeeded = wait_for(&format!("end of Job {name}"), Duration::from_mins(4), || {
-            self.testbed.kubelet.check()?;
+            self.testbed.kubelet.ensure_no_failures()?;
             let job = self.testbed.client().find(&self.job_path(name))?.context("the Job is gone")?;
             let conditions = job["status"]["conditions"].as_array();
             let mut true_conditions =
@@ -250,7 +250,7 @@ impl Release {
     /// Returns the container logs of all Pods whose names have this prefix.
     pub fn pod_logs(&self, prefix: &str) -> String {
         let prefix = format!("{}_{prefix}", self.namespace);
-        let entries = std::fs::read_dir(self.testbed.kubelet.logs()).into_iter().flatten().flatten();
+        let entries = std::fs::read_dir(self.testbed.kubelet.log_dir()).into_iter().flatten().flatten();
         let matching = entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(&prefix));
         matching.map(|entry| std::fs::read_to_string(entry.path()).unwrap_or_default()).collect()
     }

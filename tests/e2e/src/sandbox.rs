@@ -18,7 +18,7 @@ use crate::node::cgroup;
 pub const INSIDE_SUBCOMMAND: &str = "inside";
 
 /// A copy of this executable, so that a rebuild does not affect a run in progress.
-const PROGRAM: &str = "/run/e2e/program";
+const EXECUTABLE_COPY: &str = "/run/e2e/program";
 
 /// Re-executes this program in new namespaces and returns its exit code.
 ///
@@ -28,7 +28,7 @@ pub fn enter(args: &[String]) -> Result<ExitCode> {
     let mut command = Command::new("setpriv");
     command.args(["--pdeathsig", "KILL", "unshare", "--mount", "--uts", "--ipc", "--net", "--pid", "--fork"]);
     command.args(["--kill-child=KILL", "--propagation", "private", "--mount-proc"]);
-    command.arg(this).arg(INSIDE_SUBCOMMAND).args(args).env(cgroup::RUN, std::process::id().to_string());
+    command.arg(this).arg(INSIDE_SUBCOMMAND).args(args).env(cgroup::RUN_PID_ENV_VAR, std::process::id().to_string());
     let status = command.status().context("cannot run setpriv and unshare of util-linux")?;
     cgroup::clean_up();
     let signalled = status.signal().map(|signal| u8::try_from(signal).unwrap_or(u8::MAX).saturating_add(128));
@@ -38,18 +38,18 @@ pub fn enter(args: &[String]) -> Result<ExitCode> {
 
 /// The scratch directory on a tmpfs, which holds every file that the run writes.
 #[derive(Clone, Debug)]
-pub struct Scratch(PathBuf);
+pub struct ScratchDir(PathBuf);
 
-impl Scratch {
+impl ScratchDir {
     /// Creates the directory. This process must be PID 1 of the sandbox.
     pub fn new() -> Result<Self> {
         ensure!(std::process::id() == 1, "`e2e {INSIDE_SUBCOMMAND}` is not for the shell: run `cargo xtask e2e`");
         // `ip netns` stores its names in /run/netns. A private tmpfs hides them from other runs.
-        tmpfs(Path::new("/run"), "mode=755")?;
+        mount_tmpfs(Path::new("/run"), "mode=755")?;
         let scratch = Self(PathBuf::from("/run/e2e"));
         std::fs::create_dir(&scratch.0)?;
         std::fs::create_dir("/run/netns")?;
-        std::fs::copy("/proc/self/exe", PROGRAM).context("cannot copy this program")?;
+        std::fs::copy("/proc/self/exe", EXECUTABLE_COPY).context("cannot copy this program")?;
         Ok(scratch)
     }
 
@@ -74,12 +74,12 @@ impl Scratch {
 }
 
 /// Mounts a tmpfs.
-pub fn tmpfs(target: &Path, options: &str) -> Result<()> {
+pub fn mount_tmpfs(target: &Path, options: &str) -> Result<()> {
     mount(Some("tmpfs"), target, Some("tmpfs"), MsFlags::empty(), Some(options))
         .with_context(|| format!("cannot mount a tmpfs on {}", target.display()))
 }
 
 /// Returns the command line that runs the `e2e` executable with `subcommand`.
-pub fn this_program(subcommand: &str) -> Vec<OsString> {
-    vec![PROGRAM.into(), subcommand.into()]
+pub fn self_command_line(subcommand: &str) -> Vec<OsString> {
+    vec![EXECUTABLE_COPY.into(), subcommand.into()]
 }

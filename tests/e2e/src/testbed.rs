@@ -13,11 +13,11 @@ use crate::control_plane::nodes::{Heartbeats, Node};
 use crate::control_plane::storage::Provisioner;
 use crate::control_plane::{ControlPlane, Settings};
 use crate::kubelet::Kubelet;
-use crate::network::dns::{Additions, ClusterDns};
-use crate::network::{Balancers, GATEWAY, Network, ProxyHandle, ServiceProxy};
-use crate::node::{Launch, Nodes, RealNodes};
+use crate::network::dns::{ClusterDns, CorefileAdditions};
+use crate::network::{GATEWAY, LoadBalancerController, Network, ProxyHandle, ServiceProxy};
+use crate::node::{NodeLauncher, NodeMode, RealNodes};
 use crate::process::wait_for;
-use crate::sandbox::Scratch;
+use crate::sandbox::ScratchDir;
 use crate::tools::Tools;
 
 /// The names and addresses of the test nodes. They match the values files in examples/.
@@ -25,7 +25,7 @@ pub const NODES: [(&str, &str); 3] =
     [("node1", "192.168.1.176"), ("node2", "192.168.1.177"), ("node3", "192.168.1.178")];
 
 /// A spare machine, which a scenario can join to the cluster to replace a node.
-pub const SPARE: (&str, &str) = ("node4", "192.168.1.179");
+pub const SPARE_NODE: (&str, &str) = ("node4", "192.168.1.179");
 
 /// The label on the namespaces that scenarios create.
 const TEST_LABEL: &str = "rmq.dev/e2e";
@@ -37,7 +37,7 @@ pub const NODE_PORTS: &str = "28000-32767";
 #[derive(Debug)]
 pub struct Testbed {
     pub tools: Tools,
-    pub scratch: Scratch,
+    pub scratch: ScratchDir,
     pub network: Arc<Network>,
     pub control_plane: ControlPlane,
     /// Runs the Pods on simulated nodes, or observes them on real nodes.
@@ -51,26 +51,27 @@ pub struct Testbed {
 /// The implementation of nodes and Service routing.
 #[derive(Debug)]
 enum NodeBackend {
-    Simulated { proxy: ProxyHandle, _heartbeats: Heartbeats, _balancers: Balancers },
+    Simulated { proxy: ProxyHandle, _heartbeats: Heartbeats, _balancers: LoadBalancerController },
     Real(RealNodes),
 }
 
 impl Testbed {
     /// Starts the control plane, the nodes and DNS. The nodes are real if `tools.nodes` is set, else simulated.
-    pub fn start(tools: &Tools, scratch: &Scratch, logs: PathBuf) -> Result<Self> {
-        let simulated = if tools.nodes() == Nodes::Real { Vec::new() } else { [NODES.as_slice(), &[SPARE]].concat() };
+    pub fn start(tools: &Tools, scratch: &ScratchDir, logs: PathBuf) -> Result<Self> {
+        let simulated =
+            if tools.node_mode() == NodeMode::Real { Vec::new() } else { [NODES.as_slice(), &[SPARE_NODE]].concat() };
         let network = Arc::new(Network::new(&simulated)?);
         let settings = Settings { name: "plane", port: 6443, node_ports: NODE_PORTS };
         let mut control_plane = ControlPlane::start(&tools.kubernetes, scratch, settings)?;
-        control_plane.start_controllers(&tools.kubernetes, tools.nodes())?;
+        control_plane.start_controllers(&tools.kubernetes, tools.node_mode())?;
         control_plane.install_crds(&tools.kubernetes, &tools.types)?;
         let kubelet = Arc::new(Kubelet::start(&control_plane.client, tools, scratch, &network, logs)?);
-        let mut additions = Additions::default();
+        let mut additions = CorefileAdditions::default();
         let node_backend = if let Some(tools) = &tools.nodes {
             // Also listen on the gateway address, which is the endpoint of the `kube-dns` Service.
             additions.server_lines = format!("    bind {GATEWAY}\n");
             NodeBackend::Real(RealNodes::start(
-                &Launch { tools, scratch, control_plane: &control_plane, logs: &kubelet.logs() },
+                &NodeLauncher { tools, scratch, control_plane: &control_plane, logs: &kubelet.log_dir() },
                 &NODES,
             )?)
         } else {
@@ -82,7 +83,7 @@ impl Testbed {
             NodeBackend::Simulated {
                 _heartbeats: Heartbeats::start(&control_plane.client, nodes, move |node| power.is_unreachable(node)),
                 proxy: ServiceProxy::default().start(&control_plane.client),
-                _balancers: Balancers::start(&control_plane.client, &network),
+                _balancers: LoadBalancerController::start(&control_plane.client, &network),
             }
         };
         let dns = ClusterDns::start(&tools.kubernetes, &scratch.dir("dns")?, &control_plane.kubeconfig, &additions)?;
@@ -99,8 +100,8 @@ impl Testbed {
     }
 
     /// Returns whether the nodes are real or simulated.
-    pub fn nodes(&self) -> Nodes {
-        self.tools.nodes()
+    pub fn node_mode(&self) -> NodeMode {
+        self.tools.node_mode()
     }
 
     pub fn client(&self) -> &Client {
@@ -108,14 +109,14 @@ impl Testbed {
     }
 
     /// Fails if a component of the testbed has failed.
-    pub fn check(&self) -> Result<()> {
-        self.control_plane.check()?;
+    pub fn ensure_healthy(&self) -> Result<()> {
+        self.control_plane.ensure_running()?;
         match &self.node_backend {
-            NodeBackend::Simulated { proxy, .. } => proxy.check()?,
-            NodeBackend::Real(nodes) => nodes.check()?,
+            NodeBackend::Simulated { proxy, .. } => proxy.ensure_running()?,
+            NodeBackend::Real(nodes) => nodes.ensure_running()?,
         }
-        self.dns.lock().unwrap_or_else(PoisonError::into_inner).check()?;
-        self.kubelet.check()
+        self.dns.lock().unwrap_or_else(PoisonError::into_inner).ensure_running()?;
+        self.kubelet.ensure_no_failures()
     }
 
     /// Creates a namespace that enforces the `restricted` Pod Security Standard.
@@ -175,7 +176,7 @@ impl Testbed {
         let object = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
         self.client().delete(&object, &json!({}))?;
         for pod in self.kubelet.pods(name) {
-            self.client().delete(&pod.object(), &json!({"gracePeriodSeconds": 1}))?;
+            self.client().delete(&pod.object_reference(), &json!({"gracePeriodSeconds": 1}))?;
         }
         for service in self.client().list("v1", "Service", Some(name))? {
             let metadata = json!({"name": service["metadata"]["name"], "namespace": name});
@@ -196,7 +197,7 @@ impl Testbed {
     }
 
     /// Resolves a Pod name, a Service name or an IP literal as a Pod in this namespace would.
-    pub fn resolve(&self, namespace: &str, name: &str) -> Option<IpAddr> {
+    pub fn resolve_host(&self, namespace: &str, name: &str) -> Option<IpAddr> {
         if let Ok(address) = name.parse() {
             return Some(address);
         }
@@ -264,7 +265,7 @@ impl Testbed {
 
     /// Resets the cluster to its three initial nodes, all powered on, connected and uncordoned.
     pub fn restore_nodes(&self) -> Result<()> {
-        let spare = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": SPARE.0}});
+        let spare = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": SPARE_NODE.0}});
         self.client().delete(&spare, &json!({}))?;
         for (node, address) in NODES {
             self.join_node((node, address))?;

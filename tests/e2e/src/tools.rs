@@ -7,10 +7,10 @@ use std::path::PathBuf;
 use anyhow::{Context, Result};
 use serde::{Deserialize, Serialize};
 
-use crate::node::Nodes;
+use crate::node::NodeMode;
 
 /// The environment variable in which `cargo xtask e2e` passes the paths as JSON.
-pub const VARIABLE: &str = "RMQ_E2E_TOOLS";
+pub const TOOLS_ENV_VAR: &str = "RMQ_E2E_TOOLS";
 
 /// The absolute paths of all tools.
 #[derive(Clone, Debug, Deserialize, Serialize)]
@@ -104,8 +104,8 @@ pub struct SampleClient {
 
 impl Tools {
     /// Returns whether these tools are for real or simulated nodes.
-    pub fn nodes(&self) -> Nodes {
-        if self.nodes.is_some() { Nodes::Real } else { Nodes::Simulated }
+    pub fn node_mode(&self) -> NodeMode {
+        if self.nodes.is_some() { NodeMode::Real } else { NodeMode::Simulated }
     }
 
     /// Returns the Helm tools. Fails unless the scenario declares [`Tool::Helm`].
@@ -113,9 +113,10 @@ impl Tools {
         self.helm.as_ref().context("the scenario does not say that it needs Helm")
     }
 
-    /// Reads the paths from [`VARIABLE`].
+    /// Reads the paths from [`TOOLS_ENV_VAR`].
     pub fn from_environment() -> Result<Self> {
-        let text = std::env::var(VARIABLE).with_context(|| format!("{VARIABLE} is not set: run `cargo xtask e2e`"))?;
-        serde_json::from_str(&text).with_context(|| format!("{VARIABLE} is no list of tools"))
+        let text = std::env::var(TOOLS_ENV_VAR)
+            .with_context(|| format!("{TOOLS_ENV_VAR} is not set: run `cargo xtask e2e`"))?;
+        serde_json::from_str(&text).with_context(|| format!("{TOOLS_ENV_VAR} is no list of tools"))
     }
 }

@@ -4,7 +4,9 @@ use rmq::diagnostic::{Diagnostics, code};
 use rmq::pipeline::PostRendered;
 use rmq::post_render::Config;
 use rmq::yaml::{self, edit};
-use support::post_render::{FAST, FULL, harden, images, output_text, report, run};
+use support::post_render::{
+    FAST_PATH, FULL_PATH, harden_config, mirror_config, output_text, run, run_with_diagnostics,
+};
 use support::yaml_oracle::ParseResult;
 
 /// Checks the `post-render` properties on a YAML stream. The first character of `input` is a bit mask that selects the
@@ -12,12 +14,12 @@ use support::yaml_oracle::ParseResult;
 pub fn check(input: &str) {
     let Some(first) = input.chars().next() else { return };
     let stream = input.get(first.len_utf8()..).unwrap_or_default();
-    let config = config(u32::from(first));
-    let result = report(FAST, stream, &config);
-    check_findings(&result.diagnostics);
+    let config = config_from_bits(u32::from(first));
+    let result = run_with_diagnostics(FAST_PATH, stream, &config);
+    assert_no_internal_error(&result.diagnostics);
     assert_eq!(result.value.is_none(), result.diagnostics.has_errors(), "{:?}", result.diagnostics);
     let once = result.value.as_ref().map(|result| output_text(stream, result));
-    let full = run(FULL, stream, &config);
+    let full = run(FULL_PATH, stream, &config);
     // The fast path passes a third-party stream with an invalid separator line through. Kubernetes rejects it later.
     let is_passed_through = full.is_none() && once.as_deref() == Some(stream);
     assert!(once == full || is_passed_through, "the fast path gives {once:?}, the full path {full:?}");
@@ -25,19 +27,19 @@ pub fn check(input: &str) {
         check_edits(stream, &result);
     }
     if let Some(once) = once {
-        assert_eq!(run(FAST, &once, &config).as_ref(), Some(&once), "not idempotent");
+        assert_eq!(run(FAST_PATH, &once, &config).as_ref(), Some(&once), "not idempotent");
     }
 }
 
-fn config(bits: u32) -> Config {
-    let images = if bits & 1 == 1 { images().images } else { Config::default().images };
-    let harden = if bits & 2 == 2 { harden().harden } else { false };
+fn config_from_bits(bits: u32) -> Config {
+    let images = if bits & 1 == 1 { mirror_config().images } else { Config::default().images };
+    let harden = if bits & 2 == 2 { harden_config().harden } else { false };
     // Only the fast path checks for an empty stream.
     Config { images, harden, allow_empty: true, ..Config::default() }
 }
 
 /// Checks that no diagnostic reports a bug in `rmq` itself.
-fn check_findings(diagnostics: &Diagnostics) {
+fn assert_no_internal_error(diagnostics: &Diagnostics) {
     let defect = diagnostics.iter().find(|error| [code::NOT_READ_BACK, code::TEMPLATE_FAILURE].contains(&error.code));
     assert!(defect.is_none(), "{defect:?}");
 }

@@ -4,7 +4,7 @@ use rmq::diagnostic::code;
 use rmq::diagnostic::source::Sources;
 use rmq::yaml::{self, Duplicates};
 use serde_json::Value;
-use support::yaml_oracle::{Deviation, ParseResult, difference};
+use support::yaml_oracle::{Deviation, ParseResult, compare_results};
 
 /// The errors with which rmq may reject ordinary YAML that Kubernetes accepts.
 const ALLOWED_ERRORS: &[&str] = &[
@@ -24,9 +24,9 @@ const ALLOWED_ERRORS: &[&str] = &[
 pub fn check(text: &str, oracle_output: &str) {
     let (ours, theirs) = (ParseResult::from_rmq(text), ParseResult::from_oracle(oracle_output));
     let are_objects = theirs.documents.iter().all(|document| document.starts_with('{'));
-    let mismatch = match difference(&ours, &theirs) {
+    let mismatch = match compare_results(&ours, &theirs) {
         // The keys `1`, `1.0` and `"1"` collide only in JSON, and Kubernetes then keeps either value.
-        Some(Err(_)) if has_duplicates(text) => return,
+        Some(Err(_)) if has_duplicate_keys(text) => return,
         // The result has a number that `serde_json` cannot represent.
         Some(Err(_)) if theirs.documents.iter().any(|document| serde_json::from_str::<Value>(document).is_err()) => {
             return;
@@ -36,13 +36,13 @@ pub fn check(text: &str, oracle_output: &str) {
         // After JSON objects, Kubernetes parses `00` as two numbers. Neither is an object, so no cluster accepts them.
         Some(Err(_)) if !are_objects && text.trim_start().starts_with('{') => return,
         Some(Err(message)) => message,
-        Some(Ok(Deviation::Strict)) if are_objects && is_ordinary(text) && !is_allowed_error(&ours) => "rejected",
+        Some(Ok(Deviation::Strict)) if are_objects && is_simple_yaml(text) && !is_allowed_error(&ours) => "rejected",
         _ => return,
     };
     panic!("{mismatch}: {text:?}\n  ours   {ours:?}\n  theirs {theirs:?}");
 }
 
-fn has_duplicates(text: &str) -> bool {
+fn has_duplicate_keys(text: &str) -> bool {
     // `Duplicates::Refuse` also rejects Unicode line breaks, so replace them first.
     let text = &text.replace(['\u{85}', '\u{2028}', '\u{2029}'], "\n");
     let source = Sources::new().add("stream", text);
@@ -54,7 +54,7 @@ fn has_duplicates(text: &str) -> bool {
 }
 
 /// Returns true for a text without brackets, anchors, tags, escapes, directives and `...`.
-fn is_ordinary(text: &str) -> bool {
+fn is_simple_yaml(text: &str) -> bool {
     let is_special = |ch: char| ch != '\n' && !(' '..='~').contains(&ch) || "[]{}&!%\\".contains(ch);
     !text.contains(is_special) && !text.contains("...")
 }

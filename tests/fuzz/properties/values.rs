@@ -12,21 +12,21 @@ use rmq::yaml::{self, Duplicates, Entry, Mapping, Node, Value, write};
 /// Checks that a values file renders or gets errors with locations, and that its strings inject no YAML structure.
 pub fn check(text: &str) {
     let Some(manifests) = render(text) else { return };
-    let node = document(text);
+    let node = parse_first_document(text);
     let again = render(&write::document(&node));
     assert!(
         again.is_some_and(|again| again.objects == manifests.objects),
         "the reserialized values render other manifests"
     );
-    let objects = manifests.objects.iter().map(read).collect::<Vec<_>>();
+    let objects = manifests.objects.iter().map(parse_rendered).collect::<Vec<_>>();
     let Some(safe) = render(&write::document(&sanitize(&node))) else { return };
-    for (object, safe) in objects.iter().zip(safe.objects.iter().map(read)) {
+    for (object, safe) in objects.iter().zip(safe.objects.iter().map(parse_rendered)) {
         assert!(has_same_shape(object, &safe), "a string injected structure:\n{}", write::document(object));
     }
 }
 
 /// Returns the first non-null document of the values.
-fn document(text: &str) -> Node {
+fn parse_first_document(text: &str) -> Node {
     let source = Sources::new().add("values.yaml", text);
     let chunks = yaml::split(text).unwrap().into_iter();
     let mut nodes = chunks.map(|chunk| yaml::parse(source, text, chunk.content, Duplicates::Refuse).unwrap());
@@ -49,7 +49,7 @@ fn check_finding(sources: &Sources, diagnostic: &Diagnostic) {
     assert!(has_location || diagnostic.severity != Severity::Error, "no location: {diagnostic:?}");
 }
 
-fn read(object: &Rendered) -> Node {
+fn parse_rendered(object: &Rendered) -> Node {
     let source = Sources::new().add("object.yaml", object.text.as_str());
     yaml::parse(source, &object.text, Span::new(0, object.text.len()), Duplicates::Refuse)
         .unwrap_or_else(|errors| panic!("{errors:?} in\n{}", object.text))

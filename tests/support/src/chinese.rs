@@ -13,11 +13,11 @@ const ENGLISH_WORDS: [&str; 20] = [
 ];
 
 /// Caches the translated messages, because reports repeat the same ones thousands of times.
-static TRANSLATED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+static TRANSLATED_CACHE: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 
 /// Returns whether an English message has a complete translation.
 pub fn is_translated(english: &str) -> bool {
-    let mut cache = TRANSLATED.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut cache = TRANSLATED_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     let is_translated = cache.contains(english) || translate_formatted(english).is_some_and(|text| is_chinese(&text));
     if is_translated {
         cache.insert(english.to_owned());

@@ -16,7 +16,7 @@ const NODES: &str =
     "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]\n";
 
 /// Returns a cluster that advertises DNS names. With an empty `domain`, they are bare Pod names.
-pub fn cluster(name: &str, domain: &str) -> Access {
+pub fn cluster_access(name: &str, domain: &str) -> Access {
     let values = format!("external: {{type: nodePort, advertise: name, domain: \"{domain}\"}}\n{NODES}");
     let mut sources = Sources::new();
     let input = Input::File(sources.add("values.yaml", values));
@@ -27,25 +27,25 @@ pub fn cluster(name: &str, domain: &str) -> Access {
 }
 
 /// Runs a merge or a removal on a Corefile.
-pub fn run_job(cluster: &Access, text: &str, job: MergeAction) -> Report<String> {
+pub fn run_merge(cluster: &Access, text: &str, job: MergeAction) -> Report<String> {
     let places = SourceMap::from_plain_text(Sources::new().add("Corefile", text));
     merge::merge(cluster, text, &places, job, None)
 }
 
 /// Returns the Corefile with the cluster's block, or `None` if the merge fails.
 pub fn merge_block(cluster: &Access, text: &str, strategy: Strategy) -> Option<String> {
-    run_job(cluster, text, MergeAction::Put(strategy)).value
+    run_merge(cluster, text, MergeAction::Put(strategy)).value
 }
 
 /// Returns the Corefile without the cluster's block.
 pub fn remove_block(cluster: &Access, text: &str) -> String {
-    run_job(cluster, text, MergeAction::Remove).value.unwrap()
+    run_merge(cluster, text, MergeAction::Remove).value.unwrap()
 }
 
 /// Checks that merging is idempotent, reversible and independent of another cluster's block, with every strategy.
 ///
 /// Returns the number of strategies that accept the Corefile.
-pub fn check_properties(clusters: [&Access; 2], text: &str) -> usize {
+pub fn check_merge_properties(clusters: [&Access; 2], text: &str) -> usize {
     let [first, second] = clusters;
     let mut count = 0;
     for strategy in STRATEGIES {

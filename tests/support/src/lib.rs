@@ -16,5 +16,5 @@ mod temp_dir;
 pub mod yaml_oracle;
 
 pub use invocation::{CommandOutput, Invocation};
-pub use normalize::normalize_agent;
+pub use normalize::mask_agent_build;
 pub use temp_dir::TempDir;

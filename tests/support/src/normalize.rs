@@ -1,13 +1,13 @@
 //! Masks the output that changes with each build of the agent. `tests/agent.rs` checks those parts.
 
 /// The text before each hash that depends on the agent, and the length of the hash.
-const HASHES: [(&str, usize); 2] = [("-agent-", 10), ("-topics-", 6)];
+const HASH_PREFIXES: [(&str, usize); 2] = [("-agent-", 10), ("-topics-", 6)];
 
 /// The annotation with the agent's hash. Its whole line is replaced, because the quoting depends on the hash.
-const CHECKSUM: &str = "    rmq.dev/agent-sha256: ";
+const CHECKSUM_ANNOTATION: &str = "    rmq.dev/agent-sha256: ";
 
 /// Zeroes the hashes that depend on the agent, and empties the files in the agent's ConfigMap. Manifests stay valid.
-pub fn normalize_agent(text: &str) -> String {
+pub fn mask_agent_build(text: &str) -> String {
     let (mut out, mut is_in_file) = (String::new(), false);
     for line in text.split_inclusive('\n') {
         is_in_file &= line.starts_with("    ") || line == "\n";
@@ -15,13 +15,13 @@ pub fn normalize_agent(text: &str) -> String {
         if let Some(name) = ["probe.sh: ", "run.sh: ", "rmq-agent.jar: "].into_iter().find(is_start) {
             out.extend(["  ", name, "\"\"\n"]);
             is_in_file = true;
-        } else if line.starts_with(CHECKSUM) {
-            out.extend([CHECKSUM, "\"", &"0".repeat(64), "\"\n"]);
+        } else if line.starts_with(CHECKSUM_ANNOTATION) {
+            out.extend([CHECKSUM_ANNOTATION, "\"", &"0".repeat(64), "\"\n"]);
         } else if !is_in_file {
             out.push_str(line);
         }
     }
-    for (prefix, length) in HASHES {
+    for (prefix, length) in HASH_PREFIXES {
         let starts: Vec<usize> = out.match_indices(prefix).map(|(start, _)| start + prefix.len()).collect();
         for start in starts {
             if out.bytes().skip(start).take_while(u8::is_ascii_hexdigit).count() == length {

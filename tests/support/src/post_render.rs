@@ -7,32 +7,32 @@ use rmq::pipeline::{self, PostRendered};
 use rmq::post_render::{Config, config::Images};
 use rmq::yaml::edit;
 
-/// The signature of [`FAST`] and [`FULL`].
+/// The signature of [`FAST_PATH`] and [`FULL_PATH`].
 pub type PostRenderFn = fn(&Sources, SourceId, &Config, &RequestedRelease) -> Report<PostRendered>;
 
 /// The production path, which parses only the documents that may need a change.
-pub const FAST: PostRenderFn = pipeline::post_render;
+pub const FAST_PATH: PostRenderFn = pipeline::post_render;
 /// The reference path, which parses every document.
-pub const FULL: PostRenderFn = pipeline::post_render_in_full;
+pub const FULL_PATH: PostRenderFn = pipeline::post_render_in_full;
 
 /// Returns a configuration that rewrites images to a mirror registry.
-pub fn images() -> Config {
+pub fn mirror_config() -> Config {
     let images = Images { registry: "mirror.example".to_owned(), ..Images::default() };
     Config { images, ..Config::default() }
 }
 
 /// Returns a configuration that enables all hardening passes.
-pub fn harden() -> Config {
+pub fn harden_config() -> Config {
     Config { harden: true, ..Config::default() }
 }
 
 /// Returns the output stream, or `None` on an error.
 pub fn run(post_render: PostRenderFn, stream: &str, config: &Config) -> Option<String> {
-    report(post_render, stream, config).value.map(|result| output_text(stream, &result))
+    run_with_diagnostics(post_render, stream, config).value.map(|result| output_text(stream, &result))
 }
 
 /// Runs `post-render` on a stream, and returns the result with its diagnostics.
-pub fn report(post_render: PostRenderFn, stream: &str, config: &Config) -> Report<PostRendered> {
+pub fn run_with_diagnostics(post_render: PostRenderFn, stream: &str, config: &Config) -> Report<PostRendered> {
     let mut sources = Sources::new();
     let source = sources.add("in.yaml", stream);
     post_render(&sources, source, config, &RequestedRelease::default())

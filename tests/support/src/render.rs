@@ -27,17 +27,17 @@ pub fn render_valid(values: &str) -> Manifests {
 /// Returns the manifests of a report, or panics with its diagnostics.
 pub fn expect_manifests(report: Report<Manifests>) -> Manifests {
     let Report { value, diagnostics } = report;
-    value.unwrap_or_else(|| panic!("no manifests: {:?}", messages(&diagnostics)))
+    value.unwrap_or_else(|| panic!("no manifests: {:?}", format_diagnostics(&diagnostics)))
 }
 
 /// Parses one document as Kubernetes does, except that duplicate keys are rejected.
 pub fn parse_object(document: &str) -> Node {
     let source = Sources::new().add("object.yaml", document);
     let node = yaml::parse(source, document, Span::new(0, document.len()), Duplicates::Refuse);
-    node.unwrap_or_else(|errors| panic!("{:?} in\n{document}", messages(&errors)))
+    node.unwrap_or_else(|errors| panic!("{:?} in\n{document}", format_diagnostics(&errors)))
 }
 
-fn messages(diagnostics: &Diagnostics) -> Vec<String> {
+fn format_diagnostics(diagnostics: &Diagnostics) -> Vec<String> {
     diagnostics
         .iter()
         .map(|diagnostic| format!("{}[{}] {}", diagnostic.severity.as_str(), diagnostic.code, diagnostic.message))

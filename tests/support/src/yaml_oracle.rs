@@ -57,8 +57,8 @@ impl ParseResult {
 }
 
 /// Returns how the results differ, if they do. `Err` means that the parsed values differ, which is always a bug.
-pub fn difference(ours: &ParseResult, theirs: &ParseResult) -> Option<Result<Deviation, &'static str>> {
-    let is_same = ours.documents.iter().zip(&theirs.documents).all(|(ours, theirs)| is_same_text(ours, theirs));
+pub fn compare_results(ours: &ParseResult, theirs: &ParseResult) -> Option<Result<Deviation, &'static str>> {
+    let is_same = ours.documents.iter().zip(&theirs.documents).all(|(ours, theirs)| is_same_json_text(ours, theirs));
     match (&ours.error, &theirs.error) {
         (None, Some(_)) => Some(Ok(Deviation::Lenient)),
         (Some(_), Some(_)) => None,
@@ -68,25 +68,25 @@ pub fn difference(ours: &ParseResult, theirs: &ParseResult) -> Option<Result<Dev
     }
 }
 
-fn is_same_text(ours: &str, theirs: &str) -> bool {
+fn is_same_json_text(ours: &str, theirs: &str) -> bool {
     let parse = |text: &str| serde_json::from_str::<Json>(text).ok();
     match (parse(ours), parse(theirs)) {
-        (Some(ours), Some(theirs)) => is_same(&ours, &theirs),
+        (Some(ours), Some(theirs)) => is_same_json(&ours, &theirs),
         // serde_json reads no more than 128 levels.
         (ours, theirs) => ours.is_none() && theirs.is_none(),
     }
 }
 
 /// Compares JSON values. An integer equals a float with the same value.
-pub fn is_same(ours: &Json, theirs: &Json) -> bool {
+pub fn is_same_json(ours: &Json, theirs: &Json) -> bool {
     match (ours, theirs) {
         (Json::Number(ours), Json::Number(theirs)) => is_same_number(ours, theirs),
         (Json::Array(ours), Json::Array(theirs)) => {
-            ours.len() == theirs.len() && ours.iter().zip(theirs).all(|(ours, theirs)| is_same(ours, theirs))
+            ours.len() == theirs.len() && ours.iter().zip(theirs).all(|(ours, theirs)| is_same_json(ours, theirs))
         }
         (Json::Object(ours), Json::Object(theirs)) => {
             ours.len() == theirs.len()
-                && ours.iter().all(|(key, ours)| theirs.get(key).is_some_and(|theirs| is_same(ours, theirs)))
+                && ours.iter().all(|(key, ours)| theirs.get(key).is_some_and(|theirs| is_same_json(ours, theirs)))
         }
         _ => ours == theirs,
     }

@@ -31,13 +31,13 @@ fn for_each_mutation(root: &Value, pointer: &str, check: &mut impl FnMut(&str, V
     }
 }
 
-fn validator(object: &Value) -> Option<Validate> {
+fn find_validator(object: &Value) -> Option<Validate> {
     let is = |field: &str, value: &str| object[field] == *value;
     KINDS.iter().find(|kind| is("apiVersion", kind.api_version) && is("kind", kind.kind)).map(|kind| kind.validate)
 }
 
 /// Returns every object of the golden files, as JSON.
-fn objects() -> Vec<Value> {
+fn golden_objects() -> Vec<Value> {
     let examples = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../data/golden"));
     let mut objects = Vec::new();
     for file in std::fs::read_dir(examples).unwrap().map(|entry| entry.unwrap().path()) {
@@ -58,8 +58,8 @@ fn objects() -> Vec<Value> {
 fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
     let (mut same, mut rejected) = (0, 0);
     let mut differs = Vec::new();
-    for object in objects() {
-        let Some(validate) = validator(&object) else { continue };
+    for object in golden_objects() {
+        let Some(validate) = find_validator(&object) else { continue };
         assert!(check_schema(&object).is_empty() && validate(object.clone()).is_ok(), "{object}");
         let name = format!("{} {}", object["kind"], object["metadata"]["name"]);
         for_each_mutation(&object, "", &mut |pointer, changed| {

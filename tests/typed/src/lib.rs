@@ -21,7 +21,7 @@ use k8s_openapi::api::{
 };
 use serde::{Serialize, de::DeserializeOwned};
 
-use record::{Types, record};
+use record::{FieldsByType, record_schema};
 
 /// Deserializes an object into its k8s-openapi type, only to see whether that succeeds.
 type Validate = fn(serde_json::Value) -> Result<(), serde_json::Error>;
@@ -32,54 +32,54 @@ type RoundTrip = fn(&str) -> Result<serde_json::Value, serde_yaml::Error>;
 struct SupportedKind {
     api_version: &'static str,
     kind: &'static str,
-    record: fn(&RefCell<Types>) -> String,
+    record: fn(&RefCell<FieldsByType>) -> String,
     validate: Validate,
     round_trip: RoundTrip,
 }
 
-const fn kind<T: Resource + DeserializeOwned + Serialize>() -> SupportedKind {
+const fn supported_kind<T: Resource + DeserializeOwned + Serialize>() -> SupportedKind {
     let validate: Validate = |object| serde_json::from_value::<T>(object).map(drop);
     let round_trip: RoundTrip =
         |yaml| serde_yaml::from_str::<T>(yaml).map(|object| serde_json::to_value(object).unwrap());
-    SupportedKind { api_version: T::API_VERSION, kind: T::KIND, record: record::<T>, validate, round_trip }
+    SupportedKind { api_version: T::API_VERSION, kind: T::KIND, record: record_schema::<T>, validate, round_trip }
 }
 
 const KINDS: &[SupportedKind] = &[
-    kind::<core::ConfigMap>(),
-    kind::<core::Endpoints>(),
-    kind::<core::LimitRange>(),
-    kind::<core::Namespace>(),
-    kind::<core::Node>(),
-    kind::<core::PersistentVolume>(),
-    kind::<core::PersistentVolumeClaim>(),
-    kind::<core::Pod>(),
-    kind::<core::ResourceQuota>(),
-    kind::<core::Secret>(),
-    kind::<core::Service>(),
-    kind::<core::ServiceAccount>(),
-    kind::<apps::DaemonSet>(),
-    kind::<apps::Deployment>(),
-    kind::<apps::ReplicaSet>(),
-    kind::<apps::StatefulSet>(),
-    kind::<autoscaling::HorizontalPodAutoscaler>(),
-    kind::<autoscaling_v1::HorizontalPodAutoscaler>(),
-    kind::<batch::CronJob>(),
-    kind::<batch::Job>(),
-    kind::<discovery::EndpointSlice>(),
-    kind::<networking::Ingress>(),
-    kind::<networking::IngressClass>(),
-    kind::<networking::NetworkPolicy>(),
-    kind::<policy::PodDisruptionBudget>(),
-    kind::<rbac::ClusterRole>(),
-    kind::<rbac::ClusterRoleBinding>(),
-    kind::<rbac::Role>(),
-    kind::<rbac::RoleBinding>(),
-    kind::<scheduling::PriorityClass>(),
-    kind::<storage::StorageClass>(),
+    supported_kind::<core::ConfigMap>(),
+    supported_kind::<core::Endpoints>(),
+    supported_kind::<core::LimitRange>(),
+    supported_kind::<core::Namespace>(),
+    supported_kind::<core::Node>(),
+    supported_kind::<core::PersistentVolume>(),
+    supported_kind::<core::PersistentVolumeClaim>(),
+    supported_kind::<core::Pod>(),
+    supported_kind::<core::ResourceQuota>(),
+    supported_kind::<core::Secret>(),
+    supported_kind::<core::Service>(),
+    supported_kind::<core::ServiceAccount>(),
+    supported_kind::<apps::DaemonSet>(),
+    supported_kind::<apps::Deployment>(),
+    supported_kind::<apps::ReplicaSet>(),
+    supported_kind::<apps::StatefulSet>(),
+    supported_kind::<autoscaling::HorizontalPodAutoscaler>(),
+    supported_kind::<autoscaling_v1::HorizontalPodAutoscaler>(),
+    supported_kind::<batch::CronJob>(),
+    supported_kind::<batch::Job>(),
+    supported_kind::<discovery::EndpointSlice>(),
+    supported_kind::<networking::Ingress>(),
+    supported_kind::<networking::IngressClass>(),
+    supported_kind::<networking::NetworkPolicy>(),
+    supported_kind::<policy::PodDisruptionBudget>(),
+    supported_kind::<rbac::ClusterRole>(),
+    supported_kind::<rbac::ClusterRoleBinding>(),
+    supported_kind::<rbac::Role>(),
+    supported_kind::<rbac::RoleBinding>(),
+    supported_kind::<scheduling::PriorityClass>(),
+    supported_kind::<storage::StorageClass>(),
 ];
 
 /// Returns the content of `src/k8s/schema/types.txt`: the supported kinds, then the types with their fields.
-fn table() -> String {
+fn generate_schema_table() -> String {
     let types = RefCell::default();
     let mut text = "# Types of Kubernetes 1.37, as k8s-openapi reads them.\n\
                     # Written by `RMQ_BLESS=1 cargo test --package typed`; the kinds are chosen in tests/typed/src/lib.rs.\n"
@@ -101,7 +101,7 @@ fn table() -> String {
 #[test]
 fn the_schema_table_matches_k8s_openapi() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../src/k8s/schema/types.txt");
-    let expected = table();
+    let expected = generate_schema_table();
     if std::env::var_os("RMQ_BLESS").is_some() {
         std::fs::write(path, &expected).unwrap();
     }

@@ -12,13 +12,13 @@ use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, IntoDeserialize
 use serde::forward_to_deserialize_any;
 
 /// The only field that k8s-openapi requires: deserialization fails if it is missing.
-const REQUIRED: &str = "lastTransitionTime";
+const REQUIRED_FIELD: &str = "lastTransitionTime";
 
 /// The fields of each recorded type, by type name. A type that is still being recorded has an incomplete list.
-pub(super) type Types = BTreeMap<String, Vec<(&'static str, String)>>;
+pub(super) type FieldsByType = BTreeMap<String, Vec<(&'static str, String)>>;
 
 /// Records a type and all types that it references, and returns its name.
-pub(super) fn record<T: DeserializeOwned>(types: &RefCell<Types>) -> String {
+pub(super) fn record_schema<T: DeserializeOwned>(types: &RefCell<FieldsByType>) -> String {
     let shape = RefCell::default();
     drop(T::deserialize(Recorder { types, shape: &shape, newtype: "" }).expect("the recorder handles every request"));
     shape.into_inner()
@@ -26,7 +26,7 @@ pub(super) fn record<T: DeserializeOwned>(types: &RefCell<Types>) -> String {
 
 #[derive(Clone, Copy)]
 struct Recorder<'a> {
-    types: &'a RefCell<Types>,
+    types: &'a RefCell<FieldsByType>,
     /// Receives the schema type of the current value.
     shape: &'a RefCell<String>,
     /// The newtype that wraps the current value (`Quantity`, `Time`, …), or empty.
@@ -51,7 +51,7 @@ impl serde::de::Error for RecordError {
 }
 
 impl Recorder<'_> {
-    fn set_shape(self, shape: &str) {
+    fn set_schema_type(self, shape: &str) {
         shape.clone_into(&mut self.shape.borrow_mut());
     }
 }
@@ -68,10 +68,10 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, RecordError> {
         match self.newtype {
-            "" => self.set_shape("int-or-string"),
-            "Quantity" => self.set_shape("quantity"),
+            "" => self.set_schema_type("int-or-string"),
+            "Quantity" => self.set_schema_type("quantity"),
             _ => {
-                self.set_shape("any");
+                self.set_schema_type("any");
                 return visitor.visit_unit();
             }
         }
@@ -79,32 +79,32 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
     }
 
     fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, RecordError> {
-        self.set_shape("boolean");
+        self.set_schema_type("boolean");
         visitor.visit_bool(false)
     }
 
     fn deserialize_i32<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, RecordError> {
-        self.set_shape("int32");
+        self.set_schema_type("int32");
         visitor.visit_i32(0)
     }
 
     fn deserialize_i64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, RecordError> {
-        self.set_shape("int64");
+        self.set_schema_type("int64");
         visitor.visit_i64(0)
     }
 
     fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, RecordError> {
-        self.set_shape("string");
+        self.set_schema_type("string");
         visitor.visit_str("")
     }
 
     /// Only two k8s-openapi types request a borrowed string: times and byte strings.
     fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, RecordError> {
         if matches!(self.newtype, "Time" | "MicroTime") {
-            self.set_shape("time");
+            self.set_schema_type("time");
             return visitor.visit_str("1970-01-01T00:00:00Z");
         }
-        self.set_shape("bytes");
+        self.set_schema_type("bytes");
         visitor.visit_str("")
     }
 
@@ -135,12 +135,12 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
         visitor: V,
     ) -> Result<V::Value, RecordError> {
         let name = qualified_name(type_name::<V::Value>());
-        self.set_shape(&name);
+        self.set_schema_type(&name);
         let is_new = !self.types.borrow().contains_key(&name);
         if is_new {
             self.types.borrow_mut().insert(name.clone(), Vec::new());
         }
-        let is_visited = |field: &&&str| is_new || **field == REQUIRED;
+        let is_visited = |field: &&&str| is_new || **field == REQUIRED_FIELD;
         let rest: Vec<_> = fields.iter().filter(is_visited).copied().collect();
         let is_object = fields.starts_with(&["apiVersion", "kind"]);
         visitor.visit_map(Fields { types: self.types, name, is_new, is_object, rest: rest.into_iter(), current: "" })
@@ -163,7 +163,7 @@ impl SingleItem<'_> {
     fn record<'de, T: DeserializeSeed<'de>>(&self, seed: T) -> Result<T::Value, RecordError> {
         let shape = RefCell::default();
         let value = seed.deserialize(Recorder { types: self.parent.types, shape: &shape, newtype: "" })?;
-        self.parent.set_shape(&format!("{}{}", self.prefix, shape.borrow()));
+        self.parent.set_schema_type(&format!("{}{}", self.prefix, shape.borrow()));
         Ok(value)
     }
 }
@@ -191,7 +191,7 @@ impl<'de> MapAccess<'de> for SingleItem<'_> {
 
 /// Yields the fields of a struct.
 struct Fields<'a> {
-    types: &'a RefCell<Types>,
+    types: &'a RefCell<FieldsByType>,
     name: String,
     is_new: bool,
     is_object: bool,

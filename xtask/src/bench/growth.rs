@@ -5,71 +5,75 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use super::measure::{self, Subject};
+use super::measure::{self, BenchmarkSubject};
 use super::millis;
-use super::scale::{MAX_GROWTH, SPAWNS, print_row, write_input};
+use super::scale::{MAX_GROWTH_RATIO, RUN_COUNT, report_budget_row, write_input};
 use crate::support::build::{self, Profile};
 
-const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
+const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 
 /// Writes an input of the given size under the given name, and returns the arguments that read it.
-type Input = fn(&str, usize) -> Result<Vec<PathBuf>>;
+type InputWriter = fn(&str, usize) -> Result<Vec<PathBuf>>;
 
 /// The benchmark cases: a label, the larger input size, the `rmq` arguments, and the function that writes the input.
-const CASES: [(&str, usize, &[&str], Input); 8] = [
-    ("lint, 20,000 ACL accounts", 20_000, &["lint"], accounts),
-    ("lint, 2,000 equal directories", 2000, &["lint"], |name, count| Ok(vec![directories(name, count)?])),
-    ("lint, the same files by name", 2000, &["lint"], files_of_directories),
+const CASES: [(&str, usize, &[&str], InputWriter); 8] = [
+    ("lint, 20,000 ACL accounts", 20_000, &["lint"], write_acl_accounts),
+    ("lint, 2,000 equal directories", 2000, &["lint"], |name, count| Ok(vec![write_cluster_directories(name, count)?])),
+    ("lint, the same files by name", 2000, &["lint"], write_cluster_files),
     ("lint, 2,000 copies in one file", 2000, &["lint"], |name, count| {
-        write(name, count, |_| format!("---\n{CLUSTER}"))
+        write_repeated(name, count, |_| format!("---\n{CLUSTER_MANIFESTS}"))
     }),
-    ("lint, 20,000 findings as SARIF", 20_000, &["lint", "--message-format", "sarif"], findings),
-    ("import, 20,000 ACL accounts", 20_000, &["import"], accounts),
-    ("import, 50,000 topics", 50_000, &["import"], topics),
-    ("plan, 20,000 other Deployments", 20_000, &["plan"], applications),
+    ("lint, 20,000 findings as SARIF", 20_000, &["lint", "--message-format", "sarif"], write_flawed_config_maps),
+    ("import, 20,000 ACL accounts", 20_000, &["import"], write_acl_accounts),
+    ("import, 50,000 topics", 50_000, &["import"], write_topics),
+    ("plan, 20,000 other Deployments", 20_000, &["plan"], write_unrelated_deployments),
 ];
 
 /// Prints the measurements, and returns whether every budget is met.
-pub fn print() -> Result<bool> {
-    let rmq = build::native("rmq", Profile::Dist)?;
+pub fn run_benchmark() -> Result<bool> {
+    let rmq = build::native_binary("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, and peak memory in MB", "a quarter", "all", "ratio");
     let mut is_met = true;
     for (number, (name, size, arguments, input)) in CASES.into_iter().enumerate() {
-        let subject = |objects: usize| -> Result<Subject> {
+        let subject = |objects: usize| -> Result<BenchmarkSubject> {
             let (rmq, paths) = (rmq.clone(), input(&format!("growth-{number}-{objects}"), objects)?);
             let call = move || {
                 let mut command = Command::new(&rmq);
                 command.args(arguments).args(&paths);
                 command
             };
-            Ok(Subject { name: name.to_owned(), objects, call: Box::new(call) })
+            Ok(BenchmarkSubject { name: name.to_owned(), objects, call: Box::new(call) })
         };
         let subjects = [subject(size / 4)?, subject(size)?];
-        let samples = measure::interleaved(&subjects, SPAWNS)?;
+        let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
         let [small_value, large_value] =
             [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &=
-            print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
+        is_met &= report_budget_row(
+            name,
+            &format!("{small_value:>8.1} {large_value:>8.1}"),
+            large_value / small_value,
+            MAX_GROWTH_RATIO,
+        );
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let [small_value, large_value] =
-            subjects.map(|subject| measure::peak_memory(&(subject.call)()).map(|bytes| bytes as f64 / 1e6));
+            subjects.map(|subject| measure::measure_peak_memory(&(subject.call)()).map(|bytes| bytes as f64 / 1e6));
         let (small_value, large_value) = (small_value?, large_value?);
-        is_met &= print_row(
+        is_met &= report_budget_row(
             "  memory",
             &format!("{small_value:>8.1} {large_value:>8.1}"),
             large_value / small_value,
-            MAX_GROWTH,
+            MAX_GROWTH_RATIO,
         );
     }
     Ok(is_met)
 }
 
-fn write(name: &str, count: usize, piece: impl Fn(usize) -> String) -> Result<Vec<PathBuf>> {
+fn write_repeated(name: &str, count: usize, piece: impl Fn(usize) -> String) -> Result<Vec<PathBuf>> {
     Ok(vec![write_input(name, &(0..count).map(piece).collect::<String>())?])
 }
 
-fn accounts(name: &str, count: usize) -> Result<Vec<PathBuf>> {
-    write(name, count, |index| {
+fn write_acl_accounts(name: &str, count: usize) -> Result<Vec<PathBuf>> {
+    write_repeated(name, count, |index| {
         let head = if index == 0 { "accounts:\n" } else { "" };
         format!(
             "{head}- accessKey: account{index}\n  secretKey: password{index}x\n  topicPerms: [t{index}=PUB, u{index}=SUB]\n"
@@ -77,7 +81,7 @@ fn accounts(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     })
 }
 
-fn topics(name: &str, count: usize) -> Result<Vec<PathBuf>> {
+fn write_topics(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     let topic =
         |index| format!(r#""t{index}":{{"topicName":"t{index}","perm":6,"readQueueNums":8,"writeQueueNums":8}}"#);
     let topics: Vec<String> = (0..count).map(topic).collect();
@@ -85,8 +89,8 @@ fn topics(name: &str, count: usize) -> Result<Vec<PathBuf>> {
 }
 
 /// Writes ConfigMaps with two lint findings each. An `rmq:ignore` comment suppresses one of the two.
-fn findings(name: &str, count: usize) -> Result<Vec<PathBuf>> {
-    write(name, count, |index| {
+fn write_flawed_config_maps(name: &str, count: usize) -> Result<Vec<PathBuf>> {
+    write_repeated(name, count, |index| {
         format!(
             "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: c{index}}}\ndata:\n  broker.conf: |\n    \
              brokerClusterName=c\n    brokerName=b{index}\n    brokerIP1=127.0.0.1\n    \
@@ -96,9 +100,9 @@ fn findings(name: &str, count: usize) -> Result<Vec<PathBuf>> {
 }
 
 /// Writes a cluster among many unrelated Deployments. Returns the path twice, as the old and new input of `rmq plan`.
-fn applications(name: &str, count: usize) -> Result<Vec<PathBuf>> {
-    let paths = write(name, count, |index| {
-        let (head, labels) = (if index == 0 { CLUSTER } else { "" }, format!("{{app: app{index}}}"));
+fn write_unrelated_deployments(name: &str, count: usize) -> Result<Vec<PathBuf>> {
+    let paths = write_repeated(name, count, |index| {
+        let (head, labels) = (if index == 0 { CLUSTER_MANIFESTS } else { "" }, format!("{{app: app{index}}}"));
         format!(
             "{head}---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: app{index}, namespace: shop}}\nspec:\n  \
              selector: {{matchLabels: {labels}}}\n  template:\n    metadata: {{labels: {labels}}}\n    spec: {{containers: \
@@ -111,17 +115,17 @@ fn applications(name: &str, count: usize) -> Result<Vec<PathBuf>> {
 }
 
 /// Writes directories that each hold the same cluster, and returns their parent.
-fn directories(name: &str, count: usize) -> Result<PathBuf> {
+fn write_cluster_directories(name: &str, count: usize) -> Result<PathBuf> {
     let root = build::target().join("bench").join("scale").join(name);
     for index in 0..count {
         let directory = root.join(index.to_string());
         std::fs::create_dir_all(&directory)?;
-        std::fs::write(directory.join("mq.yaml"), CLUSTER)?;
+        std::fs::write(directory.join("mq.yaml"), CLUSTER_MANIFESTS)?;
     }
     Ok(root)
 }
 
-fn files_of_directories(name: &str, count: usize) -> Result<Vec<PathBuf>> {
-    let root = directories(name, count)?;
+fn write_cluster_files(name: &str, count: usize) -> Result<Vec<PathBuf>> {
+    let root = write_cluster_directories(name, count)?;
     Ok((0..count).map(|index| root.join(index.to_string()).join("mq.yaml")).collect())
 }

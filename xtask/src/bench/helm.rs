@@ -11,13 +11,13 @@ use crate::support::build;
 use crate::tools::go::{self, BuildMode};
 
 /// Returns Helm in this version, built with the default compiler flags.
-pub fn program(module: &str) -> Result<PathBuf> {
+pub fn install_optimised(module: &str) -> Result<PathBuf> {
     prerequisites::require(&[Prerequisite::Go])?;
     go::ensure_installed("helm", module, BuildMode::Default)
 }
 
 /// Returns a `helm template` command for the benchmark chart, with `extra` additional objects.
-pub fn template(helm: &Path, extra: usize) -> Command {
+pub fn template_command(helm: &Path, extra: usize) -> Command {
     let home = build::target().join("bench").join("helm-home");
     let mut command = Command::new(helm);
     command.args(["template", "rocketmq"]).arg(process::project_root().join("xtask/bench/chart"));
@@ -29,8 +29,8 @@ pub fn template(helm: &Path, extra: usize) -> Command {
 }
 
 /// Returns how many extra objects the benchmark chart needs to render `objects` in total, or 0 if it has enough.
-pub fn extra_for(helm: &Path, objects: usize) -> Result<usize> {
-    let fixed = count_objects(&process::output(&mut template(helm, 0))?);
+pub fn extra_objects_needed(helm: &Path, objects: usize) -> Result<usize> {
+    let fixed = count_objects(&process::output(&mut template_command(helm, 0))?);
     Ok(objects.saturating_sub(fixed))
 }
 

@@ -6,56 +6,56 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::measure::{self, Subject};
+use super::measure::{self, BenchmarkSubject};
 use super::{helm, millis};
 use crate::dist;
 use crate::support::build::{self, Profile};
-use crate::tools::go::HELM;
+use crate::tools::go::HELM_PACKAGES;
 
 /// The size budget in bytes. Helm compiles the module on first use, which takes longer for a larger module.
-const MAX_SIZE: u64 = 3_000_000;
+const MAX_MODULE_BYTES: u64 = 3_000_000;
 /// The CPU budget of the first invocation after installation.
 const MAX_COLD_CPU: Duration = Duration::from_secs(2);
 /// The CPU budget of later invocations, as a multiple of `helm version`.
-const MAX_RATIO_TO_VERSION: f64 = 2.5;
+const MAX_HELM_VERSION_RATIO: f64 = 2.5;
 
 const COLD_CALLS: usize = 5;
 const WARM_CALLS: usize = 41;
 
 /// Prints the measurements, and returns whether every budget is met.
-pub fn print() -> Result<bool> {
-    let helm = helm::program(HELM[1])?;
+pub fn run_benchmark() -> Result<bool> {
+    let helm = helm::install_optimised(HELM_PACKAGES[1])?;
     let home = build::target().join("bench").join("helm-plugin");
     let _ = std::fs::remove_dir_all(&home);
-    let package = dist::unpacked("rmq-wasm", Profile::Dist, "bench")?;
+    let package = dist::build_and_unpack("rmq-wasm", Profile::Dist, "bench")?;
     let plugins = home.join("data/plugins");
     std::fs::create_dir_all(&plugins)?;
-    copy(&package, &plugins.join("rmq-wasm"))?;
+    copy_files(&package, &plugins.join("rmq-wasm"))?;
 
     let isolated = IsolatedHelm { helm, home };
     let mut cold = Vec::new();
     for _ in 0..COLD_CALLS {
         let _ = std::fs::remove_dir_all(isolated.home.join("cache"));
-        cold.push(measure::cpu_of(&mut isolated.call(&["rmq-wasm", "render"]))?);
+        cold.push(measure::measure_cpu_time(&mut isolated.helm_command(&["rmq-wasm", "render"]))?);
     }
     cold.sort();
     let cold = cold.get(COLD_CALLS / 2).copied().unwrap_or_default();
-    let subjects = [isolated.clone().subject(&["rmq-wasm", "render"]), isolated.subject(&["version"])];
-    let samples = measure::interleaved(&subjects, WARM_CALLS)?;
+    let subjects = [isolated.clone().into_subject(&["rmq-wasm", "render"]), isolated.into_subject(&["version"])];
+    let samples = measure::measure_interleaved(&subjects, WARM_CALLS)?;
     let [warm, version] =
-        [0, 1].map(|index: usize| samples.get(index).map_or(Duration::ZERO, measure::Samples::median));
+        [0, 1].map(|index: usize| samples.get(index).map_or(Duration::ZERO, measure::CpuTimeSamples::median));
     let ratio = warm.as_secs_f64() / version.as_secs_f64();
     let size = std::fs::metadata(package.join("plugin.wasm"))?.len();
     let rows = [
-        ("plugin.wasm, bytes", size.to_string(), MAX_SIZE.to_string(), size <= MAX_SIZE),
-        ("first call, ms", ms(cold), ms(MAX_COLD_CPU), cold <= MAX_COLD_CPU),
-        ("later calls, ms", ms(warm), String::new(), true),
-        ("helm version, ms", ms(version), String::new(), true),
+        ("plugin.wasm, bytes", size.to_string(), MAX_MODULE_BYTES.to_string(), size <= MAX_MODULE_BYTES),
+        ("first call, ms", format_millis(cold), format_millis(MAX_COLD_CPU), cold <= MAX_COLD_CPU),
+        ("later calls, ms", format_millis(warm), String::new(), true),
+        ("helm version, ms", format_millis(version), String::new(), true),
         (
             "later calls / helm version",
             format!("{ratio:.2}"),
-            MAX_RATIO_TO_VERSION.to_string(),
-            ratio <= MAX_RATIO_TO_VERSION,
+            MAX_HELM_VERSION_RATIO.to_string(),
+            ratio <= MAX_HELM_VERSION_RATIO,
         ),
     ];
     println!("\n{:<28} {:>10}   at most", "Helm 4, medians of CPU", "measured");
@@ -65,7 +65,7 @@ pub fn print() -> Result<bool> {
     Ok(rows.iter().all(|row| row.3))
 }
 
-fn ms(time: Duration) -> String {
+fn format_millis(time: Duration) -> String {
     format!("{:.0}", millis(time))
 }
 
@@ -77,19 +77,23 @@ struct IsolatedHelm {
 }
 
 impl IsolatedHelm {
-    fn call(&self, args: &[&str]) -> Command {
+    fn helm_command(&self, args: &[&str]) -> Command {
         let mut command = Command::new(&self.helm);
         command.args(args).env("HELM_DATA_HOME", self.home.join("data"));
         command.env("HELM_CONFIG_HOME", self.home.join("config")).env("HELM_CACHE_HOME", self.home.join("cache"));
         command
     }
 
-    fn subject(self, args: &'static [&'static str]) -> Subject {
-        Subject { name: format!("helm {}", args.join(" ")), objects: 0, call: Box::new(move || self.call(args)) }
+    fn into_subject(self, args: &'static [&'static str]) -> BenchmarkSubject {
+        BenchmarkSubject {
+            name: format!("helm {}", args.join(" ")),
+            objects: 0,
+            call: Box::new(move || self.helm_command(args)),
+        }
     }
 }
 
-fn copy(from: &Path, to: &Path) -> Result<()> {
+fn copy_files(from: &Path, to: &Path) -> Result<()> {
     std::fs::create_dir_all(to)?;
     for entry in std::fs::read_dir(from)? {
         let path = entry?.path();

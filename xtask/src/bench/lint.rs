@@ -8,72 +8,74 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use super::measure::{self, Subject};
+use super::measure::{self, BenchmarkSubject};
 use super::millis;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode, KUBECONFORM};
 
 /// The manifests of one cluster. The benchmark input repeats them, each time in a different namespace.
-const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
-const CLUSTERS: usize = 2000;
-const SPAWNS: usize = 5;
-const MAX_GROWTH: f64 = 4.4;
+const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/data/lint/healthy.yaml");
+const CLUSTER_COUNT: usize = 2000;
+const RUN_COUNT: usize = 5;
+const MAX_GROWTH_RATIO: f64 = 4.4;
 /// The Go module that contains the Kubernetes `OpenAPI` specification.
-const KUBERNETES: &str = "k8s.io/kubernetes@v1.35.6";
-const KINDS: [(&str, &str); 3] = [
+const KUBERNETES_GO_MODULE: &str = "k8s.io/kubernetes@v1.35.6";
+const SCHEMA_DEFINITIONS: [(&str, &str); 3] = [
     ("configmap-v1", "io.k8s.api.core.v1.ConfigMap"),
     ("service-v1", "io.k8s.api.core.v1.Service"),
     ("statefulset-apps-v1", "io.k8s.api.apps.v1.StatefulSet"),
 ];
 
 /// Prints the measurements, and returns whether `rmq` uses less CPU than kubeconform and scales linearly.
-pub fn print() -> Result<bool> {
+pub fn run_benchmark() -> Result<bool> {
     let dir = build::target().join("bench").join("lint");
     fs::create_dir_all(&dir)?;
     let file = dir.join("clusters.yaml");
     let in_namespace = |number| {
-        CLUSTER
+        CLUSTER_MANIFESTS
             .replace("namespace: shop", &format!("namespace: shop{number}"))
             .replace(".shop.", &format!(".shop{number}."))
     };
     let quarter = dir.join("quarter.yaml");
-    for (file, count) in [(&file, CLUSTERS), (&quarter, CLUSTERS / 4)] {
+    for (file, count) in [(&file, CLUSTER_COUNT), (&quarter, CLUSTER_COUNT / 4)] {
         fs::write(file, (0..count).map(in_namespace).collect::<Vec<_>>().join("---\n"))?;
     }
-    let (rmq, kubeconform) =
-        (build::native("rmq", Profile::Dist)?, go::ensure_installed("kubeconform", KUBECONFORM, BuildMode::Default)?);
-    let schemas = format!("{}/{{{{.ResourceKind}}}}{{{{.KindSuffix}}}}.json", schemas(&dir)?.display());
+    let (rmq, kubeconform) = (
+        build::native_binary("rmq", Profile::Dist)?,
+        go::ensure_installed("kubeconform", KUBECONFORM, BuildMode::Default)?,
+    );
+    let schemas = format!("{}/{{{{.ResourceKind}}}}{{{{.KindSuffix}}}}.json", write_json_schemas(&dir)?.display());
     let subjects = [
-        subject("rmq lint", rmq.clone(), vec!["lint".to_owned()], &file),
-        subject("a quarter", rmq, vec!["lint".to_owned()], &quarter),
-        subject("kubeconform", kubeconform, vec!["-schema-location".to_owned(), schemas], &file),
+        benchmark_subject("rmq lint", rmq.clone(), vec!["lint".to_owned()], &file),
+        benchmark_subject("a quarter", rmq, vec!["lint".to_owned()], &quarter),
+        benchmark_subject("kubeconform", kubeconform, vec!["-schema-location".to_owned(), schemas], &file),
     ];
-    let samples = measure::interleaved(&subjects, SPAWNS)?;
+    let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
     let [rmq_ms, quarter, other] =
         [0, 1, 2].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
     println!(
         "\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {other:.0}, ratio {:.2}",
         rmq_ms / other
     );
-    println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH}", rmq_ms / quarter);
-    Ok(rmq_ms < other && rmq_ms / quarter <= MAX_GROWTH)
+    println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH_RATIO}", rmq_ms / quarter);
+    Ok(rmq_ms < other && rmq_ms / quarter <= MAX_GROWTH_RATIO)
 }
 
-fn subject(name: &str, program: PathBuf, arguments: Vec<String>, file: &Path) -> Subject {
+fn benchmark_subject(name: &str, program: PathBuf, arguments: Vec<String>, file: &Path) -> BenchmarkSubject {
     let file = file.to_owned();
     let call = move || {
         let mut command = Command::new(&program);
         command.args(&arguments).arg(&file);
         command
     };
-    Subject { name: name.to_owned(), objects: CLUSTERS * 5, call: Box::new(call) }
+    BenchmarkSubject { name: name.to_owned(), objects: CLUSTER_COUNT * 5, call: Box::new(call) }
 }
 
 /// Writes a JSON Schema for each kind, including all definitions that it references.
-fn schemas(dir: &Path) -> Result<PathBuf> {
-    let file = go::module(KUBERNETES)?.join("api/openapi-spec/swagger.json");
+fn write_json_schemas(dir: &Path) -> Result<PathBuf> {
+    let file = go::download_module(KUBERNETES_GO_MODULE)?.join("api/openapi-spec/swagger.json");
     let all: Value = serde_json::from_str(&fs::read_to_string(&file).with_context(|| file.display().to_string())?)?;
-    for (name, root) in KINDS {
+    for (name, root) in SCHEMA_DEFINITIONS {
         let (mut needed, mut pending) = (BTreeMap::new(), vec![root.to_owned()]);
         while let Some(next) = pending.pop() {
             // Quantities and ports can be numbers or strings, but the specification declares them as strings.

@@ -10,7 +10,7 @@ use nix::sys::time::{TimeVal, TimeValLike as _};
 use nix::unistd::getuid;
 
 /// A program to be measured.
-pub struct Subject {
+pub struct BenchmarkSubject {
     /// The program's label in the results table.
     pub name: String,
     /// How many Kubernetes objects the program prints or processes.
@@ -21,9 +21,9 @@ pub struct Subject {
 
 /// The CPU times of all runs of one subject, in ascending order.
 #[derive(Clone, Debug)]
-pub struct Samples(Vec<Duration>);
+pub struct CpuTimeSamples(Vec<Duration>);
 
-impl Samples {
+impl CpuTimeSamples {
     fn new(mut list: Vec<Duration>) -> Self {
         list.sort();
         Self(list)
@@ -47,12 +47,12 @@ impl Samples {
 }
 
 /// Runs each subject `spawns` times, round-robin, and returns the samples in the order of the subjects.
-pub fn interleaved(subjects: &[Subject], spawns: usize) -> Result<Vec<Samples>> {
+pub fn measure_interleaved(subjects: &[BenchmarkSubject], spawns: usize) -> Result<Vec<CpuTimeSamples>> {
     const WARM_UP: usize = 3;
     let mut samples = vec![Vec::new(); subjects.len()];
     for round in 0..spawns + WARM_UP {
         for (subject, samples) in subjects.iter().zip(&mut samples) {
-            let cpu = cpu_of(&mut (subject.call)()).with_context(|| subject.name.clone())?;
+            let cpu = measure_cpu_time(&mut (subject.call)()).with_context(|| subject.name.clone())?;
             if round >= WARM_UP {
                 samples.push(cpu);
             }
@@ -61,26 +61,26 @@ pub fn interleaved(subjects: &[Subject], spawns: usize) -> Result<Vec<Samples>> 
             eprintln!("    round {round} of {}", spawns + WARM_UP);
         }
     }
-    Ok(samples.into_iter().map(Samples::new).collect())
+    Ok(samples.into_iter().map(CpuTimeSamples::new).collect())
 }
 
 /// Runs a program and returns the user and system time that it and its children took.
-pub fn cpu_of(command: &mut Command) -> Result<Duration> {
-    let before = cpu_of_children()?;
+pub fn measure_cpu_time(command: &mut Command) -> Result<Duration> {
+    let before = child_cpu_time()?;
     let status = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).status()?;
-    let after = cpu_of_children()?;
+    let after = child_cpu_time()?;
     // `lint` exits with 1 if it has findings.
     ensure!(status.code().is_some_and(|code| code < 2), "failed: {status}");
     Ok(after.saturating_sub(before))
 }
 
 /// Returns the user and system time of all child processes that have been waited for, including their descendants.
-pub fn cpu_of_children() -> Result<Duration> {
+pub fn child_cpu_time() -> Result<Duration> {
     let usage = getrusage(UsageWho::RUSAGE_CHILDREN)?;
-    Ok(duration(usage.user_time()) + duration(usage.system_time()))
+    Ok(to_duration(usage.user_time()) + to_duration(usage.system_time()))
 }
 
-fn duration(time: TimeVal) -> Duration {
+fn to_duration(time: TimeVal) -> Duration {
     Duration::from_micros(time.num_microseconds().unsigned_abs())
 }
 
@@ -89,7 +89,7 @@ fn duration(time: TimeVal) -> Duration {
 pub const PEAK_MEMORY_FLAG: &str = "--peak-memory";
 
 /// Returns the peak resident memory of a command, in bytes.
-pub fn peak_memory(command: &Command) -> Result<u64> {
+pub fn measure_peak_memory(command: &Command) -> Result<u64> {
     let mut measuring = Command::new(std::env::current_exe()?);
     measuring.args(["bench", PEAK_MEMORY_FLAG]).arg(command.get_program()).args(command.get_args());
     let printed = String::from_utf8(crate::process::output(&mut measuring)?)?;
@@ -101,7 +101,7 @@ pub fn print_peak_memory(arguments: &[String]) -> Result<()> {
     let (program, args) = arguments.split_first().context("no program")?;
     // Without a real `fork`, the kernel counts the parent's memory towards the child's peak. Setting a uid makes Rust
     // use `fork`.
-    cpu_of(Command::new(program).args(args).uid(getuid().as_raw()))?;
+    measure_cpu_time(Command::new(program).args(args).uid(getuid().as_raw()))?;
     let kilobytes = getrusage(UsageWho::RUSAGE_CHILDREN)?.max_rss();
     println!("{}", kilobytes.unsigned_abs() * 1024);
     Ok(())
@@ -113,7 +113,7 @@ mod tests {
 
     #[test]
     fn quantiles_are_samples() {
-        let samples = Samples::new([5, 1, 4, 2, 3].map(Duration::from_millis).to_vec());
+        let samples = CpuTimeSamples::new([5, 1, 4, 2, 3].map(Duration::from_millis).to_vec());
         let millis = [0.0, 0.5, 0.9, 1.0].map(|fraction| samples.quantile(fraction).as_millis());
         assert_eq!(millis, [1, 3, 5, 5]);
     }
@@ -127,8 +127,9 @@ mod tests {
                 shell
             }
         };
-        let subject = |count: u32| Subject { name: count.to_string(), objects: 0, call: Box::new(loops(count)) };
-        let samples = interleaved(&[subject(1), subject(100_000)], 3).unwrap();
+        let subject =
+            |count: u32| BenchmarkSubject { name: count.to_string(), objects: 0, call: Box::new(loops(count)) };
+        let samples = measure_interleaved(&[subject(1), subject(100_000)], 3).unwrap();
         assert!(samples[1].median() > samples[0].median() * 2, "{samples:?}");
     }
 }

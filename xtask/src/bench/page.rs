@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 
-use super::size::gzip;
+use super::size::gzipped_size;
 use crate::prerequisites::{self, Prerequisite, chromium};
 use crate::support::build::Profile;
 use crate::support::npm;
@@ -13,9 +13,9 @@ use crate::{process, web};
 
 /// The budgets of the first load in compressed bytes: for WebAssembly, and for all other files together.
 const MAX_WASM_BYTES: usize = 650_000;
-const MAX_OTHER_BYTES: usize = 250_000;
+const MAX_NON_WASM_BYTES: usize = 250_000;
 /// The maximum latency from keystroke to preview, as a multiple of the latency with an echo worker.
-const MAX_RATIO_TO_ECHO: [(&str, f64); 2] = [("default cluster", 2.0), ("100 broker groups", 6.0)];
+const MAX_TYPING_LATENCY_RATIOS: [(&str, f64); 2] = [("default cluster", 2.0), ("100 broker groups", 6.0)];
 
 /// The output of tests/page/bench.mjs.
 #[derive(Debug, Deserialize)]
@@ -46,7 +46,7 @@ struct TypingLatency {
 }
 
 /// Builds the web UI, prints the measurements, and returns whether every budget is met.
-pub fn print() -> Result<bool> {
+pub fn run_benchmark() -> Result<bool> {
     prerequisites::require(&[
         Prerequisite::RustToolchain,
         Prerequisite::CCompiler,
@@ -55,12 +55,12 @@ pub fn print() -> Result<bool> {
         Prerequisite::Chromium,
     ])?;
     let built = web::build(Profile::Dist)?;
-    let measured = measure(&built.site)?;
-    let is_small = sizes(&built.site, &measured.cold.loaded)?;
+    let measured = measure_in_chromium(&built.site)?;
+    let is_small = report_download_sizes(&built.site, &measured.cold.loaded)?;
     println!("\nlatency from keystroke to preview in ms, Chromium {}, interleaved", measured.chromium);
     println!("{:<20} {:>6} {:>8} {:>8} {:>10} {:>10} {:>7}", "", "keys", "p50", "p95", "echo p50", "echo p95", "ratio");
     let mut is_quick = true;
-    for (typing, (name, budget)) in measured.typing.iter().zip(MAX_RATIO_TO_ECHO) {
+    for (typing, (name, budget)) in measured.typing.iter().zip(MAX_TYPING_LATENCY_RATIOS) {
         let ratio = typing.p95 / typing.echo_p95;
         is_quick &= ratio <= budget && typing.name == name;
         println!(
@@ -71,36 +71,42 @@ pub fn print() -> Result<bool> {
             typing.p95,
             typing.echo_p50,
             typing.echo_p95,
-            status(ratio <= budget)
+            budget_status_label(ratio <= budget)
         );
     }
     println!("first preview of a new profile from loopback: {:.0} ms (median of 5)", measured.cold.milliseconds);
     Ok(is_small && is_quick)
 }
 
-fn measure(site: &Path) -> Result<Measurements> {
+fn measure_in_chromium(site: &Path) -> Result<Measurements> {
     let script = process::project_root().join("tests/page/bench.mjs");
-    let mut node = npm::node(&[]);
-    node.arg(script).arg("--chromium").arg(chromium::program()?).arg("--site").arg(site);
+    let mut node = npm::node_command(&[]);
+    node.arg(script).arg("--chromium").arg(chromium::find_browser()?).arg("--site").arg(site);
     let printed = process::output(&mut node)?;
     serde_json::from_slice(&printed).context("cannot parse the output of bench.mjs")
 }
 
-fn sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
+fn report_download_sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
     println!("{:<40} {:>12} {:>12}", "loaded before the first preview", "raw", "gzip -9");
     let (mut wasm, mut other) = (0, 0);
     for file in loaded {
         let path = site.join(file);
-        let (raw, packed) = (std::fs::metadata(&path)?.len(), gzip(&path)?);
+        let (raw, packed) = (std::fs::metadata(&path)?.len(), gzipped_size(&path)?);
         println!("{:<40} {raw:>12} {packed:>12}", file.display());
         *(if path.extension().is_some_and(|suffix| suffix == "wasm") { &mut wasm } else { &mut other }) += packed;
     }
-    println!("wasm, gzip -9: {wasm} bytes, budget at most {MAX_WASM_BYTES}: {}", status(wasm <= MAX_WASM_BYTES));
+    println!(
+        "wasm, gzip -9: {wasm} bytes, budget at most {MAX_WASM_BYTES}: {}",
+        budget_status_label(wasm <= MAX_WASM_BYTES)
+    );
     ensure!(wasm > 0 && other > 0, "expected the browser to load both WebAssembly and other files");
-    println!("everything else: {other} bytes, budget at most {MAX_OTHER_BYTES}: {}", status(other <= MAX_OTHER_BYTES));
-    Ok(wasm <= MAX_WASM_BYTES && other <= MAX_OTHER_BYTES)
+    println!(
+        "everything else: {other} bytes, budget at most {MAX_NON_WASM_BYTES}: {}",
+        budget_status_label(other <= MAX_NON_WASM_BYTES)
+    );
+    Ok(wasm <= MAX_WASM_BYTES && other <= MAX_NON_WASM_BYTES)
 }
 
-fn status(is_met: bool) -> &'static str {
+fn budget_status_label(is_met: bool) -> &'static str {
     if is_met { "met" } else { "MISSED" }
 }

@@ -5,14 +5,14 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use super::measure::{self, Subject};
+use super::measure::{self, BenchmarkSubject};
 use super::millis;
-use super::scale::{MAX_GROWTH, SPAWNS, print_row, stored_brokers, write_input};
+use super::scale::{MAX_GROWTH_RATIO, RUN_COUNT, persistent_broker_manifests, report_budget_row, write_input};
 use crate::process;
 use crate::support::build::{self, Profile};
 
 /// The size in bytes of the old and the new file in the large run. The small run uses a quarter of this size.
-const SIZE: usize = 10 << 20;
+const LARGE_INPUT_BYTES: usize = 10 << 20;
 
 /// The maximum peak memory per byte of input.
 const MAX_MEMORY_RATIO: f64 = 15.0;
@@ -20,18 +20,19 @@ const MAX_MEMORY_RATIO: f64 = 15.0;
 /// The name of an input, and a function that returns its old and new manifests for a number of broker workloads.
 type Case = (&'static str, fn(&Path, usize) -> Result<[String; 2]>);
 
-const CASES: [Case; 2] = [("plan, third-party brokers", third_party), ("plan, rendered broker groups", rendered)];
+const CASES: [Case; 2] =
+    [("plan, third-party brokers", third_party_manifest_pair), ("plan, rendered broker groups", render_manifest_pair)];
 
 /// Prints the measurements, and returns whether every budget is met.
-pub fn print() -> Result<bool> {
-    let rmq = build::native("rmq", Profile::Dist)?;
+pub fn run_benchmark() -> Result<bool> {
+    let rmq = build::native_binary("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians, by file size", "2.5 MiB", "10 MiB", "ratio");
     let mut is_met = true;
     for (number, (name, input)) in CASES.into_iter().enumerate() {
         const SAMPLE: usize = 100;
         let [sample, _] = input(&rmq, SAMPLE)?;
-        let quarter = SIZE / 4 * SAMPLE / sample.len();
-        let subject = |objects: usize| -> Result<(Subject, usize)> {
+        let quarter = LARGE_INPUT_BYTES / 4 * SAMPLE / sample.len();
+        let subject = |objects: usize| -> Result<(BenchmarkSubject, usize)> {
             let [old, new] = input(&rmq, objects)?;
             let files = [
                 write_input(&format!("plan-{number}-{objects}-old"), &old)?,
@@ -43,32 +44,40 @@ pub fn print() -> Result<bool> {
                 command.arg("plan").args(&files);
                 command
             };
-            Ok((Subject { name: name.to_owned(), objects, call: Box::new(call) }, old.len() + new.len()))
+            Ok((BenchmarkSubject { name: name.to_owned(), objects, call: Box::new(call) }, old.len() + new.len()))
         };
         let ((small, _), (large, bytes)) = (subject(quarter)?, subject(quarter * 4)?);
-        let memory = measure::peak_memory(&(large.call)())?;
-        let samples = measure::interleaved(&[small, large], SPAWNS)?;
+        let memory = measure::measure_peak_memory(&(large.call)())?;
+        let samples = measure::measure_interleaved(&[small, large], RUN_COUNT)?;
         let [small_value, large_value] =
             [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &=
-            print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
+        is_met &= report_budget_row(
+            name,
+            &format!("{small_value:>8.1} {large_value:>8.1}"),
+            large_value / small_value,
+            MAX_GROWTH_RATIO,
+        );
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let ratio = memory as f64 / bytes as f64;
-        is_met &=
-            print_row("  peak memory / input", &format!("{:>14} MB", memory / 1_000_000), ratio, MAX_MEMORY_RATIO);
+        is_met &= report_budget_row(
+            "  peak memory / input",
+            &format!("{:>14} MB", memory / 1_000_000),
+            ratio,
+            MAX_MEMORY_RATIO,
+        );
     }
     Ok(is_met)
 }
 
 /// Returns old and new third-party manifests in dense flow style. Every broker's image differs between the two.
 #[expect(clippy::unnecessary_wraps, reason = "the signature of a case")]
-fn third_party(_: &Path, brokers: usize) -> Result<[String; 2]> {
-    let new = stored_brokers(brokers);
+fn third_party_manifest_pair(_: &Path, brokers: usize) -> Result<[String; 2]> {
+    let new = persistent_broker_manifests(brokers);
     Ok([new.replace(":4.9.7", ":4.9.6"), new])
 }
 
 /// Renders old and new manifests with `rmq`. One config key of every broker differs between the two.
-fn rendered(rmq: &Path, groups: usize) -> Result<[String; 2]> {
+fn render_manifest_pair(rmq: &Path, groups: usize) -> Result<[String; 2]> {
     let render = |hours: u32| -> Result<String> {
         let values = format!("broker.groups={groups},broker.config.fileReservedTime={hours}");
         Ok(String::from_utf8(process::output(Command::new(rmq).args(["render", "-q", "--set", &values]))?)?)

@@ -7,37 +7,37 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use rmq::values::{API_VERSION, KIND};
 
-use super::measure::{self, Subject};
+use super::measure::{self, BenchmarkSubject};
 use super::millis;
 use crate::support::build::{self, Profile};
 
 /// The two input sizes. Four times as many objects may take slightly more than four times the CPU.
-const OBJECTS: [usize; 2] = [500, 2000];
-pub(super) const MAX_GROWTH: f64 = 4.4;
-pub(super) const SPAWNS: usize = 5;
+const OBJECT_COUNTS: [usize; 2] = [500, 2000];
+pub(super) const MAX_GROWTH_RATIO: f64 = 4.4;
+pub(super) const RUN_COUNT: usize = 5;
 
 /// The size in bytes of the list in the memory benchmark. Peak memory is limited to a multiple of it.
-const LIST_BYTES: usize = 60 << 20;
+const LARGE_LIST_BYTES: usize = 60 << 20;
 const MAX_MEMORY_RATIO: f64 = 2.0;
 
 /// A row's name, a function that generates an input of a given size, and the arguments before the file name.
 type Case = (&'static str, fn(usize) -> String, &'static [&'static str]);
 
 const CASES: [Case; 5] = [
-    ("--harden, broker StatefulSets", brokers, &["post-render", "--harden"]),
-    ("--harden, the same as one list", list_of_brokers, &["post-render", "--harden"]),
-    ("--harden, all in one broker group", one_group, &["post-render", "--harden"]),
-    ("lint, all in one broker group", one_group, &["lint"]),
-    ("20 patches of each StatefulSet", patches, &["render", "-f"]),
+    ("--harden, broker StatefulSets", broker_manifests, &["post-render", "--harden"]),
+    ("--harden, the same as one list", broker_list_manifest, &["post-render", "--harden"]),
+    ("--harden, all in one broker group", single_group_manifests, &["post-render", "--harden"]),
+    ("lint, all in one broker group", single_group_manifests, &["lint"]),
+    ("20 patches of each StatefulSet", values_with_patches, &["render", "-f"]),
 ];
 
 /// Prints the measurements, and returns whether every budget is met.
-pub fn print() -> Result<bool> {
-    let rmq = build::native("rmq", Profile::Dist)?;
-    println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians", OBJECTS[0], OBJECTS[1], "ratio");
+pub fn run_benchmark() -> Result<bool> {
+    let rmq = build::native_binary("rmq", Profile::Dist)?;
+    println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians", OBJECT_COUNTS[0], OBJECT_COUNTS[1], "ratio");
     let mut is_met = true;
     for (number, (name, input, arguments)) in CASES.into_iter().enumerate() {
-        let call = |objects: usize| -> Result<Subject> {
+        let call = |objects: usize| -> Result<BenchmarkSubject> {
             let file = write_input(&format!("{number}-{objects}"), &input(objects))?;
             let rmq = rmq.clone();
             let call = move || {
@@ -45,28 +45,33 @@ pub fn print() -> Result<bool> {
                 command.args(arguments).arg(&file);
                 command
             };
-            Ok(Subject { name: name.to_owned(), objects, call: Box::new(call) })
+            Ok(BenchmarkSubject { name: name.to_owned(), objects, call: Box::new(call) })
         };
-        let samples = measure::interleaved(&[call(OBJECTS[0])?, call(OBJECTS[1])?], SPAWNS)?;
+        let samples = measure::measure_interleaved(&[call(OBJECT_COUNTS[0])?, call(OBJECT_COUNTS[1])?], RUN_COUNT)?;
         let [small_value, large_value] =
             [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &=
-            print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
+        is_met &= report_budget_row(
+            name,
+            &format!("{small_value:>8.1} {large_value:>8.1}"),
+            large_value / small_value,
+            MAX_GROWTH_RATIO,
+        );
     }
-    Ok(memory(&rmq)? && is_met)
+    Ok(benchmark_list_memory(&rmq)? && is_met)
 }
 
-fn memory(rmq: &Path) -> Result<bool> {
+fn benchmark_list_memory(rmq: &Path) -> Result<bool> {
     let cluster = format!("apiVersion: {API_VERSION}\nkind: {KIND}\nmetadata: {{name: mq}}\n");
-    let list = format!("{cluster}---\napiVersion: v1\nkind: ConfigMap\ndata: [{}]\n", "1, ".repeat(LIST_BYTES / 3));
+    let list =
+        format!("{cluster}---\napiVersion: v1\nkind: ConfigMap\ndata: [{}]\n", "1, ".repeat(LARGE_LIST_BYTES / 3));
     let mut command = Command::new(rmq);
     command.arg("post-render").arg(write_input("list", &list)?);
     #[expect(clippy::cast_precision_loss, reason = "megabytes")]
-    let ratio = measure::peak_memory(&command)? as f64 / list.len() as f64;
-    Ok(print_row("memory / a list of 60 MB", &format!("{:>17}", ""), ratio, MAX_MEMORY_RATIO))
+    let ratio = measure::measure_peak_memory(&command)? as f64 / list.len() as f64;
+    Ok(report_budget_row("memory / a list of 60 MB", &format!("{:>17}", ""), ratio, MAX_MEMORY_RATIO))
 }
 
-pub(super) fn print_row(name: &str, measured: &str, ratio: f64, budget: f64) -> bool {
+pub(super) fn report_budget_row(name: &str, measured: &str, ratio: f64, budget: f64) -> bool {
     let status = if ratio <= budget { "met" } else { "MISSED" };
     println!("{name:<34} {measured} {ratio:>7.2}  budget at most {budget}: {status}");
     ratio <= budget
@@ -81,24 +86,24 @@ pub(super) fn write_input(name: &str, text: &str) -> Result<PathBuf> {
 }
 
 /// Returns manifests in which every broker has its own StatefulSet, Service and ConfigMap.
-fn brokers(count: usize) -> String {
-    grouped(count, |index| (index / 2, index % 2))
+fn broker_manifests(count: usize) -> String {
+    grouped_broker_manifests(count, |index| (index / 2, index % 2))
 }
 
-/// Like [`brokers`], with the store on PVCs, so that a restart loses no messages.
-pub(super) fn stored_brokers(count: usize) -> String {
+/// Like [`broker_manifests`], with the store on PVCs, so that a restart loses no messages.
+pub(super) fn persistent_broker_manifests(count: usize) -> String {
     let mount = r#""volumeMounts": [{"name": "data", "mountPath": "/home/rocketmq/store"}, "#;
     let claim = r#""volumeClaimTemplates": [{"metadata": {"name": "data"}}], "replicas""#;
-    brokers(count).replace(r#""volumeMounts": ["#, mount).replace(r#""replicas""#, claim)
+    broker_manifests(count).replace(r#""volumeMounts": ["#, mount).replace(r#""replicas""#, claim)
 }
 
-/// Like [`brokers`], with the same `brokerName` for all brokers.
-fn one_group(count: usize) -> String {
-    grouped(count, |index| (0, index))
+/// Like [`broker_manifests`], with the same `brokerName` for all brokers.
+fn single_group_manifests(count: usize) -> String {
+    grouped_broker_manifests(count, |index| (0, index))
 }
 
 /// Returns manifests for `count` brokers. `member` maps a broker's index to its group and `brokerId`.
-fn grouped(count: usize, member: fn(usize) -> (usize, usize)) -> String {
+fn grouped_broker_manifests(count: usize, member: fn(usize) -> (usize, usize)) -> String {
     let mut out = String::new();
     for index in 0..count {
         let (group, id) = member(index);
@@ -108,13 +113,13 @@ fn grouped(count: usize, member: fn(usize) -> (usize, usize)) -> String {
              brokerClusterName=c\n    brokerName=b{group}\n    brokerId={id}\n---\napiVersion: v1\nkind: Service\nmetadata: {{name: \
              b{index}}}\nspec:\n  clusterIP: None\n  selector: {{app: b{}}}\n  ports:\n  - {{port: 10911}}\n---\n{}\n",
             index / 2,
-            stateful_set(index)
+            broker_stateful_set(index)
         );
     }
     out
 }
 
-fn stateful_set(index: usize) -> String {
+fn broker_stateful_set(index: usize) -> String {
     let labels = format!("{{\"app\": \"b{}\"}}", index / 2);
     format!(
         "{{\"apiVersion\": \"apps/v1\", \"kind\": \"StatefulSet\", \"metadata\": {{\"name\": \"b{index}\"}}, \"spec\": \
@@ -125,13 +130,13 @@ fn stateful_set(index: usize) -> String {
     )
 }
 
-fn list_of_brokers(count: usize) -> String {
-    let items: Vec<String> = (0..count).map(stateful_set).collect();
+fn broker_list_manifest(count: usize) -> String {
+    let items: Vec<String> = (0..count).map(broker_stateful_set).collect();
     format!("{{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [\n{}\n]}}\n", items.join(",\n"))
 }
 
 /// Returns values with `count` broker groups, one StatefulSet each, and 20 patches that target all StatefulSets.
-fn patches(count: usize) -> String {
+fn values_with_patches(count: usize) -> String {
     let mut out = format!("broker: {{groups: {count}}}\npatches:\n");
     for index in 0..20 {
         let _ = write!(

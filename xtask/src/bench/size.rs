@@ -9,25 +9,28 @@ use crate::support::build::{self, Profile};
 use crate::{launcher, process};
 
 /// Builds the artifacts and prints their sizes. [`super::page`] measures the web UI.
-pub fn print() -> Result<()> {
+pub fn print_artifact_sizes() -> Result<()> {
     let launcher = launcher::build(Profile::Dist)?;
     let rows = [
-        ("native, release", build::native("rmq", Profile::Release)?),
-        ("native, as shipped", build::native("rmq", Profile::Dist)?),
-        ("kubectl-rmq, as shipped", launcher.join(launcher::NAMES[0])),
-        ("rmq.cwasm, as shipped", launcher.join(launcher::MODULE)),
-        ("WASI, as shipped", build::wasi(Profile::Dist)?),
-        ("Helm 4, as shipped", build::helm_wasm(Profile::Dist)?),
+        ("native, release", build::native_binary("rmq", Profile::Release)?),
+        ("native, as shipped", build::native_binary("rmq", Profile::Dist)?),
+        ("kubectl-rmq, as shipped", launcher.join(launcher::PROGRAM_NAMES[0])),
+        ("rmq.cwasm, as shipped", launcher.join(launcher::MODULE_FILE_NAME)),
+        ("WASI, as shipped", build::wasi_module(Profile::Dist)?),
+        ("Helm 4, as shipped", build::helm_wasm_plugin(Profile::Dist)?),
     ];
     println!("{:<26} {:>12} {:>12}", "size in bytes", "raw", "gzip -9");
     for (name, path) in rows {
         let raw = std::fs::metadata(&path).with_context(|| format!("no {}", path.display()))?.len();
-        println!("{name:<26} {raw:>12} {:>12}", gzip(&path).map_or_else(|_| "no gzip".into(), |size| size.to_string()));
+        println!(
+            "{name:<26} {raw:>12} {:>12}",
+            gzipped_size(&path).map_or_else(|_| "no gzip".into(), |size| size.to_string())
+        );
     }
     Ok(())
 }
 
 /// Returns the size of a file after `gzip -9`.
-pub(super) fn gzip(path: &Path) -> Result<usize> {
+pub(super) fn gzipped_size(path: &Path) -> Result<usize> {
     Ok(process::output(Command::new("gzip").args(["-9", "-n", "-c"]).arg(path))?.len())
 }

@@ -6,21 +6,21 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::measure::{self, Subject};
+use super::measure::{self, BenchmarkSubject};
 use super::millis;
 use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode};
 
 /// The number of documents in each input.
-const DOCUMENTS: usize = 1280;
+const DOCUMENT_COUNT: usize = 1280;
 /// In the mixed input, every n-th document is a workload that gets edited.
 const WORKLOAD_INTERVAL: usize = 20;
 /// kustomize runs fewer times, because each run takes seconds.
-const KUSTOMIZE_SPAWNS: usize = 3;
-const SPAWNS: usize = 21;
+const KUSTOMIZE_RUN_COUNT: usize = 3;
+const RUN_COUNT: usize = 21;
 
-const CONFIG: &str = "images: {registry: mirror.example}\n";
+const POST_RENDER_CONFIG: &str = "images: {registry: mirror.example}\n";
 const KUSTOMIZATION: &str = "resources: [in.yaml]\nimages: [{name: nginx, newName: mirror.example/nginx}]\n";
 
 /// An input and its budget.
@@ -41,7 +41,7 @@ enum Budget {
 const CASES: [Case; 4] = [
     Case { name: "unrelated ConfigMaps", push: push_config_map, budget: Budget::MaxRatioToCat(3.0) },
     Case { name: "third-party CRDs", push: push_crd, budget: Budget::MaxRatioToCat(3.0) },
-    Case { name: "5 % of the documents edited", push: push_mixed, budget: Budget::MinKustomizeRatio(60.0) },
+    Case { name: "5 % of the documents edited", push: push_mixed_document, budget: Budget::MinKustomizeRatio(60.0) },
     Case { name: "all documents edited", push: push_workload, budget: Budget::MinKustomizeRatio(8.0) },
 ];
 
@@ -49,41 +49,41 @@ const CASES: [Case; 4] = [
 const MAX_MEMORY_RATIO: f64 = 2.0;
 
 /// Prints the measurements, and returns whether every budget is met.
-pub fn print() -> Result<bool> {
-    let rmq = build::native("rmq", Profile::Dist)?;
-    let empty = build::native("empty", Profile::Dist)?;
+pub fn run_benchmark() -> Result<bool> {
+    let rmq = build::native_binary("rmq", Profile::Dist)?;
+    let empty = build::native_binary("empty", Profile::Dist)?;
     let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, BuildMode::Default)?;
     println!("\npost-render of about 5 MB of manifests, CPU of a whole process, medians");
     println!("{:<30} {:>9} {:>9} {:>9}  {:>8} {:>7}", "", "rmq ms", "peer ms", "ratio", "budget", "");
     let mut is_met = true;
     for case in &CASES {
-        let dir = case.prepare()?;
-        is_met &= case.cpu(&rmq, &kustomize, &dir)?;
-        is_met &= case.memory(&rmq, &empty, &dir)?;
+        let dir = case.write_input_files()?;
+        is_met &= case.benchmark_cpu(&rmq, &kustomize, &dir)?;
+        is_met &= case.benchmark_memory(&rmq, &empty, &dir)?;
     }
     Ok(is_met)
 }
 
 impl Case {
-    fn prepare(&self) -> Result<PathBuf> {
+    fn write_input_files(&self) -> Result<PathBuf> {
         let dir = build::target().join("bench").join(self.name.replace([' ', '%'], "-"));
         std::fs::create_dir_all(&dir)?;
-        std::fs::write(dir.join("in.yaml"), self.stream())?;
-        std::fs::write(dir.join("config.yaml"), CONFIG)?;
+        std::fs::write(dir.join("in.yaml"), self.generate_manifests())?;
+        std::fs::write(dir.join("config.yaml"), POST_RENDER_CONFIG)?;
         std::fs::write(dir.join("kustomization.yaml"), KUSTOMIZATION)?;
         Ok(dir)
     }
 
-    fn stream(&self) -> String {
+    fn generate_manifests(&self) -> String {
         let mut out = String::new();
-        for index in 0..DOCUMENTS {
+        for index in 0..DOCUMENT_COUNT {
             let _ = writeln!(out, "---\n# Source: shop/templates/part-{index}.yaml");
             (self.push)(&mut out, index);
         }
         out
     }
 
-    fn post_render(&self, rmq: &Path, dir: &Path) -> Command {
+    fn post_render_command(&self, rmq: &Path, dir: &Path) -> Command {
         let mut command = Command::new(rmq);
         command.arg("post-render").arg(dir.join("in.yaml"));
         if matches!(self.budget, Budget::MinKustomizeRatio(_)) {
@@ -92,21 +92,21 @@ impl Case {
         command
     }
 
-    fn cpu(&self, rmq: &Path, kustomize: &Path, dir: &Path) -> Result<bool> {
-        let ours = subject(&self.post_render(rmq, dir));
+    fn benchmark_cpu(&self, rmq: &Path, kustomize: &Path, dir: &Path) -> Result<bool> {
+        let ours = benchmark_subject(&self.post_render_command(rmq, dir));
         let (peer, spawns) = match self.budget {
             Budget::MaxRatioToCat(_) => {
                 let mut cat = Command::new("cat");
                 cat.arg(dir.join("in.yaml"));
-                (cat, SPAWNS)
+                (cat, RUN_COUNT)
             }
             Budget::MinKustomizeRatio(_) => {
                 let mut build = Command::new(kustomize);
                 build.arg("build").arg(dir);
-                (build, KUSTOMIZE_SPAWNS)
+                (build, KUSTOMIZE_RUN_COUNT)
             }
         };
-        let samples = measure::interleaved(&[ours, subject(&peer)], spawns)?;
+        let samples = measure::measure_interleaved(&[ours, benchmark_subject(&peer)], spawns)?;
         let [ours, peer] = [millis(samples[0].median()), millis(samples[1].median())];
         let (ratio, budget, is_met) = match self.budget {
             Budget::MaxRatioToCat(maximum) => (ours / peer, format!("<= {maximum}"), ours / peer <= maximum),
@@ -117,10 +117,10 @@ impl Case {
         Ok(is_met)
     }
 
-    fn memory(&self, rmq: &Path, empty: &Path, dir: &Path) -> Result<bool> {
+    fn benchmark_memory(&self, rmq: &Path, empty: &Path, dir: &Path) -> Result<bool> {
         let size = std::fs::metadata(dir.join("in.yaml"))?.len();
-        let ours = measure::peak_memory(&self.post_render(rmq, dir))?;
-        let base = measure::peak_memory(&Command::new(empty))?;
+        let ours = measure::measure_peak_memory(&self.post_render_command(rmq, dir))?;
+        let base = measure::measure_peak_memory(&Command::new(empty))?;
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let ratio = ours.saturating_sub(base) as f64 / size as f64;
         let is_met = ratio <= MAX_MEMORY_RATIO;
@@ -130,7 +130,7 @@ impl Case {
     }
 }
 
-fn subject(command: &Command) -> Subject {
+fn benchmark_subject(command: &Command) -> BenchmarkSubject {
     let arguments: Vec<_> = std::iter::once(command.get_program()).chain(command.get_args()).map(Into::into).collect();
     let call = move || -> Command {
         let arguments: &[std::ffi::OsString] = &arguments;
@@ -138,10 +138,10 @@ fn subject(command: &Command) -> Subject {
         command.args(&arguments[1..]);
         command
     };
-    Subject { name: String::new(), objects: 0, call: Box::new(call) }
+    BenchmarkSubject { name: String::new(), objects: 0, call: Box::new(call) }
 }
 
-fn push_mixed(out: &mut String, index: usize) {
+fn push_mixed_document(out: &mut String, index: usize) {
     if index.is_multiple_of(WORKLOAD_INTERVAL) { push_workload(out, index) } else { push_config_map(out, index) }
 }
 
@@ -199,13 +199,13 @@ fn push_config_map(out: &mut String, index: usize) {
 }
 
 /// Fails unless `rmq` does the same work as kustomize: it must rewrite every image of every workload.
-pub fn check_fairness() -> Result<()> {
+pub fn check_all_images_rewritten() -> Result<()> {
     let case = &CASES[3];
-    let dir = case.prepare()?;
-    let rmq = build::native("rmq", Profile::Dist)?;
-    let ours = process::output(&mut case.post_render(&rmq, &dir))?;
+    let dir = case.write_input_files()?;
+    let rmq = build::native_binary("rmq", Profile::Dist)?;
+    let ours = process::output(&mut case.post_render_command(&rmq, &dir))?;
     let text = String::from_utf8(ours).context("not text")?;
     let changed = text.matches("image: mirror.example/nginx:1.27").count();
-    ensure!(changed == DOCUMENTS * 5, "rmq changed {changed} images of {}", DOCUMENTS * 5);
+    ensure!(changed == DOCUMENT_COUNT * 5, "rmq changed {changed} images of {}", DOCUMENT_COUNT * 5);
     Ok(())
 }

@@ -12,10 +12,10 @@ use serde_json::{Map, Value, json};
 
 use super::GeneratedFiles;
 
-const CHART: &str = "charts/rocketmq";
+const CHART_DIR: &str = "charts/rocketmq";
 
 /// JSON pointers to the values that the smoke test template reads.
-const SMOKE_TEST_VALUES: &[&str] = &[
+const SMOKE_TEST_VALUE_POINTERS: &[&str] = &[
     "/version",
     "/clusterName",
     "/image",
@@ -39,12 +39,12 @@ pub fn generate(root: &Path) -> Result<GeneratedFiles> {
     };
     let files = [
         ("values.yaml", values_file()),
-        ("values.schema.json", schema()?),
-        ("files/defaults.json", defaults()?),
+        ("values.schema.json", chart_values_schema()?),
+        ("files/defaults.json", smoke_test_defaults()?),
         ("files/smoke-test.sh", script("smoke-test.sh")?),
         ("files/credentials.sh", script("credentials.sh")?),
     ];
-    Ok(files.into_iter().map(|(name, text)| (format!("{CHART}/{name}"), text)).collect())
+    Ok(files.into_iter().map(|(name, text)| (format!("{CHART_DIR}/{name}"), text)).collect())
 }
 
 /// Returns the `rmq init` values with everything after `version` commented out: any key here would count as user-set.
@@ -81,11 +81,11 @@ const VALUES_HEADER: &str = "\
 ";
 
 /// Returns the values schema with the additional keys of Helm and of the chart.
-fn schema() -> Result<String> {
+fn chart_values_schema() -> Result<String> {
     let mut schema: Value =
         serde_json::from_str(&values::schema(Language::English)).context("the schema is no JSON")?;
     let properties = schema["properties"].as_object_mut().context("the schema has no properties")?;
-    properties.extend(object(json!({
+    properties.extend(into_json_object(json!({
         "global": {"description": "What a parent chart gives to all of its charts; not used.", "type": ["object", "null"]},
         "enabled": {
             "description": "For the `condition` of a parent chart; not used by this one.",
@@ -100,15 +100,15 @@ fn schema() -> Result<String> {
             "default": "",
         },
     })));
-    pretty(&schema)
+    to_pretty_json(&schema)
 }
 
-fn object(value: Value) -> Map<String, Value> {
+fn into_json_object(value: Value) -> Map<String, Value> {
     if let Value::Object(map) = value { map } else { Map::new() }
 }
 
 /// Returns the defaults of the values that the template of the smoke test reads.
-fn defaults() -> Result<String> {
+fn smoke_test_defaults() -> Result<String> {
     let mut sources = Sources::new();
     let loaded = values::load(&sources, &[]).value.context("the defaults are refused")?;
     let text = values::show(&loaded, &sources);
@@ -117,14 +117,14 @@ fn defaults() -> Result<String> {
     let node = yaml::parse(source, &text, span, Duplicates::Refuse).ok().context("the defaults cannot be read")?;
     let all = serde_json::to_value(&node)?;
     let mut chosen = json!({});
-    for pointer in SMOKE_TEST_VALUES {
+    for pointer in SMOKE_TEST_VALUE_POINTERS {
         let value = all.pointer(pointer).with_context(|| format!("there is no value {pointer}"))?;
         let keys = pointer.split('/').skip(1);
         *keys.fold(&mut chosen, |node, key| &mut node[key]) = value.clone();
     }
-    pretty(&chosen)
+    to_pretty_json(&chosen)
 }
 
-fn pretty(value: &Value) -> Result<String> {
+fn to_pretty_json(value: &Value) -> Result<String> {
     Ok(serde_json::to_string_pretty(value)? + "\n")
 }

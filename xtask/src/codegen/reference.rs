@@ -8,30 +8,30 @@ use rmq::values::{COMMON, ROOT};
 use rmq::yaml::{Node, write};
 
 /// Returns the page in Markdown.
-pub fn reference(language: Language) -> String {
+pub fn render_values_reference(language: Language) -> String {
     let mut page = Page { language, out: String::new(), sections: Vec::new() };
-    page.line(language.pick("# Values", "# 配置值（values）"));
-    page.line("");
-    page.line(language.pick(INTRO, INTRO_ZH));
-    page.line(language.pick("## The whole cluster", "## 整个集群"));
-    page.table(ROOT, "");
+    page.write_line(language.pick("# Values", "# 配置值（values）"));
+    page.write_line("");
+    page.write_line(language.pick(INTRO, INTRO_ZH));
+    page.write_line(language.pick("## The whole cluster", "## 整个集群"));
+    page.write_table(ROOT, "");
     while !page.sections.is_empty() {
         let (field, path) = page.sections.remove(0);
-        page.section(field, &path);
+        page.write_section(field, &path);
     }
-    page.line(language.pick("## Common fields", "## 公共字段"));
-    page.line("");
+    page.write_line(language.pick("## Common fields", "## 公共字段"));
+    page.write_line("");
     let mut sections = Vec::new();
-    common_sections(ROOT, "", &mut sections);
+    collect_common_sections(ROOT, "", &mut sections);
     let last = sections.pop().unwrap_or_default();
     let (others, comma) = (sections.join(language.pick(", ", "、")), language.pick(" and ", " 和 "));
     let (before, after) = (language.pick("These stand under ", "以下字段可用于 "), language.pick(".", "。"));
-    page.line(&format!("{before}{others}{comma}{last}{after}"));
-    page.table(&[COMMON], "");
+    page.write_line(&format!("{before}{others}{comma}{last}{after}"));
+    page.write_table(&[COMMON], "");
     page.out.pop();
     for path in [&["broker", "resources"], &["broker", "probes"], &["broker", "jvm"]] {
         let Some(field) = find_path(ROOT, path) else { continue };
-        page.shared(field);
+        page.write_shared_section(field);
     }
     page.out
 }
@@ -50,17 +50,17 @@ const INTRO_ZH: &str = "\
 ";
 
 /// Sections that several components have. They are documented once, and each component lists only its defaults.
-const SHARED: [&str; 3] = ["jvm", "resources", "probes"];
+const SHARED_SECTIONS: [&str; 3] = ["jvm", "resources", "probes"];
 
 /// Collects the paths of the values sections that include the fields common to all components.
-fn common_sections(fields: Fields, path: &str, paths: &mut Vec<String>) {
-    for field in fields.iter().filter(|slice| !is_common(slice)).copied().flatten() {
+fn collect_common_sections(fields: Fields, path: &str, paths: &mut Vec<String>) {
+    for field in fields.iter().filter(|slice| !is_common_field_set(slice)).copied().flatten() {
         let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
         if let Kind::Section(children) = field.kind {
-            if children.iter().any(|slice| is_common(slice)) {
+            if children.iter().any(|slice| is_common_field_set(slice)) {
                 paths.push(format!("`{path}`"));
             }
-            common_sections(children, &path, paths);
+            collect_common_sections(children, &path, paths);
         }
     }
 }
@@ -73,62 +73,62 @@ struct Page {
 }
 
 impl Page {
-    fn line(&mut self, line: &str) {
+    fn write_line(&mut self, line: &str) {
         self.out.push_str(line);
         self.out.push('\n');
     }
 
-    fn section(&mut self, field: &'static Field, path: &str) {
+    fn write_section(&mut self, field: &'static Field, path: &str) {
         let Some(fields) = field.kind.nested_fields() else { return };
-        self.line(&format!("## `{path}`"));
-        self.line("");
-        self.line(&linked(self.language.doc(field)));
-        self.table(fields, &inner_path(&field.kind, path));
+        self.write_line(&format!("## `{path}`"));
+        self.write_line("");
+        self.write_line(&link_doc_paths(self.language.doc(field)));
+        self.write_table(fields, &child_path_prefix(&field.kind, path));
     }
 
-    fn table(&mut self, fields: Fields, path: &str) {
+    fn write_table(&mut self, fields: Fields, path: &str) {
         let before = self.out.len();
-        self.line("");
-        self.line(self.language.pick("| Field | Default | Meaning |", "| 字段 | 默认值 | 说明 |"));
-        self.line("|---|---|---|");
+        self.write_line("");
+        self.write_line(self.language.pick("| Field | Default | Meaning |", "| 字段 | 默认值 | 说明 |"));
+        self.write_line("|---|---|---|");
         let head = self.out.len();
-        self.rows(fields, path);
+        self.write_rows(fields, path);
         if self.out.len() == head {
             self.out.truncate(before);
         }
-        self.line("");
+        self.write_line("");
     }
 
-    fn rows(&mut self, fields: Fields, path: &str) {
+    fn write_rows(&mut self, fields: Fields, path: &str) {
         let is_top = path.is_empty();
-        let slices = fields.iter().filter(|slice| is_top || !is_common(slice));
+        let slices = fields.iter().filter(|slice| is_top || !is_common_field_set(slice));
         for field in slices.copied().flatten() {
             let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
             match field.kind.nested_fields() {
                 Some(_) if is_top => self.sections.push((field, path)),
-                _ => self.field(field, &path),
+                _ => self.write_field(field, &path),
             }
         }
     }
 
-    fn field(&mut self, field: &'static Field, path: &str) {
-        if SHARED.contains(&field.name) {
-            return self.component_defaults(field, path);
+    fn write_field(&mut self, field: &'static Field, path: &str) {
+        if SHARED_SECTIONS.contains(&field.name) {
+            return self.write_component_defaults(field, path);
         }
-        self.row(field, path);
+        self.write_row(field, path);
         let Some(fields) = field.kind.nested_fields() else { return };
-        self.rows(fields, &inner_path(&field.kind, path));
+        self.write_rows(fields, &child_path_prefix(&field.kind, path));
     }
 
-    fn row(&mut self, field: &Field, path: &str) {
+    fn write_row(&mut self, field: &Field, path: &str) {
         let default = formatted_default(field).unwrap_or_default();
         let doc = self.language.doc(field);
         let words = choices_sentence(field, doc, self.language);
-        let _ = writeln!(self.out, "| `{path}` | {default} | {}{words} |", linked(doc));
+        let _ = writeln!(self.out, "| `{path}` | {default} | {}{words} |", link_doc_paths(doc));
     }
 
-    /// Writes a component's defaults for one of the [`SHARED`] sections.
-    fn component_defaults(&mut self, section: &Field, path: &str) {
+    /// Writes a component's defaults for one of the [`SHARED_SECTIONS`] sections.
+    fn write_component_defaults(&mut self, section: &Field, path: &str) {
         for field in section.kind.nested_fields().into_iter().flatten().copied().flatten() {
             let Some(default) = formatted_default(field).filter(|default| default.len() > "`{}`".len()) else {
                 continue;
@@ -138,8 +138,8 @@ impl Page {
         }
     }
 
-    /// Documents one of the [`SHARED`] sections.
-    fn shared(&mut self, section: &Field) {
+    /// Documents one of the [`SHARED_SECTIONS`] sections.
+    fn write_shared_section(&mut self, section: &Field) {
         let doc = self.language.doc(section);
         if section.name == "probes" {
             let _ = writeln!(self.out, "| `probes` | | {doc} |");
@@ -153,7 +153,7 @@ impl Page {
 }
 
 /// Turns each `docs/….md` path in a description into a link.
-fn linked(doc: &str) -> String {
+fn link_doc_paths(doc: &str) -> String {
     let link = |word: &str| {
         let (before, path) = word.split_once("docs/")?;
         let (path, after) = path.trim_start_matches("zh/").split_once(".md")?;
@@ -179,7 +179,7 @@ fn choices_sentence(field: &Field, doc: &str, language: Language) -> String {
 }
 
 /// Returns the path prefix of a field's children.
-fn inner_path(kind: &Kind, path: &str) -> String {
+fn child_path_prefix(kind: &Kind, path: &str) -> String {
     match kind {
         Kind::Rows(_) => format!("{path}[]"),
         Kind::Table { .. } => format!("{path}.N"),
@@ -187,7 +187,7 @@ fn inner_path(kind: &Kind, path: &str) -> String {
     }
 }
 
-fn is_common(slice: &[Field]) -> bool {
+fn is_common_field_set(slice: &[Field]) -> bool {
     let names = |slice: &[Field]| slice.iter().map(|field| field.name).collect::<Vec<_>>();
     names(slice) == names(COMMON)
 }
@@ -198,7 +198,8 @@ mod tests {
 
     #[test]
     fn both_pages_have_the_same_sections_and_rows() {
-        let (english, chinese) = (reference(Language::English), reference(Language::Chinese));
+        let (english, chinese) =
+            (render_values_reference(Language::English), render_values_reference(Language::Chinese));
         let shape = |page: &str| -> Vec<String> {
             let first = |line: &str| line.split('|').nth(1).unwrap_or_default().trim().to_owned();
             page.lines().filter(|line| line.starts_with("| `")).map(first).collect()

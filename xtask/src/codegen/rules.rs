@@ -16,22 +16,22 @@ use rmq::values::Input;
 
 use super::GeneratedFiles;
 
-const RULES: &str = "src/analysis/lint/rules";
-const EMBEDDED_PAGES: &str = "src/cli/pages.rs";
-const RUSTFMT_MODULES: &str = "src/analysis/lint/rustfmt_modules.rs";
+const RULES_DIR: &str = "src/analysis/lint/rules";
+const EMBEDDED_PAGES_PATH: &str = "src/cli/pages.rs";
+const RUSTFMT_MODULES_PATH: &str = "src/analysis/lint/rustfmt_modules.rs";
 
 pub fn generate(root: &Path) -> Result<GeneratedFiles> {
     let rules = MODEL_RULES.iter().map(|rule| RuleDocs::read(root, rule.code)).collect::<Result<Vec<_>>>()?;
     let mut files = GeneratedFiles::new();
     for language in [Language::English, Language::Chinese] {
         let directory = docs_directory(language);
-        files.insert(format!("{directory}/README.md"), index(&rules, language));
-        files.extend(rules.iter().map(|rule| (format!("{directory}/{}.md", rule.code), rule.page(language))));
+        files.insert(format!("{directory}/README.md"), render_index_page(&rules, language));
+        files.extend(rules.iter().map(|rule| (format!("{directory}/{}.md", rule.code), rule.render_page(language))));
         let path = language.pick("docs/lint.md", "docs/zh/lint.md");
         files.insert(path.to_owned(), with_rule_sections(&read(&root.join(path))?, root, language)?);
     }
-    files.insert(EMBEDDED_PAGES.to_owned(), with_page_numbers(&read(&root.join(EMBEDDED_PAGES))?)?);
-    files.insert(RUSTFMT_MODULES.to_owned(), rustfmt_modules());
+    files.insert(EMBEDDED_PAGES_PATH.to_owned(), with_rule_numbers(&read(&root.join(EMBEDDED_PAGES_PATH))?)?);
+    files.insert(RUSTFMT_MODULES_PATH.to_owned(), render_rustfmt_module_list());
     Ok(files)
 }
 
@@ -48,14 +48,14 @@ fn with_rule_sections(page: &str, root: &Path, language: Language) -> Result<Str
     let (introduction, _) = page.split_once("\n### RMQ").context("lint.md has no rule section")?;
     let mut page = introduction.to_owned();
     for code in CODES {
-        let doc = read(&root.join(RULES).join(module_name(*code)).join(language.pick("doc.md", "doc.zh.md")))?;
+        let doc = read(&root.join(RULES_DIR).join(module_name(*code)).join(language.pick("doc.md", "doc.zh.md")))?;
         write!(page, "\n### {code} {}\n{doc}", code.name)?;
     }
     Ok(page)
 }
 
 /// Replaces the arguments of `pages!` with the numbers of the rules that have a page.
-fn with_page_numbers(source: &str) -> Result<String> {
+fn with_rule_numbers(source: &str) -> Result<String> {
     let (before, rest) = source.split_once("\npages! {\n").context("pages.rs does not call `pages!`")?;
     let (_, after) = rest.split_once("}\n").context("the call of `pages!` is not closed")?;
     let numbers: Vec<String> = MODEL_RULES.iter().map(|rule| rule.code.number.to_string()).collect();
@@ -63,7 +63,7 @@ fn with_page_numbers(source: &str) -> Result<String> {
     Ok(format!("{before}\npages! {{\n    {}\n}}\n{after}", lines.join("\n    ")))
 }
 
-fn rustfmt_modules() -> String {
+fn render_rustfmt_module_list() -> String {
     let codes = MODEL_RULES.iter().map(|rule| rule.code).chain(CODES.iter().copied());
     let mut names: Vec<String> = codes.map(module_name).collect();
     names.sort();
@@ -93,7 +93,7 @@ struct RuleDocs {
 
 impl RuleDocs {
     fn read(root: &Path, code: Code) -> Result<Self> {
-        let directory = root.join(RULES).join(module_name(code));
+        let directory = root.join(RULES_DIR).join(module_name(code));
         let read = |name: &str| read(&directory.join(name));
         let mut names: Vec<String> = fs::read_dir(&directory)?
             .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
@@ -104,7 +104,7 @@ impl RuleDocs {
     }
 
     /// Returns the severities that occur in the snapshots, highest first.
-    fn severities(&self, language: Language) -> String {
+    fn severity_labels(&self, language: Language) -> String {
         let names = [("error", "错误"), ("warning", "警告"), ("info", "提示")];
         let is_shown = |name: &str| self.findings.contains(&format!("{name}[{}]", self.code));
         let shown = names.iter().filter(|(english, _)| is_shown(english));
@@ -118,22 +118,22 @@ impl RuleDocs {
         language.pick(&self.doc, &self.doc_zh)
     }
 
-    fn page(&self, language: Language) -> String {
+    fn render_page(&self, language: Language) -> String {
         format!(
             "# {} {}\n\n{}{}\n\n{}\n## {}\n\n```yaml\n{}```\n\n```text\n{}```\n",
             self.code,
             self.code.name,
             language.pick("Severity: ", "级别："),
-            self.severities(language),
+            self.severity_labels(language),
             self.doc(language),
             language.pick("Example", "示例"),
             self.example,
-            self.finding(language)
+            self.render_example_findings(language)
         )
     }
 
     /// Returns the findings for the example, without notes and help: the text of the page covers those.
-    fn finding(&self, language: Language) -> String {
+    fn render_example_findings(&self, language: Language) -> String {
         let mut sources = Sources::default();
         let values = sources.add("values.yaml", self.example.as_str());
         let diagnostics =
@@ -149,8 +149,8 @@ impl RuleDocs {
     }
 }
 
-fn index(rules: &[RuleDocs], language: Language) -> String {
-    let mut page = language.pick(INDEX, INDEX_ZH).to_owned();
+fn render_index_page(rules: &[RuleDocs], language: Language) -> String {
+    let mut page = language.pick(INDEX_HEADER, INDEX_HEADER_ZH).to_owned();
     for rule in rules {
         let _ = writeln!(page, "- [{0}]({0}.md) {1}", rule.code, rule.summary(language));
     }
@@ -158,14 +158,14 @@ fn index(rules: &[RuleDocs], language: Language) -> String {
     page
 }
 
-const INDEX: &str = "\
+const INDEX_HEADER: &str = "\
 # Errors and warnings
 
 `rmq explain RMQ504` prints the page of a code.
 An error stops `rmq` from rendering. A warning or an info does not.
 
 ";
-const INDEX_ZH: &str = "\
+const INDEX_HEADER_ZH: &str = "\
 # 错误与警告
 
 `rmq explain RMQ504` 显示某个代码的说明。

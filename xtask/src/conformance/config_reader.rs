@@ -1,7 +1,7 @@
 //! Loads every config file that `rmq` renders with RocketMQ's own config classes.
 //!
 //! The examples and tests/tools/rocketmq/stress.yaml are rendered by the native program, for every version in
-//! [`VERSIONS`]. The files are kept in target/config-reader for debugging.
+//! [`ROCKETMQ_VERSIONS`]. The files are kept in target/config-reader for debugging.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -15,12 +15,12 @@ use rmq::yaml::{Duplicates, FieldPath, Mapping, Value, parse};
 
 use crate::process;
 use crate::support::build::{self, Profile};
-use crate::tools::rocketmq::{self, Finding, Verdict};
+use crate::tools::rocketmq::{self, KeyReadResult, KeyVerdict};
 
 /// Widely used versions, and the newest one, in which DLedger mode needs `acceptKnownDataLoss`.
-const VERSIONS: [&str; 4] = ["4.9.3", "4.9.7", "5.1.4", "5.5.0"];
+const ROCKETMQ_VERSIONS: [&str; 4] = ["4.9.3", "4.9.7", "5.1.4", "5.5.0"];
 
-const STRESS: &str = "stress";
+const STRESS_CASE_NAME: &str = "stress";
 
 /// A values file, and its `broker.config` settings, which RocketMQ must read back unchanged.
 struct Case {
@@ -30,11 +30,11 @@ struct Case {
 }
 
 /// The contents of one role's config files, by file name.
-type Files = BTreeMap<String, String>;
+type ConfigFiles = BTreeMap<String, String>;
 
 /// How many files and keys were checked.
 #[derive(Clone, Copy, Debug, Default)]
-struct Count {
+struct CheckedCounts {
     files: usize,
     keys: usize,
 }
@@ -42,26 +42,26 @@ struct Count {
 /// Renders all cases, and fails if RocketMQ reads any key differently from how it is written.
 pub fn run() -> Result<()> {
     rocketmq::check_time_zones()?;
-    let program = build::native("rmq", Profile::Dev)?;
+    let program = build::native_binary("rmq", Profile::Dev)?;
     let dir = build::target().join("config-reader");
     if dir.is_dir() {
         std::fs::remove_dir_all(&dir)?;
     }
-    let mut never_read: BTreeSet<String> = stress()?.settings.into_keys().collect();
-    for version in VERSIONS {
-        let mut cases = examples()?;
-        let stress = stress()?.for_version(version)?;
+    let mut never_read: BTreeSet<String> = read_stress_case()?.settings.into_keys().collect();
+    for version in ROCKETMQ_VERSIONS {
+        let mut cases = read_example_cases()?;
+        let stress = read_stress_case()?.without_unsupported_settings(version)?;
         never_read.retain(|key| !stress.settings.contains_key(key));
         cases.push(stress);
-        let read = read_version(&program, &dir.join(version), version, &cases);
-        let Count { files, keys } = read.with_context(|| format!("the config of RocketMQ {version}"))?;
+        let read = check_version_configs(&program, &dir.join(version), version, &cases);
+        let CheckedCounts { files, keys } = read.with_context(|| format!("the config of RocketMQ {version}"))?;
         println!("    {version}: {} values, {files} files, {keys} keys read as they are written", cases.len());
     }
-    ensure!(never_read.is_empty(), "no version knows these keys of {STRESS}.yaml: {never_read:?}");
+    ensure!(never_read.is_empty(), "no version knows these keys of {STRESS_CASE_NAME}.yaml: {never_read:?}");
     Ok(())
 }
 
-fn read_version(program: &Path, dir: &Path, version: &str, cases: &[Case]) -> Result<Count> {
+fn check_version_configs(program: &Path, dir: &Path, version: &str, cases: &[Case]) -> Result<CheckedCounts> {
     let mut written: BTreeMap<&str, BTreeMap<PathBuf, (&Case, usize)>> = BTreeMap::new();
     for case in cases {
         let roles = render_configs(program, version, case).with_context(|| case.name.clone())?;
@@ -74,13 +74,13 @@ fn read_version(program: &Path, dir: &Path, version: &str, cases: &[Case]) -> Re
             }
         }
     }
-    let mut count = Count::default();
+    let mut count = CheckedCounts::default();
     for (role, files) in &written {
         let paths: Vec<PathBuf> = files.keys().cloned().collect();
         let findings = rocketmq::read_configs(version, role, &paths)?;
-        rocketmq::check_all_read(&findings)?;
+        rocketmq::check_read_as_written(&findings)?;
         for (path, (case, lines)) in files {
-            let in_file: Vec<&Finding> = findings.iter().filter(|finding| finding.file == *path).collect();
+            let in_file: Vec<&KeyReadResult> = findings.iter().filter(|finding| finding.file == *path).collect();
             ensure!(in_file.len() == *lines, "{}: {lines} lines, {} keys", path.display(), in_file.len());
             if *role == "broker" {
                 check_settings(case, &in_file).with_context(|| path.display().to_string())?;
@@ -93,12 +93,12 @@ fn read_version(program: &Path, dir: &Path, version: &str, cases: &[Case]) -> Re
 }
 
 /// Fails if a setting changed on its way from the values, through rendering, to the Java properties parser.
-fn check_settings(case: &Case, findings: &[&Finding]) -> Result<()> {
+fn check_settings(case: &Case, findings: &[&KeyReadResult]) -> Result<()> {
     for (key, value) in &case.settings {
         let finding = findings.iter().find(|finding| finding.key == *key).with_context(|| format!("no {key}"))?;
         let quoted = value.replace('\\', "\\\\");
         ensure!(finding.written == quoted, "{key} is {} instead of {quoted}", finding.written);
-        ensure!(finding.verdict == Verdict::Ok, "{key} is {:?}", finding.verdict);
+        ensure!(finding.verdict == KeyVerdict::Ok, "{key} is {:?}", finding.verdict);
     }
     Ok(())
 }
@@ -107,12 +107,12 @@ impl Case {
     fn read(path: &Path) -> Result<Self> {
         let values = std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
         let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let settings = settings(&values).with_context(|| format!("cannot parse {}", path.display()))?;
+        let settings = parse_broker_config(&values).with_context(|| format!("cannot parse {}", path.display()))?;
         Ok(Self { name, values, settings })
     }
 
     /// Removes the settings that this RocketMQ version does not have.
-    fn for_version(mut self, version: &str) -> Result<Self> {
+    fn without_unsupported_settings(mut self, version: &str) -> Result<Self> {
         let parsed = Version::parse(version).context("no version")?;
         let table = keys::for_version(parsed).table().with_context(|| format!("no key table for {version}"))?;
         let unknown: Vec<String> =
@@ -125,11 +125,11 @@ impl Case {
     }
 }
 
-fn stress() -> Result<Case> {
-    Case::read(&process::project_root().join(format!("tests/tools/rocketmq/{STRESS}.yaml")))
+fn read_stress_case() -> Result<Case> {
+    Case::read(&process::project_root().join(format!("tests/tools/rocketmq/{STRESS_CASE_NAME}.yaml")))
 }
 
-fn examples() -> Result<Vec<Case>> {
+fn read_example_cases() -> Result<Vec<Case>> {
     let dir = process::project_root().join("examples");
     let entries = std::fs::read_dir(&dir)?.collect::<Result<Vec<_>, _>>()?;
     let mut paths: Vec<PathBuf> = entries.iter().map(std::fs::DirEntry::path).collect();
@@ -140,16 +140,16 @@ fn examples() -> Result<Vec<Case>> {
 }
 
 /// Returns the `broker.config` of a values file.
-fn settings(values: &str) -> Result<BTreeMap<String, String>> {
+fn parse_broker_config(values: &str) -> Result<BTreeMap<String, String>> {
     let source = Sources::new().add("values.yaml", values);
     let node = parse(source, values, Span::new(0, values.len()), Duplicates::Refuse)
         .map_err(|found| anyhow!("{:?}", found.iter().map(|found| found.message.clone()).collect::<Vec<_>>()))?;
     let path = FieldPath::root().key("broker").key("config");
     let entries = node.at(&path).and_then(|config| config.as_mapping()).map(Mapping::iter).into_iter().flatten();
-    entries.map(|entry| Ok((entry.key.clone(), text(&entry.value.value)?))).collect()
+    entries.map(|entry| Ok((entry.key.clone(), scalar_to_string(&entry.value.value)?))).collect()
 }
 
-fn text(value: &Value) -> Result<String> {
+fn scalar_to_string(value: &Value) -> Result<String> {
     Ok(match value {
         Value::Bool(value) => value.to_string(),
         Value::Int(value) => value.to_string(),
@@ -163,7 +163,7 @@ fn text(value: &Value) -> Result<String> {
 const ROLES: [&str; 3] = ["broker", "controller", "namesrv"];
 
 /// Renders one case and returns its config files by role.
-fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap<&'static str, Files>> {
+fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap<&'static str, ConfigFiles>> {
     let mut rmq = Command::new(program);
     rmq.args(["render", "-q", "-f", "-", "-o", "json", "--set", "acceptKnownDataLoss=true"]);
     rmq.args(["--set", &format!("version={version}")]);
@@ -181,13 +181,13 @@ fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap
     let output = process::output_with_input(&mut rmq, case.values.clone().into_bytes())?;
     let list: serde_json::Value = serde_json::from_slice(&output)?;
     let objects = list["items"].as_array().context("`rmq render -o json` prints no list")?;
-    let mut roles: BTreeMap<&str, Files> = BTreeMap::new();
+    let mut roles: BTreeMap<&str, ConfigFiles> = BTreeMap::new();
     let mut referenced: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     for object in objects {
-        let Some(role) = role(object) else { continue };
+        let Some(role) = component_role(object) else { continue };
         match object["kind"].as_str() {
             Some("ConfigMap") => roles.entry(role).or_default().extend(config_files(object)?),
-            Some("StatefulSet") => referenced.entry(role).or_default().extend(file_names(object)?),
+            Some("StatefulSet") => referenced.entry(role).or_default().extend(referenced_config_files(object)?),
             _ => {}
         }
     }
@@ -198,12 +198,12 @@ fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap
     Ok(roles)
 }
 
-fn role(object: &serde_json::Value) -> Option<&'static str> {
+fn component_role(object: &serde_json::Value) -> Option<&'static str> {
     let component = object["metadata"]["labels"]["app.kubernetes.io/component"].as_str()?;
     ROLES.into_iter().find(|role| *role == component)
 }
 
-fn config_files(config_map: &serde_json::Value) -> Result<Files> {
+fn config_files(config_map: &serde_json::Value) -> Result<ConfigFiles> {
     let data = config_map["data"].as_object().context("a ConfigMap without data")?;
     let is_config = |name: &str| Path::new(name).extension().is_some_and(|extension| extension == "conf");
     let texts = data.iter().filter(|(name, _)| is_config(name));
@@ -215,7 +215,7 @@ fn config_files(config_map: &serde_json::Value) -> Result<Files> {
 }
 
 /// Returns the names of the config files that the Pods of a StatefulSet start with.
-fn file_names(stateful_set: &serde_json::Value) -> Result<Vec<String>> {
+fn referenced_config_files(stateful_set: &serde_json::Value) -> Result<Vec<String>> {
     let arguments = stateful_set["spec"]["template"]["spec"]["containers"][0]["args"].as_array();
     let last = arguments.and_then(|arguments| arguments.last()?.as_str()?.rsplit('/').next()).context("no file")?;
     if !last.contains("$(POD_NAME)") {
@@ -233,32 +233,32 @@ mod tests {
     const VALUES: &str = "broker:\n  config:\n    regionId: 'a\\b'\n    fileReservedTime: 48\n    metricsLabel: x\n";
 
     fn case() -> Case {
-        Case { name: "case".to_owned(), values: VALUES.to_owned(), settings: settings(VALUES).unwrap() }
+        Case { name: "case".to_owned(), values: VALUES.to_owned(), settings: parse_broker_config(VALUES).unwrap() }
     }
 
-    fn read(key: &str, verdict: Verdict, written: &str) -> Finding {
+    fn read(key: &str, verdict: KeyVerdict, written: &str) -> KeyReadResult {
         let (key, written) = (key.to_owned(), written.to_owned());
-        Finding { file: "broker.conf".into(), verdict, key, written, read: String::new() }
+        KeyReadResult { file: "broker.conf".into(), verdict, key, written, read: String::new() }
     }
 
     #[test]
     fn keeps_only_the_keys_of_the_version() {
-        let old = case().for_version("4.9.3").unwrap();
+        let old = case().without_unsupported_settings("4.9.3").unwrap();
         assert_eq!(old.settings.keys().collect::<Vec<_>>(), ["fileReservedTime", "regionId"]);
         assert_eq!(old.values, VALUES.replace("    metricsLabel: x\n", ""));
-        assert_eq!(case().for_version("5.1.4").unwrap().values, VALUES);
+        assert_eq!(case().without_unsupported_settings("5.1.4").unwrap().values, VALUES);
     }
 
     #[test]
     fn detects_an_altered_setting() {
-        let case = case().for_version("4.9.3").unwrap();
-        let time = read("fileReservedTime", Verdict::Ok, "48");
-        let region = read("regionId", Verdict::Ok, "a\\\\b");
+        let case = case().without_unsupported_settings("4.9.3").unwrap();
+        let time = read("fileReservedTime", KeyVerdict::Ok, "48");
+        let region = read("regionId", KeyVerdict::Ok, "a\\\\b");
         assert!(check_settings(&case, &[&time, &region]).is_ok());
         for wrong in [
-            read("regionId", Verdict::Ok, "ab"),
-            read("regionId", Verdict::Different, "a\\\\b"),
-            read("regionIds", Verdict::Ok, "a\\\\b"),
+            read("regionId", KeyVerdict::Ok, "ab"),
+            read("regionId", KeyVerdict::Different, "a\\\\b"),
+            read("regionIds", KeyVerdict::Ok, "a\\\\b"),
         ] {
             assert!(check_settings(&case, &[&time, &wrong]).is_err(), "{wrong:?}");
         }
@@ -273,7 +273,7 @@ mod tests {
                 "spec": {"replicas": 2, "template": {"spec": {"containers": [container]}}},
             })
         };
-        assert_eq!(file_names(&object("$(POD_NAME).conf")).unwrap(), ["b-g1-0.conf", "b-g1-1.conf"]);
-        assert_eq!(file_names(&object("namesrv.conf")).unwrap(), ["namesrv.conf"]);
+        assert_eq!(referenced_config_files(&object("$(POD_NAME).conf")).unwrap(), ["b-g1-0.conf", "b-g1-1.conf"]);
+        assert_eq!(referenced_config_files(&object("namesrv.conf")).unwrap(), ["namesrv.conf"]);
     }
 }

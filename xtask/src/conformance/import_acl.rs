@@ -2,7 +2,7 @@
 //!
 //! ACL 1.0 reads `plain_acl.yml`. ACL 2.0 reads the files that the init container of a rendered broker writes.
 //! The imported cluster must allow no additional request. An account may lose requests only if a warning names it.
-//! The exceptions are in [`GAPS`].
+//! The exceptions are in [`KNOWN_PERMISSION_GAINS`].
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -18,16 +18,16 @@ use crate::support::build::{self, Profile};
 use crate::tools::rocketmq::{self, Release};
 
 /// The ACL 1.0 versions to test. 4.9.7 has the untyped YAML loader and restricts administrators; 5.2.0 does neither.
-const OLD: [&str; 2] = ["4.9.7", "5.2.0"];
-const NEW: [&str; 2] = ["5.3.3", "5.5.0"];
-const BROKER: &str = "rocketmq-broker-0";
+const ACL_1_VERSIONS: [&str; 2] = ["4.9.7", "5.2.0"];
+const ACL_2_VERSIONS: [&str; 2] = ["5.3.3", "5.5.0"];
+const BROKER_POD_NAME: &str = "rocketmq-broker-0";
 
 /// The topics to request. The topic and the consumer group named `later` are left out of the imported metadata.
 const TOPICS: [&str; 4] = ["orders", "audit", "%DLQ%billing", "later"];
-const GROUPS: [&str; 3] = ["billing", "readers", "later"];
+const CONSUMER_GROUPS: [&str; 3] = ["billing", "readers", "later"];
 
 /// Requests that ACL 1.0 denies and ACL 2.0 allows, regardless of the ACL rules. docs/accounts.md lists them.
-const GAPS: [&str; 3] = [
+const KNOWN_PERMISSION_GAINS: [&str; 3] = [
     "known-gaps pw-known-gaps update-broker config",
     "known-gaps pw-known-gaps update-group readers",
     "known-gaps pw-known-gaps pull %RETRY%readers/billing",
@@ -37,10 +37,10 @@ const GAPS: [&str; 3] = [
 type Requests = BTreeSet<String>;
 
 pub fn run() -> Result<()> {
-    let rmq = build::native("rmq", Profile::Dev)?;
-    let root = build::new_dir("import-acl")?;
-    let accounts = accounts()?;
-    let requests = requests(&accounts);
+    let rmq = build::native_binary("rmq", Profile::Dev)?;
+    let root = build::recreate_target_subdir("import-acl")?;
+    let accounts = generate_plain_acl()?;
+    let requests = generate_requests(&accounts);
     fs::write(root.join("requests"), &requests)?;
     fs::write(root.join("plain_acl.yml"), &accounts)?;
     let topic = json!({"perm": 6, "writeQueueNums": 4});
@@ -51,18 +51,20 @@ pub fn run() -> Result<()> {
     fs::write(root.join("metadata.json"), metadata.to_string())?;
 
     let mut old = Vec::new();
-    for version in OLD {
+    for version in ACL_1_VERSIONS {
         let home = root.join(version);
         write(&home.join("conf/plain_acl.yml"), &accounts)?;
-        old.push((version, allowed(version, &root, &home)?));
+        old.push((version, probe_allowed_requests(version, &root, &home)?));
     }
     // Only an import with metadata can list the topics that a default permission covers.
-    for (version, files) in NEW.into_iter().zip([&["plain_acl.yml"][..], &["plain_acl.yml", "metadata.json"]]) {
+    for (version, files) in
+        ACL_2_VERSIONS.into_iter().zip([&["plain_acl.yml"][..], &["plain_acl.yml", "metadata.json"]])
+    {
         let home = root.join(version);
-        let warnings = import(&rmq, &root, &home, files)?;
+        let warnings = run_rmq_import(&rmq, &root, &home, files)?;
         configure_broker(&rmq, &home, version)?;
-        let mut new = allowed(version, &root, &home)?;
-        for gap in GAPS {
+        let mut new = probe_allowed_requests(version, &root, &home)?;
+        for gap in KNOWN_PERMISSION_GAINS {
             let is_gap = new.remove(gap) && !old.iter().any(|(_, old)| old.contains(gap));
             ensure!(is_gap, "`{gap}` is no gap in {version}: update docs/accounts.md");
         }
@@ -71,7 +73,8 @@ pub fn run() -> Result<()> {
         ensure!(exact >= 40, "only {exact} accounts are imported without a warning");
         println!("    {exact} of {} accounts are imported without a warning", names.len());
         for (old_version, old) in &old {
-            let lost = compare(old, &new, &warnings).with_context(|| format!("from {old_version} to {version}"))?;
+            let lost = compare_permissions(old, &new, &warnings)
+                .with_context(|| format!("from {old_version} to {version}"))?;
             let (all, before, after) = (requests.lines().count(), old.len(), new.len());
             println!(
                 "    {old_version} to {version}: {all} requests, {before} allowed before, {after} after, {lost} lost"
@@ -82,7 +85,7 @@ pub fn run() -> Result<()> {
 }
 
 /// Returns a `plain_acl.yml`: hand-written accounts, then one per combination of default permission, rule and `admin`.
-fn accounts() -> Result<String> {
+fn generate_plain_acl() -> Result<String> {
     let mut text = fs::read_to_string(process::project_root().join("tests/tools/acl/plain_acl.yml"))?;
     let kinds = [
         ("defaultGroupPerm: SUB, defaultTopicPerm", "topicPerms", "orders"),
@@ -100,16 +103,16 @@ fn accounts() -> Result<String> {
     Ok(text)
 }
 
-fn requests(accounts: &str) -> String {
+fn generate_requests(accounts: &str) -> String {
     let field = |line: &str, key| Some(line.split_once(key)?.1.split(',').next()?.to_owned());
     let logins = accounts.lines().filter_map(|line| Some((field(line, "accessKey: ")?, field(line, "secretKey: ")?)));
-    let mut actions: Vec<String> = GROUPS.iter().map(|group| format!("retry {group}")).collect();
+    let mut actions: Vec<String> = CONSUMER_GROUPS.iter().map(|group| format!("retry {group}")).collect();
     actions.push("delete-group billing".to_owned());
     for topic in TOPICS {
         actions.extend(["send", "query", "delete"].map(|action| format!("{action} {topic}")));
-        actions.extend(GROUPS.map(|group| format!("pull {topic}/{group}")));
+        actions.extend(CONSUMER_GROUPS.map(|group| format!("pull {topic}/{group}")));
     }
-    let mut lines = Requests::from(GAPS.map(|request| format!("{request}\n")));
+    let mut lines = Requests::from(KNOWN_PERMISSION_GAINS.map(|request| format!("{request}\n")));
     for (account, password) in logins {
         lines.extend(actions.iter().map(|action| format!("{account} {password} {action}\n")));
         lines.insert(format!("{account} wrong-password send orders\n"));
@@ -118,7 +121,7 @@ fn requests(accounts: &str) -> String {
 }
 
 /// Runs `rmq import`, writing values.yaml and secrets.yaml to `home`. Returns its warnings and the values' comments.
-fn import(rmq: &Path, root: &Path, home: &Path, files: &[&str]) -> Result<String> {
+fn run_rmq_import(rmq: &Path, root: &Path, home: &Path, files: &[&str]) -> Result<String> {
     fs::create_dir_all(home)?;
     let mut import = Command::new(rmq);
     import.arg("import").args(files).arg("--secrets").arg(home.join("secrets.yaml")).current_dir(root);
@@ -148,9 +151,9 @@ fn configure_broker(rmq: &Path, home: &Path, version: &str) -> Result<()> {
     let script =
         script.replace("/secrets/", "../secrets/").replace("/etc/rocketmq", "../etc").replace("/run/rocketmq", "conf");
     fs::create_dir_all(home.join("conf"))?;
-    process::output(Command::new("bash").args(["-c", &script]).env("POD_NAME", BROKER).current_dir(home))?;
+    process::output(Command::new("bash").args(["-c", &script]).env("POD_NAME", BROKER_POD_NAME).current_dir(home))?;
     fs::rename(home.join("conf/users.yml"), home.join("conf/plain_acl.yml"))?;
-    Ok(fs::rename(home.join(format!("conf/{BROKER}.conf")), home.join("broker.conf"))?)
+    Ok(fs::rename(home.join(format!("conf/{BROKER_POD_NAME}.conf")), home.join("broker.conf"))?)
 }
 
 fn mount_secrets(pod: &Value, home: &Path) -> Result<()> {
@@ -179,11 +182,12 @@ fn write(path: &Path, text: &str) -> Result<()> {
 }
 
 /// Returns the requests that a broker with the files in `home` allows.
-fn allowed(version: &str, root: &Path, home: &Path) -> Result<Requests> {
-    let is_server = rocketmq::SERVERS.contains(&version);
-    let jars: PathBuf = if is_server { rocketmq::servers(version)? } else { Release::find(version)?.jars()? };
+fn probe_allowed_requests(version: &str, root: &Path, home: &Path) -> Result<Requests> {
+    let is_server = rocketmq::E2E_SERVER_VERSIONS.contains(&version);
+    let jars: PathBuf =
+        if is_server { rocketmq::fetch_server_jars(version)? } else { Release::find(version)?.fetch_jars()? };
     let output = home.join("allowed");
-    process::output(rocketmq::acl_probe(version, &jars)?.arg(home).arg(root.join("requests")).arg(&output))?;
+    process::output(rocketmq::acl_probe_command(version, &jars)?.arg(home).arg(root.join("requests")).arg(&output))?;
     let allowed: Requests = fs::read_to_string(output)?.lines().map(str::to_owned).collect();
     ensure!(allowed.contains("the-admin pw-the-admin delete orders"), "{version} rejects the administrator");
     ensure!(!allowed.iter().any(|request| request.contains("wrong-password")), "{version} checks no signature");
@@ -191,7 +195,7 @@ fn allowed(version: &str, root: &Path, home: &Path) -> Result<Requests> {
 }
 
 /// Fails for a gained permission and for a silently lost one. Returns the number of reported losses.
-fn compare(old: &Requests, new: &Requests, warnings: &str) -> Result<usize> {
+fn compare_permissions(old: &Requests, new: &Requests, warnings: &str) -> Result<usize> {
     let account = |request: &str| request.split(' ').next().unwrap_or_default().to_owned();
     // An ACL 1.0 broker that converts a password rejects the password as written, so accepting it gains no permission.
     let is_other_password = |request: &str| warnings.contains(&format!("`{}` (secretKey)", account(request)));
@@ -210,8 +214,8 @@ mod tests {
     #[test]
     fn a_gain_always_fails_and_a_loss_needs_a_warning() {
         let (none, one) = (Requests::new(), Requests::from(["shop pw send orders".to_owned()]));
-        assert!(compare(&none, &one, "`shop`").is_err());
-        assert!(compare(&one, &none, "`shop-2`").is_err());
-        assert_eq!(compare(&one, &none, "`shop`").unwrap(), 1);
+        assert!(compare_permissions(&none, &one, "`shop`").is_err());
+        assert!(compare_permissions(&one, &none, "`shop-2`").is_err());
+        assert_eq!(compare_permissions(&one, &none, "`shop`").unwrap(), 1);
     }
 }

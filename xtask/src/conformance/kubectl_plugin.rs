@@ -14,7 +14,7 @@ use crate::tools::kubernetes;
 use crate::{dist, launcher, process};
 
 /// The words typed before Tab, and the exact completions expected, in order.
-const COMPLETIONS: &[(&[&str], &[&str])] = &[
+const COMPLETION_CASES: &[(&[&str], &[&str])] = &[
     (&["rmq", "ren"], &["render"]),
     (&["rmq", "render", "--on"], &["--only"]),
     (&["rmq", "render", "--only", "bro"], &["broker"]),
@@ -30,12 +30,12 @@ const COMPLETIONS: &[(&[&str], &[&str])] = &[
 
 /// Checks the plugin behaviour that docs/commands.md describes.
 pub fn run() -> Result<()> {
-    let native = build::native("rmq", Profile::Dev)?;
+    let native = build::native_binary("rmq", Profile::Dev)?;
     println!("    kubectl-rmq is {}", native.display());
     let fixture = Fixture::new(&native, &native)?;
     fixture.write_completion()?;
     check(&fixture)?;
-    let package = dist::unpacked("kubectl-rmq", Profile::Dev, "kubectl-plugin")?;
+    let package = dist::build_and_unpack("kubectl-rmq", Profile::Dev, "kubectl-plugin")?;
     println!("    kubectl-rmq is from the archive, extracted to {}", package.display());
     let fixture = Fixture::new(&native, &package.join("kubectl-rmq"))?;
     symlink(package.join("completion/kubectl_complete-rmq"), fixture.dir.join("kubectl_complete-rmq"))?;
@@ -48,8 +48,8 @@ pub fn run() -> Result<()> {
 fn check_archive(fixture: &Fixture, package: &Path) -> Result<()> {
     let licence = std::fs::read(process::project_root().join("LICENSE"))?;
     ensure!(std::fs::read(package.join("LICENSE"))? == licence, "the archive's LICENSE differs from the project's");
-    for (shell, name) in dist::COMPLETIONS {
-        let printed = fixture.kubectl(&["rmq", "completion", shell], Path::new("/dev/null"))?;
+    for (shell, name) in dist::COMPLETION_FILES {
+        let printed = fixture.run_kubectl(&["rmq", "completion", shell], Path::new("/dev/null"))?;
         let script = std::fs::read(package.join("completion").join(name)).with_context(|| format!("no {name}"))?;
         let is_same = printed.status.success() && printed.stdout == script;
         ensure!(is_same, "completion/{name} is not what kubectl rmq completion {shell} prints");
@@ -60,8 +60,8 @@ fn check_archive(fixture: &Fixture, package: &Path) -> Result<()> {
 /// Checks that rendering fails without `rmq.cwasm`, which proves that the earlier checks ran the launcher.
 fn check_missing_module(native: &Path, package: &Path) -> Result<()> {
     let fixture = Fixture::new(native, &package.join("kubectl-rmq"))?;
-    std::fs::remove_file(package.join(launcher::MODULE))?;
-    let actual = fixture.kubectl(&["rmq", "render"], Path::new("/dev/null"))?;
+    std::fs::remove_file(package.join(launcher::MODULE_FILE_NAME))?;
+    let actual = fixture.run_kubectl(&["rmq", "render"], Path::new("/dev/null"))?;
     let stderr = String::from_utf8_lossy(&actual.stderr);
     let is_expected =
         actual.status.code() == Some(2) && actual.stdout.is_empty() && stderr.contains("rmq.cwasm is missing");
@@ -75,9 +75,12 @@ fn check(fixture: &Fixture) -> Result<()> {
     check_completion(fixture)?;
     // The same commands must fail once each file is removed. Otherwise another program handled them.
     fixture.remove("kubectl_complete-rmq")?;
-    ensure!(fixture.completions(&["rmq", "ren"])?.is_empty(), "kubectl completes without kubectl_complete-rmq");
+    ensure!(
+        fixture.query_bash_completions(&["rmq", "ren"])?.is_empty(),
+        "kubectl completes without kubectl_complete-rmq"
+    );
     fixture.remove("kubectl-rmq")?;
-    let without = fixture.kubectl(&["rmq", "render"], Path::new("/dev/null"))?;
+    let without = fixture.run_kubectl(&["rmq", "render"], Path::new("/dev/null"))?;
     ensure!(!without.status.success() && without.stdout.is_empty(), "kubectl renders without kubectl-rmq");
     Ok(())
 }
@@ -100,7 +103,7 @@ impl Fixture {
 
     /// Installs the completion script as documented.
     fn write_completion(&self) -> Result<()> {
-        let script = self.kubectl(&["rmq", "completion", "kubectl"], Path::new("/dev/null"))?;
+        let script = self.run_kubectl(&["rmq", "completion", "kubectl"], Path::new("/dev/null"))?;
         let file = self.dir.join("kubectl_complete-rmq");
         std::fs::write(&file, &script.stdout)?;
         Ok(std::fs::set_permissions(&file, std::fs::Permissions::from_mode(0o755))?)
@@ -110,34 +113,34 @@ impl Fixture {
         std::fs::remove_file(self.dir.join(name)).with_context(|| format!("cannot remove {name}"))
     }
 
-    fn kubectl(&self, args: &[&str], stdin: &Path) -> Result<Output> {
-        self.call("kubectl".as_ref(), args, stdin)
+    fn run_kubectl(&self, args: &[&str], stdin: &Path) -> Result<Output> {
+        self.run_program("kubectl".as_ref(), args, stdin)
     }
 
-    fn rmq(&self, args: &[&str], stdin: &Path) -> Result<Output> {
-        self.call(&self.rmq, args, stdin)
+    fn run_native_rmq(&self, args: &[&str], stdin: &Path) -> Result<Output> {
+        self.run_program(&self.rmq, args, stdin)
     }
 
     /// Runs a program in the project root, with the fixture first on the PATH and an otherwise empty environment.
-    fn call(&self, program: &Path, args: &[&str], stdin: &Path) -> Result<Output> {
+    fn run_program(&self, program: &Path, args: &[&str], stdin: &Path) -> Result<Output> {
         let mut command = Command::new(if program.is_absolute() { program.into() } else { self.dir.join(program) });
-        command.args(args).env_clear().env("PATH", self.path()?).env("HOME", &self.dir);
+        command.args(args).env_clear().env("PATH", self.path_variable()?).env("HOME", &self.dir);
         let stdin = std::fs::File::open(stdin).with_context(|| format!("cannot read {}", stdin.display()))?;
         Ok(command.current_dir(process::project_root()).stdin(Stdio::from(stdin)).output()?)
     }
 
-    fn path(&self) -> Result<OsString> {
+    fn path_variable(&self) -> Result<OsString> {
         let path = std::env::var_os("PATH").unwrap_or_default();
         let folders = std::iter::once(self.dir.clone()).chain(std::env::split_paths(&path));
         std::env::join_paths(folders).context("a directory on the PATH contains a colon")
     }
 
     /// Returns the completions that bash offers after `kubectl` and these words.
-    fn completions(&self, words: &[&str]) -> Result<Vec<String>> {
+    fn query_bash_completions(&self, words: &[&str]) -> Result<Vec<String>> {
         let script = process::project_root().join("tests/tools/kubectl/tab.sh");
         let mut bash = Command::new("bash");
         bash.args(["--norc", "--noprofile"]).arg(script).arg("kubectl").args(words);
-        bash.env_clear().env("PATH", self.path()?).env("HOME", &self.dir);
+        bash.env_clear().env("PATH", self.path_variable()?).env("HOME", &self.dir);
         let output = String::from_utf8(process::output(&mut bash)?)?;
         Ok(output.lines().filter(|line| !line.is_empty()).map(str::to_owned).collect())
     }
@@ -154,10 +157,10 @@ fn check_examples(fixture: &Fixture) -> Result<()> {
         let name = file.to_str().context("a path is not valid UTF-8")?;
         let (from_file, from_stdin) =
             (["render", "mq", "-n", "mq", "-f", name], ["render", "mq", "-n", "mq", "-f", "-"]);
-        let expected = fixture.rmq(&from_file, Path::new("/dev/null"))?;
+        let expected = fixture.run_native_rmq(&from_file, Path::new("/dev/null"))?;
         ensure!(expected.status.success() && !expected.stdout.is_empty(), "rmq does not render {name}");
         for (args, stdin) in [(from_file, Path::new("/dev/null")), (from_stdin, &file)] {
-            let actual = fixture.kubectl(&[&["rmq"], &args[..]].concat(), stdin)?;
+            let actual = fixture.run_kubectl(&[&["rmq"], &args[..]].concat(), stdin)?;
             ensure!(actual.stdout == expected.stdout, "kubectl rmq {} differs from rmq", args.join(" "));
             ensure!(actual.status == expected.status, "kubectl rmq {}: {}", args.join(" "), actual.status);
         }
@@ -177,22 +180,22 @@ fn check_errors_and_help(fixture: &Fixture) -> Result<()> {
         (&["render", "--context", "a"], "never contacts a cluster"),
         (&["render", "--kubeconfig=a"], "never contacts a cluster"),
     ] {
-        let actual = fixture.kubectl(&[&["rmq"], args].concat(), no_input)?;
+        let actual = fixture.run_kubectl(&[&["rmq"], args].concat(), no_input)?;
         let stderr = String::from_utf8_lossy(&actual.stderr);
         let is_expected = actual.status.code() == Some(2) && actual.stdout.is_empty() && stderr.contains(message);
         ensure!(is_expected, "kubectl rmq {}: {}\n{stderr}", args.join(" "), actual.status);
     }
-    let help = fixture.kubectl(&["rmq", "render", "--help"], no_input)?;
+    let help = fixture.run_kubectl(&["rmq", "render", "--help"], no_input)?;
     ensure!(String::from_utf8_lossy(&help.stdout).contains("Usage: kubectl rmq render"), "help names another program");
-    let list = fixture.kubectl(&["plugin", "list"], no_input)?;
+    let list = fixture.run_kubectl(&["plugin", "list"], no_input)?;
     let stderr = String::from_utf8_lossy(&list.stderr);
     ensure!(list.status.success() && !stderr.contains("warning"), "kubectl plugin list: {}\n{stderr}", list.status);
     Ok(())
 }
 
 fn check_completion(fixture: &Fixture) -> Result<()> {
-    for (words, expected) in COMPLETIONS {
-        let actual = fixture.completions(words)?;
+    for (words, expected) in COMPLETION_CASES {
+        let actual = fixture.query_bash_completions(words)?;
         ensure!(actual == *expected, "kubectl {} offers {actual:?} instead of {expected:?}", words.join(" "));
     }
     Ok(())

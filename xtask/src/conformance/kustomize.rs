@@ -14,9 +14,9 @@ use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode};
 
 /// The expected number of StatefulSets: name servers, controllers and two broker groups.
-const WORKLOADS: usize = 4;
-const PAGE: &str = "docs/kustomize.md";
-const FLAGS: [&str; 3] = ["build", "--enable-alpha-plugins", "--enable-exec"];
+const EXPECTED_STATEFUL_SETS: usize = 4;
+const DOC_PAGE: &str = "docs/kustomize.md";
+const KUSTOMIZE_BUILD_ARGS: [&str; 3] = ["build", "--enable-alpha-plugins", "--enable-exec"];
 
 /// Checks the behaviour that docs/kustomize.md describes.
 pub fn run() -> Result<()> {
@@ -24,13 +24,13 @@ pub fn run() -> Result<()> {
     check_documented_examples(&fixture)?;
     check_transformer(&fixture)?;
     check_generator(&fixture)?;
-    check_fn_run(&fixture)?;
+    check_kustomize_fn_run(&fixture)?;
     check_harden(&fixture)?;
-    check_failure(&fixture)?;
+    check_invalid_cluster_fails(&fixture)?;
     check_documented_commands(&fixture)?;
     // The same command must fail once `rmq` is removed. Otherwise another program expanded the cluster.
     std::fs::remove_file(fixture.dir.join("bin/rmq"))?;
-    let without = fixture.kustomize(&[&FLAGS[..], &["transformer"]].concat())?;
+    let without = fixture.run_kustomize(&[&KUSTOMIZE_BUILD_ARGS[..], &["transformer"]].concat())?;
     ensure!(!without.status.success() && without.stdout.is_empty(), "kustomize expands a cluster without rmq");
     Ok(())
 }
@@ -49,7 +49,7 @@ impl Fixture {
         std::fs::create_dir_all(dir.join("bin"))?;
         let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, BuildMode::Unoptimised)?.canonicalize()?;
         symlink(kustomize, dir.join("bin/kustomize"))?;
-        symlink(build::native("rmq", Profile::Dev)?.canonicalize()?, dir.join("bin/rmq"))?;
+        symlink(build::native_binary("rmq", Profile::Dev)?.canonicalize()?, dir.join("bin/rmq"))?;
         for example in ["transformer", "generator"] {
             let from = process::project_root().join("packaging/krm").join(example);
             std::fs::create_dir(dir.join(example))?;
@@ -68,16 +68,16 @@ impl Fixture {
         Ok(command)
     }
 
-    fn kustomize(&self, args: &[&str]) -> Result<Output> {
+    fn run_kustomize(&self, args: &[&str]) -> Result<Output> {
         Ok(self.command(&self.dir.join("bin/kustomize"))?.args(args).output()?)
     }
 
     /// Returns the output of `kustomize build` for a subdirectory.
-    fn build(&self, dir: &str) -> Result<String> {
-        successful_stdout(&self.kustomize(&[&FLAGS[..], &[dir]].concat())?, dir)
+    fn kustomize_build(&self, dir: &str) -> Result<String> {
+        successful_stdout(&self.run_kustomize(&[&KUSTOMIZE_BUILD_ARGS[..], &[dir]].concat())?, dir)
     }
 
-    fn rmq(&self, args: &[&str]) -> Result<String> {
+    fn run_rmq(&self, args: &[&str]) -> Result<String> {
         successful_stdout(&self.command(&self.dir.join("bin/rmq"))?.args(args).output()?, &args.join(" "))
     }
 
@@ -95,7 +95,7 @@ impl Fixture {
     }
 
     /// Returns the contents of every file below a subdirectory.
-    fn all(&self, dir: &str) -> Result<BTreeMap<PathBuf, String>> {
+    fn read_all_files(&self, dir: &str) -> Result<BTreeMap<PathBuf, String>> {
         let mut contents = BTreeMap::new();
         let mut pending = vec![self.dir.join(dir)];
         while let Some(next) = pending.pop() {
@@ -120,8 +120,9 @@ fn successful_stdout(output: &Output, call: &str) -> Result<String> {
 
 /// The documentation must show every file of the examples, apart from comments.
 fn check_documented_examples(fixture: &Fixture) -> Result<()> {
-    let page = std::fs::read_to_string(process::project_root().join(PAGE))?;
-    let files: Vec<_> = fixture.all("transformer")?.into_iter().chain(fixture.all("generator")?).collect();
+    let page = std::fs::read_to_string(process::project_root().join(DOC_PAGE))?;
+    let files: Vec<_> =
+        fixture.read_all_files("transformer")?.into_iter().chain(fixture.read_all_files("generator")?).collect();
     ensure!(files.len() == 5, "expected 5 files in packaging/krm, found {}", files.len());
     for (path, text) in files {
         let plain: String = text
@@ -130,7 +131,11 @@ fn check_documented_examples(fixture: &Fixture) -> Result<()> {
             .map(|line| line.to_owned() + "\n")
             .collect();
         let name = path.file_name().and_then(|name| name.to_str()).context("no name")?;
-        ensure!(page.contains(&format!("```yaml\n# {name}\n{plain}```\n")), "{PAGE} does not show {}", path.display());
+        ensure!(
+            page.contains(&format!("```yaml\n# {name}\n{plain}```\n")),
+            "{DOC_PAGE} does not show {}",
+            path.display()
+        );
     }
     Ok(())
 }
@@ -141,12 +146,12 @@ fn check_transformer(fixture: &Fixture) -> Result<()> {
         "values",
         &[("values.yaml", "broker: {groups: 2}\nimage: {registry: 'registry.example:5000'}\n")],
     )?;
-    let rendered = fixture.rmq(&["render", "team-a-rocketmq", "-n", "mq", "-f", "values/values.yaml"])?;
+    let rendered = fixture.run_rmq(&["render", "team-a-rocketmq", "-n", "mq", "-f", "values/values.yaml"])?;
     fixture.write_files("rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
-    let (built, expected) = (fixture.build("transformer")?, fixture.build("rendered")?);
+    let (built, expected) = (fixture.kustomize_build("transformer")?, fixture.kustomize_build("rendered")?);
     ensure!(built == expected, "the transformer and rmq render produce different objects: {}", fixture.dir.display());
     ensure!(
-        expected.matches("\nkind: StatefulSet\n").count() == WORKLOADS,
+        expected.matches("\nkind: StatefulSet\n").count() == EXPECTED_STATEFUL_SETS,
         "rmq render printed the wrong number of StatefulSets"
     );
     Ok(())
@@ -155,30 +160,33 @@ fn check_transformer(fixture: &Fixture) -> Result<()> {
 /// The generator must match `rmq render`. `namePrefix` must still miss names inside configs, as the docs warn.
 fn check_generator(fixture: &Fixture) -> Result<()> {
     fixture.write_files("plain-values", &[("values.yaml", "broker: {groups: 2}\n")])?;
-    let rendered = fixture.rmq(&["render", "rocketmq", "-n", "mq", "-f", "plain-values/values.yaml"])?;
+    let rendered = fixture.run_rmq(&["render", "rocketmq", "-n", "mq", "-f", "plain-values/values.yaml"])?;
     fixture
         .write_files("plain-rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
-    let built = fixture.build("generator")?;
-    ensure!(built == fixture.build("plain-rendered")?, "the generator and rmq render produce different objects");
+    let built = fixture.kustomize_build("generator")?;
+    ensure!(
+        built == fixture.kustomize_build("plain-rendered")?,
+        "the generator and rmq render produce different objects"
+    );
     let cluster = fixture.read("generator/cluster.yaml")?;
     let prefixed = "namePrefix: x-\ngenerators: [cluster.yaml]\n";
     fixture.write_files("prefixed", &[("cluster.yaml", &cluster), ("kustomization.yaml", prefixed)])?;
-    let wrong = fixture.build("prefixed")?;
+    let wrong = fixture.kustomize_build("prefixed")?;
     let is_inconsistent =
         wrong.contains("name: x-rocketmq-broker\n") && !wrong.contains("brokerName=x-rocketmq-broker");
-    ensure!(is_inconsistent, "kustomize renames generated objects consistently: remove the warning from {PAGE}");
+    ensure!(is_inconsistent, "kustomize renames generated objects consistently: remove the warning from {DOC_PAGE}");
     Ok(())
 }
 
 /// `kustomize fn run` must keep the cluster's file, write files for its objects, and be idempotent.
-fn check_fn_run(fixture: &Fixture) -> Result<()> {
+fn check_kustomize_fn_run(fixture: &Fixture) -> Result<()> {
     let unrelated = "# kept\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: other # kept\n";
     let cluster = fixture.read("generator/cluster.yaml")?;
     fixture.write_files("files", &[("cluster.yaml", &cluster), ("other.yaml", unrelated)])?;
-    let run = |results: &str| fixture.kustomize(&["fn", "run", "files", "--enable-exec", "--results-dir", results]);
+    let run = |results: &str| fixture.run_kustomize(&["fn", "run", "files", "--enable-exec", "--results-dir", results]);
     fixture.write_files("results", &[])?;
     successful_stdout(&run("results")?, "fn run")?;
-    let once = fixture.all("files")?;
+    let once = fixture.read_all_files("files")?;
     ensure!(once.len() > 12, "kustomize wrote {} files", once.len());
     ensure!(fixture.read("files/cluster.yaml")? == cluster, "the file of the cluster was changed");
     ensure!(fixture.read("files/other.yaml")? == unrelated, "the unrelated file was changed");
@@ -186,11 +194,11 @@ fn check_fn_run(fixture: &Fixture) -> Result<()> {
     ensure!(results.contains("expanded: ") && results.contains("path: cluster.yaml"), "unexpected results: {results}");
     std::fs::write(fixture.dir.join("files/mq/statefulset_rocketmq-broker.yaml"), with_stale_replicas(&once)?)?;
     successful_stdout(&run("results")?, "fn run")?;
-    ensure!(fixture.all("files")? == once, "the second run changed the files");
+    ensure!(fixture.read_all_files("files")? == once, "the second run changed the files");
     // A failed run must write only the results file.
     fixture.write_files("files", &[("cluster.yaml", &cluster.replace("groups", "grops"))])?;
-    let (before, failed) = (fixture.all("files")?, run("results")?);
-    ensure!(!failed.status.success() && fixture.all("files")? == before, "a failure writes files");
+    let (before, failed) = (fixture.read_all_files("files")?, run("results")?);
+    ensure!(!failed.status.success() && fixture.read_all_files("files")? == before, "a failure writes files");
     let results = fixture.read("results/results-0.yaml")?;
     ensure!(results.contains("code: RMQ010") && results.contains("path: spec.broker.grops"), "no reason: {results}");
     Ok(())
@@ -216,11 +224,11 @@ fn check_harden(fixture: &Fixture) -> Result<()> {
         "harden",
         &[("chart.yaml", &chart), ("post-render.yaml", &config), ("kustomization.yaml", function)],
     )?;
-    let piped = fixture.rmq(&["post-render", "--harden", "-q", "harden/chart.yaml"])?;
+    let piped = fixture.run_rmq(&["post-render", "--harden", "-q", "harden/chart.yaml"])?;
     fixture.write_files("piped", &[("chart.yaml", &piped), ("kustomization.yaml", "resources: [chart.yaml]\n")])?;
     let objects = |dir: &str| -> Result<Vec<String>> {
         let mut objects: Vec<String> =
-            fixture.build(dir)?.split("---\n").map(|object| object.trim().to_owned()).collect();
+            fixture.kustomize_build(dir)?.split("---\n").map(|object| object.trim().to_owned()).collect();
         // New objects come last in a ResourceList, but directly after their workload in multi-document YAML.
         objects.sort();
         Ok(objects)
@@ -236,14 +244,14 @@ fn check_harden(fixture: &Fixture) -> Result<()> {
 }
 
 /// An invalid cluster must produce an error on stderr, and nothing on stdout.
-fn check_failure(fixture: &Fixture) -> Result<()> {
+fn check_invalid_cluster_fails(fixture: &Fixture) -> Result<()> {
     for example in ["transformer", "generator"] {
         let dir = format!("{example}-wrong");
-        for (path, text) in fixture.all(example)? {
+        for (path, text) in fixture.read_all_files(example)? {
             let name = path.file_name().and_then(|name| name.to_str()).context("no name")?;
             fixture.write_files(&dir, &[(name, &text.replace("groups", "grops"))])?;
         }
-        let failed = fixture.kustomize(&[&FLAGS[..], &[&dir]].concat())?;
+        let failed = fixture.run_kustomize(&[&KUSTOMIZE_BUILD_ARGS[..], &[&dir]].concat())?;
         let stderr = String::from_utf8_lossy(&failed.stderr);
         let is_reported = stderr.contains("RMQ010") && stderr.contains("did you mean `groups`?");
         ensure!(!failed.status.success() && failed.stdout.is_empty() && is_reported, "{example}: {stderr}");
@@ -256,13 +264,16 @@ fn check_documented_commands(fixture: &Fixture) -> Result<()> {
     let cluster = fixture.read("transformer/cluster.yaml")?;
     fixture
         .write_files("plain", &[("cluster.yaml", &cluster), ("kustomization.yaml", "resources: [cluster.yaml]\n")])?;
-    let page = std::fs::read_to_string(process::project_root().join(PAGE))?;
+    let page = std::fs::read_to_string(process::project_root().join(DOC_PAGE))?;
     let blocks: Vec<&str> = page.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
-    ensure!(blocks.len() == 4, "expected four blocks in {PAGE}, found {}", blocks.len());
+    ensure!(blocks.len() == 4, "expected four blocks in {DOC_PAGE}, found {}", blocks.len());
     for block in blocks {
         let text =
             successful_stdout(&fixture.command(Path::new("/bin/sh"))?.args(["-e", "-c", block]).output()?, block)?;
-        ensure!(text.matches("kind: StatefulSet\n").count() == WORKLOADS, "the cluster is missing:\n{block}\n{text}");
+        ensure!(
+            text.matches("kind: StatefulSet\n").count() == EXPECTED_STATEFUL_SETS,
+            "the cluster is missing:\n{block}\n{text}"
+        );
     }
     Ok(())
 }

@@ -38,13 +38,15 @@ struct Case {
 
 /// Runs every case with both programs.
 pub fn run() -> Result<()> {
-    let cases = cases()?;
-    let programs = Programs { rmq: build::native("rmq", Profile::Dev)?, kubectl: kubernetes::build()?.join("kubectl") };
+    let cases = read_cases()?;
+    let programs =
+        Programs { rmq: build::native_binary("rmq", Profile::Dev)?, kubectl: kubernetes::build()?.join("kubectl") };
     let dir = build::target().join("patches");
     if dir.is_dir() {
         std::fs::remove_dir_all(&dir)?;
     }
-    let plain = programs.rendered(&dir.join("plain"), &Value::Array(Vec::new()))?.context("rmq renders nothing")?;
+    let plain =
+        programs.render_with_patches(&dir.join("plain"), &Value::Array(Vec::new()))?.context("rmq renders nothing")?;
     let mut failures = Vec::new();
     for (number, case) in cases.iter().enumerate() {
         let home = dir.join(format!("{number:02}"));
@@ -72,7 +74,7 @@ pub fn run() -> Result<()> {
     Ok(())
 }
 
-fn cases() -> Result<Vec<Case>> {
+fn read_cases() -> Result<Vec<Case>> {
     let text = std::fs::read_to_string(process::project_root().join(CASES_FILE))?;
     let source = Sources::new().add(CASES_FILE, text.as_str());
     let tree = parse(source, &text, Span::new(0, text.len()), Duplicates::Refuse);
@@ -87,7 +89,7 @@ struct Programs {
 
 impl Programs {
     /// Returns the objects rendered with these patches, or `None` if `rmq` rejects them.
-    fn rendered(&self, home: &Path, patches: &Value) -> Result<Option<Vec<Value>>> {
+    fn render_with_patches(&self, home: &Path, patches: &Value) -> Result<Option<Vec<Value>>> {
         std::fs::create_dir_all(home)?;
         let values = home.join("values.yaml");
         std::fs::write(&values, serde_json::to_string_pretty(&serde_json::json!({ "patches": patches }))?)?;
@@ -105,13 +107,13 @@ impl Programs {
             if case.planted { &serde_json::json!({"metadata": {"labels": {"planted": "x"}}}) } else { &case.patch };
         let target = serde_json::json!({ "kind": case.kind, "name": case.object });
         let patches = serde_json::json!([{ "target": target, case.part.as_str(): patch }]);
-        let objects = self.rendered(home, &patches)?;
-        objects.map(|objects| case.find(&objects).cloned()).transpose()
+        let objects = self.render_with_patches(home, &patches)?;
+        objects.map(|objects| case.find_target(&objects).cloned()).transpose()
     }
 
     fn patch_with_kubectl(&self, case: &Case, plain: &[Value], home: &Path) -> Result<Option<Value>> {
         let (object, patch) = (home.join("object.json"), home.join("patch.json"));
-        std::fs::write(&object, serde_json::to_string_pretty(case.find(plain)?)?)?;
+        std::fs::write(&object, serde_json::to_string_pretty(case.find_target(plain)?)?)?;
         std::fs::write(&patch, serde_json::to_string_pretty(&case.patch)?)?;
         let mut kubectl = Command::new(&self.kubectl);
         kubectl.args(["patch", "--local", "-o", "json", "--type", &case.part, "-f"]).arg(object);
@@ -122,7 +124,7 @@ impl Programs {
 }
 
 impl Case {
-    fn find<'a>(&self, objects: &'a [Value]) -> Result<&'a Value> {
+    fn find_target<'a>(&self, objects: &'a [Value]) -> Result<&'a Value> {
         let is_target = |object: &&Value| object["kind"] == *self.kind && object["metadata"]["name"] == *self.object;
         objects.iter().find(is_target).with_context(|| format!("no {} {}", self.kind, self.object))
     }

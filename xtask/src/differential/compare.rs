@@ -12,10 +12,10 @@ use serde_json::Value;
 
 use crate::tools::go_oracle::ParsedYaml;
 
-const FILENAME: &str = "postrenderer.helm.sh/postrender-filename";
+const HELM_FILENAME_ANNOTATION: &str = "postrenderer.helm.sh/postrender-filename";
 
 /// The result of post-rendering one input.
-pub(super) struct Attempt {
+pub(super) struct PostRenderAttempt {
     /// The output, or the input if post-rendering failed.
     pub(super) after: String,
     /// Each document as `rmq` parsed it, with the objects that it should become. Stops at the first invalid document.
@@ -37,12 +37,12 @@ pub(super) enum Verdict {
 }
 
 /// Post-renders an input twice, with the fast path that skips unrelated documents and with full parsing.
-pub(super) fn attempt(config: &Config, stream: &str) -> Attempt {
+pub(super) fn attempt_post_render(config: &Config, stream: &str) -> PostRenderAttempt {
     let mut sources = Sources::new();
     let source = sources.add("mutant.yaml", stream);
     let result = pipeline::post_render(&sources, source, config, &RequestedRelease::default());
     let full = pipeline::post_render_in_full(&sources, source, config, &RequestedRelease::default());
-    let (after, full_after) = (text(stream, &result), text(stream, &full));
+    let (after, full_after) = (output_or_input(stream, &result), output_or_input(stream, &full));
     let edited = result.value.as_ref().map_or_else(|| stream.to_owned(), |result| edit::apply(stream, &result.edits));
     // Only full parsing rejects input that cannot be split into documents. The fast path leaves that to Kubernetes.
     let inconsistency = if after != full_after {
@@ -53,19 +53,25 @@ pub(super) fn attempt(config: &Config, stream: &str) -> Attempt {
         None
     };
     let is_reported = !result.diagnostics.is_empty() || !full.diagnostics.is_empty();
-    let planned = full.value.as_ref().map(|result| planned(source, stream, config, result)).unwrap_or_default();
-    Attempt { after, planned, inconsistency, is_reported }
+    let planned =
+        full.value.as_ref().map(|result| planned_documents(source, stream, config, result)).unwrap_or_default();
+    PostRenderAttempt { after, planned, inconsistency, is_reported }
 }
 
-fn text(stream: &str, result: &Report<PostRendered>) -> String {
+fn output_or_input(stream: &str, result: &Report<PostRendered>) -> String {
     result.value.as_ref().map_or_else(|| stream.to_owned(), |result| result.texts(stream).collect())
 }
 
-fn planned(source: SourceId, stream: &str, config: &Config, result: &PostRendered) -> Vec<(Value, Vec<Value>)> {
+fn planned_documents(
+    source: SourceId,
+    stream: &str,
+    config: &Config,
+    result: &PostRendered,
+) -> Vec<(Value, Vec<Value>)> {
     let documents = documents::split(source, stream).unwrap_or_default();
     let read = |(number, document): (usize, &Document<'_>)| Some((number, document.read().ok()?));
     let nodes = documents.iter().enumerate().map_while(read).filter(|(_, node)| !matches!(node.value, Tree::Null));
-    nodes.map(|(number, node)| (json(&node), planned_objects(number, &node, config, result))).collect()
+    nodes.map(|(number, node)| (node_to_json(&node), planned_objects(number, &node, config, result))).collect()
 }
 
 /// Returns the objects that Kubernetes should parse from the edited document.
@@ -81,7 +87,7 @@ fn planned_objects(number: usize, node: &Node, config: &Config, result: &PostRen
             let _ = Change::apply(&change, &mut after);
         }
         if object.path.steps().is_empty() {
-            new.extend(plan.new_objects().iter().map(json));
+            new.extend(plan.new_objects().iter().map(node_to_json));
         } else {
             appended.extend(plan.new_objects().iter().map(|new| (object.path.clone(), new.clone())));
         }
@@ -92,21 +98,28 @@ fn planned_objects(number: usize, node: &Node, config: &Config, result: &PostRen
             let _ = Change::Set(list.index(length), node).apply(&mut after);
         }
     }
-    std::iter::once(json(&after)).chain(new).collect()
+    std::iter::once(node_to_json(&after)).chain(new).collect()
 }
 
-fn json(node: &Node) -> Value {
+fn node_to_json(node: &Node) -> Value {
     serde_json::to_value(node).unwrap_or_default()
 }
 
 /// Compares the planned edits with the objects that Kubernetes parses from the post-renderer's input and output.
-pub(super) fn verdict(stream: &str, attempted: &Attempt, before: &ParsedYaml, after: &ParsedYaml) -> Verdict {
+pub(super) fn assess_output(
+    stream: &str,
+    attempted: &PostRenderAttempt,
+    before: &ParsedYaml,
+    after: &ParsedYaml,
+) -> Verdict {
     if let Some(inconsistency) = attempted.inconsistency {
         return Verdict::Wrong(inconsistency);
     }
     if attempted.after == stream {
-        let is_missed =
-            attempted.planned.iter().any(|(before, after)| after.len() != 1 || !is_same(before, after.first()));
+        let is_missed = attempted
+            .planned
+            .iter()
+            .any(|(before, after)| after.len() != 1 || !is_equivalent_json(before, after.first()));
         return if is_missed && !attempted.is_reported {
             Verdict::Wrong("a planned change was silently skipped")
         } else {
@@ -117,13 +130,14 @@ pub(super) fn verdict(stream: &str, attempted: &Attempt, before: &ParsedYaml, af
         return Verdict::Wrong("Kubernetes rejects only one of input and output");
     }
     let pairs = before.documents.iter().zip(&attempted.planned);
-    if pairs.clone().any(|(theirs, (ours, _))| !is_same(ours, Some(theirs))) {
+    if pairs.clone().any(|(theirs, (ours, _))| !is_equivalent_json(ours, Some(theirs))) {
         return Verdict::Wrong("Kubernetes and rmq parse the input differently");
     }
     let wanted: Vec<&Value> = pairs.flat_map(|(_, (_, wanted))| wanted).collect();
     let compared = wanted.len().min(after.documents.len());
     let is_complete = before.is_rejected || compared == wanted.len();
-    let is_as_planned = wanted.iter().zip(&after.documents).all(|(wanted, theirs)| is_same(wanted, Some(theirs)));
+    let is_as_planned =
+        wanted.iter().zip(&after.documents).all(|(wanted, theirs)| is_equivalent_json(wanted, Some(theirs)));
     if is_complete && is_as_planned {
         Verdict::Edited
     } else {
@@ -132,16 +146,20 @@ pub(super) fn verdict(stream: &str, attempted: &Attempt, before: &ParsedYaml, af
 }
 
 /// Compares values, ignoring number formatting and the file name annotation that Helm 4 requires on new objects.
-fn is_same(left: &Value, right: Option<&Value>) -> bool {
+fn is_equivalent_json(left: &Value, right: Option<&Value>) -> bool {
     match (left, right) {
         (Value::Number(left), Some(Value::Number(right))) => left == right || left.as_f64() == right.as_f64(),
         (Value::Array(left), Some(Value::Array(right))) => {
-            left.len() == right.len() && left.iter().zip(right).all(|(left, right)| is_same(left, Some(right)))
+            left.len() == right.len()
+                && left.iter().zip(right).all(|(left, right)| is_equivalent_json(left, Some(right)))
         }
         (Value::Object(left), Some(Value::Object(right))) => {
-            let is_counted = |name: &&String| name.as_str() != FILENAME;
+            let is_counted = |name: &&String| name.as_str() != HELM_FILENAME_ANNOTATION;
             left.keys().filter(is_counted).count() == right.keys().filter(is_counted).count()
-                && left.iter().filter(|(name, _)| is_counted(name)).all(|(name, value)| is_same(value, right.get(name)))
+                && left
+                    .iter()
+                    .filter(|(name, _)| is_counted(name))
+                    .all(|(name, value)| is_equivalent_json(value, right.get(name)))
         }
         (left, right) => Some(left) == right,
     }

@@ -16,34 +16,34 @@ use rmq::post_render::{Config, config::Images};
 
 use crate::process;
 use crate::tools::go_oracle::{self, ParsedYaml};
-use compare::{Attempt, Verdict};
+use compare::{PostRenderAttempt, Verdict};
 use mutate::Random;
 
 /// A fixed seed, so that every run tests the same inputs.
 const SEED: u64 = 5;
 /// The number of inputs per invocation of the Go oracle.
-const BATCH: usize = 500;
+const ORACLE_BATCH_SIZE: usize = 500;
 
 /// Tests a few hundred mutated inputs.
 pub fn run() -> Result<()> {
-    run_with(400)
+    test_mutated_inputs(400)
 }
 
 /// Tests 20,000 mutated inputs.
 pub fn run_all() -> Result<()> {
-    run_with(20_000)
+    test_mutated_inputs(20_000)
 }
 
-fn run_with(count: usize) -> Result<()> {
+fn test_mutated_inputs(count: usize) -> Result<()> {
     let oracle = go_oracle::build()?;
-    let seeds = seeds()?;
+    let seeds = read_seed_manifests()?;
     let mut random = Random::new(SEED);
     let mut streams: Vec<String> = seeds.clone();
     streams.extend((0..count).map(|_| mutate::mutated_input(&seeds, &mut random)));
     let (mut edited, mut failed) = (0, Vec::new());
-    for config in [images(), Config { harden: true, ..Config::default() }] {
-        for batch in streams.chunks(BATCH) {
-            for (stream, verdict) in batch.iter().zip(verdicts(&oracle, &config, batch)?) {
+    for config in [image_mirror_config(), Config { harden: true, ..Config::default() }] {
+        for batch in streams.chunks(ORACLE_BATCH_SIZE) {
+            for (stream, verdict) in batch.iter().zip(post_render_and_assess(&oracle, &config, batch)?) {
                 match verdict {
                     Verdict::Edited => edited += 1,
                     Verdict::Untouched => {}
@@ -64,7 +64,7 @@ fn run_with(count: usize) -> Result<()> {
         let matching = failed.iter().filter(|(_, cause, _)| cause == reason);
         eprintln!("    {} times: {reason}", matching.clone().count());
         if let Some((stream, _, config)) = matching.min_by_key(|(stream, ..)| stream.len()) {
-            let smallest = minimise(&oracle, config, stream, reason)?;
+            let smallest = minimise_failing_input(&oracle, config, stream, reason)?;
             eprintln!("    {smallest:?}\n{smallest}");
         }
     }
@@ -77,33 +77,36 @@ fn run_with(count: usize) -> Result<()> {
     Ok(())
 }
 
-fn images() -> Config {
+fn image_mirror_config() -> Config {
     let images =
         Images { registry: "mirror.example".to_owned(), pull_secrets: vec!["pull".to_owned()], ..Images::default() };
     Config { images, ..Config::default() }
 }
 
-fn verdicts(oracle: &Path, config: &Config, streams: &[String]) -> Result<Vec<Verdict>> {
-    let attempts: Vec<Attempt> = streams.iter().map(|stream| compare::attempt(config, stream)).collect();
+fn post_render_and_assess(oracle: &Path, config: &Config, streams: &[String]) -> Result<Vec<Verdict>> {
+    let attempts: Vec<PostRenderAttempt> =
+        streams.iter().map(|stream| compare::attempt_post_render(config, stream)).collect();
     let before: Vec<&str> = streams.iter().map(String::as_str).collect();
     let after: Vec<&str> = attempts.iter().map(|attempted| attempted.after.as_str()).collect();
-    let parsed: Vec<(ParsedYaml, ParsedYaml)> =
-        go_oracle::read(oracle, &before)?.into_iter().zip(go_oracle::read(oracle, &after)?).collect();
+    let parsed: Vec<(ParsedYaml, ParsedYaml)> = go_oracle::parse_yaml_streams(oracle, &before)?
+        .into_iter()
+        .zip(go_oracle::parse_yaml_streams(oracle, &after)?)
+        .collect();
     let judged = streams.iter().zip(&attempts).zip(&parsed);
     Ok(judged
-        .map(|((stream, attempted), (before, after))| compare::verdict(stream, attempted, before, after))
+        .map(|((stream, attempted), (before, after))| compare::assess_output(stream, attempted, before, after))
         .collect())
 }
 
 /// Minimises a failing input by removing lines while it still fails for the same reason.
-fn minimise(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Result<String> {
+fn minimise_failing_input(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Result<String> {
     let mut smallest = stream.to_owned();
     loop {
         let lines: Vec<&str> = smallest.split_inclusive('\n').collect();
         let without =
             |index: usize| [lines.get(..index), lines.get(index + 1..)].into_iter().flatten().flatten().copied();
         let smaller: Vec<String> = (0..lines.len()).map(|index| without(index).collect()).collect();
-        let verdicts = verdicts(oracle, config, &smaller)?;
+        let verdicts = post_render_and_assess(oracle, config, &smaller)?;
         let failures = smaller
             .iter()
             .zip(verdicts)
@@ -114,7 +117,7 @@ fn minimise(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Resul
 }
 
 /// Returns the inputs to mutate: a workload in every YAML style, and the output of real charts.
-fn seeds() -> Result<Vec<String>> {
+fn read_seed_manifests() -> Result<Vec<String>> {
     let mut seeds = vec![include_str!("forms.yaml").to_owned()];
     let entries = std::fs::read_dir(process::project_root().join("tests/data/streams"))?;
     let mut paths: Vec<_> = entries.map(|entry| Ok(entry?.path())).collect::<Result<_>>()?;

@@ -9,7 +9,7 @@ impl Random {
     }
 
     /// Returns the next number below a limit.
-    pub(super) fn below(&mut self, limit: usize) -> usize {
+    pub(super) fn next_below(&mut self, limit: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
@@ -18,29 +18,29 @@ impl Random {
     }
 
     pub(super) fn choose<'a, T>(&mut self, all: &'a [T]) -> Option<&'a T> {
-        all.get(self.below(all.len()))
+        all.get(self.next_below(all.len()))
     }
 }
 
 /// Fragments to insert, chosen to exercise a YAML parser's edge cases.
-const FRAGMENTS: [&str; 30] = [
+const MUTATION_FRAGMENTS: [&str; 30] = [
     "\"", "'", ":", ": ", "- ", "#", " #", "&a ", "*a", "!!str ", "|\n", ">-\n", "{", "}", "[", "]", ",", "? ", "\n",
     "\r\n", "\t", " ", "---\n", "...\n", "\u{feff}", "\u{85}", "\u{2028}", "中", "<<: *a\n", "\\",
 ];
 
 /// Takes one or two documents from the seeds, and applies up to three mutations.
 pub(super) fn mutated_input(seeds: &[String], random: &mut Random) -> String {
-    let mut stream = document(seeds, random);
-    if random.below(3) == 0 {
-        stream = format!("{stream}---\n{}", document(seeds, random));
+    let mut stream = random_document(seeds, random);
+    if random.next_below(3) == 0 {
+        stream = format!("{stream}---\n{}", random_document(seeds, random));
     }
-    for _ in 0..=random.below(3) {
+    for _ in 0..=random.next_below(3) {
         stream = mutate(&stream, random);
     }
     stream
 }
 
-fn document(seeds: &[String], random: &mut Random) -> String {
+fn random_document(seeds: &[String], random: &mut Random) -> String {
     let seed = random.choose(seeds).map_or("", String::as_str);
     let documents: Vec<&str> = seed.split("---\n").collect();
     let text = (*random.choose(&documents).unwrap_or(&"")).to_owned();
@@ -49,9 +49,9 @@ fn document(seeds: &[String], random: &mut Random) -> String {
 
 fn mutate(stream: &str, random: &mut Random) -> String {
     let mut lines: Vec<String> = stream.split_inclusive('\n').map(str::to_owned).collect();
-    let offset = random.below(lines.len());
-    let fragment = random.choose(&FRAGMENTS).copied().unwrap_or_default();
-    match random.below(8) {
+    let offset = random.next_below(lines.len());
+    let fragment = random.choose(&MUTATION_FRAGMENTS).copied().unwrap_or_default();
+    match random.next_below(8) {
         0 => return stream.replace('\n', "\r\n"),
         1 => return stream.trim_end_matches('\n').to_owned(),
         2 => drop(lines.splice(offset..lines.len().min(offset + 1), [])),
@@ -68,7 +68,7 @@ fn mutate(stream: &str, random: &mut Random) -> String {
 /// Changes a line's indentation or scalar style, or inserts, replaces or deletes a character.
 fn mutate_line(line: &str, kind: usize, fragment: &str, random: &mut Random) -> String {
     match (kind, line.trim_end().split_once(": ")) {
-        (4, _) => " ".repeat(random.below(4)) + line.strip_prefix("  ").unwrap_or(line),
+        (4, _) => " ".repeat(random.next_below(4)) + line.strip_prefix("  ").unwrap_or(line),
         (5, Some((key, value))) => {
             let forms = [
                 format!("{key}: \"{value}\"\n"),
@@ -87,7 +87,7 @@ fn mutate_line(line: &str, kind: usize, fragment: &str, random: &mut Random) -> 
             let start = random.choose(&offsets).copied().unwrap_or_default();
             let end = line.get(start..).and_then(|rest| rest.chars().next()).map_or(start, |c| start + c.len_utf8());
             let end = if kind == 6 { end } else { start };
-            let fragment = if kind == 6 && random.below(2) == 0 { "" } else { fragment };
+            let fragment = if kind == 6 && random.next_below(2) == 0 { "" } else { fragment };
             let mut line = line.to_owned();
             line.replace_range(start..end, fragment);
             line

@@ -30,22 +30,22 @@ pub const PREREQUISITES: &[Prerequisite] = &[
 
 /// The subdirectory of cargo's target directory into which archives are extracted.
 const WORK_DIR: &str = "shipped";
-const URL: &str = "https://packages.example/rmq";
+const PLACEHOLDER_DOWNLOAD_URL: &str = "https://packages.example/rmq";
 const RENDER_ARGS: [&str; 3] = ["render", "-n", "mq"];
 
 /// Builds and tests all release artifacts.
 pub fn run() -> Result<()> {
     let artifacts = build_release(Profile::Dist)?;
-    release::finish(&artifacts.dir, Some(URL), None)?;
-    let expected = process::output(Command::new(build::native("rmq", Profile::Dev)?).args(RENDER_ARGS))?;
-    for platform in Platform::buildable() {
+    release::write_checksums_and_signatures(&artifacts.dir, Some(PLACEHOLDER_DOWNLOAD_URL), None)?;
+    let expected = process::output(Command::new(build::native_binary("rmq", Profile::Dev)?).args(RENDER_ARGS))?;
+    for platform in Platform::buildable_on_host() {
         let title = format!("programs for {} on {}", platform.os, platform.arch);
-        process::step(&title, || check_programs(&artifacts, platform, &expected))?;
+        process::timed_step(&title, || check_programs(&artifacts, platform, &expected))?;
     }
-    process::step("the commands in docs/releases.md", || ensure_installed(&artifacts))?;
-    process::step("the image", || check_image(&artifacts, &expected))?;
-    process::step("krew", || check_krew(&artifacts, &expected))?;
-    process::step("the SBOM", || check_sbom(&artifacts))
+    process::timed_step("the commands in docs/releases.md", || check_documented_install(&artifacts))?;
+    process::timed_step("the image", || check_image(&artifacts, &expected))?;
+    process::timed_step("krew", || check_krew(&artifacts, &expected))?;
+    process::timed_step("the SBOM", || check_sbom(&artifacts))
 }
 
 /// The programs in each archive must print the same output as the native build.
@@ -58,7 +58,7 @@ fn check_programs(artifacts: &Artifacts, platform: Platform, expected: &[u8]) ->
     ] {
         let dir = build::target().join(WORK_DIR).join(&archive);
         build::unpack(&artifacts.dir.join(&archive), &dir)?;
-        let mut call = command_for(platform, &dir.join(format!("{program}{}", platform.suffix())))?;
+        let mut call = native_or_emulated_command(platform, &dir.join(format!("{program}{}", platform.exe_suffix())))?;
         let printed = if program.ends_with("post-renderer") {
             process::output_with_input(&mut call, expected.to_vec())?
         } else {
@@ -72,7 +72,7 @@ fn check_programs(artifacts: &Artifacts, platform: Platform, expected: &[u8]) ->
 }
 
 /// Returns a command that runs a program, under Wine or QEMU if it is for another platform.
-fn command_for(platform: Platform, program: &Path) -> Result<Command> {
+fn native_or_emulated_command(platform: Platform, program: &Path) -> Result<Command> {
     if platform == Platform::host()? {
         return Ok(Command::new(program));
     }
@@ -93,13 +93,13 @@ fn add_missing_dll(program: &Path) -> Result<()> {
 }
 
 /// The documented install commands, run in a directory with the archives, must install a working program.
-fn ensure_installed(artifacts: &Artifacts) -> Result<()> {
+fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
     for page in ["docs/releases.md", "docs/zh/releases.md"] {
         let text = std::fs::read_to_string(process::project_root().join(page))?;
         let lines = text.split("```sh\n").find(|block| block.starts_with("tar "));
         let lines =
             lines.and_then(|block| block.split("```").next()).with_context(|| format!("{page} installs no archive"))?;
-        let dir = build::new_dir(&format!("{WORK_DIR}/installed"))?;
+        let dir = build::recreate_target_subdir(&format!("{WORK_DIR}/installed"))?;
         for entry in std::fs::read_dir(&artifacts.dir)? {
             let path = entry?.path();
             symlink(&path, dir.join(path.file_name().unwrap_or_default()))?;
@@ -120,12 +120,12 @@ fn ensure_installed(artifacts: &Artifacts) -> Result<()> {
 fn check_image(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
     let archive = artifacts.dir.join(format!("rmq-{VERSION}-image.tar")).display().to_string();
     let arch = Platform::host()?.arch;
-    run_in_image(&format!("oci-archive:{archive}:{VERSION}"), expected)?;
-    run_in_image(&format!("docker-archive:{archive}:rmq:{VERSION}-{arch}"), expected)
+    check_render_in_image(&format!("oci-archive:{archive}:{VERSION}"), expected)?;
+    check_render_in_image(&format!("docker-archive:{archive}:rmq:{VERSION}-{arch}"), expected)
 }
 
-fn run_in_image(image: &str, expected: &[u8]) -> Result<()> {
-    let dir = build::new_dir(&format!("{WORK_DIR}/image"))?;
+fn check_render_in_image(image: &str, expected: &[u8]) -> Result<()> {
+    let dir = build::recreate_target_subdir(&format!("{WORK_DIR}/image"))?;
     let mut skopeo = Command::new("skopeo");
     process::output(skopeo.args(["--insecure-policy", "copy", image]).arg(format!("dir:{}", dir.display())))?;
     let manifest: serde_json::Value = serde_json::from_slice(&std::fs::read(dir.join("manifest.json"))?)?;
@@ -147,7 +147,7 @@ fn run_in_image(image: &str, expected: &[u8]) -> Result<()> {
 /// krew must install the archive from the manifest, and the installed plugin must run.
 fn check_krew(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
     let krew = go::ensure_installed("krew", go::KREW, BuildMode::Unoptimised)?;
-    let home = build::new_dir(&format!("{WORK_DIR}/krew"))?;
+    let home = build::recreate_target_subdir(&format!("{WORK_DIR}/krew"))?;
     let platform = Platform::host()?;
     let archive = artifacts.dir.join(format!("kubectl-rmq-{VERSION}-{}-{}.tar.gz", platform.os, platform.arch));
     let mut install = Command::new(krew);
@@ -161,7 +161,7 @@ fn check_krew(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
 /// The SBOM must conform to the `CycloneDX` schema.
 fn check_sbom(artifacts: &Artifacts) -> Result<()> {
     let validator = process::project_root().join("tests/tools/cyclonedx");
-    let (python, _) = scripts::python(&validator)?;
+    let (python, _) = scripts::install_python_dependencies(&validator)?;
     process::run(
         Command::new(python).arg(validator.join("check.py")).arg(artifacts.dir.join(format!("rmq-{VERSION}.cdx.json"))),
     )

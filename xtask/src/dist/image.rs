@@ -9,25 +9,25 @@ use std::io::Read as _;
 use anyhow::Result;
 use serde_json::{Value, json};
 
-use super::package::{Mode, Package, Root};
+use super::package::{ArchiveRoot, FileMode, Package};
 use super::{VERSION, sha256_hex, write_tar};
 use crate::support::build::{self, Profile};
 use crate::support::platform::Platform;
 
 /// The program's directory in the image, which is on the PATH.
 const BIN_DIR: &str = "usr/local/bin";
-const MANIFEST: &str = "application/vnd.oci.image.manifest.v1+json";
-const INDEX: &str = "application/vnd.oci.image.index.v1+json";
-const CONFIG: &str = "application/vnd.oci.image.config.v1+json";
-const LAYER: &str = "application/vnd.oci.image.layer.v1.tar+gzip";
+const MANIFEST_MEDIA_TYPE: &str = "application/vnd.oci.image.manifest.v1+json";
+const INDEX_MEDIA_TYPE: &str = "application/vnd.oci.image.index.v1+json";
+const CONFIG_MEDIA_TYPE: &str = "application/vnd.oci.image.config.v1+json";
+const LAYER_MEDIA_TYPE: &str = "application/vnd.oci.image.layer.v1.tar+gzip";
 
 /// The files of the OCI image layout, by path.
 #[derive(Default)]
-struct Layout(BTreeMap<String, Vec<u8>>);
+struct OciLayout(BTreeMap<String, Vec<u8>>);
 
-impl Layout {
+impl OciLayout {
     /// Adds a blob under its digest, and returns its descriptor.
-    fn add(&mut self, kind: &str, bytes: Vec<u8>) -> Value {
+    fn add_blob(&mut self, kind: &str, bytes: Vec<u8>) -> Value {
         let sum = sha256_hex(&bytes);
         let descriptor = json!({"mediaType": kind, "digest": format!("sha256:{sum}"), "size": bytes.len()});
         self.0.insert(format!("blobs/sha256/{sum}"), bytes);
@@ -36,30 +36,34 @@ impl Layout {
 }
 
 /// Returns the image archive for these platforms.
-pub fn archive(profile: Profile, platforms: &[Platform], notices: &str) -> Result<Vec<u8>> {
-    let mut layout = Layout::default();
+pub fn build_image_archive(profile: Profile, platforms: &[Platform], notices: &str) -> Result<Vec<u8>> {
+    let mut layout = OciLayout::default();
     let (mut manifests, mut docker_entries) = (Vec::new(), Vec::new());
     for platform in platforms {
         let mut files = Package::new("image")?;
-        files.add("NOTICES.txt", Mode::Plain, notices);
-        files.copy(&format!("{BIN_DIR}/rmq"), Mode::Executable, &build::program("rmq", "rmq", profile, *platform)?)?;
-        let (manifest, docker) = add_platform(&mut layout, *platform, files.archive(Root::Top)?)?;
+        files.add("NOTICES.txt", FileMode::Plain, notices);
+        files.copy(
+            &format!("{BIN_DIR}/rmq"),
+            FileMode::Executable,
+            &build::binary_for_platform("rmq", "rmq", profile, *platform)?,
+        )?;
+        let (manifest, docker) = add_platform(&mut layout, *platform, files.to_tar_gz(ArchiveRoot::Top)?)?;
         manifests.push(manifest);
         docker_entries.push(docker);
     }
-    let index = json!({"schemaVersion": 2, "mediaType": INDEX, "manifests": manifests});
-    let mut top = layout.add(INDEX, index.to_string().into());
+    let index = json!({"schemaVersion": 2, "mediaType": INDEX_MEDIA_TYPE, "manifests": manifests});
+    let mut top = layout.add_blob(INDEX_MEDIA_TYPE, index.to_string().into());
     top["annotations"] =
         json!({"org.opencontainers.image.ref.name": VERSION, "io.containerd.image.name": format!("rmq:{VERSION}")});
-    let top = json!({"schemaVersion": 2, "mediaType": INDEX, "manifests": [top]});
+    let top = json!({"schemaVersion": 2, "mediaType": INDEX_MEDIA_TYPE, "manifests": [top]});
     layout.0.insert("index.json".into(), top.to_string().into());
     layout.0.insert("manifest.json".into(), Value::from(docker_entries).to_string().into());
     layout.0.insert("oci-layout".into(), json!({"imageLayoutVersion": "1.0.0"}).to_string().into());
-    write_tar(layout.0.iter().map(|(path, bytes)| (path.clone(), Mode::Plain, bytes.as_slice())), Vec::new())
+    write_tar(layout.0.iter().map(|(path, bytes)| (path.clone(), FileMode::Plain, bytes.as_slice())), Vec::new())
 }
 
 /// Adds the image for one platform, and returns its entries for the OCI index and for Docker's manifest.json.
-fn add_platform(layout: &mut Layout, platform: Platform, layer: Vec<u8>) -> Result<(Value, Value)> {
+fn add_platform(layout: &mut OciLayout, platform: Platform, layer: Vec<u8>) -> Result<(Value, Value)> {
     let mut unpacked = Vec::new();
     flate2::read::GzDecoder::new(layer.as_slice()).read_to_end(&mut unpacked)?;
     let config = json!({
@@ -71,13 +75,13 @@ fn add_platform(layout: &mut Layout, platform: Platform, layer: Vec<u8>) -> Resu
         },
         "rootfs": {"type": "layers", "diff_ids": [format!("sha256:{}", sha256_hex(&unpacked))]},
     });
-    let config = layout.add(CONFIG, config.to_string().into());
-    let layer = layout.add(LAYER, layer);
+    let config = layout.add_blob(CONFIG_MEDIA_TYPE, config.to_string().into());
+    let layer = layout.add_blob(LAYER_MEDIA_TYPE, layer);
     let path = |part: &Value| part["digest"].as_str().unwrap_or_default().replace("sha256:", "blobs/sha256/");
     let name = format!("rmq:{VERSION}-{}", platform.arch);
     let docker = json!({"Config": path(&config), "RepoTags": [name], "Layers": [path(&layer)]});
-    let manifest = json!({"schemaVersion": 2, "mediaType": MANIFEST, "config": config, "layers": [layer]});
-    let mut descriptor = layout.add(MANIFEST, manifest.to_string().into());
+    let manifest = json!({"schemaVersion": 2, "mediaType": MANIFEST_MEDIA_TYPE, "config": config, "layers": [layer]});
+    let mut descriptor = layout.add_blob(MANIFEST_MEDIA_TYPE, manifest.to_string().into());
     descriptor["platform"] = json!({"architecture": platform.arch, "os": platform.os});
     Ok((descriptor, docker))
 }

@@ -34,17 +34,17 @@ pub struct Library {
 }
 
 /// Returns all libraries, sorted by package URL.
-pub fn all() -> Result<BTreeSet<Library>> {
-    let mut all = crates()?;
+pub fn list_shipped_libraries() -> Result<BTreeSet<Library>> {
+    let mut all = list_shipped_crates()?;
     npm::install()?;
-    let www = npm::dir();
+    let www = npm::web_ui_dir();
     let lock = std::fs::read_to_string(www.join("package-lock.json"))?;
-    all.extend(modules(&serde_json::from_str(&lock)?, &www)?);
+    all.extend(list_shipped_npm_packages(&serde_json::from_str(&lock)?, &www)?);
     Ok(all)
 }
 
 /// Returns the crates that are linked on any platform, excluding dev and build dependencies and procedural macros.
-fn crates() -> Result<BTreeSet<Library>> {
+fn list_shipped_crates() -> Result<BTreeSet<Library>> {
     let mut tree = process::cargo();
     tree.args(["tree", "--locked", "--edges=normal,no-proc-macro", "--target=all", "--prefix=none", "--format={p}"]);
     let tree = String::from_utf8(process::output(tree.args(RELEASED_CRATES.map(|name| format!("--package={name}"))))?)?;
@@ -53,47 +53,47 @@ fn crates() -> Result<BTreeSet<Library>> {
     let metadata: Value = serde_json::from_slice(&metadata)?;
     let packages = metadata["packages"].as_array().context("cargo metadata lists no packages")?;
     let is_shipped = |package: &&Value| {
-        let name = format!("{} v{}", text(package, "name"), text(package, "version"));
+        let name = format!("{} v{}", string_field(package, "name"), string_field(package, "version"));
         !package["source"].is_null() && tree.lines().any(|line| line.trim_end_matches(" (*)") == name)
     };
     let to_library = |package: &Value| {
-        let manifest = PathBuf::from(text(package, "manifest_path"));
-        library("cargo", package, manifest.parent().unwrap_or(&manifest))
+        let manifest = PathBuf::from(string_field(package, "manifest_path"));
+        library_from_metadata("cargo", package, manifest.parent().unwrap_or(&manifest))
     };
     Ok(packages.iter().filter(is_shipped).map(to_library).collect())
 }
 
 /// Returns the web UI's npm packages, excluding dev dependencies.
-fn modules(lock: &Value, www: &Path) -> Result<Vec<Library>> {
+fn list_shipped_npm_packages(lock: &Value, www: &Path) -> Result<Vec<Library>> {
     let packages = lock["packages"].as_object().context("package-lock.json lists no packages")?;
     let is_shipped = |(path, package): &(&String, &Value)| !path.is_empty() && package["dev"] != true;
     let to_library = |(path, package): (&String, &Value)| {
         let mut package = package.clone();
         package["name"] = path.rsplit("node_modules/").next().unwrap_or_default().into();
-        library("npm", &package, &www.join(path))
+        library_from_metadata("npm", &package, &www.join(path))
     };
     Ok(packages.iter().filter(is_shipped).map(to_library).collect())
 }
 
-fn library(kind: &str, package: &Value, dir: &Path) -> Library {
-    let (name, version) = (text(package, "name"), text(package, "version"));
+fn library_from_metadata(kind: &str, package: &Value, dir: &Path) -> Library {
+    let (name, version) = (string_field(package, "name"), string_field(package, "version"));
     let purl = format!("pkg:{kind}/{}@{version}", name.replace('@', "%40"));
     // Old crates write `MIT/Apache-2.0`.
-    let licence = text(package, "license").split('/').map(str::trim).collect::<Vec<_>>().join(" OR ");
+    let licence = string_field(package, "license").split('/').map(str::trim).collect::<Vec<_>>().join(" OR ");
     Library { purl, name, version, licence, dir: dir.to_owned() }
 }
 
-fn text(value: &Value, key: &str) -> String {
+fn string_field(value: &Value, key: &str) -> String {
     value[key].as_str().unwrap_or_default().to_owned()
 }
 
 /// Returns NOTICES.txt, which contains each distinct licence text once.
-pub fn notices(libraries: &BTreeSet<Library>) -> Result<String> {
+pub fn render_licence_notices(libraries: &BTreeSet<Library>) -> Result<String> {
     let mut by_text: BTreeMap<String, Vec<&Library>> = BTreeMap::new();
     let mut notices = NOTICES_HEADER.to_owned();
     for library in libraries {
         let _ = writeln!(notices, "{} {} ({})", library.name, library.version, library.licence);
-        for text in licences(&library.dir)? {
+        for text in read_licence_files(&library.dir)? {
             by_text.entry(text).or_default().push(library);
         }
     }
@@ -105,7 +105,7 @@ pub fn notices(libraries: &BTreeSet<Library>) -> Result<String> {
 }
 
 /// Returns the contents of the licence files in a directory.
-fn licences(dir: &Path) -> Result<Vec<String>> {
+fn read_licence_files(dir: &Path) -> Result<Vec<String>> {
     let mut texts = Vec::new();
     for entry in std::fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))? {
         let path = entry?.path();

@@ -19,14 +19,14 @@ use crate::prerequisites::{self, Prerequisite};
 use crate::process;
 use crate::support::build::{self, Profile};
 use crate::support::platform::Platform;
-pub use contents::COMPLETIONS;
-use package::{Mode, Package, Root, write_tar};
+pub use contents::COMPLETION_FILES;
+use package::{ArchiveRoot, FileMode, Package, write_tar};
 
 /// The version of all release artifacts.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The name of the file with the SHA-256 checksums of all archives.
-pub const CHECKSUMS: &str = "SHA256SUMS";
+pub const CHECKSUMS_FILE: &str = "SHA256SUMS";
 
 /// The built release artifacts.
 pub struct Artifacts {
@@ -35,31 +35,31 @@ pub struct Artifacts {
 
 impl Artifacts {
     /// Returns the directory with the unpacked files of a package.
-    pub fn package(&self, name: &str) -> PathBuf {
+    pub fn package_dir(&self, name: &str) -> PathBuf {
         self.dir.join(name)
     }
 
     /// Returns the archive of a package.
-    pub fn archive(&self, name: &str) -> Result<PathBuf> {
-        Ok(self.dir.join(PackageSpec::named(name)?.archive()))
+    pub fn archive_path(&self, name: &str) -> Result<PathBuf> {
+        Ok(self.dir.join(PackageSpec::find_for_host(name)?.archive_file_name()))
     }
 }
 
 /// A function that adds a package's files.
-type Fill = fn(&mut Package, Profile, Platform) -> Result<()>;
+type AddPackageFiles = fn(&mut Package, Profile, Platform) -> Result<()>;
 
 /// The definition of a package.
 struct PackageSpec {
     name: &'static str,
-    root: Root,
+    root: ArchiveRoot,
     /// `None` if the package is platform-independent.
     platform: Option<Platform>,
-    fill: Fill,
+    fill: AddPackageFiles,
 }
 
 impl PackageSpec {
     /// Returns the package of this name for this machine.
-    fn named(name: &str) -> Result<Self> {
+    fn find_for_host(name: &str) -> Result<Self> {
         let spec = contents::package_specs(&[Platform::host()?]).into_iter().find(|spec| spec.name == name);
         spec.with_context(|| format!("no package `{name}`"))
     }
@@ -74,9 +74,9 @@ impl PackageSpec {
     }
 
     /// Returns the archive's file name. Helm derives the plugin name from the part before the version.
-    fn archive(&self) -> String {
+    fn archive_file_name(&self) -> String {
         let platform = self.platform.map_or_else(String::new, |platform| format!("-{}-{}", platform.os, platform.arch));
-        let suffix = if self.root == Root::Top { "tar.gz" } else { "tgz" };
+        let suffix = if self.root == ArchiveRoot::Top { "tar.gz" } else { "tgz" };
         format!("{}-{VERSION}{platform}.{suffix}", self.name)
     }
 }
@@ -98,21 +98,21 @@ pub fn run(args: &[String]) -> Result<()> {
     // Apple's toolchain already targets both macOS architectures.
     prerequisites::require(if cfg!(target_os = "linux") { PREREQUISITES } else { &[] })?;
     let artifacts = build_release(Profile::Dist)?;
-    release::finish(&artifacts.dir, None, None)?;
-    print!("{}", std::fs::read_to_string(artifacts.dir.join(CHECKSUMS))?);
+    release::write_checksums_and_signatures(&artifacts.dir, None, None)?;
+    print!("{}", std::fs::read_to_string(artifacts.dir.join(CHECKSUMS_FILE))?);
     println!("{}", artifacts.dir.display());
     Ok(())
 }
 
 /// Builds the packages for every platform that this machine can target. On Linux, adds the image and the SBOM.
 fn build_release(profile: Profile) -> Result<Artifacts> {
-    let platforms = Platform::buildable();
-    let libraries = libraries::all()?;
-    let notices = libraries::notices(&libraries)?;
-    let artifacts = make(profile, &platforms, Some(&notices))?;
+    let platforms = Platform::buildable_on_host();
+    let libraries = libraries::list_shipped_libraries()?;
+    let notices = libraries::render_licence_notices(&libraries)?;
+    let artifacts = build_packages(profile, &platforms, Some(&notices))?;
     let linux: Vec<Platform> = platforms.into_iter().filter(|platform| platform.os == "linux").collect();
     if !linux.is_empty() {
-        let image = image::archive(profile, &linux, &notices)?;
+        let image = image::build_image_archive(profile, &linux, &notices)?;
         write(&artifacts.dir.join(format!("rmq-{VERSION}-image.tar")), &image)?;
         let sbom = serde_json::to_vec_pretty(&libraries::sbom(&libraries))?;
         write(&artifacts.dir.join(format!("rmq-{VERSION}.cdx.json")), &sbom)?;
@@ -123,15 +123,15 @@ fn build_release(profile: Profile) -> Result<Artifacts> {
 /// Builds every package for these platforms. Releases pass the third-party licences as `notices`.
 ///
 /// Packages that run on this machine are also written as directories.
-pub fn make(profile: Profile, platforms: &[Platform], notices: Option<&str>) -> Result<Artifacts> {
+pub fn build_packages(profile: Profile, platforms: &[Platform], notices: Option<&str>) -> Result<Artifacts> {
     let dir = build::target().join("packages").join(profile.name());
     build::recreate_dir(&dir)?;
     for spec in contents::package_specs(platforms) {
         let mut package = spec.assemble(profile)?;
         if let Some(notices) = notices {
-            package.add("NOTICES.txt", Mode::Plain, notices);
+            package.add("NOTICES.txt", FileMode::Plain, notices);
         }
-        write(&dir.join(spec.archive()), &package.archive(spec.root)?)?;
+        write(&dir.join(spec.archive_file_name()), &package.to_tar_gz(spec.root)?)?;
         if spec.platform.is_none_or(|platform| Platform::host().is_ok_and(|host| platform == host)) {
             package.write(&dir)?;
         }
@@ -142,16 +142,16 @@ pub fn make(profile: Profile, platforms: &[Platform], notices: Option<&str>) -> 
 /// Builds one package's archive, extracts it below target/packages/`subdir`, and returns the package's directory.
 ///
 /// Conformance tests use this, so that they get their files the same way as users do.
-pub fn unpacked(name: &str, profile: Profile, subdir: &str) -> Result<PathBuf> {
-    let spec = PackageSpec::named(name)?;
+pub fn build_and_unpack(name: &str, profile: Profile, subdir: &str) -> Result<PathBuf> {
+    let spec = PackageSpec::find_for_host(name)?;
     let parent = build::target().join("packages").join(subdir);
-    package::unpack(&spec.assemble(profile)?.archive(spec.root)?, spec.root, &parent, name)
+    package::unpack(&spec.assemble(profile)?.to_tar_gz(spec.root)?, spec.root, &parent, name)
 }
 
 /// Builds one package, and writes its archive to a directory under its release file name.
-pub fn archive(name: &str, profile: Profile, dir: &Path) -> Result<()> {
-    let spec = PackageSpec::named(name)?;
-    write(&dir.join(spec.archive()), &spec.assemble(profile)?.archive(spec.root)?)
+pub fn write_package_archive(name: &str, profile: Profile, dir: &Path) -> Result<()> {
+    let spec = PackageSpec::find_for_host(name)?;
+    write(&dir.join(spec.archive_file_name()), &spec.assemble(profile)?.to_tar_gz(spec.root)?)
 }
 
 /// Returns a checksum as `sha256sum` prints it.
@@ -167,7 +167,7 @@ fn write(path: &Path, bytes: &[u8]) -> Result<()> {
 }
 
 /// Reads a file of the project, and substitutes `{version}`.
-pub fn with_version(path: &str) -> Result<String> {
+pub fn read_with_version(path: &str) -> Result<String> {
     let path = process::project_root().join(path);
     let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
     Ok(text.replace("{version}", VERSION))

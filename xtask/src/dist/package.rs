@@ -11,12 +11,12 @@ use crate::process;
 
 /// The permissions of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mode {
+pub enum FileMode {
     Plain,
     Executable,
 }
 
-impl Mode {
+impl FileMode {
     fn bits(self) -> u32 {
         match self {
             Self::Plain => 0o644,
@@ -27,7 +27,7 @@ impl Mode {
 
 /// Where the files of a package are in its archive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Root {
+pub enum ArchiveRoot {
     /// In a directory named after the package, as Helm expects.
     Directory,
     /// At the top level, as krew expects.
@@ -38,24 +38,24 @@ pub enum Root {
 pub struct Package {
     /// The name of the package and of its directory.
     pub name: &'static str,
-    files: BTreeMap<String, (Mode, Vec<u8>)>,
+    files: BTreeMap<String, (FileMode, Vec<u8>)>,
 }
 
 impl Package {
     /// Returns a package that contains only LICENSE, which every package must have.
     pub fn new(name: &'static str) -> Result<Self> {
         let mut package = Self { name, files: BTreeMap::new() };
-        package.copy("LICENSE", Mode::Plain, &process::project_root().join("LICENSE"))?;
+        package.copy("LICENSE", FileMode::Plain, &process::project_root().join("LICENSE"))?;
         Ok(package)
     }
 
     /// Adds a file with these contents.
-    pub fn add(&mut self, path: &str, mode: Mode, bytes: impl Into<Vec<u8>>) {
+    pub fn add(&mut self, path: &str, mode: FileMode, bytes: impl Into<Vec<u8>>) {
         self.files.insert(path.to_owned(), (mode, bytes.into()));
     }
 
     /// Adds a copy of a file.
-    pub fn copy(&mut self, path: &str, mode: Mode, from: &Path) -> Result<()> {
+    pub fn copy(&mut self, path: &str, mode: FileMode, from: &Path) -> Result<()> {
         let bytes = std::fs::read(from).with_context(|| format!("cannot read {}", from.display()))?;
         self.add(path, mode, bytes);
         Ok(())
@@ -74,11 +74,11 @@ impl Package {
     }
 
     /// Returns a gzipped tar archive that depends only on the files, not on the time, host or user.
-    pub fn archive(&self, root: Root) -> Result<Vec<u8>> {
+    pub fn to_tar_gz(&self, root: ArchiveRoot) -> Result<Vec<u8>> {
         let gzip = GzBuilder::new().mtime(0).operating_system(255).write(Vec::new(), Compression::best());
         let prefix = match root {
-            Root::Directory => format!("{}/", self.name),
-            Root::Top => String::new(),
+            ArchiveRoot::Directory => format!("{}/", self.name),
+            ArchiveRoot::Top => String::new(),
         };
         let files = self.files.iter().map(|(path, (mode, bytes))| (format!("{prefix}{path}"), *mode, bytes.as_slice()));
         Ok(write_tar(files, gzip)?.finish()?)
@@ -86,7 +86,7 @@ impl Package {
 }
 
 /// Writes a tar archive of these files, with zero owners and timestamps.
-pub fn write_tar<'a, W: Write>(files: impl Iterator<Item = (String, Mode, &'a [u8])>, out: W) -> Result<W> {
+pub fn write_tar<'a, W: Write>(files: impl Iterator<Item = (String, FileMode, &'a [u8])>, out: W) -> Result<W> {
     let mut archive = tar::Builder::new(out);
     for (path, mode, bytes) in files {
         let mut header = tar::Header::new_ustar();
@@ -101,23 +101,23 @@ pub fn write_tar<'a, W: Write>(files: impl Iterator<Item = (String, Mode, &'a [u
 }
 
 /// Extracts an archive to `parent/name`, replacing earlier contents, and returns that directory.
-pub fn unpack(archive: &[u8], root: Root, parent: &Path, name: &str) -> Result<PathBuf> {
+pub fn unpack(archive: &[u8], root: ArchiveRoot, parent: &Path, name: &str) -> Result<PathBuf> {
     let dir = parent.join(name);
     crate::support::build::recreate_dir(&dir)?;
-    let destination = if root == Root::Directory { parent } else { &dir };
+    let destination = if root == ArchiveRoot::Directory { parent } else { &dir };
     let mut files = tar::Archive::new(flate2::read::GzDecoder::new(archive));
     files.unpack(destination).with_context(|| format!("cannot unpack {name} in {}", destination.display()))?;
     Ok(dir)
 }
 
 #[cfg(unix)]
-fn set_mode(path: &Path, mode: Mode) -> Result<()> {
+fn set_mode(path: &Path, mode: FileMode) -> Result<()> {
     use std::os::unix::fs::PermissionsExt as _;
     Ok(std::fs::set_permissions(path, std::fs::Permissions::from_mode(mode.bits()))?)
 }
 
 #[cfg(not(unix))]
-fn set_mode(_: &Path, _: Mode) -> Result<()> {
+fn set_mode(_: &Path, _: FileMode) -> Result<()> {
     Ok(())
 }
 
@@ -130,21 +130,21 @@ mod tests {
     fn package(paths: &[&str]) -> Package {
         let mut package = Package { name: "rmq", files: BTreeMap::new() };
         for path in paths {
-            package.add(path, Mode::Executable, format!("#!{path}"));
+            package.add(path, FileMode::Executable, format!("#!{path}"));
         }
         package
     }
 
     #[test]
     fn archive_is_independent_of_insertion_order() {
-        let archive = |paths: &[&str]| package(paths).archive(Root::Directory).unwrap();
+        let archive = |paths: &[&str]| package(paths).to_tar_gz(ArchiveRoot::Directory).unwrap();
         assert_eq!(archive(&["plugin.yaml", "bin/rmq", "a"]), archive(&["a", "plugin.yaml", "bin/rmq"]));
         assert_ne!(archive(&["a"]), archive(&["b"]));
     }
 
     #[test]
     fn archive_contains_no_host_metadata() {
-        let bytes = package(&["plugin.yaml", "bin/rmq"]).archive(Root::Directory).unwrap();
+        let bytes = package(&["plugin.yaml", "bin/rmq"]).to_tar_gz(ArchiveRoot::Directory).unwrap();
         // The timestamp and operating system fields of the gzip header.
         assert_eq!((&bytes[4..8], bytes[9]), (&[0; 4][..], 255));
         let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(&bytes[..]));

@@ -9,15 +9,15 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use super::{CHECKSUMS, VERSION, sha256_hex, with_version, write};
+use super::{CHECKSUMS_FILE, VERSION, read_with_version, sha256_hex, write};
 use crate::process;
 
 /// The file name of the krew manifest.
-const KREW_MANIFEST: &str = "rmq.yaml";
+const KREW_MANIFEST_FILE: &str = "rmq.yaml";
 /// The extensions of the files that signing creates.
 const SIGNATURE_EXTENSIONS: [&str; 3] = ["prov", "asc", "gpg"];
 /// The metadata files of Helm plugins and charts.
-const METADATA: [&str; 2] = ["plugin.yaml", "Chart.yaml"];
+const HELM_METADATA_FILES: [&str; 2] = ["plugin.yaml", "Chart.yaml"];
 
 /// Runs the task, and prints the checksums.
 pub fn run(args: &[String]) -> Result<()> {
@@ -27,46 +27,46 @@ pub fn run(args: &[String]) -> Result<()> {
         _ => bail!("usage: cargo xtask release DIR https://… [KEY]"),
     };
     ensure!(url.starts_with("https://"), "the download URL must start with https://, found {url}");
-    finish(dir, Some(url.trim_end_matches('/')), key.map(String::as_str))?;
-    print!("{}", fs::read_to_string(dir.join(CHECKSUMS))?);
+    write_checksums_and_signatures(dir, Some(url.trim_end_matches('/')), key.map(String::as_str))?;
+    print!("{}", fs::read_to_string(dir.join(CHECKSUMS_FILE))?);
     Ok(())
 }
 
 /// Writes the checksums. With a download `url`, also writes the krew manifest; with a `key`, also the signatures.
-pub fn finish(dir: &Path, url: Option<&str>, key: Option<&str>) -> Result<()> {
-    let mut sums = sums(dir)?;
+pub fn write_checksums_and_signatures(dir: &Path, url: Option<&str>, key: Option<&str>) -> Result<()> {
+    let mut sums = compute_checksums(dir)?;
     if let Some(url) = url {
         let manifest = krew_manifest(&sums, url)?;
-        write(&dir.join(KREW_MANIFEST), manifest.as_bytes())?;
-        sums.insert(KREW_MANIFEST.to_owned(), sha256_hex(manifest.as_bytes()));
+        write(&dir.join(KREW_MANIFEST_FILE), manifest.as_bytes())?;
+        sums.insert(KREW_MANIFEST_FILE.to_owned(), sha256_hex(manifest.as_bytes()));
     }
     let mut lines = String::new();
     for (name, sum) in &sums {
         let _ = writeln!(lines, "{sum}  {name}");
     }
-    write(&dir.join(CHECKSUMS), lines.as_bytes())?;
+    write(&dir.join(CHECKSUMS_FILE), lines.as_bytes())?;
     let Some(key) = key else { return Ok(()) };
     for (name, sum) in sums.iter().filter(|(name, _)| Path::new(name).extension() == Some(OsStr::new("tgz"))) {
-        if let Some(metadata) = metadata(&dir.join(name))? {
+        if let Some(metadata) = read_helm_metadata(&dir.join(name))? {
             // A Helm provenance file has the metadata, then `...`, then the checksums.
             let text = format!("{metadata}\n...\nfiles:\n  {name}: sha256:{sum}\n");
-            write(&dir.join(format!("{name}.prov")), &gpg(key, "--clearsign", text.into())?)?;
+            write(&dir.join(format!("{name}.prov")), &sign_with_gpg(key, "--clearsign", text.into())?)?;
         }
     }
-    write(&dir.join(format!("{CHECKSUMS}.asc")), &gpg(key, "--detach-sign", lines.into())?)?;
+    write(&dir.join(format!("{CHECKSUMS_FILE}.asc")), &sign_with_gpg(key, "--detach-sign", lines.into())?)?;
     let mut export = Command::new("gpg");
     write(&dir.join("rmq.gpg"), &process::output(export.args(["--batch", "--export", key]))?)
 }
 
 /// Returns the checksum of each release file, excluding checksums and signatures.
-fn sums(dir: &Path) -> Result<BTreeMap<String, String>> {
+fn compute_checksums(dir: &Path) -> Result<BTreeMap<String, String>> {
     let mut sums = BTreeMap::new();
     for entry in fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let is_signature =
             path.extension().is_some_and(|suffix| SIGNATURE_EXTENSIONS.iter().any(|signed| suffix == *signed));
-        if path.is_file() && name != CHECKSUMS && !is_signature {
+        if path.is_file() && name != CHECKSUMS_FILE && !is_signature {
             sums.insert(name, sha256_hex(&fs::read(&path)?));
         }
     }
@@ -77,7 +77,7 @@ fn sums(dir: &Path) -> Result<BTreeMap<String, String>> {
 fn krew_manifest(sums: &BTreeMap<String, String>, url: &str) -> Result<String> {
     // On GitHub, the release URL starts with the project's home page.
     let home = url.split("/releases/").next().unwrap_or(url);
-    let template = with_version("packaging/krew/rmq.yaml")?.replace("{url}", url).replace("{home}", home);
+    let template = read_with_version("packaging/krew/rmq.yaml")?.replace("{url}", url).replace("{home}", home);
     let (head, entry_template) =
         template.split_once("  - selector").context("the krew manifest template has no platform entry")?;
     let mut manifest = head.to_owned();
@@ -97,19 +97,19 @@ fn krew_manifest(sums: &BTreeMap<String, String>, url: &str) -> Result<String> {
 }
 
 /// Returns the plugin.yaml or Chart.yaml in an archive, if it has one.
-fn metadata(archive: &Path) -> Result<Option<String>> {
+fn read_helm_metadata(archive: &Path) -> Result<Option<String>> {
     let mut files = tar::Archive::new(flate2::read::GzDecoder::new(fs::File::open(archive)?));
     for file in files.entries()? {
         let mut file = file?;
         let path = file.path()?.into_owned();
-        if METADATA.iter().any(|name| path.ends_with(name)) {
+        if HELM_METADATA_FILES.iter().any(|name| path.ends_with(name)) {
             return Ok(Some(std::io::read_to_string(&mut file)?));
         }
     }
     Ok(None)
 }
 
-fn gpg(key: &str, mode: &str, text: Vec<u8>) -> Result<Vec<u8>> {
+fn sign_with_gpg(key: &str, mode: &str, text: Vec<u8>) -> Result<Vec<u8>> {
     let mut gpg = Command::new("gpg");
     gpg.args(["--batch", "--armor", "--digest-algo", "SHA512", "--local-user", key, mode]);
     process::output_with_input(&mut gpg, text)

@@ -8,15 +8,15 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
 
-use super::{NAMES, excerpt, first_difference, shell::PRELUDE};
+use super::{PROGRAM_NAMES, describe_first_difference, excerpt, shell::SCRIPT_PRELUDE};
 use crate::support::build::{self, Profile};
 
 /// Mounts a small tmpfs at `disk`, and defines `fill`, which uses up its space.
-const DISK: &str =
+const SMALL_DISK_SCRIPT: &str =
     "mkdir disk; mount -t tmpfs -o size=1m tmpfs disk; fill() { cat /dev/zero > disk/zeros; } 2> /dev/null\n";
 
 /// Each script, with substrings of its expected output in order.
-const SCRIPTS: &[(&str, &[&str])] = &[
+const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
     (
         "fill; rmq init -q disk/new.yaml; ls -A disk; rm disk/zeros; rmq init -q disk/new.yaml; ls -A disk",
         &["`disk/new.yaml`: the disk is full", "\nzeros\nnew.yaml\n"],
@@ -57,10 +57,10 @@ const SCRIPTS: &[(&str, &[&str])] = &[
 
 /// Runs every script with both programs.
 pub fn check() -> Result<()> {
-    let launcher = super::build(Profile::Dev)?.join(NAMES[0]);
-    let native = build::native("rmq", Profile::Dev)?;
-    for (script, expected) in SCRIPTS {
-        let (native, launcher) = (run(&native, script)?, run(&launcher, script)?);
+    let launcher = super::build(Profile::Dev)?.join(PROGRAM_NAMES[0]);
+    let native = build::native_binary("rmq", Profile::Dev)?;
+    for (script, expected) in FAULT_SCRIPTS {
+        let (native, launcher) = (run_in_mount_namespace(&native, script)?, run_in_mount_namespace(&launcher, script)?);
         let mut rest = native.as_str();
         for part in *expected {
             rest = rest
@@ -68,19 +68,22 @@ pub fn check() -> Result<()> {
                 .with_context(|| format!("{script}\ndoes not print `{part}`, but\n{}", excerpt(&native)))?
                 .1;
         }
-        ensure!(native == launcher, "{script}\n{}", first_difference(&native, &launcher));
+        ensure!(native == launcher, "{script}\n{}", describe_first_difference(&native, &launcher));
     }
-    println!("    {} scripts with full disks, bind mounts and immutable files", SCRIPTS.len());
+    println!("    {} scripts with full disks, bind mounts and immutable files", FAULT_SCRIPTS.len());
     Ok(())
 }
 
 /// Runs a script in a new directory, and returns its output.
-fn run(program: &Path, script: &str) -> Result<String> {
+fn run_in_mount_namespace(program: &Path, script: &str) -> Result<String> {
     let dir = std::env::temp_dir().join(format!("rmq-faults-{}", std::process::id()));
     fs::create_dir(&dir)?;
     let mut command = Command::new("unshare");
     command.args(["--mount", "timeout", "60", "bash", "--norc", "--noprofile", "-c"]);
-    command.arg(format!("{PRELUDE}{DISK}{script}\necho \"code $?\"")).env("PROGRAM", program).env("LC_ALL", "C");
+    command
+        .arg(format!("{SCRIPT_PRELUDE}{SMALL_DISK_SCRIPT}{script}\necho \"code $?\""))
+        .env("PROGRAM", program)
+        .env("LC_ALL", "C");
     let output = command.current_dir(&dir).stdin(Stdio::null()).output().context("cannot start unshare")?;
     fs::remove_dir_all(&dir)?;
     Ok(String::from_utf8(output.stdout)?)

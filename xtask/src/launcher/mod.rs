@@ -15,10 +15,10 @@ use crate::{cache, process};
 /// The file names under which kubectl and Helm find the launcher.
 ///
 /// The second file is a copy of the first, because Helm 4 rejects a plugin directory that contains a symbolic link.
-pub const NAMES: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
+pub const PROGRAM_NAMES: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
 
 /// The precompiled module, which the launcher loads from its own directory.
-pub const MODULE: &str = "rmq.cwasm";
+pub const MODULE_FILE_NAME: &str = "rmq.cwasm";
 
 /// Builds the launcher and its module for this machine. Returns their directory: `target/launcher` for releases.
 pub fn build(profile: Profile) -> Result<PathBuf> {
@@ -28,7 +28,7 @@ pub fn build(profile: Profile) -> Result<PathBuf> {
         Profile::Dist | Profile::Plugin | Profile::Web => "launcher",
     });
     build_into(&dir, profile, Platform::host()?)?;
-    check_runs(&dir)?;
+    check_launcher_starts(&dir)?;
     Ok(dir)
 }
 
@@ -43,37 +43,43 @@ pub fn build_for(platform: Platform, profile: Profile) -> Result<PathBuf> {
 }
 
 fn build_into(dir: &Path, profile: Profile, platform: Platform) -> Result<()> {
-    let program = build::program("rmq-launcher", NAMES[0], profile, platform)?;
-    let wasm = build::wasi(profile.for_guest())?;
+    let program = build::binary_for_platform("rmq-launcher", PROGRAM_NAMES[0], profile, platform)?;
+    let wasm = build::wasi_module(profile.for_guest())?;
     std::fs::create_dir_all(dir)?;
-    let _guard = cache::locked(&dir.with_extension("lock"), "the launcher")?;
-    for name in NAMES {
-        replace(&program, &dir.join(name))?;
+    let _guard = cache::lock_exclusive(&dir.with_extension("lock"), "the launcher")?;
+    for name in PROGRAM_NAMES {
+        replace_executable(&program, &dir.join(name))?;
     }
-    process::step("compile rmq.wasm ahead of time", || {
-        let mut compiler = if platform == Platform::host()? { build::sandbox()? } else { build::cross_sandbox()? };
-        process::run(compiler.arg("compile").arg(wasm).arg(dir.join(MODULE)).arg(platform.machine()))
+    process::timed_step("compile rmq.wasm ahead of time", || {
+        let mut compiler = if platform == Platform::host()? {
+            build::sandbox_tool_command()?
+        } else {
+            build::cross_sandbox_tool_command()?
+        };
+        process::run(compiler.arg("compile").arg(wasm).arg(dir.join(MODULE_FILE_NAME)).arg(platform.rust_arch_and_os()))
     })
 }
 
 /// Compares the launcher with the native program, and tests it with a hostile guest and invalid modules.
 pub fn check() -> Result<()> {
-    let (native, dir) = (build::native("rmq", Profile::Dev)?, build(Profile::Dev)?);
-    let launcher = dir.join(NAMES[0]);
+    let (native, dir) = (build::native_binary("rmq", Profile::Dev)?, build(Profile::Dev)?);
+    let launcher = dir.join(PROGRAM_NAMES[0]);
     let scratch = |name: &str| build::target().join(name);
-    process::step("invalid modules", || {
-        process::run(build::sandbox()?.arg("refusals").arg(&dir).arg(scratch("launcher-refusals")))
+    process::timed_step("invalid modules", || {
+        process::run(build::sandbox_tool_command()?.arg("refusals").arg(&dir).arg(scratch("launcher-refusals")))
     })?;
-    let guest = build::hostile()?;
-    process::step("a hostile guest", || {
-        process::run(build::sandbox()?.arg("hostile").arg(&dir).arg(&guest).arg(scratch("launcher-hostile")))
+    let guest = build::hostile_guest_module()?;
+    process::timed_step("a hostile guest", || {
+        process::run(
+            build::sandbox_tool_command()?.arg("hostile").arg(&dir).arg(&guest).arg(scratch("launcher-hostile")),
+        )
     })?;
-    process::step("on a terminal", || terminal::check(&native, &launcher))?;
-    process::step("shell scripts", || shell::check(&native, &launcher))
+    process::timed_step("on a terminal", || terminal::check(&native, &launcher))?;
+    process::timed_step("shell scripts", || shell::check(&native, &launcher))
 }
 
 /// Replaces an executable unless it is unchanged. Unlinks it first, because another process may be running it.
-fn replace(from: &Path, to: &Path) -> Result<()> {
+fn replace_executable(from: &Path, to: &Path) -> Result<()> {
     if std::fs::read(to).is_ok_and(|current| std::fs::read(from).is_ok_and(|new| new == current)) {
         return Ok(());
     }
@@ -83,8 +89,8 @@ fn replace(from: &Path, to: &Path) -> Result<()> {
 }
 
 /// Runs the launcher once, so that the build fails if the module imports a function that the launcher lacks.
-fn check_runs(dir: &Path) -> Result<()> {
-    for name in NAMES {
+fn check_launcher_starts(dir: &Path) -> Result<()> {
+    for name in PROGRAM_NAMES {
         let printed = process::output(std::process::Command::new(dir.join(name)).arg("--help"))?;
         ensure!(!printed.is_empty(), "{name} --help prints nothing");
     }
@@ -97,7 +103,7 @@ fn excerpt(text: &str) -> String {
 }
 
 /// Describes the first line in which the launcher's output differs.
-fn first_difference(native: &str, launcher: &str) -> String {
+fn describe_first_difference(native: &str, launcher: &str) -> String {
     let ends = |text: &str| text.lines().map(str::to_owned).chain(["(the end)".to_owned()]).collect::<Vec<_>>();
     let (native, launcher) = (ends(native), ends(launcher));
     let mismatch = native.iter().zip(&launcher).enumerate().find(|(_, (left, right))| left != right);

@@ -12,16 +12,16 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-use super::{MODULE, NAMES, excerpt, first_difference};
+use super::{MODULE_FILE_NAME, PROGRAM_NAMES, describe_first_difference, excerpt};
 mod scripts;
 
 /// The uid and gid of the user `nobody`.
-const NOBODY: u32 = 65_534;
+const NOBODY_UID: u32 = 65_534;
 
 const TIMEOUT_SECONDS: &str = "60";
 
 /// Precedes every script. `as NAME …` runs the program with NAME as `argv[0]`, and `rmq` uses its usual name.
-pub(super) const PRELUDE: &str =
+pub(super) const SCRIPT_PRELUDE: &str =
     "set -m; exec 2>&1; as() { (exec -a \"$1\" \"$PROGRAM\" \"${@:2}\"); }; rmq() { as rmq \"$@\"; }\n";
 
 /// Values for a three-node cluster that advertises host names, which clients must be able to resolve.
@@ -36,12 +36,12 @@ pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     let fixture = Fixture::new(native, launcher)?;
     let mut failures = Vec::new();
     for (script, expected) in scripts::ALL {
-        let (native, launcher) = (fixture.run(script, "rmq")?, fixture.run(script, NAMES[0])?);
+        let (native, launcher) = (fixture.run(script, "rmq")?, fixture.run(script, PROGRAM_NAMES[0])?);
         if !native.0.contains(expected) {
             failures.push(format!("{script}\n      does not print `{expected}`, but\n{}", excerpt(&native.0)));
         }
         if native != launcher {
-            failures.push(format!("{script}\n      {}", difference(&native, &launcher)));
+            failures.push(format!("{script}\n      {}", describe_difference(&native, &launcher)));
         }
     }
     fs::remove_dir_all(&fixture.root)?;
@@ -53,11 +53,11 @@ pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     Ok(())
 }
 
-fn difference(native: &ScriptResult, launcher: &ScriptResult) -> String {
+fn describe_difference(native: &ScriptResult, launcher: &ScriptResult) -> String {
     if native.0 == launcher.0 {
         return format!("leaves {:?}, and in the launcher {:?}", native.1.keys(), launcher.1.keys());
     }
-    first_difference(&native.0, &launcher.0)
+    describe_first_difference(&native.0, &launcher.0)
 }
 
 /// A world-readable directory with the programs, and a working directory that is recreated for each script.
@@ -66,7 +66,7 @@ struct Fixture {
 }
 
 /// Returns a bash command. On Linux it has a timeout, and resets signals that the parent process may have ignored.
-fn fresh_bash() -> Command {
+fn bash_command() -> Command {
     if !cfg!(target_os = "linux") {
         return Command::new("bash");
     }
@@ -79,29 +79,31 @@ impl Fixture {
     fn new(native: &Path, launcher: &Path) -> Result<Self> {
         let root = std::env::temp_dir().join(format!("rmq-same-{}", std::process::id()));
         fs::create_dir_all(&root)?;
-        let module = launcher.with_file_name(MODULE);
-        for (from, name) in [(native, "rmq"), (launcher, NAMES[0]), (launcher, NAMES[1]), (&module, MODULE)] {
+        let module = launcher.with_file_name(MODULE_FILE_NAME);
+        for (from, name) in
+            [(native, "rmq"), (launcher, PROGRAM_NAMES[0]), (launcher, PROGRAM_NAMES[1]), (&module, MODULE_FILE_NAME)]
+        {
             fs::copy(from, root.join(name)).with_context(|| format!("cannot copy {}", from.display()))?;
         }
         Ok(Self { root })
     }
 
     fn run(&self, script: &str, program: &str) -> Result<ScriptResult> {
-        let dir = self.dir()?;
-        let mut bash = fresh_bash();
-        bash.args(["--norc", "--noprofile", "-c"]).arg(format!("{PRELUDE}{script}\necho \"code $?\""));
+        let dir = self.recreate_working_dir()?;
+        let mut bash = bash_command();
+        bash.args(["--norc", "--noprofile", "-c"]).arg(format!("{SCRIPT_PRELUDE}{script}\necho \"code $?\""));
         bash.env_clear().env("PATH", "/usr/bin:/bin").env("PROGRAM", self.root.join(program));
         if nix::unistd::geteuid().is_root() {
-            bash.uid(NOBODY).gid(NOBODY);
+            bash.uid(NOBODY_UID).gid(NOBODY_UID);
         }
         let output = bash.current_dir(&dir).stdin(Stdio::null()).output().context("cannot start bash")?;
         let mut left = BTreeMap::new();
-        collect(&dir, &dir, &mut left)?;
+        snapshot_directory(&dir, &dir, &mut left)?;
         Ok((String::from_utf8_lossy(&output.stdout).into_owned(), left))
     }
 
     /// Recreates the working directory, and returns its path.
-    fn dir(&self) -> Result<PathBuf> {
+    fn recreate_working_dir(&self) -> Result<PathBuf> {
         let dir = self.root.join("place");
         let outside = self.root.join("outside");
         for old in [&dir, &outside] {
@@ -155,7 +157,7 @@ fn chown_to_nobody(path: &Path) -> Result<()> {
     if !nix::unistd::geteuid().is_root() {
         return Ok(());
     }
-    std::os::unix::fs::lchown(path, Some(NOBODY), Some(NOBODY))?;
+    std::os::unix::fs::lchown(path, Some(NOBODY_UID), Some(NOBODY_UID))?;
     if path.symlink_metadata()?.is_dir() {
         fs::read_dir(path)?.try_for_each(|entry| chown_to_nobody(&entry?.path()))?;
     }
@@ -163,7 +165,7 @@ fn chown_to_nobody(path: &Path) -> Result<()> {
 }
 
 /// Records a directory's files and link targets recursively, without the contents of unreadable entries.
-fn collect(root: &Path, dir: &Path, left: &mut BTreeMap<PathBuf, String>) -> Result<()> {
+fn snapshot_directory(root: &Path, dir: &Path, left: &mut BTreeMap<PathBuf, String>) -> Result<()> {
     for entry in fs::read_dir(dir)? {
         let path = entry?.path();
         let name = path.strip_prefix(root)?.to_path_buf();
@@ -173,15 +175,15 @@ fn collect(root: &Path, dir: &Path, left: &mut BTreeMap<PathBuf, String>) -> Res
         } else if kind.is_dir() {
             left.insert(name, "folder".to_owned());
             if kind.permissions().mode() & 0o700 != 0 {
-                collect(root, &path, left)?;
+                snapshot_directory(root, &path, left)?;
             }
         } else if kind.is_file() {
-            left.insert(name, fs::read(&path).map_or_else(|_| "closed".to_owned(), |text| digest(&text)));
+            left.insert(name, fs::read(&path).map_or_else(|_| "closed".to_owned(), |text| contents_or_size(&text)));
         }
     }
     Ok(())
 }
 
-fn digest(text: &[u8]) -> String {
+fn contents_or_size(text: &[u8]) -> String {
     if text.len() > 4096 { format!("{} bytes", text.len()) } else { String::from_utf8_lossy(text).into_owned() }
 }

@@ -10,12 +10,12 @@ use anyhow::{Result, ensure};
 use nix::pty::openpty;
 use nix::sys::termios::{LocalFlags, SetArg, tcgetattr, tcsetattr};
 
-use super::{excerpt, first_difference};
+use super::{describe_first_difference, excerpt};
 use crate::process;
 
 /// The arguments, the typed input, and a substring of the output. Interactive input ends with Ctrl-D, so that an
 /// unexpected prompt cannot hang the test.
-const SESSIONS: &[(&str, &str, &str)] = &[
+const TERMINAL_CASES: &[(&str, &str, &str)] = &[
     ("render -f examples/by-address.yaml", "", "Send a message and read it back"),
     ("coredns rewrite -f examples/three-nodes.yaml", "", "dnsPolicy: ClusterFirstWithHostNet"),
     ("render -f nowhere.yaml", "", "\u{1b}["),
@@ -27,16 +27,16 @@ const SESSIONS: &[(&str, &str, &str)] = &[
 
 /// Runs every session with both programs.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
-    for (call, typed, expected) in SESSIONS {
-        let (native, launcher) = (session(native, call, typed)?, session(launcher, call, typed)?);
+    for (call, typed, expected) in TERMINAL_CASES {
+        let (native, launcher) = (run_on_terminal(native, call, typed)?, run_on_terminal(launcher, call, typed)?);
         ensure!(native.contains(expected), "`{call}` on a terminal shows no `{expected}`, but\n{}", excerpt(&native));
-        ensure!(native == launcher, "`{call}` on a terminal: {}", first_difference(&native, &launcher));
+        ensure!(native == launcher, "`{call}` on a terminal: {}", describe_first_difference(&native, &launcher));
     }
-    println!("    {} terminal sessions are the same with the launcher and the native program", SESSIONS.len());
+    println!("    {} terminal sessions are the same with the launcher and the native program", TERMINAL_CASES.len());
     Ok(())
 }
 
-fn session(program: &Path, call: &str, typed: &str) -> Result<String> {
+fn run_on_terminal(program: &Path, call: &str, typed: &str) -> Result<String> {
     let terminal = openpty(None, None)?;
     // Disable echo, because its order relative to the program's first output is not deterministic.
     let mut silent = tcgetattr(&terminal.slave)?;

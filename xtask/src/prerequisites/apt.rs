@@ -9,14 +9,14 @@ use super::version::{self, Version};
 use crate::process;
 
 /// The package manager of this machine.
-pub struct Packages {
-    kind: Kind,
+pub struct PackageManager {
+    kind: InstallCapability,
     updated: Cell<bool>,
 }
 
 /// Whether this process can install a missing package.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum InstallCapability {
     /// Debian or Ubuntu, running as root.
     AptAsRoot,
     /// Debian or Ubuntu without root: the user must run the command.
@@ -25,29 +25,29 @@ pub enum Kind {
     Other,
 }
 
-impl Packages {
+impl PackageManager {
     /// Detects the distribution, and whether this process runs as root.
-    pub fn host() -> Self {
+    pub fn detect() -> Self {
         let release = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
         let apt = is_debian_like(&release) && process::is_available("apt-get");
-        Self { kind: kind(apt, nix::unistd::Uid::effective().is_root()), updated: Cell::new(false) }
+        Self { kind: install_capability(apt, nix::unistd::Uid::effective().is_root()), updated: Cell::new(false) }
     }
 
     /// Returns true when this process may install.
     pub fn may_install(&self) -> bool {
-        self.kind == Kind::AptAsRoot
+        self.kind == InstallCapability::AptAsRoot
     }
 
     /// Returns the version of a package that apt would install.
-    pub fn candidate(&self, package: &str) -> Option<Version> {
-        self.update().ok()?;
+    pub fn candidate_version(&self, package: &str) -> Option<Version> {
+        self.update_index_once().ok()?;
         let policy = process::output(Command::new("apt-cache").args(["policy", package])).ok()?;
-        version::parse_candidate(&String::from_utf8_lossy(&policy))
+        version::parse_apt_candidate(&String::from_utf8_lossy(&policy))
     }
 
     /// Installs the packages, and prints their names.
     pub fn install(&self, packages: &[&str]) -> Result<()> {
-        self.update()?;
+        self.update_index_once()?;
         eprintln!("    installing the system packages {}", packages.join(", "));
         process::output(&mut apt_get(&[&["install", "-y", "--no-install-recommends"], packages].concat())).map(drop)
     }
@@ -55,12 +55,14 @@ impl Packages {
     /// Returns the instruction that tells a user how to install the packages.
     pub fn install_hint(&self, program: &str, packages: &[&str]) -> String {
         match self.kind {
-            Kind::Other => format!("install {program} from upstream or with the system's package manager"),
-            Kind::Apt | Kind::AptAsRoot => format!("sudo apt-get install {}", packages.join(" ")),
+            InstallCapability::Other => format!("install {program} from upstream or with the system's package manager"),
+            InstallCapability::Apt | InstallCapability::AptAsRoot => {
+                format!("sudo apt-get install {}", packages.join(" "))
+            }
         }
     }
 
-    fn update(&self) -> Result<()> {
+    fn update_index_once(&self) -> Result<()> {
         if !self.updated.replace(true) {
             eprintln!("    apt-get update");
             process::output(&mut apt_get(&["update"]))?;
@@ -75,11 +77,11 @@ fn apt_get(args: &[&str]) -> Command {
     command
 }
 
-fn kind(apt: bool, root: bool) -> Kind {
+fn install_capability(apt: bool, root: bool) -> InstallCapability {
     match (apt, root) {
-        (true, true) => Kind::AptAsRoot,
-        (true, false) => Kind::Apt,
-        (false, _) => Kind::Other,
+        (true, true) => InstallCapability::AptAsRoot,
+        (true, false) => InstallCapability::Apt,
+        (false, _) => InstallCapability::Other,
     }
 }
 
@@ -111,12 +113,12 @@ mod tests {
     #[test]
     fn only_root_on_debian_installs() {
         for (apt, root, expected) in [
-            (true, true, Kind::AptAsRoot),
-            (true, false, Kind::Apt),
-            (false, true, Kind::Other),
-            (false, false, Kind::Other),
+            (true, true, InstallCapability::AptAsRoot),
+            (true, false, InstallCapability::Apt),
+            (false, true, InstallCapability::Other),
+            (false, false, InstallCapability::Other),
         ] {
-            assert_eq!(kind(apt, root), expected, "apt {apt}, root {root}");
+            assert_eq!(install_capability(apt, root), expected, "apt {apt}, root {root}");
         }
     }
 }

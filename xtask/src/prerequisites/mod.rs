@@ -14,8 +14,8 @@ use std::fmt;
 use std::process::{Command, Stdio};
 
 use anyhow::bail;
-use apt::Packages;
-use programs::{PROGRAMS, Requirement};
+use apt::PackageManager;
+use programs::{REQUIRED_PROGRAMS, Requirement};
 use version::Version;
 
 /// The name of Debian's Firefox executable, and of its package.
@@ -83,41 +83,41 @@ impl fmt::Display for UnmetPrerequisite {
 
 /// Installs missing prerequisites if possible, and fails if one remains unmet.
 pub fn require(prerequisites: &[Prerequisite]) -> anyhow::Result<()> {
-    if let Err(unmet) = Checker::new().satisfy(prerequisites) {
+    if let Err(unmet) = PrerequisiteChecker::new().ensure_all(prerequisites) {
         bail!("{unmet}");
     }
     Ok(())
 }
 
 /// Checks prerequisites, and caches each result for the rest of the run.
-pub struct Checker {
-    packages: Packages,
+pub struct PrerequisiteChecker {
+    packages: PackageManager,
     known: RefCell<BTreeMap<Prerequisite, Result<(), UnmetPrerequisite>>>,
 }
 
-impl Checker {
+impl PrerequisiteChecker {
     pub fn new() -> Self {
-        Self { packages: Packages::host(), known: RefCell::default() }
+        Self { packages: PackageManager::detect(), known: RefCell::default() }
     }
 
     /// Installs missing prerequisites if possible, and returns the first one that remains unmet.
-    pub fn satisfy(&self, prerequisites: &[Prerequisite]) -> Result<(), UnmetPrerequisite> {
-        prerequisites.iter().try_for_each(|prerequisite| self.satisfy_one(*prerequisite))
+    pub fn ensure_all(&self, prerequisites: &[Prerequisite]) -> Result<(), UnmetPrerequisite> {
+        prerequisites.iter().try_for_each(|prerequisite| self.ensure_one(*prerequisite))
     }
 
-    fn satisfy_one(&self, prerequisite: Prerequisite) -> Result<(), UnmetPrerequisite> {
+    fn ensure_one(&self, prerequisite: Prerequisite) -> Result<(), UnmetPrerequisite> {
         if let Some(known) = self.known.borrow().get(&prerequisite) {
             return known.clone();
         }
         let detected = match prerequisite {
-            Prerequisite::RustToolchain => rust::satisfy(),
-            Prerequisite::Namespaces => namespaces::satisfy(&self.packages),
-            Prerequisite::RealNodes => real_nodes::satisfy(&self.packages),
-            Prerequisite::Chromium => chromium::satisfy(&self.packages),
-            _ => PROGRAMS
+            Prerequisite::RustToolchain => rust::ensure_installed(),
+            Prerequisite::Namespaces => namespaces::ensure_available(&self.packages),
+            Prerequisite::RealNodes => real_nodes::check_host_support(&self.packages),
+            Prerequisite::Chromium => chromium::ensure_installed(&self.packages),
+            _ => REQUIRED_PROGRAMS
                 .iter()
                 .filter(|program| program.prerequisite == prerequisite)
-                .try_for_each(|item| item.satisfy(&self.packages)),
+                .try_for_each(|item| item.ensure_installed(&self.packages)),
         };
         self.known.borrow_mut().insert(prerequisite, detected.clone());
         detected
@@ -126,7 +126,7 @@ impl Checker {
 
 /// What to do about a required program.
 #[derive(Debug, PartialEq, Eq)]
-enum Decision {
+enum InstallDecision {
     /// A suitable version is installed.
     Use,
     /// The package manager offers a suitable version.
@@ -136,33 +136,41 @@ enum Decision {
 }
 
 /// Decides whether to install a program. Queries the package manager (`offered`) only if it is missing or too old.
-fn decide(detected: Option<Version>, min_version: Version, offered: impl FnOnce() -> Option<Version>) -> Decision {
+fn decide_install(
+    detected: Option<Version>,
+    min_version: Version,
+    offered: impl FnOnce() -> Option<Version>,
+) -> InstallDecision {
     if detected.is_some_and(|version| version >= min_version) {
-        return Decision::Use;
+        return InstallDecision::Use;
     }
-    if offered().is_some_and(|version| version >= min_version) { Decision::Install } else { Decision::Unavailable }
+    if offered().is_some_and(|version| version >= min_version) {
+        InstallDecision::Install
+    } else {
+        InstallDecision::Unavailable
+    }
 }
 
 impl Requirement {
-    fn satisfy(&self, packages: &Packages) -> Result<(), UnmetPrerequisite> {
-        let detected = self.find();
-        match decide(detected, self.min_version, || self.offered(packages)) {
-            Decision::Use => Ok(()),
-            Decision::Unavailable => Err(self.unmet(detected, packages)),
-            Decision::Install => self.install(packages),
+    fn ensure_installed(&self, packages: &PackageManager) -> Result<(), UnmetPrerequisite> {
+        let detected = self.installed_version();
+        match decide_install(detected, self.min_version, || self.installable_version(packages)) {
+            InstallDecision::Use => Ok(()),
+            InstallDecision::Unavailable => Err(self.describe_unmet(detected, packages)),
+            InstallDecision::Install => self.install(packages),
         }
     }
 
-    fn install(&self, packages: &Packages) -> Result<(), UnmetPrerequisite> {
+    fn install(&self, packages: &PackageManager) -> Result<(), UnmetPrerequisite> {
         let remedy = packages.install_hint(self.name, self.packages);
         packages.install(self.packages).map_err(|error| UnmetPrerequisite { reason: format!("{error:#}"), remedy })?;
-        let detected = self.find();
+        let detected = self.installed_version();
         let met = detected.is_some_and(|version| version >= self.min_version);
-        if met { Ok(()) } else { Err(self.unmet(detected, packages)) }
+        if met { Ok(()) } else { Err(self.describe_unmet(detected, packages)) }
     }
 
     /// Returns the oldest version that the version commands print, or `None` if one of them fails.
-    fn find(&self) -> Option<Version> {
+    fn installed_version(&self) -> Option<Version> {
         let mut oldest = None;
         for probe in self.probes {
             let version = version::parse(&probe_output(probe)?)?;
@@ -171,11 +179,11 @@ impl Requirement {
         oldest
     }
 
-    fn offered(&self, packages: &Packages) -> Option<Version> {
-        if packages.may_install() { packages.candidate(self.packages[0]) } else { None }
+    fn installable_version(&self, packages: &PackageManager) -> Option<Version> {
+        if packages.may_install() { packages.candidate_version(self.packages[0]) } else { None }
     }
 
-    fn unmet(&self, detected: Option<Version>, packages: &Packages) -> UnmetPrerequisite {
+    fn describe_unmet(&self, detected: Option<Version>, packages: &PackageManager) -> UnmetPrerequisite {
         let required = match self.min_version {
             Version(0, 0) => self.name.to_owned(),
             min_version => format!("{} {min_version} or later", self.name),
@@ -208,21 +216,21 @@ mod tests {
     fn decides_by_installed_and_offered_version() {
         let (old, new) = (Version(1, 19), Version(1, 26));
         for (detected, offered, expected) in [
-            (Some(new), None, Decision::Use),
-            (Some(new), Some(new), Decision::Use),
-            (Some(old), Some(new), Decision::Install),
-            (Some(old), Some(old), Decision::Unavailable),
-            (Some(old), None, Decision::Unavailable),
-            (None, Some(new), Decision::Install),
-            (None, Some(old), Decision::Unavailable),
-            (None, None, Decision::Unavailable),
+            (Some(new), None, InstallDecision::Use),
+            (Some(new), Some(new), InstallDecision::Use),
+            (Some(old), Some(new), InstallDecision::Install),
+            (Some(old), Some(old), InstallDecision::Unavailable),
+            (Some(old), None, InstallDecision::Unavailable),
+            (None, Some(new), InstallDecision::Install),
+            (None, Some(old), InstallDecision::Unavailable),
+            (None, None, InstallDecision::Unavailable),
         ] {
-            assert_eq!(decide(detected, new, || offered), expected, "found {detected:?}, offered {offered:?}");
+            assert_eq!(decide_install(detected, new, || offered), expected, "found {detected:?}, offered {offered:?}");
         }
     }
 
     #[test]
     fn installed_program_does_not_query_the_package_manager() {
-        decide(Some(Version(20, 1)), Version(20, 0), || panic!("asked"));
+        decide_install(Some(Version(20, 1)), Version(20, 0), || panic!("asked"));
     }
 }

@@ -2,12 +2,12 @@
 
 use std::process::{Command, Stdio};
 
-use super::apt::Packages;
+use super::apt::PackageManager;
 use super::version::Version;
 use super::{Prerequisite, Requirement, UnmetPrerequisite};
 
 /// The programs that create and configure namespaces.
-const PROGRAMS: Requirement = Requirement {
+const REQUIRED_PROGRAMS: Requirement = Requirement {
     prerequisite: Prerequisite::Namespaces,
     name: "iproute2, nftables, util-linux, dig and OpenSSL",
     probes: &[
@@ -24,31 +24,31 @@ const PROGRAMS: Requirement = Requirement {
 };
 
 /// The first thing that the e2e runner does in new namespaces: create a bridge and an nftables table.
-const PROBE: &str = "ip link add trial type bridge && nft add table ip trial";
+const PROBE_SCRIPT: &str = "ip link add trial type bridge && nft add table ip trial";
 
 /// Checks that this process can create namespaces, and installs the programs for it.
-pub fn satisfy(packages: &Packages) -> Result<(), UnmetPrerequisite> {
+pub fn ensure_available(packages: &PackageManager) -> Result<(), UnmetPrerequisite> {
     let run_as_root = "run it as root on Linux, in a container with `--privileged`";
     if !cfg!(target_os = "linux") {
-        return Err(unmet("no namespaces: this is not Linux", run_as_root));
+        return Err(unmet_prerequisite("no namespaces: this is not Linux", run_as_root));
     }
     if !nix::unistd::Uid::effective().is_root() {
-        return Err(unmet("creating namespaces requires root", run_as_root));
+        return Err(unmet_prerequisite("creating namespaces requires root", run_as_root));
     }
-    PROGRAMS.satisfy(packages)?;
+    REQUIRED_PROGRAMS.ensure_installed(packages)?;
     let mut unshare = Command::new("unshare");
-    unshare.args(["--mount", "--uts", "--ipc", "--net", "--pid", "--fork", "sh", "-c", PROBE]);
+    unshare.args(["--mount", "--uts", "--ipc", "--net", "--pid", "--fork", "sh", "-c", PROBE_SCRIPT]);
     match unshare.stdin(Stdio::null()).output() {
         Ok(output) if output.status.success() => Ok(()),
         Ok(output) => {
             let stderr = String::from_utf8_lossy(&output.stderr);
             let first = stderr.lines().next().unwrap_or("no error message");
-            Err(unmet(&format!("the kernel allows no namespaces: {first}"), run_as_root))
+            Err(unmet_prerequisite(&format!("the kernel allows no namespaces: {first}"), run_as_root))
         }
-        Err(error) => Err(unmet(&format!("cannot run unshare: {error}"), run_as_root)),
+        Err(error) => Err(unmet_prerequisite(&format!("cannot run unshare: {error}"), run_as_root)),
     }
 }
 
-fn unmet(reason: &str, remedy: &str) -> UnmetPrerequisite {
+fn unmet_prerequisite(reason: &str, remedy: &str) -> UnmetPrerequisite {
     UnmetPrerequisite { reason: reason.to_owned(), remedy: remedy.to_owned() }
 }

@@ -18,26 +18,26 @@ pub struct Requirement {
 }
 
 #[rustfmt::skip]
-pub const PROGRAMS: &[Requirement] = &[
-    program(CCompiler, "C compiler", &[&["cc", "--version"]], Version(0, 0), &["gcc", "libc6-dev"]),
-    program(CxxCompiler, "C++ compiler", &[&["c++", "--version"]], Version(0, 0), &["g++"]),
-    program(CrossCompilers, "C compiler for Linux on arm64 and for Windows", &[&["aarch64-linux-gnu-gcc", "--version"], &["x86_64-w64-mingw32-gcc", "--version"]], Version(0, 0), &["gcc-aarch64-linux-gnu", "libc6-dev-arm64-cross", "gcc-mingw-w64-x86-64"]),
-    program(Emulators, "QEMU and Wine", &[&["qemu-aarch64-static", "--version"], &["wine", "--version"]], Version(0, 0), &["qemu-user-static", "wine", "wine64"]),
-    program(Gpg, "GnuPG", &[&["gpg", "--version"]], Version(2, 2), &["gnupg"]),
-    program(Skopeo, "skopeo", &[&["skopeo", "--version"]], Version(1, 0), &["skopeo"]),
-    program(Node, "Node.js", &[&["node", "--version"]], Version(20, 0), &["nodejs"]),
-    program(Npm, "npm", &[&["npm", "--version"]], Version(9, 0), &["npm"]),
-    program(Python, "Python", &[&["python3", "-c", "import ensurepip, platform; print(platform.python_version())"]], Version(3, 10), &["python3-venv"]),
-    program(Go, "Go", &[&["go", "version"]], Version(1, 26), &["golang-go"]),
-    program(Jdk, "JDK", &[&["java", "-version"], &["javac", "-version"]], Version(17, 0), &["default-jdk-headless"]),
-    program(Maven, "Maven", &[&["mvn", "-v"]], Version(3, 6), &["maven"]),
-    program(ShellCheck, "ShellCheck", &[&["shellcheck", "--version"]], Version(0, 8), &["shellcheck"]),
-    program(Firefox, "Firefox", &[&[FIREFOX, "--version"]], Version(140, 0), &[FIREFOX]),
-    program(OpenSsl, "OpenSSL", &[&["openssl", "version"]], Version(3, 0), &["openssl"]),
-    program(Prometheus, "Prometheus", &[&["prometheus", "--version"], &["promtool", "--version"]], Version(2, 42), &["prometheus"]),
+pub const REQUIRED_PROGRAMS: &[Requirement] = &[
+    requirement(CCompiler, "C compiler", &[&["cc", "--version"]], Version(0, 0), &["gcc", "libc6-dev"]),
+    requirement(CxxCompiler, "C++ compiler", &[&["c++", "--version"]], Version(0, 0), &["g++"]),
+    requirement(CrossCompilers, "C compiler for Linux on arm64 and for Windows", &[&["aarch64-linux-gnu-gcc", "--version"], &["x86_64-w64-mingw32-gcc", "--version"]], Version(0, 0), &["gcc-aarch64-linux-gnu", "libc6-dev-arm64-cross", "gcc-mingw-w64-x86-64"]),
+    requirement(Emulators, "QEMU and Wine", &[&["qemu-aarch64-static", "--version"], &["wine", "--version"]], Version(0, 0), &["qemu-user-static", "wine", "wine64"]),
+    requirement(Gpg, "GnuPG", &[&["gpg", "--version"]], Version(2, 2), &["gnupg"]),
+    requirement(Skopeo, "skopeo", &[&["skopeo", "--version"]], Version(1, 0), &["skopeo"]),
+    requirement(Node, "Node.js", &[&["node", "--version"]], Version(20, 0), &["nodejs"]),
+    requirement(Npm, "npm", &[&["npm", "--version"]], Version(9, 0), &["npm"]),
+    requirement(Python, "Python", &[&["python3", "-c", "import ensurepip, platform; print(platform.python_version())"]], Version(3, 10), &["python3-venv"]),
+    requirement(Go, "Go", &[&["go", "version"]], Version(1, 26), &["golang-go"]),
+    requirement(Jdk, "JDK", &[&["java", "-version"], &["javac", "-version"]], Version(17, 0), &["default-jdk-headless"]),
+    requirement(Maven, "Maven", &[&["mvn", "-v"]], Version(3, 6), &["maven"]),
+    requirement(ShellCheck, "ShellCheck", &[&["shellcheck", "--version"]], Version(0, 8), &["shellcheck"]),
+    requirement(Firefox, "Firefox", &[&[FIREFOX, "--version"]], Version(140, 0), &[FIREFOX]),
+    requirement(OpenSsl, "OpenSSL", &[&["openssl", "version"]], Version(3, 0), &["openssl"]),
+    requirement(Prometheus, "Prometheus", &[&["prometheus", "--version"], &["promtool", "--version"]], Version(2, 42), &["prometheus"]),
 ];
 
-const fn program(
+const fn requirement(
     prerequisite: Prerequisite,
     name: &'static str,
     probes: &'static [&'static [&'static str]],

@@ -4,14 +4,14 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use super::UnmetPrerequisite;
-use super::apt::Packages;
+use super::apt::PackageManager;
 use crate::process;
 
 /// Mounts an overlay on a tmpfs, as containerd does at startup. The probe runs in a new cgroup namespace.
-const PROBE: &str = "mount -t tmpfs tmpfs /run && cd /run && mkdir l u w m && \
+const OVERLAY_PROBE_SCRIPT: &str = "mount -t tmpfs tmpfs /run && cd /run && mkdir l u w m && \
                      mount -t overlay -o lowerdir=l,upperdir=u,workdir=w overlay m";
 
-pub fn satisfy(packages: &Packages) -> Result<(), UnmetPrerequisite> {
+pub fn check_host_support(packages: &PackageManager) -> Result<(), UnmetPrerequisite> {
     let unmet =
         |reason: &str, remedy: &str| Err(UnmetPrerequisite { reason: reason.to_owned(), remedy: remedy.to_owned() });
     if !process::is_available("micromamba") {
@@ -20,22 +20,22 @@ pub fn satisfy(packages: &Packages) -> Result<(), UnmetPrerequisite> {
             "install micromamba and put it on the PATH",
         );
     }
-    if !packages.may_install() || packages.candidate("containerd").is_none() {
+    if !packages.may_install() || packages.candidate_version("containerd").is_none() {
         return unmet("no Debian package of containerd", "run it as root on Debian or Ubuntu");
     }
     let privileged = "run it on Linux outside a container, or in one with `--privileged`";
-    if !has_cgroups(Path::new("/sys/fs/cgroup")) {
+    if !can_create_cgroups(Path::new("/sys/fs/cgroup")) {
         return unmet("no cgroups with the cpu, cpuset, memory and pids controllers can be created", privileged);
     }
     let mut probe = Command::new("unshare");
-    probe.args(["--mount", "--cgroup", "sh", "-c", PROBE]).stdin(Stdio::null()).stderr(Stdio::null());
+    probe.args(["--mount", "--cgroup", "sh", "-c", OVERLAY_PROBE_SCRIPT]).stdin(Stdio::null()).stderr(Stdio::null());
     if probe.status().is_ok_and(|status| status.success()) {
         return Ok(());
     }
     unmet("the kernel allows no cgroup namespace or overlay mount", privileged)
 }
 
-fn has_cgroups(mounts: &Path) -> bool {
+fn can_create_cgroups(mounts: &Path) -> bool {
     let is_writable = |path: &Path| nix::unistd::access(path, nix::unistd::AccessFlags::W_OK).is_ok();
     let delegated = std::fs::read_to_string(mounts.join("cgroup.subtree_control"));
     ["cpu", "cpuset", "memory", "pids"].into_iter().all(|controller| match &delegated {

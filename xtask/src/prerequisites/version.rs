@@ -26,7 +26,7 @@ pub fn parse(printed: &str) -> Option<Version> {
 }
 
 /// Returns the version that Debian's `apt-cache policy` offers: `2:1.19~1` is 1.19.
-pub fn parse_candidate(policy: &str) -> Option<Version> {
+pub fn parse_apt_candidate(policy: &str) -> Option<Version> {
     let candidate = policy.lines().find_map(|line| line.trim().strip_prefix("Candidate:"))?.trim();
     parse(candidate.split_once(':').map_or(candidate, |(_, rest)| rest))
 }
@@ -71,7 +71,7 @@ mod tests {
             ("nodejs:\n  Candidate: (none)\n", None),
             ("", None),
         ] {
-            assert_eq!(parse_candidate(policy), expected, "{policy:?}");
+            assert_eq!(parse_apt_candidate(policy), expected, "{policy:?}");
         }
     }
 }

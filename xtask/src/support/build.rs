@@ -8,7 +8,7 @@ pub use common::directories::{recreate_dir, target};
 
 use crate::process::{self, cargo};
 use crate::support::platform::Platform;
-use crate::support::wasm_opt::{self, Goal};
+use crate::support::wasm_opt::{self, OptimisationGoal};
 
 /// A cargo profile of this workspace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,7 +60,7 @@ impl Profile {
 }
 
 /// Creates an empty directory of this name in cargo's target directory.
-pub fn new_dir(name: &str) -> Result<PathBuf> {
+pub fn recreate_target_subdir(name: &str) -> Result<PathBuf> {
     let dir = target().join(name);
     recreate_dir(&dir)?;
     Ok(dir)
@@ -73,35 +73,35 @@ pub fn unpack(archive: &Path, dir: &Path) -> Result<()> {
 }
 
 /// Builds a program of the workspace for this machine and returns its path.
-pub fn native(package: &str, profile: Profile) -> Result<PathBuf> {
-    program(package, package, profile, Platform::host()?)
+pub fn native_binary(package: &str, profile: Profile) -> Result<PathBuf> {
+    binary_for_platform(package, package, profile, Platform::host()?)
 }
 
 /// Builds a program for a platform and returns its path.
 ///
 /// Only [`Profile::Dist`] builds for the platform's portable target. The others use the faster host build.
-pub fn program(package: &str, name: &str, profile: Profile, platform: Platform) -> Result<PathBuf> {
+pub fn binary_for_platform(package: &str, name: &str, profile: Profile, platform: Platform) -> Result<PathBuf> {
     let args = ["--package", package, "--bin", name];
     let dir = if profile == Profile::Dist {
         let mut cargo = cargo();
-        platform.prepare(&mut cargo)?;
-        build_with(cargo, &[&args[..], &["--target", platform.target]].concat(), profile)?;
+        platform.prepare_cross_compilation(&mut cargo)?;
+        run_cargo_build(cargo, &[&args[..], &["--target", platform.target]].concat(), profile)?;
         target().join(platform.target)
     } else {
         build(&args, profile)?;
         target()
     };
-    Ok(dir.join(profile.dir()).join(format!("{name}{}", platform.suffix())))
+    Ok(dir.join(profile.dir()).join(format!("{name}{}", platform.exe_suffix())))
 }
 
 /// Builds the command line for WASI and returns the path of the module.
-pub fn wasi(profile: Profile) -> Result<PathBuf> {
+pub fn wasi_module(profile: Profile) -> Result<PathBuf> {
     build(&["--package", "rmq", "--bin", "rmq", "--target", "wasm32-wasip1"], profile)?;
     Ok(target().join("wasm32-wasip1").join(profile.dir()).join("rmq.wasm"))
 }
 
 /// Builds the WebAssembly plugin for Helm 4 and returns its path. Releases use [`Profile::Plugin`] and wasm-opt.
-pub fn helm_wasm(profile: Profile) -> Result<PathBuf> {
+pub fn helm_wasm_plugin(profile: Profile) -> Result<PathBuf> {
     let profile = if profile == Profile::Dist { Profile::Plugin } else { profile.for_guest() };
     build(&["--package", "rmq-helm-wasm", "--target", "wasm32-wasip1"], profile)?;
     let module = target().join("wasm32-wasip1").join(profile.name()).join("rmq_helm_wasm.wasm");
@@ -109,12 +109,12 @@ pub fn helm_wasm(profile: Profile) -> Result<PathBuf> {
         return Ok(module);
     }
     let optimised = module.with_file_name("plugin.wasm");
-    wasm_opt::optimise(&module, &optimised, Goal::Size)?;
+    wasm_opt::optimise(&module, &optimised, OptimisationGoal::Size)?;
     Ok(optimised)
 }
 
 /// Builds the test guest that tries to escape the sandbox, and returns the path of the module.
-pub fn hostile() -> Result<PathBuf> {
+pub fn hostile_guest_module() -> Result<PathBuf> {
     build(&["--package", "hostile", "--target", "wasm32-wasip1"], Profile::Release)?;
     Ok(target().join("wasm32-wasip1").join(Profile::Release.dir()).join("hostile.wasm"))
 }
@@ -160,33 +160,35 @@ pub fn web_module(profile: Profile, exports: Exports) -> Result<PathBuf> {
 }
 
 /// Runs wasm-bindgen on a web module, which writes `rmq_web.js` and `rmq_web_bg.wasm` to a directory.
-pub fn glue(module: &Path, environment: BindgenTarget, dir: &Path) -> Result<()> {
+pub fn generate_js_bindings(module: &Path, environment: BindgenTarget, dir: &Path) -> Result<()> {
     let environment = if environment == BindgenTarget::Page { "page" } else { "node" };
-    process::step("wasm-bindgen", || process::run(tool("glue", &[])?.arg(module).arg(dir).arg(environment)))
+    process::timed_step("wasm-bindgen", || {
+        process::run(build_tool_command("glue", &[])?.arg(module).arg(dir).arg(environment))
+    })
 }
 
 /// Builds the launcher's ahead-of-time compiler, and returns a command for it.
-pub fn sandbox() -> Result<Command> {
-    tool("sandbox", &[])
+pub fn sandbox_tool_command() -> Result<Command> {
+    build_tool_command("sandbox", &[])
 }
 
-/// Like [`sandbox`], with support for other architectures.
-pub fn cross_sandbox() -> Result<Command> {
-    tool("sandbox", &["--features", "cross"])
+/// Like [`sandbox_tool_command`], with support for other architectures.
+pub fn cross_sandbox_tool_command() -> Result<Command> {
+    build_tool_command("sandbox", &["--features", "cross"])
 }
 
 /// Builds a program in `xtask/crates`, and returns a command for it.
-fn tool(package: &str, options: &[&str]) -> Result<Command> {
+fn build_tool_command(package: &str, options: &[&str]) -> Result<Command> {
     eprintln!("    cargo build --package {package}");
     process::run(cargo().args(["build", "--quiet", "--package", package]).args(options))?;
     Ok(Command::new(target().join("debug").join(package)))
 }
 
 fn build(args: &[&str], profile: Profile) -> Result<()> {
-    build_with(cargo(), args, profile)
+    run_cargo_build(cargo(), args, profile)
 }
 
-fn build_with(mut cargo: Command, args: &[&str], profile: Profile) -> Result<()> {
+fn run_cargo_build(mut cargo: Command, args: &[&str], profile: Profile) -> Result<()> {
     eprintln!("    cargo build --profile {} {}", profile.name(), args.join(" "));
     process::run(cargo.args(["build", "--profile", profile.name()]).args(args))
 }

@@ -10,7 +10,7 @@ use sha2::{Digest, Sha256};
 use crate::process;
 
 /// Returns the source directory of the web UI.
-pub fn dir() -> PathBuf {
+pub fn web_ui_dir() -> PathBuf {
     process::project_root().join("www")
 }
 
@@ -19,14 +19,14 @@ pub fn install() -> Result<()> {
     // Two steps can call this concurrently.
     static LOCK: Mutex<()> = Mutex::new(());
     let _guard = LOCK.lock().unwrap_or_else(PoisonError::into_inner);
-    let dir = dir();
+    let dir = web_ui_dir();
     let lock = std::fs::read(dir.join("package-lock.json")).context("cannot read www/package-lock.json")?;
     let digest = format!("{:x?}\n", Sha256::digest(&lock));
     let stamp = dir.join("node_modules/.rmq-lock");
     if std::fs::read_to_string(&stamp).is_ok_and(|recorded| recorded == digest) {
         return Ok(());
     }
-    process::step("npm ci", || {
+    process::timed_step("npm ci", || {
         let mut npm = Command::new("npm");
         npm.args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"]).current_dir(&dir);
         process::output(&mut npm).map(drop)
@@ -35,8 +35,8 @@ pub fn install() -> Result<()> {
 }
 
 /// Returns a `node` command that runs in `www`.
-pub fn node(args: &[&str]) -> Command {
+pub fn node_command(args: &[&str]) -> Command {
     let mut node = Command::new("node");
-    node.args(args).current_dir(dir());
+    node.args(args).current_dir(web_ui_dir());
     node
 }

@@ -22,7 +22,7 @@ pub struct Platform {
 }
 
 #[rustfmt::skip]
-const ALL: [Platform; 5] = [
+const RELEASE_PLATFORMS: [Platform; 5] = [
     Platform { os: "linux", arch: "amd64", target: "x86_64-unknown-linux-musl", builder: "linux" },
     Platform { os: "linux", arch: "arm64", target: "aarch64-unknown-linux-musl", builder: "linux" },
     Platform { os: "windows", arch: "amd64", target: "x86_64-pc-windows-gnu", builder: "linux" },
@@ -33,28 +33,31 @@ const ALL: [Platform; 5] = [
 impl Platform {
     /// Returns the platform of this machine.
     pub fn host() -> Result<Self> {
-        let is_here = |platform: &Self| platform.machine() == format!("{ARCH}-{OS}");
-        ALL.into_iter().find(is_here).with_context(|| format!("there is no release platform for {OS} on {ARCH}"))
+        let is_here = |platform: &Self| platform.rust_arch_and_os() == format!("{ARCH}-{OS}");
+        RELEASE_PLATFORMS
+            .into_iter()
+            .find(is_here)
+            .with_context(|| format!("there is no release platform for {OS} on {ARCH}"))
     }
 
     /// Returns the platforms that this machine can build for.
-    pub fn buildable() -> Vec<Self> {
-        ALL.into_iter().filter(|platform| platform.builder == OS).collect()
+    pub fn buildable_on_host() -> Vec<Self> {
+        RELEASE_PLATFORMS.into_iter().filter(|platform| platform.builder == OS).collect()
     }
 
     /// Returns `ARCH-OS` as Rust names them, such as `aarch64-macos`.
-    pub fn machine(self) -> String {
+    pub fn rust_arch_and_os(self) -> String {
         let arch = self.target.split('-').next().unwrap_or_default();
         format!("{arch}-{}", if self.os == "darwin" { "macos" } else { self.os })
     }
 
     /// Returns the file name suffix of executables.
-    pub fn suffix(self) -> &'static str {
+    pub fn exe_suffix(self) -> &'static str {
         if self.os == "windows" { ".exe" } else { "" }
     }
 
     /// Installs the target's standard library. For Linux, also configures a self-contained linker and a C compiler.
-    pub fn prepare(self, cargo: &mut Command) -> Result<()> {
+    pub fn prepare_cross_compilation(self, cargo: &mut Command) -> Result<()> {
         let mut libraries = Command::new("rustc");
         libraries.args(["--print", "target-libdir", "--target", self.target]).current_dir(process::project_root());
         if !Path::new(String::from_utf8(process::output(&mut libraries)?)?.trim()).is_dir() {

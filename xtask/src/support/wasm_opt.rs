@@ -8,7 +8,7 @@ use crate::process;
 use crate::support::npm;
 
 /// The WebAssembly features that the modules use and all hosts support. The optimiser must not introduce others.
-const FEATURES: [&str; 6] = [
+const WASM_FEATURE_FLAGS: [&str; 6] = [
     "--enable-bulk-memory",
     "--enable-multivalue",
     "--enable-mutable-globals",
@@ -19,20 +19,20 @@ const FEATURES: [&str; 6] = [
 
 /// What to minimise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Goal {
+pub enum OptimisationGoal {
     /// The file size.
     Size,
     /// The size after gzip compression.
     CompressedSize,
 }
 
-impl Goal {
+impl OptimisationGoal {
     /// Returns the wasm-opt flags, chosen by measuring the Helm and web modules. Hoisting constants shrinks the file,
     /// but enlarges it after gzip. Sorting functions by name puts similar code together, which helps only gzip, as does
     /// rebuilding the control flow.
     ///
     /// `--low-memory-unused` is safe: the first kilobyte is the far end of the stack, which only an overflow reaches.
-    fn passes(self) -> &'static [&'static str] {
+    fn wasm_opt_flags(self) -> &'static [&'static str] {
         match self {
             Self::Size => &["-Oz", "--converge", "--const-hoisting", "--reorder-functions"],
             Self::CompressedSize => {
@@ -43,11 +43,11 @@ impl Goal {
 }
 
 /// Writes a smaller copy of a module to `to`.
-pub fn optimise(module: &Path, to: &Path, goal: Goal) -> Result<()> {
+pub fn optimise(module: &Path, to: &Path, goal: OptimisationGoal) -> Result<()> {
     npm::install()?;
-    process::step(&format!("wasm-opt {}", goal.passes().join(" ")), || {
-        let mut node = npm::node(&["node_modules/binaryen/bin/wasm-opt"]);
-        node.args(FEATURES).args(goal.passes()).arg(module).arg("-o").arg(to);
+    process::timed_step(&format!("wasm-opt {}", goal.wasm_opt_flags().join(" ")), || {
+        let mut node = npm::node_command(&["node_modules/binaryen/bin/wasm-opt"]);
+        node.args(WASM_FEATURE_FLAGS).args(goal.wasm_opt_flags()).arg(module).arg("-o").arg(to);
         process::output(&mut node)
     })?;
     let size = |path: &Path| std::fs::metadata(path).map(|metadata| metadata.len()).context("wasm-opt wrote nothing");

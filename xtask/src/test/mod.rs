@@ -11,18 +11,18 @@ use std::time::Instant;
 
 use anyhow::{Result, bail};
 
-use crate::bench::measure::cpu_of_children;
-use crate::prerequisites::Checker;
+use crate::bench::measure::child_cpu_time;
+use crate::prerequisites::PrerequisiteChecker;
 use steps::{STEPS, Step, Suite};
 use summary::{Outcome, StepResult, Summary};
 
 /// Runs the steps of `cargo xtask test`, or those that the arguments name.
-pub fn test(args: &[String]) -> Result<()> {
+pub fn run_test_suite(args: &[String]) -> Result<()> {
     run(&[Suite::Test], args)
 }
 
 /// Runs the steps of `cargo xtask prove`, or those that the arguments name.
-pub fn prove(args: &[String]) -> Result<()> {
+pub fn run_prove_suite(args: &[String]) -> Result<()> {
     let (flags, rest): (Vec<String>, Vec<String>) = args.iter().cloned().partition(|arg| arg == "--all");
     let long = if flags.is_empty() { Suite::ProveQuick } else { Suite::ProveAll };
     run(&[Suite::Prove, long], &rest)
@@ -33,13 +33,15 @@ pub fn prove(args: &[String]) -> Result<()> {
 /// A step with unmet prerequisites is skipped. With `CI=true`, a skipped step fails the run.
 fn run(suites: &[Suite], args: &[String]) -> Result<()> {
     if args == ["--list"] {
-        list(suites);
+        print_steps(suites);
         return Ok(());
     }
-    let checker = Checker::new();
+    let checker = PrerequisiteChecker::new();
     // Install all prerequisites before prefetching starts: two processes cannot install packages concurrently.
-    let steps: Vec<_> =
-        select_steps(suites, args)?.into_iter().map(|step| (step, checker.satisfy(step.prerequisites).err())).collect();
+    let steps: Vec<_> = select_steps(suites, args)?
+        .into_iter()
+        .map(|step| (step, checker.ensure_all(step.prerequisites).err()))
+        .collect();
     let prefetch = start_prefetch(
         steps.iter().filter(|(_, unmet)| unmet.is_none()).filter_map(|(step, _)| step.prefetch).collect(),
     );
@@ -47,7 +49,7 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
     let count = steps.len();
     for (number, (step, unmet)) in steps.into_iter().enumerate() {
         println!("==> [{}/{count}] {}: {}", number + 1, step.name, step.description);
-        summary.lines.push(timed(step.name, || unmet.map_or_else(|| run_step(step), Outcome::Skipped))?);
+        summary.lines.push(run_timed(step.name, || unmet.map_or_else(|| run_step(step), Outcome::Skipped))?);
     }
     // Wait for the prefetch thread, which can outlive a step that failed early.
     let _ = prefetch.join();
@@ -57,12 +59,12 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
 }
 
 /// Runs a step, then prints and returns its outcome and duration.
-fn timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<StepResult> {
-    let (start, cpu) = (Instant::now(), cpu_of_children()?);
+fn run_timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<StepResult> {
+    let (start, cpu) = (Instant::now(), child_cpu_time()?);
     let outcome = run();
-    let (seconds, cpu) = (start.elapsed().as_secs_f64(), cpu_of_children()?.saturating_sub(cpu).as_secs_f64());
+    let (seconds, cpu) = (start.elapsed().as_secs_f64(), child_cpu_time()?.saturating_sub(cpu).as_secs_f64());
     let line = StepResult { name, seconds, cpu, outcome };
-    println!("    {}", line.text());
+    println!("    {}", line.format_row());
     Ok(line)
 }
 
@@ -75,7 +77,7 @@ fn start_prefetch(tasks: Vec<fn() -> Result<()>>) -> JoinHandle<()> {
     })
 }
 
-fn list(suites: &[Suite]) {
+fn print_steps(suites: &[Suite]) {
     for step in STEPS {
         let mark = if suites.contains(&step.suite) { '*' } else { ' ' };
         println!("{mark} {:<18} {}", step.name, step.description);
@@ -107,25 +109,30 @@ fn run_step(step: &Step) -> Outcome {
 mod tests {
     use super::*;
 
-    const SHORT: [Suite; 2] = [Suite::Prove, Suite::ProveQuick];
-    const LONG: [Suite; 2] = [Suite::Prove, Suite::ProveAll];
+    const QUICK_PROVE_SUITES: [Suite; 2] = [Suite::Prove, Suite::ProveQuick];
+    const FULL_PROVE_SUITES: [Suite; 2] = [Suite::Prove, Suite::ProveAll];
 
-    fn names(suites: &[Suite], args: &[&str]) -> Result<Vec<&'static str>> {
+    fn selected_step_names(suites: &[Suite], args: &[&str]) -> Result<Vec<&'static str>> {
         let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
         Ok(select_steps(suites, &args)?.into_iter().map(|step| step.name).collect())
     }
 
     #[test]
     fn named_steps_run_in_table_order() {
-        assert_eq!(names(&[Suite::Test], &["clippy", "fmt"]).unwrap(), ["fmt", "clippy"]);
-        assert_eq!(names(&SHORT, &["parity-dist"]).unwrap(), ["parity-dist"]);
-        assert!(names(&SHORT, &["clipy"]).unwrap_err().to_string().contains("no step `clipy`"));
+        assert_eq!(selected_step_names(&[Suite::Test], &["clippy", "fmt"]).unwrap(), ["fmt", "clippy"]);
+        assert_eq!(selected_step_names(&QUICK_PROVE_SUITES, &["parity-dist"]).unwrap(), ["parity-dist"]);
+        assert!(
+            selected_step_names(&QUICK_PROVE_SUITES, &["clipy"]).unwrap_err().to_string().contains("no step `clipy`")
+        );
     }
 
     #[test]
     fn every_step_belongs_to_a_suite() {
-        let (test, short, long) =
-            (names(&[Suite::Test], &[]).unwrap(), names(&SHORT, &[]).unwrap(), names(&LONG, &[]).unwrap());
+        let (test, short, long) = (
+            selected_step_names(&[Suite::Test], &[]).unwrap(),
+            selected_step_names(&QUICK_PROVE_SUITES, &[]).unwrap(),
+            selected_step_names(&FULL_PROVE_SUITES, &[]).unwrap(),
+        );
         assert!(short.contains(&"e2e") && !short.contains(&"e2e-all"));
         assert!(long.contains(&"e2e-all") && !long.contains(&"e2e"));
         for step in STEPS {

@@ -5,22 +5,22 @@ use anyhow::Result;
 use crate::process::{self, cargo};
 
 /// Checks that every file is formatted.
-pub fn fmt() -> Result<()> {
-    cargo_run("fmt --all --check")
+pub fn check_formatting() -> Result<()> {
+    run_cargo("fmt --all --check")
 }
 
 /// Runs clippy on the workspace, and on the WebAssembly builds with their own targets and features.
-pub fn clippy() -> Result<()> {
-    cargo_run("clippy --workspace --all-targets -- -D warnings")?;
-    cargo_run("clippy --package rmq --lib --no-default-features -- -D warnings")?;
-    cargo_run("clippy --package rmq --bin rmq --target wasm32-wasip1 -- -D warnings")?;
-    cargo_run("clippy --package rmq-helm-wasm --target wasm32-wasip1 -- -D warnings")?;
-    cargo_run("clippy --package rmq-web --target wasm32-unknown-unknown -- -D warnings")?;
-    cargo_run("clippy --package rmq-web --target wasm32-unknown-unknown --no-default-features -- -D warnings")
+pub fn run_clippy() -> Result<()> {
+    run_cargo("clippy --workspace --all-targets -- -D warnings")?;
+    run_cargo("clippy --package rmq --lib --no-default-features -- -D warnings")?;
+    run_cargo("clippy --package rmq --bin rmq --target wasm32-wasip1 -- -D warnings")?;
+    run_cargo("clippy --package rmq-helm-wasm --target wasm32-wasip1 -- -D warnings")?;
+    run_cargo("clippy --package rmq-web --target wasm32-unknown-unknown -- -D warnings")?;
+    run_cargo("clippy --package rmq-web --target wasm32-unknown-unknown --no-default-features -- -D warnings")
 }
 
 /// Checks that the Rust documentation builds without broken links.
-pub fn doc() -> Result<()> {
+pub fn check_docs() -> Result<()> {
     let mut command = cargo();
     process::run(
         command.args(["doc", "--workspace", "--no-deps"]).env("RUSTDOCFLAGS", "-D warnings --cfg internal_docs"),
@@ -28,19 +28,19 @@ pub fn doc() -> Result<()> {
 }
 
 /// Runs the tests of `rmq` itself.
-pub fn test() -> Result<()> {
-    cargo_run("test --package rmq --no-fail-fast")
+pub fn test_rmq_package() -> Result<()> {
+    run_cargo("test --package rmq --no-fail-fast")
 }
 
 /// Runs the tests of the other packages, then builds the library without default features, as the front ends do.
 ///
 /// `sandbox` and `glue` have no tests, and testing `sandbox` would rebuild its compiler with different features.
-pub fn test_others() -> Result<()> {
-    cargo_run("test --workspace --exclude rmq --exclude sandbox --exclude glue --no-fail-fast")?;
-    cargo_run("build --package rmq --lib --no-default-features")
+pub fn test_other_packages() -> Result<()> {
+    run_cargo("test --workspace --exclude rmq --exclude sandbox --exclude glue --no-fail-fast")?;
+    run_cargo("build --package rmq --lib --no-default-features")
 }
 
-fn cargo_run(args: &str) -> Result<()> {
+fn run_cargo(args: &str) -> Result<()> {
     eprintln!("    cargo {args}");
     process::run(cargo().args(args.split(' ')))
 }

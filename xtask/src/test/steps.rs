@@ -7,13 +7,13 @@ use crate::conformance::{
     clients, config_reader, helm_chart, helm_plugins, helm_values, import_acl, kubectl_plugin, kustomize, parity,
     patches,
 };
-use crate::keys::{self, Tables};
+use crate::keys::{self, OutputMode};
 use crate::prerequisites::Prerequisite::{
     self, CCompiler, Go, Gpg, Jdk, Maven, Namespaces, Node, Npm, Python, RustToolchain, ShellCheck,
 };
 use crate::support::npm;
 use crate::tools::go::{self, BuildMode};
-use crate::tools::go_oracle::{self, Goldens};
+use crate::tools::go_oracle::{self, GoldenMode};
 use crate::{codegen, differential, dist, e2e, launcher, process, tools, web};
 
 /// One named check.
@@ -47,48 +47,48 @@ use Suite::{Prove, ProveAll, ProveQuick, Test};
 
 const RUST: &[Prerequisite] = &[RustToolchain, CCompiler];
 const RUST_AND_GO: &[Prerequisite] = &[RustToolchain, CCompiler, Go];
-const PLUGINS: &[Prerequisite] = &[RustToolchain, CCompiler, Go, Node, Npm, Gpg];
+const PLUGIN_PREREQUISITES: &[Prerequisite] = &[RustToolchain, CCompiler, Go, Node, Npm, Gpg];
 
 /// The steps in execution order, fastest feedback first. To add a step, add a line.
 #[rustfmt::skip]
 pub const STEPS: &[Step] = &[
-    step("fmt", Test, "every file is formatted", RUST, rust::fmt),
+    step("fmt", Test, "every file is formatted", RUST, rust::check_formatting),
     step("codegen", Test, "the generated files are up to date", RUST, || codegen::run(&["--check".to_owned()])),
-    step("rmq", Test, "rules, manifests, YAML, Corefiles and the command line: `cargo test` of rmq itself", RUST, rust::test),
+    step("rmq", Test, "rules, manifests, YAML, Corefiles and the command line: `cargo test` of rmq itself", RUST, rust::test_rmq_package),
     step("chart", Test, "Helm 4 renders the chart to the same objects as `rmq render`", RUST_AND_GO, helm_chart::run_quick)
-        .prefetch(|| go::ensure_installed("helm", go::HELM[1], BuildMode::Unoptimised).map(drop)),
-    step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::wasm),
+        .with_prefetch(|| go::ensure_installed("helm", go::HELM_PACKAGES[1], BuildMode::Unoptimised).map(drop)),
+    step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::check_wasm_builds),
     step("tour", Test, "the web UI works in a browser, from the initial questions to the download", web::CHECK_PREREQUISITES, web::tour)
-        .prefetch(npm::install),
-    step("cluster", Test, "a real cluster accepts messages, and loses no acknowledged one when its master is killed", e2e::PREREQUISITES, || e2e::prove(&["master-killed"]))
-        .prefetch(e2e::fetch),
+        .with_prefetch(npm::install),
+    step("cluster", Test, "a real cluster accepts messages, and loses no acknowledged one when its master is killed", e2e::PREREQUISITES, || e2e::run_scenarios(&["master-killed"]))
+        .with_prefetch(e2e::fetch_tools),
 
-    step("clippy", Prove, "clippy reports no warnings on any target", RUST, rust::clippy),
-    step("doc", Prove, "the Rust documentation has no broken links", RUST, rust::doc),
-    step("others", Prove, "`cargo test` of the other packages: front ends, test crates and xtask", RUST, rust::test_others),
+    step("clippy", Prove, "clippy reports no warnings on any target", RUST, rust::run_clippy),
+    step("doc", Prove, "the Rust documentation has no broken links", RUST, rust::check_docs),
+    step("others", Prove, "`cargo test` of the other packages: front ends, test crates and xtask", RUST, rust::test_other_packages),
     step("workflows", Prove, "the GitHub workflows pass actionlint", &[Go], workflows::check),
-    step("agent", Prove, "the Java agent passes its linters and tests, and the committed jar matches its source", &[RustToolchain, CCompiler, Jdk, Maven, ShellCheck], agent),
-    step("go-oracle", Prove, "the golden files match the Kubernetes and CoreDNS parsers", &[Go], || go_oracle::check(Goldens::Check)),
+    step("agent", Prove, "the Java agent passes its linters and tests, and the committed jar matches its source", &[RustToolchain, CCompiler, Jdk, Maven, ShellCheck], check_java_agent),
+    step("go-oracle", Prove, "the golden files match the Kubernetes and CoreDNS parsers", &[Go], || go_oracle::check_golden_files(GoldenMode::Check)),
     step("corefile-mutants", Prove, "10,000 mutated Corefiles are parsed and merged consistently with CoreDNS", &[Go], differential::corefile::run),
     step("mutants", ProveQuick, "mutated third-party manifests are parsed and edited consistently with Kubernetes", &[Go], differential::run),
     step("mutants-all", ProveAll, "like `mutants`, with 20,000 inputs", &[Go], differential::run_all),
-    step("key-tables", Prove, "the tables of config keys and defaults match RocketMQ's published jars", &[Jdk, Maven], || keys::generate(Tables::Check)),
+    step("key-tables", Prove, "the tables of config keys and defaults match RocketMQ's published jars", &[Jdk, Maven], || keys::generate(OutputMode::Check)),
     step("config-reader", Prove, "RocketMQ reads every rendered config file as written", &[RustToolchain, CCompiler, Jdk, Maven], config_reader::run),
     step("import-acl", Prove, "no account gains a permission through `rmq import`, by RocketMQ's own ACL checks", &[RustToolchain, CCompiler, Jdk, Maven], import_acl::run),
-    step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::launcher),
-    step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::shipped),
+    step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher),
+    step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::check_release_builds),
     step("page", Prove, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),
     step("page-dist", ProveAll, "like `page`, with the release build", web::CHECK_PREREQUISITES, web::check_shipped),
     step("page-firefox", ProveAll, "the web UI works in Firefox", web::FIREFOX_PREREQUISITES, web::check_firefox),
     step("launcher", Prove, "the sandbox confines its guest, and the launcher behaves like the native program", RUST, launcher::check),
     step("faults", Prove, "full disks, bind mounts and immutable files cause no data loss", &[RustToolchain, CCompiler, Namespaces], launcher::faults::check),
-    step("judges", Prove, "the reference tools build", &[Go], tools::build),
+    step("judges", Prove, "the reference tools build", &[Go], tools::build_go_tools),
     step("corefile-words", Prove, "the known Corefile plugins and options match CoreDNS", &[Go], tools::coredns::check),
     step("helm-values", Prove, "values merge as in Helm 3 and 4", RUST_AND_GO, helm_values::run),
-    step("helm-plugins", Prove, "the plugin packages work in Helm 3 and 4 as documented", PLUGINS, helm_plugins::run),
+    step("helm-plugins", Prove, "the plugin packages work in Helm 3 and 4 as documented", PLUGIN_PREREQUISITES, helm_plugins::run),
     step("install", Prove, "`cargo xtask install` installs working WebAssembly plugins for kubectl, Helm 3 and Helm 4", RUST_AND_GO, helm_plugins::install::run),
-    step("install-from-git", Prove, "`cargo install --git` and `helm plugin install` work from a Git URL", RUST_AND_GO, helm_plugins::checkout::from_git),
-    step("helm-plugins-dist", ProveAll, "like `helm-plugins`, with the release packages", PLUGINS, helm_plugins::run_shipped),
+    step("install-from-git", Prove, "`cargo install --git` and `helm plugin install` work from a Git URL", RUST_AND_GO, helm_plugins::checkout::check_install_from_git),
+    step("helm-plugins-dist", ProveAll, "like `helm-plugins`, with the release packages", PLUGIN_PREREQUISITES, helm_plugins::run_on_release_build),
     step("releases", ProveAll, "the release packages run on their platforms, and install as documented", dist::check::PREREQUISITES, dist::check::run),
     step("helm-chart", ProveQuick, "the chart works in Helm 3 and 4, and passes every value to rmq", RUST_AND_GO, helm_chart::run),
     step("helm-chart-all", ProveAll, "like `helm-chart`, with every value checked in both Helm versions", RUST_AND_GO, helm_chart::run_all),
@@ -97,14 +97,14 @@ pub const STEPS: &[Step] = &[
     step("patches", Prove, "patches have the same effect as `kubectl patch`", RUST_AND_GO, patches::run),
     step("clients", Prove, "every program that `rmq client` prints compiles", &[RustToolchain, CCompiler, Go, Jdk, Maven, Python, Node, Npm], clients::run),
     step("page-applied", Prove, "an API server accepts the web UI's downloads, and its commands run in a shell", web::APPLIED_PREREQUISITES, web::check_applied),
-    step("e2e", ProveQuick, "real clusters work with injected faults, external clients, CoreDNS and Helm", e2e::PREREQUISITES, || e2e::prove(&[])),
-    step("real-nodes", Prove, "on a real kubelet and Java 8: the README's commands, and a master deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::prove(&["--real"]))
-        .prefetch(tools::nodes::fetch),
-    step("e2e-all", ProveAll, "all e2e scenarios", e2e::PREREQUISITES, || e2e::prove(&["--all"])),
+    step("e2e", ProveQuick, "real clusters work with injected faults, external clients, CoreDNS and Helm", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
+    step("real-nodes", Prove, "on a real kubelet and Java 8: the README's commands, and a master deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
+        .with_prefetch(tools::nodes::fetch),
+    step("e2e-all", ProveAll, "all e2e scenarios", e2e::PREREQUISITES, || e2e::run_scenarios(&["--all"])),
 ];
 
 /// Runs the Java agent's checks through `cargo xtask agent`, a separate program that builds without `rmq`.
-fn agent() -> Result<()> {
+fn check_java_agent() -> Result<()> {
     process::run(process::cargo().args(["xtask", "agent", "check"]))
 }
 
@@ -119,7 +119,7 @@ pub const fn step(
 }
 
 impl Step {
-    const fn prefetch(mut self, fetch: fn() -> Result<()>) -> Self {
+    const fn with_prefetch(mut self, fetch: fn() -> Result<()>) -> Self {
         self.prefetch = Some(fetch);
         self
     }

@@ -27,7 +27,7 @@ pub struct StepResult {
 
 impl StepResult {
     /// Formats this result as a row of the summary.
-    pub fn text(&self) -> String {
+    pub fn format_row(&self) -> String {
         let Self { name, seconds, cpu, outcome } = self;
         let outcome = match outcome {
             Outcome::Passed => "passed".to_owned(),
@@ -48,14 +48,14 @@ pub struct Summary {
 impl Summary {
     /// Returns true when nothing failed and, if `strict`, nothing was skipped either.
     pub fn is_success(&self, strict: bool) -> bool {
-        self.failed() == 0 && !(strict && self.skipped() > 0)
+        self.failed_count() == 0 && !(strict && self.skipped_count() > 0)
     }
 
-    fn failed(&self) -> usize {
+    fn failed_count(&self) -> usize {
         self.lines.iter().filter(|line| matches!(line.outcome, Outcome::Failed(_))).count()
     }
 
-    fn skipped(&self) -> usize {
+    fn skipped_count(&self) -> usize {
         self.lines.iter().filter(|line| matches!(line.outcome, Outcome::Skipped(_))).count()
     }
 }
@@ -63,9 +63,9 @@ impl Summary {
 impl fmt::Display for Summary {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         for line in &self.lines {
-            writeln!(out, "{}", line.text())?;
+            writeln!(out, "{}", line.format_row())?;
         }
-        let (failed, skipped) = (self.failed(), self.skipped());
+        let (failed, skipped) = (self.failed_count(), self.skipped_count());
         write!(out, "{} passed, {failed} failed, {skipped} skipped", self.lines.len() - failed - skipped)
     }
 }

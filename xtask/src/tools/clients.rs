@@ -10,10 +10,10 @@ use super::{go, maven, scripts};
 use crate::{cache, process};
 
 /// The client languages that work through a RocketMQ proxy.
-pub const VIA_PROXY: &[&str] = &["java", "spring", "java-grpc", "go-grpc", "python", "node"];
-pub const REMOTING: &[&str] = &["java", "spring", "go"];
+pub const PROXY_LANGUAGES: &[&str] = &["java", "spring", "java-grpc", "go-grpc", "python", "node"];
+pub const REMOTING_LANGUAGES: &[&str] = &["java", "spring", "go"];
 /// The client locations that `rmq client --from` accepts.
-pub const LOCATIONS: [&str; 3] = ["same-namespace", "other-namespace", "outside"];
+pub const CLIENT_LOCATIONS: [&str; 3] = ["same-namespace", "other-namespace", "outside"];
 
 /// The Kubernetes namespace that the programs are for.
 const NAMESPACE: &str = "mq";
@@ -35,35 +35,37 @@ pub fn build_client(rmq: &Path, cluster: &str, location: &str, language: &str) -
     let files = generate_files(rmq, cluster, location, language)?;
     let mut recipe = vec![language];
     recipe.extend(files.iter().flat_map(|(name, text)| [name.as_str(), text.as_str()]));
-    let dir = cache::keyed(&format!("client-{language}"), &recipe, |dir| {
+    let dir = cache::get_or_build(&format!("client-{language}"), &recipe, |dir| {
         for (name, text) in &files {
             std::fs::write(dir.join(name), text)?;
         }
-        process::step(&format!("compile the {language} client {location}"), || compile(language, dir))
+        process::timed_step(&format!("compile the {language} client {location}"), || compile(language, dir))
     })?;
     match language {
-        "go" | "go-grpc" => Ok(Program { command_line: vec![text(&dir.join("client"))?], folders: vec![dir] }),
-        "python" => script(&dir, "client.py", scripts::python(&dir)?),
-        "node" => script(&dir, "client.js", scripts::node(&dir)?),
-        _ => java(language, dir),
+        "go" | "go-grpc" => {
+            Ok(Program { command_line: vec![path_to_string(&dir.join("client"))?], folders: vec![dir] })
+        }
+        "python" => script_program(&dir, "client.py", scripts::install_python_dependencies(&dir)?),
+        "node" => script_program(&dir, "client.js", scripts::install_node_dependencies(&dir)?),
+        _ => java_program(language, dir),
     }
 }
 
-fn java(language: &str, dir: PathBuf) -> Result<Program> {
+fn java_program(language: &str, dir: PathBuf) -> Result<Program> {
     let title = format!("libraries of the {language} client");
     let pom = std::fs::read_to_string(dir.join("pom.xml"))?;
-    let libraries = maven::libraries(&format!("client-{language}-lib"), &title, &pom)?;
-    let class_path = format!("{}:{}/*", text(&dir.join("target/classes"))?, text(&libraries)?);
+    let libraries = maven::fetch_dependencies(&format!("client-{language}-lib"), &title, &pom)?;
+    let class_path = format!("{}:{}/*", path_to_string(&dir.join("target/classes"))?, path_to_string(&libraries)?);
     let main = if language == "spring" { "com.example.Application" } else { "Client" };
     let command_line = ["java", "-cp", &class_path, main].map(str::to_owned);
     Ok(Program { command_line: command_line.into(), folders: vec![dir, libraries] })
 }
 
-fn script(dir: &Path, name: &str, (interpreter, libraries): (PathBuf, PathBuf)) -> Result<Program> {
+fn script_program(dir: &Path, name: &str, (interpreter, libraries): (PathBuf, PathBuf)) -> Result<Program> {
     let mut folders = vec![dir.to_owned(), libraries];
     // Test containers always have /usr mounted.
-    folders.extend(Some(scripts::home(&interpreter)?).filter(|home| !home.starts_with("/usr")));
-    Ok(Program { command_line: vec![text(&interpreter)?, text(&dir.join(name))?], folders })
+    folders.extend(Some(scripts::interpreter_prefix(&interpreter)?).filter(|home| !home.starts_with("/usr")));
+    Ok(Program { command_line: vec![path_to_string(&interpreter)?, path_to_string(&dir.join(name))?], folders })
 }
 
 /// Returns the name and contents of each file that `rmq client` writes.
@@ -73,18 +75,18 @@ fn generate_files(rmq: &Path, cluster: &str, location: &str, language: &str) -> 
     command.current_dir(process::project_root()).args(["client", "-q", "-n", NAMESPACE]);
     command.args(["--lang", language, "--from", location]).args(cluster.split(' '));
     process::output(command.arg("--output-dir").arg(&dir))?;
-    let files = read(&dir);
+    let files = read_files(&dir);
     std::fs::remove_dir_all(&dir)?;
     let files = files?;
     ensure!(files.len() > 1, "rmq client wrote {} files", files.len());
     Ok(files)
 }
 
-fn read(dir: &Path) -> Result<Vec<(String, String)>> {
+fn read_files(dir: &Path) -> Result<Vec<(String, String)>> {
     let mut files = Vec::new();
     for entry in std::fs::read_dir(dir)? {
         let entry = entry?;
-        files.push((text(Path::new(&entry.file_name()))?, std::fs::read_to_string(entry.path())?));
+        files.push((path_to_string(Path::new(&entry.file_name()))?, std::fs::read_to_string(entry.path())?));
     }
     files.sort();
     Ok(files)
@@ -93,8 +95,8 @@ fn read(dir: &Path) -> Result<Vec<(String, String)>> {
 fn compile(language: &str, dir: &Path) -> Result<()> {
     match language {
         "go" | "go-grpc" => compile_go(dir),
-        "python" => scripts::check_starts(&scripts::python(dir)?.0, &dir.join("client.py")),
-        "node" => scripts::check_starts(&scripts::node(dir)?.0, &dir.join("client.js")),
+        "python" => scripts::check_client_starts(&scripts::install_python_dependencies(dir)?.0, &dir.join("client.py")),
+        "node" => scripts::check_client_starts(&scripts::install_node_dependencies(dir)?.0, &dir.join("client.js")),
         _ => maven::compile(dir),
     }
 }
@@ -102,10 +104,10 @@ fn compile(language: &str, dir: &Path) -> Result<()> {
 fn compile_go(dir: &Path) -> Result<()> {
     let formatted = process::output(Command::new("gofmt").arg("-l").arg(dir))?;
     ensure!(formatted.is_empty(), "gofmt would change {}", String::from_utf8_lossy(&formatted));
-    process::output(go::reproducible("vet").arg("./...").current_dir(dir))?;
-    process::output(go::reproducible("build").args(["-o", "client", "."]).current_dir(dir)).map(drop)
+    process::output(go::reproducible_command("vet").arg("./...").current_dir(dir))?;
+    process::output(go::reproducible_command("build").args(["-o", "client", "."]).current_dir(dir)).map(drop)
 }
 
-fn text(path: &Path) -> Result<String> {
+fn path_to_string(path: &Path) -> Result<String> {
     Ok(path.to_str().context("a path is not valid UTF-8")?.to_owned())
 }

@@ -14,31 +14,32 @@ use super::kubernetes;
 use crate::process;
 use crate::support::build;
 
-const MODULE: &str = "github.com/coredns/coredns";
+const COREDNS_GO_MODULE: &str = "github.com/coredns/coredns";
 /// The JSON file that maps each test Corefile to the line that CoreDNS rejects, or to null.
-const CASES: &str = "tests/corefile/words.json";
+const CASES_FILE: &str = "tests/corefile/words.json";
 /// Strings in the `case` labels of a plugin's setup.go that are arguments of an option, not options.
-const ARGUMENTS: [&str; 7] = ["no_rec", "domain", "random", "round_robin", "sequential", "until-ready", "continuously"];
+const NON_OPTION_KEYWORDS: [&str; 7] =
+    ["no_rec", "domain", "random", "round_robin", "sequential", "until-ready", "continuously"];
 /// A deliberate error in `whoami`, the plugin that CoreDNS sets up last. Reaching it means all other plugins are valid.
-const SENTINEL: &str = "sentinel.test {\n    whoami stop\n}\n";
+const SENTINEL_SERVER_BLOCK: &str = "sentinel.test {\n    whoami stop\n}\n";
 
 /// Compares the plugin and option names, then starts CoreDNS with each Corefile.
 pub fn check() -> Result<()> {
-    let sources = sources()?;
-    let plugins = quoted(&read(&sources.join("core/dnsserver/zdirectives.go"))?, "\t\"");
+    let sources = coredns_source_dir()?;
+    let plugins = extract_quoted_strings(&read(&sources.join("core/dnsserver/zdirectives.go"))?, "\t\"");
     ensure!(plugins == PLUGINS.split(' ').map(str::to_owned).collect(), "the plugins of CoreDNS are {plugins:?}");
     for line in OPTIONS {
         let (plugin, known) = line.split_once(' ').context("a plugin without options")?;
-        options(&sources, plugin, known).with_context(|| format!("the options of `{plugin}`"))?;
+        check_plugin_options(&sources, plugin, known).with_context(|| format!("the options of `{plugin}`"))?;
     }
-    corefiles()
+    check_rejected_lines()
 }
 
 /// Returns the source directory of CoreDNS, which the build of the control plane has downloaded.
-fn sources() -> Result<PathBuf> {
+fn coredns_source_dir() -> Result<PathBuf> {
     kubernetes::build()?;
     let mut go = Command::new("go");
-    go.args(["list", "-m", "-f", "{{.Version}} {{.Dir}}", MODULE]).current_dir(kubernetes::sources());
+    go.args(["list", "-m", "-f", "{{.Version}} {{.Dir}}", COREDNS_GO_MODULE]).current_dir(kubernetes::source_dir());
     let printed = String::from_utf8(process::output(&mut go)?)?;
     let (version, dir) = printed.trim().split_once(' ').context("`go list` printed no directory")?;
     ensure!(
@@ -53,20 +54,20 @@ fn read(path: &Path) -> Result<String> {
 }
 
 /// Returns the double-quoted strings on the lines that begin with `start`.
-fn quoted(text: &str, start: &str) -> BTreeSet<String> {
+fn extract_quoted_strings(text: &str, start: &str) -> BTreeSet<String> {
     let lines = text.lines().filter(|line| line.starts_with(start));
     lines.flat_map(|line| line.split('"').skip(1).step_by(2)).map(str::to_owned).collect()
 }
 
 /// Every option in the plugin's setup.go must be in `known`, and every known option must appear in the plugin's code.
-fn options(sources: &Path, plugin: &str, known: &str) -> Result<()> {
+fn check_plugin_options(sources: &Path, plugin: &str, known: &str) -> Result<()> {
     let dir = sources.join("plugin").join(if plugin == "prometheus" { "metrics" } else { plugin });
     let setup = read(&dir.join("setup.go"))?;
     let setup: String = setup.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();
     let known: Vec<&str> = known.split(' ').collect();
-    let new: Vec<String> = quoted(&setup, "case \"")
+    let new: Vec<String> = extract_quoted_strings(&setup, "case \"")
         .into_iter()
-        .filter(|word| !known.contains(&word.as_str()) && !ARGUMENTS.contains(&word.as_str()))
+        .filter(|word| !known.contains(&word.as_str()) && !NON_OPTION_KEYWORDS.contains(&word.as_str()))
         .collect();
     ensure!(new.is_empty(), "unknown to rmq: {new:?}");
     let mut code = String::new();
@@ -82,17 +83,17 @@ fn options(sources: &Path, plugin: &str, known: &str) -> Result<()> {
     Ok(())
 }
 
-fn corefiles() -> Result<()> {
+fn check_rejected_lines() -> Result<()> {
     let program = kubernetes::build()?.join("coredns");
     let file = build::target().join("words.corefile");
     let cases: BTreeMap<String, Option<usize>> =
-        serde_json::from_str(&read(&process::project_root().join(CASES))?).context(CASES)?;
+        serde_json::from_str(&read(&process::project_root().join(CASES_FILE))?).context(CASES_FILE)?;
     let mut failures = 0;
     for (corefile, line) in &cases {
-        std::fs::write(&file, corefile.clone() + SENTINEL)?;
+        std::fs::write(&file, corefile.clone() + SENTINEL_SERVER_BLOCK)?;
         let output = Command::new(&program).env_clear().arg("-conf").arg(&file).output()?;
         let output_text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-        if rejected_line(&output_text)? != *line {
+        if parse_rejected_line(&output_text)? != *line {
             eprintln!("{corefile}expected an error at line {line:?}, but CoreDNS says: {output_text}");
             failures += 1;
         }
@@ -103,7 +104,7 @@ fn corefiles() -> Result<()> {
 }
 
 /// Returns the line that CoreDNS rejected, or `None` if it failed only on the `whoami` error or the missing API server.
-fn rejected_line(output_text: &str) -> Result<Option<usize>> {
+fn parse_rejected_line(output_text: &str) -> Result<Option<usize>> {
     if output_text.contains("plugin/whoami") || output_text.contains("in-cluster") {
         return Ok(None);
     }

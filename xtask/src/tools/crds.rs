@@ -14,7 +14,7 @@ struct CrdSource {
     files: &'static [&'static str],
 }
 
-const ALL: [CrdSource; 2] = [
+const CRD_SOURCES: [CrdSource; 2] = [
     CrdSource {
         module: "github.com/prometheus-operator/prometheus-operator@v0.93.0",
         dir: "example/prometheus-operator-crd",
@@ -28,16 +28,16 @@ const ALL: [CrdSource; 2] = [
 ];
 
 /// Returns the directory with all CRD files.
-pub fn all() -> Result<PathBuf> {
+pub fn download_all() -> Result<PathBuf> {
     let recipe: Vec<&str> =
-        ALL.iter().flat_map(|source| [source.module].into_iter().chain(source.files.iter().copied())).collect();
-    cache::keyed("types", &recipe, |dir| ALL.iter().try_for_each(|source| source.copy(dir)))
+        CRD_SOURCES.iter().flat_map(|source| [source.module].into_iter().chain(source.files.iter().copied())).collect();
+    cache::get_or_build("types", &recipe, |dir| CRD_SOURCES.iter().try_for_each(|source| source.download_into(dir)))
 }
 
 impl CrdSource {
-    fn copy(&self, into: &Path) -> Result<()> {
-        process::step(&format!("go mod download {}", self.module), || {
-            let from = go::module(self.module)?.join(self.dir);
+    fn download_into(&self, into: &Path) -> Result<()> {
+        process::timed_step(&format!("go mod download {}", self.module), || {
+            let from = go::download_module(self.module)?.join(self.dir);
             self.files.iter().try_for_each(|file| {
                 std::fs::copy(from.join(file), into.join(file))
                     .with_context(|| format!("the module has no {file}"))

@@ -8,14 +8,14 @@ use anyhow::{Context, Result};
 use crate::{cache, process};
 
 /// The pinned Go packages of Helm 3 and Helm 4.
-pub const HELM: [&str; 2] = ["helm.sh/helm/v3/cmd/helm@v3.22.0", "helm.sh/helm/v4/cmd/helm@v4.3.1"];
+pub const HELM_PACKAGES: [&str; 2] = ["helm.sh/helm/v3/cmd/helm@v3.22.0", "helm.sh/helm/v4/cmd/helm@v4.3.1"];
 pub const KUSTOMIZE: &str = "sigs.k8s.io/kustomize/kustomize/v5@v5.8.2";
 pub const ACTIONLINT: &str = "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12";
 pub const KREW: &str = "sigs.k8s.io/krew/cmd/krew@v0.4.3";
 pub const KUBECONFORM: &str = "github.com/yannh/kubeconform/cmd/kubeconform@v0.8.0";
 
 /// Disables optimisation and debug information, which saves a third of the compile time.
-pub const UNOPTIMISED: &str = "-gcflags=all=-N -l -dwarf=false";
+pub const UNOPTIMISED_GCFLAGS: &str = "-gcflags=all=-N -l -dwarf=false";
 
 /// How a Go program is compiled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub fn version() -> Result<String> {
 const GC_SETTING: (&str, &str) = ("GOGC", "400");
 
 /// Returns a `go` command whose output depends only on the Go toolchain, not on this machine.
-pub fn reproducible(subcommand: &str) -> Command {
+pub fn reproducible_command(subcommand: &str) -> Command {
     let mut go = Command::new("go");
     go.arg(subcommand).env("CGO_ENABLED", "0").env("GOFLAGS", "-trimpath -buildvcs=false").env("GOTOOLCHAIN", "local");
     go.env(GC_SETTING.0, GC_SETTING.1);
@@ -53,7 +53,7 @@ pub fn reproducible(subcommand: &str) -> Command {
 }
 
 /// Downloads a Go module, and returns its source directory.
-pub fn module(module: &str) -> Result<PathBuf> {
+pub fn download_module(module: &str) -> Result<PathBuf> {
     let mut go = Command::new("go");
     // Run outside any module, with the installed toolchain: nothing is compiled.
     go.args(["mod", "download", "-json", module]).current_dir(cache::root()?).env("GOTOOLCHAIN", "local");
@@ -67,20 +67,20 @@ pub fn module(module: &str) -> Result<PathBuf> {
 /// Runs `go install` for a pinned package unless it is cached, and returns the path of the executable.
 pub fn ensure_installed(program: &str, module: &str, mode: BuildMode) -> Result<PathBuf> {
     let go = version()?;
-    let dir = cache::keyed(program, &[module, mode.name(), &go], |dir| {
+    let dir = cache::get_or_build(program, &[module, mode.name(), &go], |dir| {
         let title = format!("go install {module}");
-        process::step(&title, || process::run_long(module, &mut install(module, mode, dir)))
+        process::timed_step(&title, || process::run_with_progress(module, &mut install_command(module, mode, dir)))
     })?;
     Ok(dir.join(program))
 }
 
-fn install(module: &str, mode: BuildMode, dir: &Path) -> Command {
+fn install_command(module: &str, mode: BuildMode, dir: &Path) -> Command {
     let mut go = match mode {
-        BuildMode::Unoptimised => reproducible("install"),
+        BuildMode::Unoptimised => reproducible_command("install"),
         BuildMode::Default => Command::new("go"),
     };
     match mode {
-        BuildMode::Unoptimised => go.args([UNOPTIMISED, "-ldflags=-s -w"]),
+        BuildMode::Unoptimised => go.args([UNOPTIMISED_GCFLAGS, "-ldflags=-s -w"]),
         BuildMode::Default => go.arg("install").env_remove("GOFLAGS").env_remove("CGO_ENABLED"),
     };
     go.arg(module).env("GOBIN", dir);

@@ -13,7 +13,7 @@ use crate::{cache, process};
 
 /// What to do with golden files that differ from the oracle's output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Goldens {
+pub enum GoldenMode {
     /// Report an error.
     Check,
     /// Rewrite the golden files with the oracle's output.
@@ -34,17 +34,19 @@ pub fn build() -> Result<PathBuf> {
     let sources = process::project_root().join("tests/tools/go-oracle");
     let read = |name: &str| std::fs::read_to_string(sources.join(name)).with_context(|| format!("cannot read {name}"));
     let recipe = [read("go.mod")?, read("go.sum")?, read("main.go")?, read("corefile.go")?, go::version()?];
-    let dir = cache::keyed("go-oracle", &recipe.each_ref().map(String::as_str), |dir| {
-        process::run(go::reproducible("build").arg("-o").arg(dir.join("go-oracle")).arg(".").current_dir(&sources))
+    let dir = cache::get_or_build("go-oracle", &recipe.each_ref().map(String::as_str), |dir| {
+        process::run(
+            go::reproducible_command("build").arg("-o").arg(dir.join("go-oracle")).arg(".").current_dir(&sources),
+        )
     })?;
     Ok(dir.join("go-oracle"))
 }
 
 /// Runs the oracle on all test cases and on the output of the YAML writer, and checks or updates the golden files.
-pub fn check(goldens: Goldens) -> Result<()> {
+pub fn check_golden_files(goldens: GoldenMode) -> Result<()> {
     let (oracle, tests) = (build()?, process::project_root().join("tests"));
-    let streams = |texts: &[&str]| read_streams(&oracle, texts);
-    let corefiles = |texts: &[&str]| Ok(read_corefiles(&oracle, texts)?.iter().map(blocks).collect());
+    let streams = |texts: &[&str]| raw_yaml_results(&oracle, texts);
+    let corefiles = |texts: &[&str]| Ok(parse_corefiles(&oracle, texts)?.iter().map(server_block_lines).collect());
     let stale = [
         check_cases(&tests.join("yaml/reading.txt"), streams, goldens)?,
         check_writer_output(&oracle, &tests.join("yaml/written"), goldens)?,
@@ -62,7 +64,7 @@ pub fn check(goldens: Goldens) -> Result<()> {
 fn check_cases(
     path: &Path,
     answers: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>,
-    goldens: Goldens,
+    goldens: GoldenMode,
 ) -> Result<Vec<String>> {
     let mut cases = casebook::read(path)?;
     let answers = answers(&cases.iter().map(|case| case.text.as_str()).collect::<Vec<_>>())?;
@@ -71,7 +73,7 @@ fn check_cases(
         stale.push(case.name.clone());
         case.results = answer;
     }
-    if goldens == Goldens::Bless {
+    if goldens == GoldenMode::Bless {
         casebook::write(path, &cases)?;
         stale.clear();
     }
@@ -79,22 +81,22 @@ fn check_cases(
 }
 
 /// Returns one line per server block, or a single line if the oracle returned a status string.
-fn blocks(answer: &Value) -> Vec<String> {
+fn server_block_lines(answer: &Value) -> Vec<String> {
     let word = answer.as_str().map(str::to_owned);
     word.into_iter().chain(answer.as_array().into_iter().flatten().map(Value::to_string)).collect()
 }
 
 /// Parses each text with the CoreDNS parser.
-pub fn read_corefiles(oracle: &Path, texts: &[&str]) -> Result<Vec<Value>> {
+pub fn parse_corefiles(oracle: &Path, texts: &[&str]) -> Result<Vec<Value>> {
     let answers = process::output_with_input(Command::new(oracle).arg("corefile"), serde_json::to_vec(texts)?)?;
     Ok(serde_json::from_slice(&answers)?)
 }
 
 /// Checks or updates the golden file for the YAML writer's output. Returns its path if it is stale.
-fn check_writer_output(oracle: &Path, dir: &Path, goldens: Goldens) -> Result<Vec<String>> {
+fn check_writer_output(oracle: &Path, dir: &Path, goldens: GoldenMode) -> Result<Vec<String>> {
     let answers = run_oracle(oracle, std::fs::read(dir.join("streams.json"))?)?;
     let path = dir.join("answers.json");
-    if goldens == Goldens::Bless {
+    if goldens == GoldenMode::Bless {
         std::fs::write(&path, &answers)?;
     }
     let is_current = std::fs::read(&path).is_ok_and(|golden| golden == answers);
@@ -102,12 +104,12 @@ fn check_writer_output(oracle: &Path, dir: &Path, goldens: Goldens) -> Result<Ve
 }
 
 /// Parses each multi-document YAML text with the Kubernetes parser.
-pub fn read(oracle: &Path, streams: &[&str]) -> Result<Vec<ParsedYaml>> {
-    read_streams(oracle, streams)?.iter().map(|lines| parse_result(lines)).collect()
+pub fn parse_yaml_streams(oracle: &Path, streams: &[&str]) -> Result<Vec<ParsedYaml>> {
+    raw_yaml_results(oracle, streams)?.iter().map(|lines| parse_result(lines)).collect()
 }
 
 /// Returns the oracle's raw output for each input: one line per document, and one for an error.
-fn read_streams(oracle: &Path, streams: &[&str]) -> Result<Vec<Vec<String>>> {
+fn raw_yaml_results(oracle: &Path, streams: &[&str]) -> Result<Vec<Vec<String>>> {
     let answers: Vec<String> = serde_json::from_slice(&run_oracle(oracle, serde_json::to_vec(streams)?)?)?;
     Ok(answers.iter().map(|answer| answer.split_terminator('\n').map(str::to_owned).collect()).collect())
 }

@@ -33,20 +33,23 @@ pub fn run(args: &[String]) -> Result<()> {
 
 fn build_all() -> Result<()> {
     prerequisites::require(&[Prerequisite::Go, Prerequisite::Jdk, Prerequisite::Maven])?;
-    process::step("build go-oracle", go_oracle::build)?;
-    process::step("build the control plane and its clients", build)?;
-    process::step("fetch RocketMQ's config classes", rocketmq::fetch)?;
-    process::step("fetch RocketMQ's servers", || {
-        rocketmq::SERVERS.iter().try_for_each(|version| rocketmq::servers(version).map(drop))
+    process::timed_step("build go-oracle", go_oracle::build)?;
+    process::timed_step("build the control plane and its clients", build_go_tools)?;
+    process::timed_step("fetch RocketMQ's config classes", rocketmq::fetch_all_releases)?;
+    process::timed_step("fetch RocketMQ's servers", || {
+        rocketmq::E2E_SERVER_VERSIONS.iter().try_for_each(|version| rocketmq::fetch_server_jars(version).map(drop))
     })
 }
 
 /// Builds the Go tools: the control plane, Helm 3 and 4, kustomize and kubeconform.
-pub fn build() -> Result<()> {
+pub fn build_go_tools() -> Result<()> {
     kubernetes::build()?;
-    for (program, module) in
-        [("helm", go::HELM[0]), ("helm", go::HELM[1]), ("kustomize", go::KUSTOMIZE), ("kubeconform", go::KUBECONFORM)]
-    {
+    for (program, module) in [
+        ("helm", go::HELM_PACKAGES[0]),
+        ("helm", go::HELM_PACKAGES[1]),
+        ("kustomize", go::KUSTOMIZE),
+        ("kubeconform", go::KUBECONFORM),
+    ] {
         go::ensure_installed(program, module, BuildMode::Unoptimised)?;
     }
     Ok(())

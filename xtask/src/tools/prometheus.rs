@@ -8,8 +8,8 @@ use crate::prerequisites::{self, Prerequisite};
 use crate::process;
 
 /// Returns the directory that contains `prometheus` and `promtool`.
-pub fn programs() -> Result<PathBuf> {
+pub fn find_bin_dir() -> Result<PathBuf> {
     prerequisites::require(&[Prerequisite::Prometheus])?;
-    let program = process::find("prometheus").context("no prometheus on the PATH")?;
+    let program = process::find_program("prometheus").context("no prometheus on the PATH")?;
     program.parent().map(PathBuf::from).context("the path of prometheus has no parent directory")
 }

@@ -11,12 +11,12 @@ use super::maven;
 use crate::{cache, process};
 
 /// The file that lists the RocketMQ releases with a key table. The `rmq` library reads it too.
-const RELEASES: &str = "src/rocketmq/keys/data/releases.txt";
+const RELEASES_FILE: &str = "src/rocketmq/keys/data/releases.txt";
 
 /// The artifacts that contain config classes. Some releases lack some of them on Maven Central.
-const ARTIFACTS: [&str; 6] = ["common", "remoting", "store", "tiered-store", "auth", "proxy"];
+const CONFIG_MAVEN_ARTIFACTS: [&str; 6] = ["common", "remoting", "store", "tiered-store", "auth", "proxy"];
 
-/// A RocketMQ version for which `rmq` has a key table, and the [`ARTIFACTS`] that were published for it.
+/// A RocketMQ version for which `rmq` has a key table, and the [`CONFIG_MAVEN_ARTIFACTS`] that were published for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Release {
     pub version: String,
@@ -25,32 +25,33 @@ pub struct Release {
 
 impl Release {
     /// Returns the releases, oldest first.
-    pub fn all() -> Result<Vec<Self>> {
-        let text = std::fs::read_to_string(process::project_root().join(RELEASES))?;
+    pub fn read_all() -> Result<Vec<Self>> {
+        let text = std::fs::read_to_string(process::project_root().join(RELEASES_FILE))?;
         let release = |line: &str| {
             let mut words = line.split(' ').map(str::to_owned);
             Some(Self { version: words.next()?, artifacts: words.collect() })
         };
-        text.lines().map(release).collect::<Option<_>>().with_context(|| format!("{RELEASES} has an empty line"))
+        text.lines().map(release).collect::<Option<_>>().with_context(|| format!("{RELEASES_FILE} has an empty line"))
     }
 
-    /// Writes the list of releases to [`RELEASES`].
+    /// Writes the list of releases to [`RELEASES_FILE`].
     pub fn save_all(releases: &[Self]) -> Result<()> {
         let line = |release: &Self| format!("{} {}\n", release.version, release.artifacts.join(" "));
         let text: String = releases.iter().map(line).collect();
-        std::fs::write(process::project_root().join(RELEASES), text).with_context(|| format!("cannot write {RELEASES}"))
+        std::fs::write(process::project_root().join(RELEASES_FILE), text)
+            .with_context(|| format!("cannot write {RELEASES_FILE}"))
     }
 
     /// Returns the release of this version.
     pub fn find(version: &str) -> Result<Self> {
-        let result = Self::all()?.into_iter().find(|release| release.version == version);
+        let result = Self::read_all()?.into_iter().find(|release| release.version == version);
         result.with_context(|| format!("no table for {version}"))
     }
 
     /// Queries Maven for the artifacts that were published for a version.
-    pub fn published(version: &str) -> Result<Self> {
+    pub fn query_maven(version: &str) -> Result<Self> {
         let mut artifacts = Vec::new();
-        for artifact in ARTIFACTS {
+        for artifact in CONFIG_MAVEN_ARTIFACTS {
             let result = maven::fetch(&format!("org.apache.rocketmq:rocketmq-{artifact}:{version}"));
             match result {
                 Ok(()) => artifacts.push(artifact.to_owned()),
@@ -69,7 +70,7 @@ impl Release {
     }
 
     /// Returns a command that runs a class of tests/tools/rocketmq with this version's jars on the class path.
-    pub fn java(&self, main_class: &str, options: &[&str]) -> Result<Command> {
+    pub fn java_command(&self, main_class: &str, options: &[&str]) -> Result<Command> {
         let mut command = Command::new("java");
         command.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]).args(options);
         command.arg("-cp").arg(self.class_path()?).arg(main_class);
@@ -77,31 +78,35 @@ impl Release {
     }
 
     /// Returns the directory with this version's jars.
-    pub fn jars(&self) -> Result<PathBuf> {
-        jars(&self.version, &self.artifacts)
+    pub fn fetch_jars(&self) -> Result<PathBuf> {
+        fetch_artifact_jars(&self.version, &self.artifacts)
     }
 
     fn class_path(&self) -> Result<OsString> {
-        let jars = self.jars()?;
-        let classes = classes("rocketmq-judge", "tests/tools/rocketmq", &self.version, &jars)?;
+        let jars = self.fetch_jars()?;
+        let classes = compile_java_classes("rocketmq-judge", "tests/tools/rocketmq", &self.version, &jars)?;
         std::env::join_paths([classes, jars.join("*")]).context("a directory on the class path contains a colon")
     }
 }
 
 /// Downloads the jars of every release, and compiles the test classes against them.
-pub fn fetch() -> Result<()> {
-    for release in Release::all()? {
+pub fn fetch_all_releases() -> Result<()> {
+    for release in Release::read_all()? {
         release.class_path()?;
     }
     Ok(())
 }
 
 /// Returns the directory with the jars of these `rocketmq-` artifacts and their dependencies.
-pub fn jars(version: &str, artifacts: &[impl Display]) -> Result<PathBuf> {
-    maven::libraries(&format!("rocketmq-{version}"), &format!("jars of RocketMQ {version}"), &pom(version, artifacts))
+pub fn fetch_artifact_jars(version: &str, artifacts: &[impl Display]) -> Result<PathBuf> {
+    maven::fetch_dependencies(
+        &format!("rocketmq-{version}"),
+        &format!("jars of RocketMQ {version}"),
+        &generate_pom(version, artifacts),
+    )
 }
 
-fn pom(version: &str, artifacts: &[impl Display]) -> String {
+fn generate_pom(version: &str, artifacts: &[impl Display]) -> String {
     let dependency = |artifact| {
         format!(
             "<dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-{artifact}</artifactId>\
@@ -117,22 +122,22 @@ fn pom(version: &str, artifacts: &[impl Display]) -> String {
 }
 
 /// The versions whose servers the e2e tests run. Every run downloads the first.
-pub const SERVERS: [&str; 2] = ["4.9.7", "5.5.0"];
+pub const E2E_SERVER_VERSIONS: [&str; 2] = ["4.9.7", "5.5.0"];
 
 /// Returns the directory with the server and tool jars, which corresponds to `lib` in the official image.
-pub fn servers(version: &str) -> Result<PathBuf> {
+pub fn fetch_server_jars(version: &str) -> Result<PathBuf> {
     let proxy = if version.starts_with('4') { None } else { Some("proxy") };
-    jars(version, &["namesrv", "broker", "tools"].into_iter().chain(proxy).collect::<Vec<_>>())
+    fetch_artifact_jars(version, &["namesrv", "broker", "tools"].into_iter().chain(proxy).collect::<Vec<_>>())
 }
 
 /// Returns the directory with the classes of the e2e test client, compiled for this version.
-pub fn driver(version: &str) -> Result<PathBuf> {
-    classes("rocketmq-driver", "tests/e2e/java", version, &servers(version)?)
+pub fn compile_e2e_client(version: &str) -> Result<PathBuf> {
+    compile_java_classes("rocketmq-driver", "tests/e2e/java", version, &fetch_server_jars(version)?)
 }
 
 /// Returns a command that runs `Probe` of tests/tools/acl with these jars on the class path.
-pub fn acl_probe(version: &str, jars: &Path) -> Result<Command> {
-    let classes = classes("rocketmq-acl-probe", "tests/tools/acl", version, jars)?;
+pub fn acl_probe_command(version: &str, jars: &Path) -> Result<Command> {
+    let classes = compile_java_classes("rocketmq-acl-probe", "tests/tools/acl", version, jars)?;
     let mut command = Command::new("java");
     command.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"]);
     command.arg(std::env::join_paths([classes, jars.join("*")])?).arg("Probe");
@@ -140,13 +145,13 @@ pub fn acl_probe(version: &str, jars: &Path) -> Result<Command> {
 }
 
 /// Compiles the Java files in a project directory against these jars, and returns the directory with the classes.
-fn classes(tool: &str, sources: &str, version: &str, jars: &Path) -> Result<PathBuf> {
-    let mut paths = entries(&process::project_root().join(sources))?;
+fn compile_java_classes(tool: &str, sources: &str, version: &str, jars: &Path) -> Result<PathBuf> {
+    let mut paths = sorted_dir_entries(&process::project_root().join(sources))?;
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "java"));
     let texts = paths.iter().map(std::fs::read_to_string).collect::<Result<Vec<_>, _>>()?;
     let mut recipe = vec![version];
     recipe.extend(texts.iter().map(String::as_str));
-    cache::keyed(tool, &recipe, |dir| {
+    cache::get_or_build(tool, &recipe, |dir| {
         let mut javac = Command::new("javac");
         javac.args(["-nowarn", "-proc:none", "-encoding", "UTF-8", "-cp"]).arg(jars.join("*"));
         process::output(javac.arg("-d").arg(dir).args(&paths)).map(drop)
@@ -155,7 +160,7 @@ fn classes(tool: &str, sources: &str, version: &str, jars: &Path) -> Result<Path
 
 /// How RocketMQ interpreted a key in a config file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum KeyVerdict {
     /// Read as written.
     Ok,
     /// No config class has a setter for the key.
@@ -166,9 +171,9 @@ pub enum Verdict {
 
 /// One key of one file, as RocketMQ read it.
 #[derive(Clone, Debug)]
-pub struct Finding {
+pub struct KeyReadResult {
     pub file: PathBuf,
-    pub verdict: Verdict,
+    pub verdict: KeyVerdict,
     pub key: String,
     /// The text in the file.
     pub written: String,
@@ -179,13 +184,13 @@ pub struct Finding {
 /// Loads the config files of one role (`broker`, `namesrv`, `controller`) with the config classes of a version.
 ///
 /// The same run loads a file with injected faults. If they go undetected, the reader is broken and this fails.
-pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<Finding>> {
+pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<KeyReadResult>> {
     let injected = std::env::temp_dir().join(format!("rmq-planted-{}-{version}.conf", std::process::id()));
     std::fs::write(&injected, INJECTED_FAULTS)?;
-    let read = run_reader(version, role, files, &injected);
+    let read = run_config_reader(version, role, files, &injected);
     std::fs::remove_file(&injected)?;
-    let (injected_findings, findings) = read?.into_iter().partition(|finding: &Finding| finding.file == injected);
-    check_injected(injected_findings)
+    let (injected_findings, findings) = read?.into_iter().partition(|finding: &KeyReadResult| finding.file == injected);
+    check_injected_faults_detected(injected_findings)
         .with_context(|| format!("the config reader of {version} misses injected faults"))?;
     for file in files {
         ensure!(findings.iter().any(|finding| finding.file == *file), "{} has no keys", file.display());
@@ -193,37 +198,38 @@ pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<
     Ok(findings)
 }
 
-fn run_reader(version: &str, role: &str, files: &[PathBuf], injected: &Path) -> Result<Vec<Finding>> {
-    let mut java = Release::find(version)?.java("ConfigReader", &[])?;
+fn run_config_reader(version: &str, role: &str, files: &[PathBuf], injected: &Path) -> Result<Vec<KeyReadResult>> {
+    let mut java = Release::find(version)?.java_command("ConfigReader", &[])?;
     let output = process::output(java.arg(role).args(files).arg(injected))?;
     String::from_utf8(output)?.lines().map(parse_finding).collect()
 }
 
-fn parse_finding(line: &str) -> Result<Finding> {
+fn parse_finding(line: &str) -> Result<KeyReadResult> {
     let fields: Vec<&str> = line.split('\t').collect();
     let [file, verdict, key, written, read] = fields[..] else { bail!("the config reader printed: {line}") };
     let verdict = match verdict {
-        "ok" => Verdict::Ok,
-        "UNKNOWN" => Verdict::Unknown,
-        "DIFF" => Verdict::Different,
+        "ok" => KeyVerdict::Ok,
+        "UNKNOWN" => KeyVerdict::Unknown,
+        "DIFF" => KeyVerdict::Different,
         _ => bail!("the config reader printed: {line}"),
     };
     let owned = str::to_owned;
-    Ok(Finding { file: file.into(), verdict, key: owned(key), written: owned(written), read: owned(read) })
+    Ok(KeyReadResult { file: file.into(), verdict, key: owned(key), written: owned(written), read: owned(read) })
 }
 
 /// Config lines that test the reader: a valid key, an unknown key, a number with a trailing space, a misspelt boolean.
 const INJECTED_FAULTS: &str =
     "listenPort=12345\nlistenPorts=12345\nserverWorkerThreads=16 \nuseEpollNativeSelector=flase\n";
 
-fn check_injected(findings: Vec<Finding>) -> Result<()> {
-    let mut seen: Vec<(String, Verdict)> = findings.into_iter().map(|finding| (finding.key, finding.verdict)).collect();
+fn check_injected_faults_detected(findings: Vec<KeyReadResult>) -> Result<()> {
+    let mut seen: Vec<(String, KeyVerdict)> =
+        findings.into_iter().map(|finding| (finding.key, finding.verdict)).collect();
     seen.sort_by(|a, b| a.0.cmp(&b.0));
     let expected = [
-        ("listenPort", Verdict::Ok),
-        ("listenPorts", Verdict::Unknown),
-        ("serverWorkerThreads", Verdict::Different),
-        ("useEpollNativeSelector", Verdict::Different),
+        ("listenPort", KeyVerdict::Ok),
+        ("listenPorts", KeyVerdict::Unknown),
+        ("serverWorkerThreads", KeyVerdict::Different),
+        ("useEpollNativeSelector", KeyVerdict::Different),
     ];
     let is_found = seen.iter().map(|(key, verdict)| (key.as_str(), *verdict)).eq(expected);
     ensure!(is_found, "found {seen:?}");
@@ -231,9 +237,9 @@ fn check_injected(findings: Vec<Finding>) -> Result<()> {
 }
 
 /// Prints every key that RocketMQ does not read as written, and fails if there are any.
-pub fn check_all_read(findings: &[Finding]) -> Result<()> {
-    let bad: Vec<&Finding> = findings.iter().filter(|finding| finding.verdict != Verdict::Ok).collect();
-    for Finding { file, verdict, key, written, read } in &bad {
+pub fn check_read_as_written(findings: &[KeyReadResult]) -> Result<()> {
+    let bad: Vec<&KeyReadResult> = findings.iter().filter(|finding| finding.verdict != KeyVerdict::Ok).collect();
+    for KeyReadResult { file, verdict, key, written, read } in &bad {
         eprintln!("{}: {key}: {verdict:?}: written [{written}], read [{read}]", file.display());
     }
     ensure!(bad.is_empty(), "{} keys are not read as they are written", bad.len());
@@ -243,7 +249,7 @@ pub fn check_all_read(findings: &[Finding]) -> Result<()> {
 /// Fails if `rmq` accepts a time zone that Java does not know. An invalid zone is injected to test the check itself.
 pub fn check_time_zones() -> Result<()> {
     let names = std::fs::read_to_string(process::project_root().join("src/values/schema/format/timezones.txt"))?;
-    let mut java = Release::find("4.9.7")?.java("TimeZones", &[])?;
+    let mut java = Release::find("4.9.7")?.java_command("TimeZones", &[])?;
     let unknown = String::from_utf8(process::output(java.arg("Asia/Beijing").args(names.lines()))?)?;
     ensure!(
         unknown == "Asia/Beijing\n",
@@ -252,7 +258,7 @@ pub fn check_time_zones() -> Result<()> {
     Ok(())
 }
 
-fn entries(dir: &Path) -> Result<Vec<PathBuf>> {
+fn sorted_dir_entries(dir: &Path) -> Result<Vec<PathBuf>> {
     let read = std::fs::read_dir(dir).with_context(|| format!("cannot list {}", dir.display()))?;
     let mut paths = read.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
     paths.sort();

@@ -10,11 +10,11 @@ use anyhow::{Context, Result, ensure};
 use crate::{cache, process};
 
 /// Installs a directory's `requirements.txt` into a cached venv. Returns the interpreter and the venv.
-pub fn python(dir: &Path) -> Result<(PathBuf, PathBuf)> {
+pub fn install_python_dependencies(dir: &Path) -> Result<(PathBuf, PathBuf)> {
     let requirements = std::fs::read_to_string(dir.join("requirements.txt"))?;
     let version = String::from_utf8(process::output(Command::new("python3").arg("--version"))?)?;
-    let libraries = cache::keyed("client-python-lib", &[&version, &requirements], |libraries| {
-        process::step("libraries of the python client", || {
+    let libraries = cache::get_or_build("client-python-lib", &[&version, &requirements], |libraries| {
+        process::timed_step("libraries of the python client", || {
             process::output(Command::new("python3").args(["-m", "venv"]).arg(libraries))?;
             let mut pip = Command::new(libraries.join("bin/python"));
             pip.args(["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r"]);
@@ -25,16 +25,16 @@ pub fn python(dir: &Path) -> Result<(PathBuf, PathBuf)> {
 }
 
 /// Installs a directory's `package-lock.json` into the cache. Returns the interpreter and the cache directory.
-pub fn node(dir: &Path) -> Result<(PathBuf, PathBuf)> {
+pub fn install_node_dependencies(dir: &Path) -> Result<(PathBuf, PathBuf)> {
     let lists = ["package.json", "package-lock.json"];
     let [package, lock] = lists.map(|name| std::fs::read_to_string(dir.join(name)));
-    let libraries = cache::keyed("client-node-lib", &[&package?, &lock?], |libraries| {
+    let libraries = cache::get_or_build("client-node-lib", &[&package?, &lock?], |libraries| {
         for name in lists {
             std::fs::copy(dir.join(name), libraries.join(name))?;
         }
         let mut npm = Command::new("npm");
         npm.args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"]).current_dir(libraries);
-        process::step("libraries of the node client", || process::output(&mut npm).map(drop))
+        process::timed_step("libraries of the node client", || process::output(&mut npm).map(drop))
     })?;
     let link = dir.join("node_modules");
     if !link.exists() {
@@ -45,14 +45,14 @@ pub fn node(dir: &Path) -> Result<(PathBuf, PathBuf)> {
 }
 
 /// Returns an interpreter's installation prefix, which contains `bin` and its standard library.
-pub fn home(interpreter: &Path) -> Result<PathBuf> {
+pub fn interpreter_prefix(interpreter: &Path) -> Result<PathBuf> {
     let program = interpreter.canonicalize()?;
     let home = program.parent().and_then(Path::parent);
     Ok(home.with_context(|| format!("{} has no installation prefix", program.display()))?.to_owned())
 }
 
 /// Checks that a client loads its libraries: it rejects an invalid `RMQ_COUNT` only after it has loaded them all.
-pub fn check_starts(interpreter: &Path, program: &Path) -> Result<()> {
+pub fn check_client_starts(interpreter: &Path, program: &Path) -> Result<()> {
     let mut command = Command::new(interpreter);
     // Some libraries write a log file in the home directory as soon as they are loaded.
     let home = program.parent().map_or(OsStr::new("/"), Path::as_os_str);

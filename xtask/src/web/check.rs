@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::Page;
+use super::WebUiPaths;
 use crate::prerequisites::{FIREFOX, Prerequisite, chromium};
 use crate::support::build::{self, Profile};
 use crate::tools::argo_cd;
@@ -43,64 +43,69 @@ pub const APPLIED_PREREQUISITES: &[Prerequisite] = &[
 ];
 
 /// The tests that follow a typical user's path, on the site and in the single-file build.
-const TOUR: [&str; 2] = ["tour: preset", "tour: the same from one file"];
+const USER_TOUR_TESTS: [&str; 2] = ["tour: preset", "tour: the same from one file"];
 
 /// The tests that Playwright can run in a stock Firefox. The others need printing, axe-core, or focus outside the page.
 const FIREFOX_TESTS: [&str; 6] = ["commands:", "errors:", "form:", "map:", "policy:", "tour:"];
 
 /// Runs the browser tests of a typical user's path, with the development build that the parity tests also use.
 pub fn run_tour() -> Result<()> {
-    run_tests(Profile::Dev, &build::target().join("page/tour"), &TOUR)
+    run_tests(Profile::Dev, &build::target().join("page/tour"), &USER_TOUR_TESTS)
 }
 
 /// Tests the web UI in Firefox.
 pub fn run_firefox() -> Result<()> {
-    let program = process::find(FIREFOX).context("no Firefox on the path")?;
-    run_tests_in(("--firefox", program), Profile::Dev, &build::target().join("page/firefox"), &FIREFOX_TESTS)
+    let program = process::find_program(FIREFOX).context("no Firefox on the path")?;
+    run_tests_in_browser(("--firefox", program), Profile::Dev, &build::target().join("page/firefox"), &FIREFOX_TESTS)
 }
 
 /// Runs all browser tests.
 pub fn run() -> Result<()> {
-    check(Profile::Dev)
+    run_all_browser_tests(Profile::Dev)
 }
 
 /// Runs all browser tests on the release build.
 pub fn run_shipped() -> Result<()> {
-    check(Profile::Dist)
+    run_all_browser_tests(Profile::Dist)
 }
 
 /// Applies the web UI's downloads to an API server, and runs its suggested commands in a shell.
 pub fn run_applied() -> Result<()> {
     let out = build::target().join("page/applied");
-    run_tests(Profile::Dev, &out, &[&TOUR[..], &["commands: every tool"]].concat())?;
+    run_tests(Profile::Dev, &out, &[&USER_TOUR_TESTS[..], &["commands: every tool"]].concat())?;
     let downloads = ["site", "file"].map(|name| out.join(format!("download-{name}.yaml")));
     for download in &downloads {
         ensure!(download.is_file(), "the browser left no {}", download.display());
     }
-    e2e::apply(&downloads, &prepare_commands(&out)?)
+    e2e::apply_manifests(&downloads, &prepare_commands_dir(&out)?)
 }
 
 /// Returns the directory with the commands that the browser tests saved, after adding the files that they refer to.
-fn prepare_commands(out: &Path) -> Result<PathBuf> {
+fn prepare_commands_dir(out: &Path) -> Result<PathBuf> {
     let dir = out.join("commands");
     ensure!(dir.join("commands.json").is_file(), "the browser left no commands");
-    dist::archive("rmq-post-renderer", Profile::Dev, &dir)?;
+    dist::write_package_archive("rmq-post-renderer", Profile::Dev, &dir)?;
     std::fs::copy(argo_cd::application_crd()?, dir.join("application-crd.yaml"))?;
     Ok(dir)
 }
 
-fn check(profile: Profile) -> Result<()> {
+fn run_all_browser_tests(profile: Profile) -> Result<()> {
     run_tests(profile, &build::target().join("page/shots"), &[])
 }
 
 /// Runs the tests whose names contain one of the filters, or all tests if there are none.
 fn run_tests(profile: Profile, out: &Path, filters: &[&str]) -> Result<()> {
-    run_tests_in(("--chromium", chromium::program()?), profile, out, filters)
+    run_tests_in_browser(("--chromium", chromium::find_browser()?), profile, out, filters)
 }
 
-fn run_tests_in((browser, program): (&str, PathBuf), profile: Profile, out: &Path, filters: &[&str]) -> Result<()> {
-    let native = build::native("rmq", profile)?;
-    let Page { site, file } = super::build(profile)?;
+fn run_tests_in_browser(
+    (browser, program): (&str, PathBuf),
+    profile: Profile,
+    out: &Path,
+    filters: &[&str],
+) -> Result<()> {
+    let native = build::native_binary("rmq", profile)?;
+    let WebUiPaths { site, file } = super::build(profile)?;
     let mut node = Command::new("node");
     node.arg(process::project_root().join("tests/page/run.mjs"));
     node.arg(browser).arg(program).arg("--site").arg(site).arg("--file").arg(file);

@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 use crate::prerequisites::{self, Prerequisite};
 use crate::support::build::{self, BindgenTarget, Exports, Profile};
 use crate::support::npm;
-use crate::support::wasm_opt::{self, Goal};
+use crate::support::wasm_opt::{self, OptimisationGoal};
 use crate::{cache, process};
 
 pub use check::{
@@ -21,7 +21,7 @@ pub use check::{
 
 /// The paths of a built web UI.
 #[derive(Clone, Debug)]
-pub struct Page {
+pub struct WebUiPaths {
     /// The directory of the static site.
     pub site: PathBuf,
     /// The single-file build.
@@ -37,8 +37,8 @@ pub fn run(args: &[String]) -> Result<()> {
         Prerequisite::Npm,
     ])?;
     match args {
-        [] => build(Profile::Release).map(|page| report(&page)),
-        [flag] if flag == "dist" => build(Profile::Dist).map(|page| report(&page)),
+        [] => build(Profile::Release).map(|page| print_output_paths(&page)),
+        [flag] if flag == "dist" => build(Profile::Dist).map(|page| print_output_paths(&page)),
         [flag] if flag == "--serve" => serve::run("5173"),
         [flag, port] if flag == "--serve" => serve::run(port),
         _ => bail!("usage: cargo xtask web [dist | --serve [PORT]]"),
@@ -48,11 +48,11 @@ pub fn run(args: &[String]) -> Result<()> {
 /// Builds the web UI unless it is up to date. Release builds are also optimised with wasm-opt.
 ///
 /// Concurrent steps share the output, so a lock lets one of them build it while the others wait.
-pub fn build(profile: Profile) -> Result<Page> {
+pub fn build(profile: Profile) -> Result<WebUiPaths> {
     let built = build::target().join("page");
-    let page = Page { site: built.join("site"), file: built.join("rmq-page.html") };
+    let page = WebUiPaths { site: built.join("site"), file: built.join("rmq-page.html") };
     std::fs::create_dir_all(&built)?;
-    let _guard = cache::locked(&built.join(".lock"), "the web UI")?;
+    let _guard = cache::lock_exclusive(&built.join(".lock"), "the web UI")?;
     npm::install()?;
     let modules = build_modules(profile)?;
     let (stamp, sources) = (built.join(".sources"), input_digest(profile, &modules)?);
@@ -61,13 +61,16 @@ pub fn build(profile: Profile) -> Result<Page> {
     }
     let _ = std::fs::remove_file(&stamp);
     write_bindings(profile, &modules)?;
-    process::step("type-check the web UI", || {
-        process::output(&mut npm::node(&["node_modules/typescript/bin/tsc", "--noEmit"])).map(drop)
+    process::timed_step("type-check the web UI", || {
+        process::output(&mut npm::node_command(&["node_modules/typescript/bin/tsc", "--noEmit"])).map(drop)
     })?;
-    process::step("build the site", || {
-        process::output(&mut npm::node(&["node_modules/vite/bin/vite.js", "build", "--logLevel", "warn"])).map(drop)
+    process::timed_step("build the site", || {
+        process::output(&mut npm::node_command(&["node_modules/vite/bin/vite.js", "build", "--logLevel", "warn"]))
+            .map(drop)
     })?;
-    process::step("build the single-file page", || process::output(&mut npm::node(&["build/one-file.mjs"])).map(drop))?;
+    process::timed_step("build the single-file page", || {
+        process::output(&mut npm::node_command(&["build/one-file.mjs"])).map(drop)
+    })?;
     std::fs::write(stamp, sources)?;
     Ok(page)
 }
@@ -85,10 +88,10 @@ fn build_modules(profile: Profile) -> Result<[Module; 2]> {
 fn write_bindings(profile: Profile, modules: &[Module]) -> Result<()> {
     for (exports, module) in modules {
         let dir = build::target().join("page/engine").join(exports.dir());
-        build::glue(module, BindgenTarget::Page, &dir)?;
+        build::generate_js_bindings(module, BindgenTarget::Page, &dir)?;
         if profile == Profile::Dist {
             let (module, small) = (dir.join("rmq_web_bg.wasm"), dir.join("small.wasm"));
-            wasm_opt::optimise(&module, &small, Goal::CompressedSize)?;
+            wasm_opt::optimise(&module, &small, OptimisationGoal::CompressedSize)?;
             std::fs::rename(small, module).context("cannot replace the module with the optimised one")?;
         }
     }
@@ -98,8 +101,8 @@ fn write_bindings(profile: Profile, modules: &[Module]) -> Result<()> {
 /// Returns a digest of all inputs of the web UI's build.
 fn input_digest(profile: Profile, modules: &[Module]) -> Result<String> {
     let mut files = Vec::new();
-    collect(&npm::dir(), &mut files)?;
-    collect(&process::project_root().join("charts/rocketmq"), &mut files)?;
+    collect_files(&npm::web_ui_dir(), &mut files)?;
+    collect_files(&process::project_root().join("charts/rocketmq"), &mut files)?;
     files.sort();
     let mut hash = Sha256::new_with_prefix(profile.name());
     for file in modules.iter().map(|(_, module)| module).chain(&files) {
@@ -111,18 +114,18 @@ fn input_digest(profile: Profile, modules: &[Module]) -> Result<String> {
 }
 
 /// Collects a directory's files recursively. Skips `node_modules`, because the lockfile determines its contents.
-fn collect(dir: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
+fn collect_files(dir: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
     for entry in std::fs::read_dir(dir)? {
         let entry = entry?;
         if !entry.file_type()?.is_dir() {
             files.push(entry.path());
         } else if entry.file_name() != "node_modules" {
-            collect(&entry.path(), files)?;
+            collect_files(&entry.path(), files)?;
         }
     }
     Ok(())
 }
 
-fn report(page: &Page) {
+fn print_output_paths(page: &WebUiPaths) {
     println!("{}\n{}", page.site.display(), page.file.display());
 }

@@ -13,19 +13,20 @@ use crate::support::build::Profile;
 use crate::support::npm;
 
 /// The source directories of the web module, relative to the project root.
-const SOURCES: [&str; 4] = ["src", "templates", "agent", "edges/web/src"];
-const PAUSE: Duration = Duration::from_millis(500);
+const WATCHED_DIRS: [&str; 4] = ["src", "templates", "agent", "edges/web/src"];
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Serves until the process is interrupted or Vite exits.
 pub fn run(port: &str) -> Result<()> {
     let mut built = last_modified()?;
     npm::install()?;
-    rebuild()?;
-    let mut vite = npm::node(&["node_modules/vite/bin/vite.js", "--port", port, "--strictPort", "--host", "127.0.0.1"])
-        .spawn()
-        .context("cannot start Vite")?;
+    rebuild_web_modules()?;
+    let mut vite =
+        npm::node_command(&["node_modules/vite/bin/vite.js", "--port", port, "--strictPort", "--host", "127.0.0.1"])
+            .spawn()
+            .context("cannot start Vite")?;
     loop {
-        sleep(PAUSE);
+        sleep(POLL_INTERVAL);
         if let Some(status) = vite.try_wait()? {
             bail!("Vite exited: {status}");
         }
@@ -33,7 +34,7 @@ pub fn run(port: &str) -> Result<()> {
         if now != built {
             built = now;
             // Report a compile error and keep serving: the next change triggers another build.
-            if let Err(error) = rebuild() {
+            if let Err(error) = rebuild_web_modules() {
                 eprintln!("    {error:#}");
             }
         }
@@ -43,18 +44,18 @@ pub fn run(port: &str) -> Result<()> {
 /// Returns the latest modification time of the module's sources.
 fn last_modified() -> Result<Option<SystemTime>> {
     let mut newest = None;
-    for dir in SOURCES {
-        visit(&process::project_root().join(dir), &mut newest)?;
+    for dir in WATCHED_DIRS {
+        update_newest_mtime(&process::project_root().join(dir), &mut newest)?;
     }
     Ok(newest)
 }
 
-fn visit(dir: &Path, newest: &mut Option<SystemTime>) -> Result<()> {
+fn update_newest_mtime(dir: &Path, newest: &mut Option<SystemTime>) -> Result<()> {
     let entries = std::fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<PathBuf>>>()?;
     for path in paths {
         if path.is_dir() {
-            visit(&path, newest)?;
+            update_newest_mtime(&path, newest)?;
         } else if let Ok(metadata) = path.metadata() {
             // Ignore files that have disappeared: editors save through temporary files.
             *newest = (*newest).max(metadata.modified().ok());
@@ -63,6 +64,6 @@ fn visit(dir: &Path, newest: &mut Option<SystemTime>) -> Result<()> {
     Ok(())
 }
 
-fn rebuild() -> Result<()> {
+fn rebuild_web_modules() -> Result<()> {
     super::write_bindings(Profile::Release, &super::build_modules(Profile::Release)?)
 }

@@ -44,7 +44,7 @@ enum ArgKind {
 }
 
 /// Returns the names of the environment variables that `rmq` reads.
-pub(crate) fn variables() -> impl Iterator<Item = &'static str> {
+pub(crate) fn env_variable_names() -> impl Iterator<Item = &'static str> {
     table_rows().filter(|(command, ..)| *command == "*").filter_map(|(_, arg, _)| arg.strip_prefix('$'))
 }
 
@@ -52,11 +52,11 @@ pub(crate) fn variables() -> impl Iterator<Item = &'static str> {
 pub(crate) fn path_args(call: &Invocation) -> Vec<PathArg> {
     let mut scanner = Scanner { command: String::new(), position: 0, last: None, paths: Vec::new() };
     scanner.scan(call.words.get(1..).unwrap_or_default());
-    scanner.finish();
+    scanner.scan_last_positional();
     for (name, value) in &call.environment {
         let arg = format!("${}", name.to_string_lossy());
         let kinds = table_rows().filter(|(command, listed, _)| *command == scanner.command && *listed == arg);
-        kinds.map(|(.., kind)| kind).for_each(|kind| scanner.paths.extend(paths(kind, value)));
+        kinds.map(|(.., kind)| kind).for_each(|kind| scanner.paths.extend(paths_in_value(kind, value)));
     }
     scanner.paths
 }
@@ -97,68 +97,68 @@ impl<'a> Scanner<'a> {
         while let Some(arg) = args.next() {
             match arg.to_str() {
                 Some("--") if !after_separator => after_separator = true,
-                Some(flag) if !after_separator && flag.starts_with("--") => self.long_option(flag, &mut args),
+                Some(flag) if !after_separator && flag.starts_with("--") => self.scan_long_option(flag, &mut args),
                 Some(flag) if !after_separator && flag.starts_with('-') && flag != "-" => {
-                    self.short_options(flag, &mut args);
+                    self.scan_short_options(flag, &mut args);
                 }
                 Some(command) if self.command.is_empty() => self.command = command.to_owned(),
-                Some(command) if self.is_group() => self.command = format!("{}/{command}", self.command),
-                _ => self.positional(arg),
+                Some(command) if self.has_subcommands() => self.command = format!("{}/{command}", self.command),
+                _ => self.scan_positional(arg),
             }
         }
     }
 
     /// Returns true if the command scanned so far has subcommands.
-    fn is_group(&self) -> bool {
+    fn has_subcommands(&self) -> bool {
         let is_subcommand =
             |command: &str| command.strip_prefix(&self.command).is_some_and(|rest| rest.starts_with('/'));
         table_rows().any(|(command, ..)| is_subcommand(command))
     }
 
-    fn long_option(&mut self, flag: &str, rest: &mut impl Iterator<Item = &'a OsStr>) {
+    fn scan_long_option(&mut self, flag: &str, rest: &mut impl Iterator<Item = &'a OsStr>) {
         let (name, value) = flag.split_once('=').map_or((flag, None), |(name, value)| (name, Some(value)));
-        let Some(kind) = self.kind(name) else { return };
+        let Some(kind) = self.lookup_arg_kind(name) else { return };
         let value = value.map(OsStr::new).or_else(|| rest.next());
-        self.paths.extend(value.into_iter().flat_map(|value| paths(kind, value)));
+        self.paths.extend(value.into_iter().flat_map(|value| paths_in_value(kind, value)));
     }
 
     /// Scans an argument such as `-f`, `-fFILE`, `-f=FILE`, or `-qf` for `-q -f`.
-    fn short_options(&mut self, flags: &str, rest: &mut impl Iterator<Item = &'a OsStr>) {
+    fn scan_short_options(&mut self, flags: &str, rest: &mut impl Iterator<Item = &'a OsStr>) {
         let mut chars = flags.trim_start_matches('-').chars();
         while let Some(ch) = chars.next() {
-            let Some(kind) = self.kind(&format!("-{ch}")) else { continue };
+            let Some(kind) = self.lookup_arg_kind(&format!("-{ch}")) else { continue };
             let value = match chars.as_str() {
                 "" => rest.next(),
                 value => Some(OsStr::new(value.strip_prefix('=').unwrap_or(value))),
             };
-            self.paths.extend(value.into_iter().flat_map(|value| paths(kind, value)));
+            self.paths.extend(value.into_iter().flat_map(|value| paths_in_value(kind, value)));
             return;
         }
     }
 
-    fn positional(&mut self, arg: &'a OsStr) {
+    fn scan_positional(&mut self, arg: &'a OsStr) {
         self.position += 1;
         self.last = Some(arg);
-        let last = (1..=self.position).rev().find_map(|position| self.kind(&format!("{position}+")));
-        let kind = self.kind(&self.position.to_string()).or(last);
-        self.paths.extend(kind.into_iter().flat_map(|kind| paths(kind, arg)));
+        let last = (1..=self.position).rev().find_map(|position| self.lookup_arg_kind(&format!("{position}+")));
+        let kind = self.lookup_arg_kind(&self.position.to_string()).or(last);
+        self.paths.extend(kind.into_iter().flat_map(|kind| paths_in_value(kind, arg)));
     }
 
     /// Records the final positional argument as a path, if the argument table has a `last` row for this command.
-    fn finish(&mut self) {
-        if let Some((kind, last)) = self.kind("last").zip(self.last) {
-            self.paths.extend(paths(kind, last));
+    fn scan_last_positional(&mut self) {
+        if let Some((kind, last)) = self.lookup_arg_kind("last").zip(self.last) {
+            self.paths.extend(paths_in_value(kind, last));
         }
     }
 
-    fn kind(&self, arg: &str) -> Option<ArgKind> {
+    fn lookup_arg_kind(&self, arg: &str) -> Option<ArgKind> {
         let matches = |command: &str, listed: &str| (command == self.command || command == "*") && listed == arg;
         table_rows().find(|(command, listed, _)| matches(command, listed)).map(|(.., kind)| kind)
     }
 }
 
 /// Returns the file paths in the value of an argument of this kind.
-fn paths(kind: ArgKind, value: &OsStr) -> Vec<PathArg> {
+fn paths_in_value(kind: ArgKind, value: &OsStr) -> Vec<PathArg> {
     match kind {
         ArgKind::Value => Vec::new(),
         // `-` means stdin.

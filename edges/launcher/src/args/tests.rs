@@ -1,10 +1,10 @@
 use super::*;
 
-fn call(command_line: &str) -> Invocation {
+fn parse_invocation(command_line: &str) -> Invocation {
     Invocation { words: command_line.split(' ').map(OsString::from).collect(), environment: Vec::new() }
 }
 
-fn permissions(call: &Invocation) -> Vec<(String, Permission)> {
+fn granted_permissions(call: &Invocation) -> Vec<(String, Permission)> {
     path_args(call).into_iter().map(|arg| (arg.path.to_string_lossy().into_owned(), arg.permission)).collect()
 }
 
@@ -34,7 +34,7 @@ fn every_file_argument_syntax_is_recognized() {
     ] {
         let expected: Vec<(String, Permission)> =
             expected.iter().map(|(path, permission)| ((*path).to_owned(), *permission)).collect();
-        assert_eq!(permissions(&call(command_line)), expected, "{command_line}");
+        assert_eq!(granted_permissions(&parse_invocation(command_line)), expected, "{command_line}");
     }
 }
 
@@ -58,15 +58,15 @@ fn other_arguments_grant_no_access() {
         "rmq render -f",
         "rmq render --set-file a",
     ] {
-        assert_eq!(permissions(&call(command_line)), [], "{command_line}");
+        assert_eq!(granted_permissions(&parse_invocation(command_line)), [], "{command_line}");
     }
 }
 
 #[test]
 fn report_variable_applies_only_to_post_render() {
     let environment = vec![("RMQ_REPORT".into(), "r.txt".into()), ("LANG".into(), "/etc/passwd".into())];
-    let with = |command_line: &str| Invocation { environment: environment.clone(), ..call(command_line) };
-    assert_eq!(permissions(&with("rmq post-render")), [("r.txt".to_owned(), Permission::Write)]);
-    assert_eq!(permissions(&with("rmq render")), []);
-    assert!(variables().any(|name| name == "NO_COLOR") && !variables().any(|name| name == "HOME"));
+    let with = |command_line: &str| Invocation { environment: environment.clone(), ..parse_invocation(command_line) };
+    assert_eq!(granted_permissions(&with("rmq post-render")), [("r.txt".to_owned(), Permission::Write)]);
+    assert_eq!(granted_permissions(&with("rmq render")), []);
+    assert!(env_variable_names().any(|name| name == "NO_COLOR") && !env_variable_names().any(|name| name == "HOME"));
 }

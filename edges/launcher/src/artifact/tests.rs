@@ -3,10 +3,10 @@ use std::io::Write as _;
 use super::*;
 
 /// Writes the bytes to a temporary file, and returns its validation error, or an empty string.
-fn check_error(name: &str, bytes: &[u8]) -> String {
+fn validation_error(name: &str, bytes: &[u8]) -> String {
     let path = std::env::temp_dir().join(format!("rmq-launcher-{}-{name}", std::process::id()));
     File::create(&path).and_then(|mut file| file.write_all(bytes)).unwrap();
-    let result = check(&mut File::open(&path).unwrap());
+    let result = verify_file(&mut File::open(&path).unwrap());
     std::fs::remove_file(&path).unwrap();
     result.err().unwrap_or_default()
 }
@@ -17,8 +17,8 @@ fn valid_artifact() -> Vec<u8> {
 
 #[test]
 fn intact_artifact_passes_the_check() {
-    assert_eq!(check_error("whole", &valid_artifact()), "");
-    assert_eq!(check_error("nothing", &append_footer(Vec::new(), VERSION, &platform())), "");
+    assert_eq!(validation_error("whole", &valid_artifact()), "");
+    assert_eq!(validation_error("nothing", &append_footer(Vec::new(), VERSION, &platform())), "");
 }
 
 #[test]
@@ -27,19 +27,19 @@ fn corruption_and_truncation_are_detected() {
     for offset in [0, 1, 100_000, intact.len() - FOOTER_LENGTH - 1, intact.len() - 9, intact.len() - 1] {
         let mut bytes = intact.clone();
         bytes[offset] ^= 1;
-        assert!(check_error("flipped", &bytes).starts_with("is damaged"), "byte {offset}");
+        assert!(validation_error("flipped", &bytes).starts_with("is damaged"), "byte {offset}");
     }
     for length in [0, 1, FOOTER_LENGTH - 1, FOOTER_LENGTH, intact.len() / 2, intact.len() - 1] {
-        assert!(check_error("cut", &intact[..length]).starts_with("is not whole"), "{length} bytes");
+        assert!(validation_error("cut", &intact[..length]).starts_with("is not whole"), "{length} bytes");
     }
-    assert!(check_error("middle", &[&intact[..1000], &intact[2000..]].concat()).starts_with("is damaged"));
-    assert!(check_error("longer", &[b"x", &intact[..]].concat()).starts_with("is damaged"));
+    assert!(validation_error("middle", &[&intact[..1000], &intact[2000..]].concat()).starts_with("is damaged"));
+    assert!(validation_error("longer", &[b"x", &intact[..]].concat()).starts_with("is damaged"));
 }
 
 #[test]
 fn mismatch_error_names_the_version_or_platform() {
-    let version = check_error("version", &append_footer(Vec::new(), "9.9.9", &platform()));
+    let version = validation_error("version", &append_footer(Vec::new(), "9.9.9", &platform()));
     assert_eq!(version, format!("is rmq 9.9.9, and this program is rmq {VERSION}"));
-    let other = check_error("machine", &append_footer(Vec::new(), VERSION, "riscv64-linux"));
+    let other = validation_error("machine", &append_footer(Vec::new(), VERSION, "riscv64-linux"));
     assert_eq!(other, format!("is made for riscv64-linux, and this machine is {}", platform()));
 }

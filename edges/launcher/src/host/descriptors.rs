@@ -10,7 +10,7 @@ use super::errno;
 use rmq::sys::closed::{Stream, is_closed};
 
 /// The descriptor of the first preopened path. Descriptors 0 to 2 are the standard streams.
-const FIRST_PREOPEN: usize = 3;
+const FIRST_PREOPEN_FD: usize = 3;
 /// The limit on open files and directories. No `rmq` command needs this many at once.
 const MAX_OPEN_FILES: usize = 64;
 
@@ -38,12 +38,16 @@ impl Descriptors {
 
     /// Converts the file descriptor of a preopened path to its index in the list of preopens.
     pub(super) fn preopen_index(&self, fd: u32) -> Result<usize, Errno> {
-        let index = (fd as usize).checked_sub(FIRST_PREOPEN).filter(|index| *index < self.preopen_count);
+        let index = (fd as usize).checked_sub(FIRST_PREOPEN_FD).filter(|index| *index < self.preopen_count);
         index.ok_or(wasi::ERRNO_BADF)
     }
 
     /// Calls `action` with the descriptor `fd`.
-    pub(super) fn with<T>(&self, fd: u32, action: impl FnOnce(&Descriptor) -> Result<T, Errno>) -> Result<T, Errno> {
+    pub(super) fn with_descriptor<T>(
+        &self,
+        fd: u32,
+        action: impl FnOnce(&Descriptor) -> Result<T, Errno>,
+    ) -> Result<T, Errno> {
         match fd {
             0 if is_closed(Stream::Stdin) => Err(wasi::ERRNO_BADF),
             1 if is_closed(Stream::Stdout) => Err(wasi::ERRNO_BADF),
@@ -69,7 +73,7 @@ impl Descriptors {
         if let Some(slot) = self.files.get_mut(free) {
             *slot = Some(descriptor);
         }
-        u32::try_from(FIRST_PREOPEN + self.preopen_count + free).map_err(|_| wasi::ERRNO_MFILE)
+        u32::try_from(FIRST_PREOPEN_FD + self.preopen_count + free).map_err(|_| wasi::ERRNO_MFILE)
     }
 
     /// Closes a file or directory. Standard streams and preopens cannot be closed.
@@ -79,7 +83,7 @@ impl Descriptors {
     }
 
     fn file_index(&self, fd: u32) -> Option<usize> {
-        (fd as usize).checked_sub(FIRST_PREOPEN + self.preopen_count)
+        (fd as usize).checked_sub(FIRST_PREOPEN_FD + self.preopen_count)
     }
 }
 
@@ -110,13 +114,15 @@ impl Descriptor {
     }
 
     /// Returns the WASI file type. WASI represents a terminal as a character device that is not seekable.
-    pub(super) fn kind(&self) -> Filetype {
+    pub(super) fn filetype(&self) -> Filetype {
         let is_terminal = match self {
             Self::Stdin => io::stdin().is_terminal(),
             Self::Stdout => io::stdout().is_terminal(),
             Self::Stderr => io::stderr().is_terminal(),
             Self::Preopen | Self::Directory(_) => return wasi::FILETYPE_DIRECTORY,
-            Self::File(file) => return file.metadata().map_or(wasi::FILETYPE_UNKNOWN, |metadata| kind(&metadata)),
+            Self::File(file) => {
+                return file.metadata().map_or(wasi::FILETYPE_UNKNOWN, |metadata| metadata_filetype(&metadata));
+            }
         };
         if is_terminal { wasi::FILETYPE_CHARACTER_DEVICE } else { wasi::FILETYPE_UNKNOWN }
     }
@@ -124,20 +130,21 @@ impl Descriptor {
     /// Returns the file type and size.
     pub(super) fn stat(&self) -> Result<(Filetype, u64), Errno> {
         match self {
-            Self::File(file) => {
-                file.metadata().map(|metadata| stat(&metadata)).map_err(|error| errno::from_io_error(&error))
-            }
-            _ => Ok((self.kind(), 0)),
+            Self::File(file) => file
+                .metadata()
+                .map(|metadata| filetype_and_size(&metadata))
+                .map_err(|error| errno::from_io_error(&error)),
+            _ => Ok((self.filetype(), 0)),
         }
     }
 }
 
 /// Returns the file type and size, the only metadata that the guest sees.
-pub(super) fn stat(metadata: &Metadata) -> (Filetype, u64) {
-    (kind(metadata), metadata.len())
+pub(super) fn filetype_and_size(metadata: &Metadata) -> (Filetype, u64) {
+    (metadata_filetype(metadata), metadata.len())
 }
 
-fn kind(metadata: &Metadata) -> Filetype {
+fn metadata_filetype(metadata: &Metadata) -> Filetype {
     to_wasi_filetype(metadata.file_type())
 }
 
@@ -151,7 +158,10 @@ fn to_wasi_filetype(kind: fs::FileType) -> Filetype {
 }
 
 /// Returns a snapshot of the visible entries of a directory, so that later writes do not change the listing.
-pub(super) fn list(directory: &Path, is_visible: impl Fn(&str) -> bool) -> io::Result<Vec<(String, Filetype)>> {
+pub(super) fn list_directory(
+    directory: &Path,
+    is_visible: impl Fn(&str) -> bool,
+) -> io::Result<Vec<(String, Filetype)>> {
     let names = fs::read_dir(directory)?.filter_map(Result::ok);
     let names = names
         .filter_map(|entry| Some((entry.file_name().into_string().ok()?, to_wasi_filetype(entry.file_type().ok()?))));

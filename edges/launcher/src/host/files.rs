@@ -9,7 +9,7 @@ use super::Host;
 use super::descriptors::{self, Descriptor};
 use super::errno;
 use crate::args::Permission;
-use crate::view::{Preopen, Target};
+use crate::view::{Preopen, ResolvedPath};
 use rmq::sys::atomic_write;
 
 /// The `oflags` and rights that the guest passes to `path_open`.
@@ -24,13 +24,13 @@ impl OpenFlags {
         self.flags & u32::from(flag) != 0
     }
 
-    fn writes(self) -> bool {
+    fn requests_write(self) -> bool {
         self.rights & wasi::RIGHTS_FD_WRITE != 0 || self.has(wasi::OFLAGS_CREAT) || self.has(wasi::OFLAGS_TRUNC)
     }
 
-    fn options(self) -> OpenOptions {
+    fn to_open_options(self) -> OpenOptions {
         let mut options = OpenOptions::new();
-        options.read(!self.writes() || self.rights & wasi::RIGHTS_FD_READ != 0).write(self.writes());
+        options.read(!self.requests_write() || self.rights & wasi::RIGHTS_FD_READ != 0).write(self.requests_write());
         let (creates, is_new) = (self.has(wasi::OFLAGS_CREAT), self.has(wasi::OFLAGS_EXCL));
         options.create(creates && !is_new).create_new(creates && is_new).truncate(self.has(wasi::OFLAGS_TRUNC));
         options
@@ -39,7 +39,7 @@ impl OpenFlags {
 
 impl Host {
     /// Returns the preopen `dir_fd`, and the host path that a guest path relative to it refers to.
-    fn resolve(&self, dir_fd: u32, path: &[u8]) -> Result<(&Preopen, Target<'_>), Errno> {
+    fn resolve(&self, dir_fd: u32, path: &[u8]) -> Result<(&Preopen, ResolvedPath<'_>), Errno> {
         let preopen = self.view.get(self.descriptors.preopen_index(dir_fd)?).ok_or(wasi::ERRNO_BADF)?;
         Ok((preopen, preopen.resolve(path)?))
     }
@@ -49,33 +49,33 @@ impl Host {
         let (preopen, target) = self.resolve(dir_fd, path)?;
         if open_flags.has(wasi::OFLAGS_DIRECTORY) {
             return match target {
-                Target::Root(directory) if preopen.allows(Permission::WriteDirectory) => {
-                    descriptors::list(directory, |_| true)
+                ResolvedPath::Root(directory) if preopen.allows(Permission::WriteDirectory) => {
+                    descriptors::list_directory(directory, |_| true)
                 }
-                Target::Root(directory) if preopen.allows(Permission::TempFiles) => {
-                    descriptors::list(directory, atomic_write::is_temp_file)
+                ResolvedPath::Root(directory) if preopen.allows(Permission::TempFiles) => {
+                    descriptors::list_directory(directory, atomic_write::is_temp_file)
                 }
-                Target::Root(directory) if preopen.allows(Permission::ReadTree) => {
-                    descriptors::list(directory, |_| true)
+                ResolvedPath::Root(directory) if preopen.allows(Permission::ReadTree) => {
+                    descriptors::list_directory(directory, |_| true)
                 }
-                Target::Descendant(directory) => descriptors::list(&directory, |_| true),
+                ResolvedPath::Descendant(directory) => descriptors::list_directory(&directory, |_| true),
                 _ => return Err(wasi::ERRNO_NOTCAPABLE),
             }
             .map(Descriptor::Directory)
             .map_err(|error| errno::from_io_error(&error));
         }
         let file = match target {
-            Target::Root(_)
-                if !preopen.allows(if open_flags.writes() { Permission::Write } else { Permission::Read }) =>
+            ResolvedPath::Root(_)
+                if !preopen.allows(if open_flags.requests_write() { Permission::Write } else { Permission::Read }) =>
             {
                 return Err(wasi::ERRNO_NOTCAPABLE);
             }
-            Target::Root(path) => open_flags.options().open(path),
-            Target::Descendant(_) if open_flags.writes() => return Err(wasi::ERRNO_NOTCAPABLE),
-            Target::Child(path) if is_link(&path) && !open_flags.has(wasi::OFLAGS_EXCL) => {
+            ResolvedPath::Root(path) => open_flags.to_open_options().open(path),
+            ResolvedPath::Descendant(_) if open_flags.requests_write() => return Err(wasi::ERRNO_NOTCAPABLE),
+            ResolvedPath::Child(path) if is_link(&path) && !open_flags.has(wasi::OFLAGS_EXCL) => {
                 return Err(wasi::ERRNO_LOOP);
             }
-            Target::Child(path) | Target::Descendant(path) => open_flags.options().open(path),
+            ResolvedPath::Child(path) | ResolvedPath::Descendant(path) => open_flags.to_open_options().open(path),
         };
         file.map(Descriptor::File).map_err(|error| errno::from_io_error(&error))
     }
@@ -83,18 +83,18 @@ impl Host {
     /// Returns the file type and size of a path.
     pub(super) fn stat(&self, dir_fd: u32, path: &[u8], follow_symlinks: bool) -> Result<(Filetype, u64), Errno> {
         let metadata = match self.resolve(dir_fd, path)?.1 {
-            Target::Root(path) if follow_symlinks => fs::metadata(path),
-            Target::Root(path) => fs::symlink_metadata(path),
+            ResolvedPath::Root(path) if follow_symlinks => fs::metadata(path),
+            ResolvedPath::Root(path) => fs::symlink_metadata(path),
             // Never follow a symlink out of the directory.
-            Target::Child(path) | Target::Descendant(path) => fs::symlink_metadata(path),
+            ResolvedPath::Child(path) | ResolvedPath::Descendant(path) => fs::symlink_metadata(path),
         };
-        metadata.map(|metadata| descriptors::stat(&metadata)).map_err(|error| errno::from_io_error(&error))
+        metadata.map(|metadata| descriptors::filetype_and_size(&metadata)).map_err(|error| errno::from_io_error(&error))
     }
 
     /// Creates the output directory with its parents, which the guest cannot see.
     pub(super) fn create_directory(&self, dir_fd: u32, path: &[u8]) -> Result<(), Errno> {
         match self.resolve(dir_fd, path)? {
-            (preopen, Target::Root(path)) if preopen.allows(Permission::WriteDirectory) => {
+            (preopen, ResolvedPath::Root(path)) if preopen.allows(Permission::WriteDirectory) => {
                 if fs::symlink_metadata(path).is_ok() {
                     return Err(wasi::ERRNO_EXIST);
                 }
@@ -107,16 +107,16 @@ impl Host {
     /// Removes a file in the output directory, or a temporary file.
     pub(super) fn remove_file(&self, dir_fd: u32, path: &[u8]) -> Result<(), Errno> {
         match self.resolve(dir_fd, path)?.1 {
-            Target::Child(path) => fs::remove_file(path).map_err(|error| errno::from_io_error(&error)),
-            Target::Root(_) | Target::Descendant(_) => Err(wasi::ERRNO_NOTCAPABLE),
+            ResolvedPath::Child(path) => fs::remove_file(path).map_err(|error| errno::from_io_error(&error)),
+            ResolvedPath::Root(_) | ResolvedPath::Descendant(_) => Err(wasi::ERRNO_NOTCAPABLE),
         }
     }
 
     /// Renames a file within the output directory, or replaces an output file with a temporary file.
     pub(super) fn rename(&self, from: (u32, &[u8]), to: (u32, &[u8])) -> Result<(), Errno> {
         let renamed = match (self.resolve(from.0, from.1)?.1, self.resolve(to.0, to.1)?) {
-            (Target::Child(from), (_, Target::Child(to))) => fs::rename(from, to),
-            (Target::Child(from), (preopen, Target::Root(to))) if preopen.allows(Permission::Write) => {
+            (ResolvedPath::Child(from), (_, ResolvedPath::Child(to))) => fs::rename(from, to),
+            (ResolvedPath::Child(from), (preopen, ResolvedPath::Root(to))) if preopen.allows(Permission::Write) => {
                 atomic_write::replace(&from, to)
             }
             _ => return Err(wasi::ERRNO_NOTCAPABLE),

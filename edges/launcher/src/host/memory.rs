@@ -30,7 +30,7 @@ impl Memory<'_> {
     }
 
     /// Reads an array of `iovec`s as pairs of pointer and length.
-    pub(super) fn iovecs(&self, offset: u32, count: u32) -> Result<Vec<(u32, u32)>, Errno> {
+    pub(super) fn read_iovecs(&self, offset: u32, count: u32) -> Result<Vec<(u32, u32)>, Errno> {
         let list = self.bytes(offset, count.checked_mul(IOVEC_BYTES).ok_or(wasi::ERRNO_INVAL)?)?;
         let (iovecs, _) = list.as_chunks::<{ IOVEC_BYTES as usize }>();
         let pair = |[a, b, c, d, e, f, g, h]: &[u8; 8]| {
@@ -53,10 +53,10 @@ mod tests {
             assert_eq!(memory.bytes_mut(offset, length).err(), Some(wasi::ERRNO_FAULT), "{offset} {length}");
         }
         assert_eq!(memory.write_u32(13, 0), Err(wasi::ERRNO_FAULT));
-        assert_eq!(memory.iovecs(0, 3), Err(wasi::ERRNO_FAULT));
-        assert_eq!(memory.iovecs(0, u32::MAX), Err(wasi::ERRNO_INVAL));
+        assert_eq!(memory.read_iovecs(0, 3), Err(wasi::ERRNO_FAULT));
+        assert_eq!(memory.read_iovecs(0, u32::MAX), Err(wasi::ERRNO_INVAL));
         assert_eq!(memory.bytes(16, 0), Ok(&[][..]));
         assert_eq!(memory.write_u32(12, 1), Ok(()));
-        assert_eq!(memory.iovecs(8, 1), Ok(vec![(0x0707_0707, 1)]));
+        assert_eq!(memory.read_iovecs(8, 1), Ok(vec![(0x0707_0707, 1)]));
     }
 }

@@ -14,15 +14,15 @@ use wasmtime::{Engine, Linker, Module, Store, Trap};
 
 use crate::Invocation;
 use crate::args;
-use crate::error::{LaunchError, one_line};
+use crate::error::{LaunchError, format_on_one_line};
 use crate::limits::{self, Limits, OutOfMemory};
-use crate::view::View;
+use crate::view::FilesystemView;
 use descriptors::Descriptors;
 
 /// The state that the WASI functions share.
 struct Host {
     call: Invocation,
-    view: View,
+    view: FilesystemView,
     descriptors: Descriptors,
     limits: Limits,
     memory: Option<wasmtime::Memory>,
@@ -46,14 +46,14 @@ impl std::error::Error for Exit {}
 ///
 /// The guest fails to start, exceeds a limit, or traps.
 pub fn run(engine: &Engine, module: &Module, call: &Invocation, limits: Limits) -> Result<u8, LaunchError> {
-    let view = View::new(args::path_args(call))?;
-    let descriptors = Descriptors::new(view.count());
+    let view = FilesystemView::new(args::path_args(call))?;
+    let descriptors = Descriptors::new(view.preopen_count());
     let host = Host { call: call.clone(), view, descriptors, limits, memory: None };
     let mut store = Store::new(engine, host);
     store.limiter(|host| &mut host.limits);
     store.set_epoch_deadline(1);
     let mut linker = Linker::new(engine);
-    functions::define(&mut linker).map_err(|error| LaunchError::from_engine(&error))?;
+    functions::define_wasi_imports(&mut linker).map_err(|error| LaunchError::from_engine(&error))?;
     let instance = linker.instantiate(&mut store, module).map_err(|error| LaunchError::from_engine(&error))?;
     store.data_mut().memory = instance.get_memory(&mut store, "memory");
     let start =
@@ -79,7 +79,7 @@ fn exit_code(error: &wasmtime::Error, limits: Limits) -> Result<u8, LaunchError>
             limits.seconds
         ),
         Some(Trap::StackOverflow) => "the input is nested deeper than the sandbox allows".to_owned(),
-        _ => format!("the program has broken down, which is a fault of it: {}", one_line(error)),
+        _ => format!("the program has broken down, which is a fault of it: {}", format_on_one_line(error)),
     };
     Err(LaunchError::new(format!("{message}; use the native `rmq`")))
 }

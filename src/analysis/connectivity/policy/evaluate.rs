@@ -11,7 +11,7 @@ use crate::analysis::discovery::{Container, Expression, Labels, Selector};
 use crate::clients::connectivity::AllowedSource;
 use crate::k8s::documents::Identity;
 
-const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
+const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
 /// A Pod in the manifests.
 pub(in crate::analysis::connectivity) struct Pod<'a> {
@@ -69,7 +69,7 @@ impl<'a> Decision<'a> {
     }
 
     /// Combines two alternative decisions, where the network plugin determines which applies. A conflict is `Unknown`.
-    pub(in crate::analysis::connectivity) fn either(self, other: &Self) -> Self {
+    pub(in crate::analysis::connectivity) fn merge_alternative(self, other: &Self) -> Self {
         match (self.policy().or(other.policy()), &self, other) {
             (None, ..) | (_, Self::Denied(_), Self::Denied(_)) => self,
             (Some(policy), ..) => Self::Unknown(policy),
@@ -110,7 +110,7 @@ struct Request<'a> {
 
 impl Policies {
     /// Decides whether the policies allow a TCP connection into a Pod.
-    pub(in crate::analysis::connectivity) fn ingress(
+    pub(in crate::analysis::connectivity) fn decide_ingress(
         &self,
         to: &Pod<'_>,
         from: Peer<'_>,
@@ -120,7 +120,7 @@ impl Policies {
     }
 
     /// Decides whether the policies allow a TCP connection out of a Pod.
-    pub(in crate::analysis::connectivity) fn egress(
+    pub(in crate::analysis::connectivity) fn decide_egress(
         &self,
         from: &Pod<'_>,
         to: Peer<'_>,
@@ -130,24 +130,28 @@ impl Policies {
     }
 
     /// Decides whether the policies allow a Pod to query the cluster DNS.
-    pub(in crate::analysis::connectivity) fn dns(&self, from: &Pod<'_>) -> Decision<'_> {
-        self.egress(from, Peer::Dns, Some(DNS_PORT))
+    pub(in crate::analysis::connectivity) fn decide_dns(&self, from: &Pod<'_>) -> Decision<'_> {
+        self.decide_egress(from, Peer::Dns, Some(DNS_PORT))
     }
 
     /// Decides the egress of a client Pod in the namespace of `to`, including its DNS queries.
     ///
     /// The labels of the client are unknown. Only policies that select every Pod are known to isolate it.
-    pub(in crate::analysis::connectivity) fn client_egress(&self, to: &Pod<'_>, port: Option<u16>) -> Decision<'_> {
+    pub(in crate::analysis::connectivity) fn decide_client_egress(
+        &self,
+        to: &Pod<'_>,
+        port: Option<u16>,
+    ) -> Decision<'_> {
         let labels = Cow::Owned(Labels::new());
         let client = Pod { namespace: to.namespace, labels, container: None, is_on_host_network: false };
-        match self.egress(&client, Peer::Pod(to), port).and(self.dns(&client)) {
+        match self.decide_egress(&client, Peer::Pod(to), port).and(self.decide_dns(&client)) {
             Decision::Denied(policy) => {
                 let is_same_namespace = |other: &&Policy| other.identity.namespace == policy.namespace;
                 let may_allow = |other: &Policy| {
                     !is_empty(&other.selector) && other.egress.as_ref().is_some_and(|rules| !rules.is_empty())
                 };
                 let is_certain =
-                    self.spend(self.all.len()) && !self.all.iter().filter(is_same_namespace).any(may_allow);
+                    self.consume_budget(self.all.len()) && !self.all.iter().filter(is_same_namespace).any(may_allow);
                 if is_certain { Decision::Denied(policy) } else { Decision::Unknown(policy) }
             }
             decision => decision,
@@ -158,8 +162,8 @@ impl Policies {
         let subject = request.subject;
         let (mut isolating, mut unsupported, mut best, mut sources) = (None, None, Match::No, Vec::new());
         let mut is_certain = false;
-        for policy in self.candidates(subject.namespace, &subject.labels) {
-            if !self.spend(cost(&policy.selector)) {
+        for policy in self.candidate_policies(subject.namespace, &subject.labels) {
+            if !self.consume_budget(comparison_cost(&policy.selector)) {
                 return Decision::Unknown(&policy.identity);
             }
             let rules = if request.is_ingress { &policy.ingress } else { &policy.egress };
@@ -172,7 +176,7 @@ impl Policies {
             is_certain |= subject.namespace.is_some() || policy.identity.namespace.is_none();
             isolating = isolating.or(Some(&policy.identity));
             for rule in rules {
-                best = best.max(self.rule(rule, request, &mut sources));
+                best = best.max(self.match_rule(rule, request, &mut sources));
             }
         }
         is_certain &= !subject.is_on_host_network;
@@ -185,8 +189,8 @@ impl Policies {
     }
 
     /// Matches a connection against one policy rule. If the rule allows only some clients, adds them to `sources`.
-    fn rule(&self, rule: &Rule, request: &Request<'_>, sources: &mut Vec<AllowedSource>) -> Match {
-        if !self.spend(1 + rule.ports.len()) {
+    fn match_rule(&self, rule: &Rule, request: &Request<'_>, sources: &mut Vec<AllowedSource>) -> Match {
+        if !self.consume_budget(1 + rule.ports.len()) {
             return Match::Maybe;
         }
         let port = rule.ports.iter().map(|port| port_matches(port, request)).max().unwrap_or(Match::Yes);
@@ -196,20 +200,20 @@ impl Policies {
         let mut best = Match::No;
         for peer in &rule.peers {
             let size = match peer {
-                RulePeer::Pods { namespaces, pods } => namespaces.iter().chain(pods).map(cost).sum(),
+                RulePeer::Pods { namespaces, pods } => namespaces.iter().chain(pods).map(comparison_cost).sum(),
                 RulePeer::IpBlock { except, .. } => except.len(),
             };
-            if !self.spend(1 + size) {
+            if !self.consume_budget(1 + size) {
                 return Match::Maybe;
             }
-            let matched = self.peer(peer, request).min(port);
-            sources.extend((matched == Match::Some).then(|| describe(peer)));
+            let matched = self.match_peer(peer, request).min(port);
+            sources.extend((matched == Match::Some).then(|| to_allowed_source(peer)));
             best = best.max(matched);
         }
         best
     }
 
-    fn peer(&self, peer: &RulePeer, request: &Request<'_>) -> Match {
+    fn match_peer(&self, peer: &RulePeer, request: &Request<'_>) -> Match {
         match (peer, request.peer) {
             (RulePeer::IpBlock { cidr, except }, Peer::External | Peer::Address)
                 if cidr == "0.0.0.0/0" && except.is_empty() =>
@@ -224,7 +228,7 @@ impl Policies {
                 let pods = pods.as_ref().filter(|selector| !is_empty(selector));
                 let by_labels = pods.map_or(Match::Yes, |selector| match other {
                     Peer::Pod(pod) => selector.matches(&pod.labels).into(),
-                    Peer::Dns if selector.matches(&label("k8s-app", "kube-dns")) => Match::Yes,
+                    Peer::Dns if selector.matches(&single_label("k8s-app", "kube-dns")) => Match::Yes,
                     Peer::Dns if namespaces.as_ref().is_some_and(is_empty) && !mentions_dns(selector) => Match::No,
                     Peer::Dns => Match::Maybe,
                     _ => Match::Some,
@@ -232,13 +236,13 @@ impl Policies {
                 // Most plugins see a Pod on the host network as its node.
                 let is_node = matches!(other, Peer::Pod(pod) if pod.is_on_host_network);
                 let limit = if is_node { Match::Maybe } else { Match::Yes };
-                by_labels.min(self.namespace(namespaces.as_ref(), request)).min(limit)
+                by_labels.min(self.match_peer_namespace(namespaces.as_ref(), request)).min(limit)
             }
         }
     }
 
     /// Matches a `namespaceSelector`; without one, a peer must be in the namespace of the policy.
-    fn namespace(&self, selector: Option<&Selector>, request: &Request<'_>) -> Match {
+    fn match_peer_namespace(&self, selector: Option<&Selector>, request: &Request<'_>) -> Match {
         let own_namespace = request.subject.namespace;
         let name = match request.peer {
             Peer::Pod(pod) => pod.namespace.or(own_namespace),
@@ -253,10 +257,10 @@ impl Policies {
             (Some(selector), Peer::OtherNamespace) => {
                 let is_own = |expression: &Expression| {
                     let has_only_own = expression.values.iter().all(|value| Some(value.as_str()) == own_namespace);
-                    expression.key == NAMESPACE_NAME && expression.operator == "In" && has_only_own
+                    expression.key == NAMESPACE_NAME_LABEL && expression.operator == "In" && has_only_own
                 };
-                let names_own =
-                    own_namespace.is_some() && selector.labels.get(NAMESPACE_NAME).map(String::as_str) == own_namespace;
+                let names_own = own_namespace.is_some()
+                    && selector.labels.get(NAMESPACE_NAME_LABEL).map(String::as_str) == own_namespace;
                 if names_own || selector.expressions.iter().any(is_own) { Match::No } else { Match::Some }
             }
             (Some(selector), _) => name.map_or(Match::Maybe, |name| self.namespace_matches(selector, name)),
@@ -265,15 +269,15 @@ impl Policies {
 
     /// Matches one namespace. Without its Namespace object, only the label with its name is known.
     fn namespace_matches(&self, selector: &Selector, name: &str) -> Match {
-        let mut labels = label(NAMESPACE_NAME, name);
+        let mut labels = single_label(NAMESPACE_NAME_LABEL, name);
         if let Some(declared) = self.namespaces.get(name) {
-            self.spend(declared.len());
+            self.consume_budget(declared.len());
             labels.extend(declared.clone());
             return selector.matches(&labels).into();
         }
         let mut by_name = selector.clone();
-        by_name.labels.retain(|key, _| key == NAMESPACE_NAME);
-        by_name.expressions.retain(|expression| expression.key == NAMESPACE_NAME);
+        by_name.labels.retain(|key, _| key == NAMESPACE_NAME_LABEL);
+        by_name.expressions.retain(|expression| expression.key == NAMESPACE_NAME_LABEL);
         Match::from(by_name.matches(&labels)).min(if by_name == *selector { Match::Yes } else { Match::Maybe })
     }
 }
@@ -301,7 +305,7 @@ fn port_matches(rule: &RulePort, request: &Request<'_>) -> Match {
     }
 }
 
-fn label(key: &str, value: &str) -> Labels {
+fn single_label(key: &str, value: &str) -> Labels {
     let mut labels = Labels::new();
     labels.insert(key.to_owned(), value.to_owned());
     labels
@@ -316,11 +320,11 @@ fn is_empty(selector: &Selector) -> bool {
     selector.labels.is_empty() && selector.expressions.is_empty()
 }
 
-fn cost(selector: &Selector) -> usize {
+fn comparison_cost(selector: &Selector) -> usize {
     1 + selector.labels.len() + selector.expressions.iter().map(|expression| 1 + expression.values.len()).sum::<usize>()
 }
 
-fn describe(peer: &RulePeer) -> AllowedSource {
+fn to_allowed_source(peer: &RulePeer) -> AllowedSource {
     let text =
         |selector: &Option<Selector>| selector.as_ref().filter(|selector| !is_empty(selector)).map(selector_text);
     match peer {

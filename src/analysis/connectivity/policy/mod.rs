@@ -55,7 +55,7 @@ enum PortRange {
 }
 
 /// The policy kinds of network plugins and service meshes, by API group. They can allow or deny connections too.
-const OTHER_KINDS: [(&str, &[&str]); 6] = [
+const THIRD_PARTY_POLICY_KINDS: [(&str, &[&str]); 6] = [
     ("cilium.io", &["CiliumNetworkPolicy", "CiliumClusterwideNetworkPolicy"]),
     ("projectcalico.org", &["NetworkPolicy", "GlobalNetworkPolicy"]),
     ("crd.projectcalico.org", &["NetworkPolicy", "GlobalNetworkPolicy"]),
@@ -82,7 +82,7 @@ impl Policies {
         }
         let all: Vec<Policy> = policies.into_values().collect();
         let budget = Cell::new((servers + all.len()).saturating_mul(5_000).saturating_add(1_000_000));
-        Self { by_label: index(&all), all, namespaces, budget }
+        Self { by_label: index_by_rarest_label(&all), all, namespaces, budget }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -90,13 +90,13 @@ impl Policies {
     }
 
     /// Subtracts `cost` from the remaining number of comparisons, and returns false if none are left.
-    fn spend(&self, cost: usize) -> bool {
+    fn consume_budget(&self, cost: usize) -> bool {
         self.budget.set(self.budget.get().saturating_sub(cost));
         self.budget.get() > 0
     }
 
     /// Returns the policies that can select a Pod with these labels in this namespace.
-    fn candidates(&self, namespace: Option<&str>, labels: &Labels) -> impl Iterator<Item = &Policy> {
+    fn candidate_policies(&self, namespace: Option<&str>, labels: &Labels) -> impl Iterator<Item = &Policy> {
         let keys = labels.iter().map(label_key).chain([String::new()]);
         let lists = keys.filter_map(|key| self.by_label.get(&key)).flat_map(move |by_namespace| {
             let matching = namespace.map(|name| [by_namespace.get(&Some(name.to_owned())), by_namespace.get(&None)]);
@@ -112,7 +112,7 @@ fn label_key((key, value): (&String, &String)) -> String {
 }
 
 /// Indexes each policy by the label that the fewest other policies require.
-fn index(policies: &[Policy]) -> BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>> {
+fn index_by_rarest_label(policies: &[Policy]) -> BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for key in policies.iter().flat_map(|policy| &policy.selector.labels).map(label_key) {
         *counts.entry(key).or_default() += 1;
@@ -146,7 +146,9 @@ impl Policy {
                 is_standard: true,
             });
         }
-        OTHER_KINDS.iter().find(|(group, kinds)| kinds.iter().any(|kind| identity.is_kind(group, kind)))?;
+        THIRD_PARTY_POLICY_KINDS
+            .iter()
+            .find(|(group, kinds)| kinds.iter().any(|kind| identity.is_kind(group, kind)))?;
         // Cilium also matches on labels that Pods do not carry. A selector that cannot be read may select any Pod.
         let mut selector = selector("endpointSelector").or_else(|| selector("selector")).unwrap_or_default();
         selector.labels.retain(|key, _| !key.contains(':') && !key.starts_with("io."));

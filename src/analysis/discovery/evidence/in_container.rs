@@ -9,7 +9,7 @@ use crate::rocketmq::ports;
 use crate::yaml::Node;
 
 /// The conventional ports, each with the role that listens on it.
-const PORTS: [(u16, Role); 8] = [
+const ROLE_BY_PORT: [(u16, Role); 8] = [
     (ports::NAME_SERVER, Role::NameServer),
     (ports::BROKER, Role::Broker),
     (ports::BROKER - 2, Role::Broker),
@@ -21,7 +21,7 @@ const PORTS: [(u16, Role); 8] = [
 ];
 
 /// Substrings of container and workload names, each with the role that it suggests.
-const NAMES: [(&str, Role); 11] = [
+const ROLE_BY_NAME: [(&str, Role); 11] = [
     ("namesrv", Role::NameServer),
     ("nameserver", Role::NameServer),
     ("name-server", Role::NameServer),
@@ -36,7 +36,7 @@ const NAMES: [(&str, Role); 11] = [
 ];
 
 /// Images that contain only one role, by the last segment of their repository.
-const IMAGES: [(&str, Role); 9] = [
+const ROLE_BY_IMAGE: [(&str, Role); 9] = [
     ("rocketmq-dashboard", Role::Console),
     ("rocketmq-console", Role::Console),
     ("rocketmq-console-ng", Role::Console),
@@ -48,7 +48,7 @@ const IMAGES: [(&str, Role); 9] = [
     ("rocketmq-proxy", Role::Proxy),
 ];
 
-pub(in crate::analysis::discovery) fn in_container(
+pub(in crate::analysis::discovery) fn collect_from_container(
     container: &Container,
     node: view::Container<'_>,
     pod: &PodContext<'_>,
@@ -68,7 +68,7 @@ pub(in crate::analysis::discovery) fn in_container(
     }
     if let Some(image) = &container.image {
         let text = || msg!("its image is `{}`", image.reference);
-        let entry = IMAGES.iter().find(|(name, _)| image.name.replace('_', "-") == *name);
+        let entry = ROLE_BY_IMAGE.iter().find(|(name, _)| image.name.replace('_', "-") == *name);
         if let Some((_, role)) = entry {
             all.push(evidence(EvidenceKind::Image, Weight::Strong, Some(*role), text(), node.get("image")));
         } else if image.name == "rocketmq" {
@@ -79,7 +79,7 @@ pub(in crate::analysis::discovery) fn in_container(
         all.push(evidence(EvidenceKind::Entrypoint, Weight::Weak, Some(role), text, Some(at)));
     }
     for (_, port) in &container.ports {
-        let entry = PORTS.iter().find(|(number, _)| *number == port.value);
+        let entry = ROLE_BY_PORT.iter().find(|(number, _)| *number == port.value);
         let role_and_text = entry.map(|(_, role)| (*role, msg!("it declares port {}", port.value)));
         all.extend(role_and_text.map(|(role, text)| Evidence {
             location: port.location,
@@ -122,7 +122,7 @@ fn env_entry<'a>(container: view::Container<'a>, name: &str) -> Option<&'a Node>
 
 fn name_evidence(name: &str, describe: impl Fn(&str) -> Message, node: view::Container<'_>) -> Option<Evidence> {
     let lower = name.to_ascii_lowercase();
-    let (_, role) = NAMES.iter().find(|(word, _)| lower.contains(word))?;
+    let (_, role) = ROLE_BY_NAME.iter().find(|(word, _)| lower.contains(word))?;
     Some(Evidence {
         sign: EvidenceKind::Name,
         weight: Weight::Weak,

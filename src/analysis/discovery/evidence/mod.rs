@@ -8,7 +8,7 @@
 
 mod in_container;
 
-pub(super) use in_container::in_container;
+pub(super) use in_container::collect_from_container;
 
 use crate::cluster::Role;
 use crate::diagnostic::Message;
@@ -120,7 +120,7 @@ fn best_supported_role(evidence: &[Evidence]) -> Option<Role> {
 mod tests {
     use super::*;
 
-    fn piece(weight: Weight, role: Option<Role>) -> Evidence {
+    fn test_evidence(weight: Weight, role: Option<Role>) -> Evidence {
         Evidence { sign: EvidenceKind::Name, weight, role, text: Message::default(), location: None }
     }
 
@@ -143,7 +143,7 @@ mod tests {
             (&[(Strong, broker), (Middling, proxy), (Weak, proxy)], roles(&[Role::Broker])),
             (&[(Strong, proxy), (Strong, broker), (Strong, proxy)], roles(&[Role::Proxy, Role::Broker])),
         ] {
-            let evidence: Vec<Evidence> = pieces.iter().map(|(weight, role)| piece(*weight, *role)).collect();
+            let evidence: Vec<Evidence> = pieces.iter().map(|(weight, role)| test_evidence(*weight, *role)).collect();
             assert_eq!(weigh(&evidence), want, "{pieces:?}");
         }
     }

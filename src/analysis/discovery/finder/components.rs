@@ -2,24 +2,24 @@
 
 use std::collections::BTreeSet;
 
-use super::{Candidate, sidecar};
+use super::{CandidateWorkload, sidecar};
 use crate::analysis::discovery::container::ConfigArg;
 use crate::analysis::discovery::evidence::{Evidence, EvidenceKind, Verdict, Weight, weigh};
-use crate::analysis::discovery::files::{CandidateFile, Files};
+use crate::analysis::discovery::files::{CandidateFile, ConfigFileIndex};
 use crate::analysis::discovery::{Config, ConfigMap, Container, DiscoveredComponent, Unclassified, Workload};
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
 
 /// Returns a workload with its components, which refer to it by `index`. Unclassified containers are added to `unsure`.
-pub(super) fn recognise(
-    candidate: Candidate,
+pub(super) fn identify_components(
+    candidate: CandidateWorkload,
     index: usize,
-    files: &Files<'_>,
+    files: &ConfigFileIndex<'_>,
     unsure: &mut Vec<Unclassified>,
 ) -> (Workload, Vec<DiscoveredComponent>) {
-    let Candidate { mut workload, containers, resource } = candidate;
+    let CandidateWorkload { mut workload, containers, resource } = candidate;
     if let Some(mut operated) = workload.operated.take() {
-        operated.environment.complete(&workload, files);
+        operated.environment.resolve_config_maps(&workload, files);
         operated.memory.set_heap(operated.environment.heap_options(operated.role, operated.image.as_deref()));
         workload.operated = Some(operated);
     }
@@ -44,7 +44,7 @@ pub(super) fn recognise(
     let excluded = sidecar::excluded_roles(&containers);
     for (mut container, excluded) in containers.into_iter().zip(excluded) {
         let mut evidence = std::mem::take(&mut container.evidence);
-        let mounted = files.mounted(&container, &workload);
+        let mounted = files.mounted_config_files(&container, &workload);
         evidence.extend(config_evidence(&mounted, files.maps));
         match weigh(&evidence) {
             Verdict::Stranger => {}
@@ -57,7 +57,7 @@ pub(super) fn recognise(
                 evidence,
             }),
             Verdict::Roles(roles) => {
-                container.complete(roles.first().copied().unwrap_or(Role::Broker), &workload, files);
+                container.resolve_environment(roles.first().copied().unwrap_or(Role::Broker), &workload, files);
                 let component = |role| new_component(role, index, &container, &evidence, &workload, files);
                 let mounted_for =
                     |role| mounted.iter().filter(move |(other, ..)| *other == role).map(|(_, file, _)| *file);
@@ -78,7 +78,7 @@ fn new_component(
     container: &Container,
     evidence: &[Evidence],
     owner: &Workload,
-    files: &Files<'_>,
+    files: &ConfigFileIndex<'_>,
 ) -> DiscoveredComponent {
     let program = container.start.programs.iter().position(|program| program.role == role);
     let target = container.targets.get(program.unwrap_or_default());

@@ -6,7 +6,7 @@ use crate::diagnostic::Message;
 use crate::yaml::FieldPath;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Detail {
+pub(crate) enum DetailLevel {
     #[default]
     Full,
     /// Keeps what lint needs. Drops the evidence for each role, and shrinks allocations.
@@ -15,14 +15,14 @@ pub(crate) enum Detail {
     Comparison,
 }
 
-impl Detail {
+impl DetailLevel {
     /// Saves memory by replacing a value with its clone, which has no spare capacity. `Full` skips this.
-    pub(super) fn trim<T: Clone>(self, value: T) -> T {
+    pub(super) fn shrink<T: Clone>(self, value: T) -> T {
         if self == Self::Full { value } else { value.clone() }
     }
 
     /// Clears the workload and container fields that this level of detail does not keep.
-    pub(super) fn reduce(self, workload: &mut Workload, containers: &mut [Container]) {
+    pub(super) fn clear_unused_fields(self, workload: &mut Workload, containers: &mut [Container]) {
         if self == Self::Full {
             return;
         }

@@ -1,6 +1,6 @@
 //! `ConfigMaps` that Pods mount but the input does not define, as when kustomize generates them from files.
 
-use super::{Candidate, Finder};
+use super::{CandidateWorkload, Finder};
 use crate::analysis::discovery::ObjectPath;
 use crate::analysis::discovery::volume::Volume;
 use crate::k8s::documents::Identity;
@@ -10,7 +10,7 @@ impl Finder {
     /// Returns the `ConfigMaps` that Pods mount and that no document has defined so far.
     pub fn missing_maps(&self) -> Vec<Identity> {
         let mut missing: Vec<Identity> = Vec::new();
-        for Candidate { workload, .. } in &self.candidates {
+        for CandidateWorkload { workload, .. } in &self.candidates {
             for source in workload.volumes.iter().flat_map(Volume::config_maps) {
                 let has_name = |map: &Identity| map.name == source.name;
                 if !self.maps.iter().any(|(_, map)| has_name(map)) && !missing.iter().any(has_name) {

@@ -9,11 +9,11 @@ use super::config::{Config, ConfigMap, FileId};
 use super::container::{Container, PodContext};
 use super::evidence::{Evidence, EvidenceKind, Weight};
 use super::fact::fact;
-use super::files::Files;
-use super::live::{self, Live};
+use super::files::ConfigFileIndex;
+use super::live::{self, LiveObjects};
 use super::network::{DisruptionBudget, Ingress, Service};
-use super::operator::{OPERATOR, OperatorManaged};
-use super::pinned::NodeVolumes;
+use super::operator::{OPERATOR_API_GROUP, OperatorManaged};
+use super::pinned::LocalVolumeNodes;
 use super::volume::{self, VolumeSource};
 use super::workload::index_by_mounted_map;
 use super::workload_facts::WorkloadFacts;
@@ -28,17 +28,17 @@ mod detail;
 mod missing;
 mod sidecar;
 
-pub(crate) use detail::Detail;
+pub(crate) use detail::DetailLevel;
 
 /// Builds the inventory from documents that it receives one at a time.
 #[derive(Debug, Default)]
 pub struct Finder {
-    candidates: Vec<Candidate>,
+    candidates: Vec<CandidateWorkload>,
     services: Vec<Service>,
     ingresses: Vec<Ingress>,
     budgets: Vec<DisruptionBudget>,
     maps: Vec<(ObjectPath, Identity)>,
-    node_volumes: NodeVolumes,
+    node_volumes: LocalVolumeNodes,
     /// The requested size of each standalone PVC.
     claims: ClaimSizes,
     autoscalers: Vec<Autoscaler>,
@@ -46,8 +46,8 @@ pub struct Finder {
     disks: BTreeSet<String>,
     node_ports: BTreeMap<u16, Identity>,
     workload_facts: BTreeMap<ObjectPath, WorkloadFacts>,
-    live: Live,
-    detail: Detail,
+    live: LiveObjects,
+    detail: DetailLevel,
 }
 
 /// PVC sizes by namespace and name.
@@ -55,7 +55,7 @@ type ClaimSizes = BTreeMap<(Option<String>, String), Fact<u64>>;
 
 /// A workload that may belong to RocketMQ.
 #[derive(Clone, Debug)]
-struct Candidate {
+struct CandidateWorkload {
     workload: Workload,
     containers: Vec<Container>,
     resource: Option<Evidence>,
@@ -63,7 +63,7 @@ struct Candidate {
 
 impl Finder {
     /// Returns a finder that keeps only this level of detail.
-    pub(crate) fn with_detail(detail: Detail) -> Self {
+    pub(crate) fn with_detail(detail: DetailLevel) -> Self {
         Self { detail, ..Self::default() }
     }
 
@@ -94,7 +94,7 @@ impl Finder {
             self.maps.push((place, identity.clone()));
         } else if identity.is_kind("", "Service") {
             self.add_service(Service::new(place, identity.clone(), object.node));
-        } else if Ingress::KINDS.contains(&identity.kind.as_str()) {
+        } else if Ingress::ROUTE_KINDS.contains(&identity.kind.as_str()) {
             self.ingresses.push(Ingress::new(place, identity.clone(), object.node));
         } else if identity.is_kind("storage.k8s.io", "StorageClass") {
             let provisioner = object.node.get("provisioner").and_then(Node::as_str).unwrap_or_default();
@@ -118,7 +118,7 @@ impl Finder {
         for port in service.ports.iter().filter_map(|port| port.node_port.as_ref()) {
             self.node_ports.entry(port.value).or_insert_with(|| service.identity.clone());
         }
-        self.services.push(self.detail.trim(service));
+        self.services.push(self.detail.shrink(service));
     }
 
     fn add_workload(&mut self, place: ObjectPath, origin: &Origin, object: &Object<'_>) {
@@ -138,7 +138,8 @@ impl Finder {
             .containers()
             .enumerate()
             .map(|(index, node)| Container::new(node, list.clone().index(index), &pod_context));
-        let mut containers: Vec<Container> = containers.filter(|container| container.is_candidate(&volumes)).collect();
+        let mut containers: Vec<Container> =
+            containers.filter(|container| container.may_be_rocketmq(&volumes)).collect();
         // An OAuth proxy sidecar authenticates the users of the other containers.
         if spec.containers().any(|container| container.image().is_some_and(|image| image.contains("oauth"))) {
             for container in &mut containers {
@@ -157,28 +158,31 @@ impl Finder {
         self.workload_facts.insert(place.clone(), WorkloadFacts::new(object.node, spec));
         let mut workload = Workload { variables, ..Workload::new(object, place, pod, volumes, operated) };
         workload.template = origin.template().map(str::to_owned);
-        self.detail.reduce(&mut workload, &mut containers);
+        self.detail.clear_unused_fields(&mut workload, &mut containers);
         containers.shrink_to_fit();
         workload.volumes.shrink_to_fit();
-        self.candidates.push(self.detail.trim(Candidate { workload, containers, resource }));
+        self.candidates.push(self.detail.shrink(CandidateWorkload { workload, containers, resource }));
     }
 
     /// Removes objects that another workload in the input owns. `kubectl get all` prints Pods and `ReplicaSets` too.
-    fn remove_owned(&mut self) {
+    fn remove_owned_workloads(&mut self) {
         let name = |identity: &Identity| (identity.namespace.clone(), identity.kind.clone(), identity.name.clone());
         let all: BTreeSet<_> = self.candidates.iter().map(|candidate| name(&candidate.workload.identity)).collect();
-        self.candidates.retain(|Candidate { workload, .. }| {
-            let mut owners = workload.owner.iter().flat_map(live::owners);
+        self.candidates.retain(|CandidateWorkload { workload, .. }| {
+            let mut owners = workload.owner.iter().flat_map(live::owner_chain);
             !owners.any(|(kind, name)| all.contains(&(workload.identity.namespace.clone(), kind, name)))
         });
     }
 
     /// Builds the inventory. `read` must return a document by its index; it is called for the `ConfigMaps` in use.
     pub fn finish(mut self, read: &mut dyn FnMut(usize) -> Option<Node>) -> Inventory {
-        self.remove_owned();
-        autoscaler::scale(&self.autoscalers, self.candidates.iter_mut().map(|candidate| &mut candidate.workload));
+        self.remove_owned_workloads();
+        autoscaler::apply_to_workloads(
+            &self.autoscalers,
+            self.candidates.iter_mut().map(|candidate| &mut candidate.workload),
+        );
         let workloads = self.candidates.iter().map(|candidate| &candidate.workload);
-        let config_maps = read_config_maps(&index_by_used_map(workloads), &self.maps, self.detail, read);
+        let config_maps = read_config_maps(&index_by_config_map(workloads), &self.maps, self.detail, read);
         self.services.shrink_to_fit();
         let mut inventory = Inventory {
             services: self.services,
@@ -192,16 +196,17 @@ impl Finder {
             live: self.live,
             ..Inventory::default()
         };
-        let files = Files::new(&config_maps);
+        let files = ConfigFileIndex::new(&config_maps);
         inventory.parts.reserve_exact(self.candidates.len());
         let mut count = 0;
         // `collect` reuses the allocation of `self.candidates` for the workloads.
         let workloads = self.candidates.into_iter().filter_map(|candidate| {
-            let (workload, mut parts) = components::recognise(candidate, count, &files, &mut inventory.unsure);
+            let (workload, mut parts) =
+                components::identify_components(candidate, count, &files, &mut inventory.unsure);
             if parts.is_empty() {
                 return None;
             }
-            if self.detail != Detail::Full {
+            if self.detail != DetailLevel::Full {
                 for component in &mut parts {
                     component.evidence = Vec::new();
                 }
@@ -217,14 +222,15 @@ impl Finder {
             set_claim_sizes(workload, &self.claims);
         }
         let (used, mounting) =
-            (index_by_used_map(inventory.workloads.iter()), index_by_mounted_map(inventory.workloads.iter()));
+            (index_by_config_map(inventory.workloads.iter()), index_by_mounted_map(inventory.workloads.iter()));
         let mounted: Vec<bool> = config_maps.iter().map(|map| is_mounted(&used, &map.identity)).collect();
         inventory.config_maps = config_maps;
         inventory.retain_config_maps(&mounted);
         let is_unmounted = |(_, identity): &&(ObjectPath, Identity)| !is_mounted(&mounting, identity);
         inventory.unmounted = self.maps.iter().filter(is_unmounted).map(|(place, _)| place.clone()).collect();
-        let loss =
-            |workload| inventory.components_of(workload).find_map(|component| inventory.loss(component, workload));
+        let loss = |workload| {
+            inventory.components_of(workload).find_map(|component| inventory.restart_loss_reason(component, workload))
+        };
         let losses: Vec<Option<Message>> = inventory.workloads.iter().map(loss).collect();
         for (workload, loss) in inventory.workloads.iter_mut().zip(losses) {
             workload.loss = loss;
@@ -236,12 +242,12 @@ impl Finder {
 /// Returns the evidence that an object is a resource of the RocketMQ operator.
 fn resource_evidence(object: &Object<'_>, role: Role) -> Evidence {
     let location = object.node.get("kind").and_then(|kind| kind.location);
-    let text = msg!("it is a `{}` of the group `{}`", object.identity.kind, OPERATOR);
+    let text = msg!("it is a `{}` of the group `{}`", object.identity.kind, OPERATOR_API_GROUP);
     Evidence { sign: EvidenceKind::Resource, weight: Weight::Strong, role: Some(role), text, location }
 }
 
 /// Indexes workloads by the names of all `ConfigMaps` that they read, as files or as environment variables.
-fn index_by_used_map<'a>(workloads: impl Iterator<Item = &'a Workload> + Clone) -> ByNamespace {
+fn index_by_config_map<'a>(workloads: impl Iterator<Item = &'a Workload> + Clone) -> ByNamespace {
     let mut used = index_by_mounted_map(workloads.clone());
     for (index, workload) in workloads.enumerate() {
         for name in &workload.variables {
@@ -259,7 +265,7 @@ fn is_mounted(mounting: &ByNamespace, map: &Identity) -> bool {
 fn read_config_maps(
     mounting: &ByNamespace,
     maps: &[(ObjectPath, Identity)],
-    detail: Detail,
+    detail: DetailLevel,
     read: &mut dyn FnMut(usize) -> Option<Node>,
 ) -> Vec<ConfigMap> {
     let used: Vec<&(ObjectPath, Identity)> =
@@ -269,7 +275,7 @@ fn read_config_maps(
         let Some(document) = in_document.first().and_then(|(place, _)| read(place.document)) else { continue };
         for (place, identity) in in_document {
             let Some(node) = document.at(&place.path) else { continue };
-            config_maps.push(detail.trim(ConfigMap::new(place.clone(), identity.clone(), node)));
+            config_maps.push(detail.shrink(ConfigMap::new(place.clone(), identity.clone(), node)));
         }
     }
     config_maps

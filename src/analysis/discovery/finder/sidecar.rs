@@ -4,7 +4,7 @@ use crate::analysis::discovery::container::Container;
 use crate::analysis::discovery::evidence::{EvidenceKind, Weight};
 use crate::cluster::Role;
 
-const SERVERS: [Role; 4] = [Role::NameServer, Role::Controller, Role::Broker, Role::Proxy];
+const SERVER_ROLES: [Role; 4] = [Role::NameServer, Role::Controller, Role::Broker, Role::Proxy];
 
 /// Returns, for each container of a Pod, the roles that it does not run even if its evidence suggests them.
 pub(super) fn excluded_roles(pod: &[Container]) -> Vec<Vec<Role>> {
@@ -20,7 +20,7 @@ pub(super) fn excluded_roles(pod: &[Container]) -> Vec<Vec<Role>> {
         let has_rocketmq_image = container.evidence.iter().any(|evidence| evidence.sign == EvidenceKind::Image);
         match (has_rocketmq_image, container.start.has_command) {
             _ if !container.start.programs.is_empty() => Vec::new(),
-            _ if is_exporter(container) && pod.len() > 1 => SERVERS.into(),
+            _ if is_exporter(container) && pod.len() > 1 => SERVER_ROLES.into(),
             // Without a command, the entrypoint of a RocketMQ image can start a server.
             (true, false) => Vec::new(),
             // Of two containers with the same image, only a command shows which one is the server.

@@ -60,8 +60,8 @@ impl BrokerGroups {
                 builder.add_component(index, component, workload);
             }
         }
-        let unknown = builder.group_unnamed();
-        let node_usage = NodeUsage::new(inventory);
+        let unknown = builder.group_unnamed_brokers();
+        let node_usage = BrokerPodsPerNode::new(inventory);
         let mut groups: BTreeMap<usize, Known<Vec<Group>>> = BTreeMap::new();
         groups.extend(brokers.map(|(index, _)| (index, Ok(Vec::new()))));
         for mut pods in builder.groups {
@@ -131,7 +131,7 @@ impl<'a> GroupBuilder<'a> {
     ///
     /// A single Pod is a group. If each workload has one `brokerId` for all its Pods, those Pods must be in different
     /// groups, or they would be the same broker. So the Pods with the same ordinal form a group.
-    fn group_unnamed(&mut self) -> Vec<(usize, Message)> {
+    fn group_unnamed_brokers(&mut self) -> Vec<(usize, Message)> {
         let mut unknown = Vec::new();
         for (namespace, parts) in std::mem::take(&mut self.unnamed) {
             let is_alone = parts.iter().map(|broker| broker.workload.pods()).sum::<u32>() == 1;
@@ -161,10 +161,10 @@ impl<'a> GroupBuilder<'a> {
     }
 }
 
-fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &NodeUsage<'_>) -> Group {
+fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &BrokerPodsPerNode<'_>) -> Group {
     let nodes: Option<Vec<String>> =
         pods.iter().map(|pod| inventory.node_of(pod.workload, pod.ordinal).map(str::to_owned)).collect();
-    let circle = node_usage.exclusion_key(pods, nodes.as_deref());
+    let circle = node_usage.anti_affinity_key(pods, nodes.as_deref());
     let is_apart = |pod: &BrokerPod<'_>| pods.iter().all(|other| pod.workload.has_anti_affinity(other.workload));
     let first = pods.first();
     let is_alone =
@@ -188,12 +188,12 @@ fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &NodeU
 }
 
 /// Counts the broker Pods pinned to each node, to find the broker groups that share no node with another broker.
-struct NodeUsage<'a> {
+struct BrokerPodsPerNode<'a> {
     /// The number of broker Pods that are pinned to each node.
     nodes: BTreeMap<&'a str, u32>,
 }
 
-impl<'a> NodeUsage<'a> {
+impl<'a> BrokerPodsPerNode<'a> {
     fn new(inventory: &'a Inventory) -> Self {
         let mut nodes: BTreeMap<&str, u32> = BTreeMap::new();
         for component in inventory.parts.iter().filter(|component| component.role == Role::Broker) {
@@ -206,7 +206,7 @@ impl<'a> NodeUsage<'a> {
     }
 
     /// Returns an anti-affinity key: the Pods of all broker groups with the same key run on distinct nodes.
-    fn exclusion_key(&self, pods: &[BrokerPod<'_>], nodes: Option<&[String]>) -> Option<String> {
+    fn anti_affinity_key(&self, pods: &[BrokerPod<'_>], nodes: Option<&[String]>) -> Option<String> {
         if nodes.is_some_and(|nodes| nodes.iter().all(|node| self.nodes.get(node.as_str()) == Some(&1))) {
             return Some("node".to_owned());
         }

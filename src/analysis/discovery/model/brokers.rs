@@ -2,7 +2,7 @@
 
 use std::net::Ipv4Addr;
 
-use super::{ModelBuilder, broker_groups, fact, mode, operator, replicas};
+use super::{ModelBuilder, broker_groups, operator, replica_count_fact, replication_mode, workload_fact};
 use crate::analysis::discovery::{DiscoveredComponent, Entries, Image, Workload};
 use crate::cluster::model::{Brokers, Known, WriteQuorum};
 use crate::cluster::{Advertised, ConfigEntry, Fact, KnownKeys, Role};
@@ -12,26 +12,27 @@ use crate::rocketmq::keys::{self, TableMatch};
 use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
 
 impl ModelBuilder<'_> {
-    pub(super) fn brokers(&self, index: usize, component: &DiscoveredComponent) -> Option<Brokers> {
+    pub(super) fn build_brokers(&self, index: usize, component: &DiscoveredComponent) -> Option<Brokers> {
         if component.role != Role::Broker {
             return None;
         }
         let workload = self.inventory.workload(component)?;
         if let Some(operated) = &workload.operated {
-            return Some(operator::brokers(workload, operated));
+            return Some(operator::build_brokers(workload, operated));
         }
         let image = component.container.as_ref().and_then(|container| container.image.as_ref());
         let version = self.version(workload, image);
         let (config, large_group) = (self.config(component), self.inventory.large_group(workload));
         let members = if large_group.is_some() { Ok(vec![workload]) } else { self.inventory.group_of(workload) };
-        let settings = settings(component, &config);
+        let settings = effective_settings(component, &config);
         let groups = self.broker_groups.groups(index);
         let led = groups.as_deref().unwrap_or_default();
         let largest = |size: fn(&broker_groups::Group) -> u32| led.iter().map(size).max().unwrap_or_default();
         let sum = |members: &[&Workload]| members.iter().map(|member| member.count()).sum();
         let count = |members: &[&Workload]| large_group.map_or_else(|| sum(members), |large_group| large_group.pods);
         let total = members.as_deref().map_or(0, count);
-        let mode = settings.as_ref().map(|settings| mode(settings, total.max(largest(|group| group.members))));
+        let mode =
+            settings.as_ref().map(|settings| replication_mode(settings, total.max(largest(|group| group.members))));
         let mode = match (mode, &groups) {
             // Brokers whose groups are unknown may have replicas.
             (Ok(Mode::Standalone), Err(why)) | (Err(why), _) => Err(why.clone()),
@@ -39,20 +40,20 @@ impl ModelBuilder<'_> {
         };
         Some(Brokers {
             label: workload.identity.to_string(),
-            keys: version.clone().and_then(|version| keys(image.map(|image| &image.value), version.value)),
+            keys: version.clone().and_then(|version| known_config_keys(image.map(|image| &image.value), version.value)),
             acknowledged: mode.clone().and_then(|mode| {
                 let is_v5 = version.as_ref().map(|version| version.is_v5()).map_err(Clone::clone);
                 // A quorum depends on the size of the group.
                 groups.as_ref().map_err(Clone::clone)?;
-                acknowledged(&settings?, mode, largest(broker_groups::Group::size), is_v5)
+                write_quorum(&settings?, mode, largest(broker_groups::Group::size), is_v5)
             }),
             teams: led.iter().map(|group| group.team.clone()).collect(),
             unknown_teams: groups.err(),
             mode,
             version,
-            advertised: config.clone().and_then(|config| advertised(&config)),
+            advertised: config.clone().and_then(|config| advertised_address(&config)),
             config: config.map(|config| config.0),
-            replicas: members.clone().map(|members| replicas(workload, count(&members))),
+            replicas: members.clone().map(|members| replica_count_fact(workload, count(&members))),
             anti_affinity: members.map(|members| {
                 let rule = large_group.map(|large_group| large_group.selector.as_ref());
                 let is_covered = |all| workload.apart.iter().any(|rule| rule.covers(all));
@@ -65,9 +66,9 @@ impl ModelBuilder<'_> {
                     |selector| selector.is_some_and(is_covered),
                 );
                 let value = if is_apart { AntiAffinity::Required } else { AntiAffinity::None };
-                fact(workload, value, "spec.template.spec.affinity", workload.affinity)
+                workload_fact(workload, value, "spec.template.spec.affinity", workload.affinity)
             }),
-            store: self.store(component, workload),
+            store: self.store_persistence(component, workload),
             misplaced: self.inventory.misplaced_volume(component).map(|(mount, directory)| {
                 let field = "volumeMounts".to_owned();
                 (Fact { value: mount.volume.clone(), field, location: mount.location, section: None }, directory)
@@ -109,7 +110,7 @@ fn cannot_share_node(workload: &Workload, other: &Workload) -> bool {
 }
 
 /// Returns a broker's settings: its config file, overridden by the variables that a script or the image applies.
-fn settings(component: &DiscoveredComponent, config: &Known<Entries>) -> Known<Entries> {
+fn effective_settings(component: &DiscoveredComponent, config: &Known<Entries>) -> Known<Entries> {
     let fact = |text: &str| Fact { value: text.to_owned(), field: "env".to_owned(), location: None, section: None };
     let from_env = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, component.env_setting(key)?)));
     let from_env: Vec<ConfigEntry> =
@@ -126,9 +127,10 @@ fn settings(component: &DiscoveredComponent, config: &Known<Entries>) -> Known<E
 
 /// Returns how many replicas acknowledge a write. A synchronous master waits for one slave in 4.x, and for
 /// `inSyncReplicas` in 5.x. Source: `BrokerController`, `DefaultMessageStore` and `CommitLog` in 4.9.7 and 5.5.0.
-fn acknowledged(config: &Entries, mode: Mode, members: u32, is_v5: Known<bool>) -> Known<WriteQuorum> {
-    let count = |key| config.all(key).filter_map(|value| value.trim().parse::<u32>().ok()).max().unwrap_or(1).max(1);
-    let is_synchronous = config.all("brokerRole").any(|role| role.trim() == "SYNC_MASTER");
+fn write_quorum(config: &Entries, mode: Mode, members: u32, is_v5: Known<bool>) -> Known<WriteQuorum> {
+    let count =
+        |key| config.values_of(key).filter_map(|value| value.trim().parse::<u32>().ok()).max().unwrap_or(1).max(1);
+    let is_synchronous = config.values_of("brokerRole").any(|role| role.trim() == "SYNC_MASTER");
     let majority = members / 2 + 1;
     Ok(match mode {
         Mode::Dledger => WriteQuorum { needs: majority, holders: majority },
@@ -146,8 +148,8 @@ fn acknowledged(config: &Entries, mode: Mode, members: u32, is_v5: Known<bool>) 
     })
 }
 
-fn advertised(config: &Entries) -> Known<Fact<Advertised>> {
-    let host = config.all("brokerIP1").next().cloned();
+fn advertised_address(config: &Entries) -> Known<Fact<Advertised>> {
+    let host = config.values_of("brokerIP1").next().cloned();
     let host = host.ok_or("no config file sets `brokerIP1`, so that clients are told the address of the Pod")?;
     let is_service_name = host.ends_with(".svc") || host.contains(".svc.");
     Ok(host.with(match host.parse::<Ipv4Addr>() {
@@ -158,7 +160,7 @@ fn advertised(config: &Entries) -> Known<Fact<Advertised>> {
 }
 
 /// Returns the config keys of a version. They are known only for official images.
-fn keys(image: Option<&Image>, version: Version) -> Known<KnownKeys> {
+fn known_config_keys(image: Option<&Image>, version: Version) -> Known<KnownKeys> {
     // A mirror of the official image in another registry keeps the name `rocketmq`.
     if !image.is_some_and(|image| image.is_official() || image.name == "rocketmq") {
         return Err("its image is no official one, so that it may read other keys".into());

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use broker_groups::BrokerGroups;
 
 use super::volume;
-use super::{Config, DiscoveredComponent, Entries, FileId, Inventory, Service, Workload, entries};
+use super::{Config, DiscoveredComponent, Entries, FileId, Inventory, Service, Workload, config_entries};
 use crate::cluster::model::{
     Console, Container, Controllers, Group, Known, Member, Model, ModelSource, PodGroup, Proxies,
 };
@@ -22,7 +22,7 @@ impl Model {
     /// Builds the model of discovered manifests. `sources` must hold their text.
     pub fn from_manifests(inventory: &Inventory, sources: &Sources) -> Self {
         let parts: Vec<usize> = (0..inventory.parts.len()).collect();
-        ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) }.model(&parts)
+        ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) }.build_model(&parts)
     }
 }
 
@@ -33,39 +33,39 @@ struct ModelBuilder<'a> {
 }
 
 /// Creates a located value for a workload field. Without `location`, diagnostics point at the workload's name.
-fn fact<T>(workload: &Workload, value: T, field: &str, location: Option<Location>) -> Fact<T> {
+fn workload_fact<T>(workload: &Workload, value: T, field: &str, location: Option<Location>) -> Fact<T> {
     Fact { value, field: field.to_owned(), location, section: workload.location }
 }
 
 impl ModelBuilder<'_> {
     /// Returns the model of the components with these indexes.
-    fn model(&self, indexes: &[usize]) -> Model {
+    fn build_model(&self, indexes: &[usize]) -> Model {
         let inventory = self.inventory;
         let numbered = || indexes.iter().filter_map(|index| Some((*index, inventory.parts.get(*index)?)));
         let all = || numbered().map(|(_, component)| component);
         let parts = |role: Role| all().filter(move |component| component.role == role);
         let pod_groups = |role| {
-            parts(role).filter_map(|component| Some(spread_pod_group(inventory, inventory.workload(component)?)))
+            parts(role).filter_map(|component| Some(stateless_pod_group(inventory, inventory.workload(component)?)))
         };
         Model {
             road: ModelSource::Manifests,
             accepts_data_loss: false,
-            name_servers: self.name_servers(parts(Role::NameServer)),
+            name_servers: self.name_server_counts(parts(Role::NameServer)),
             registries: pod_groups(Role::NameServer).collect(),
-            controllers: all().filter_map(|component| self.controllers(component)).collect(),
-            brokers: numbered().filter_map(|(index, component)| self.brokers(index, component)).collect(),
+            controllers: all().filter_map(|component| self.build_controllers(component)).collect(),
+            brokers: numbered().filter_map(|(index, component)| self.build_brokers(index, component)).collect(),
             // Manifests do not show which node clients connect to.
             proxies: pod_groups(Role::Proxy).map(|team| Proxies { team, entrance: None }).collect(),
             nodes: Vec::new(),
-            groups: self.groups(parts(Role::Broker)),
-            containers: all().filter_map(|component| self.container(component)).collect(),
-            consoles: parts(Role::Console).filter_map(|component| self.console(component)).collect(),
-            log_volumes: all().filter_map(|component| self.log_volume(component)).collect(),
+            groups: self.build_broker_groups(parts(Role::Broker)),
+            containers: all().filter_map(|component| self.build_container(component)).collect(),
+            consoles: parts(Role::Console).filter_map(|component| self.build_console(component)).collect(),
+            log_volumes: all().filter_map(|component| self.log_volume_limit(component)).collect(),
         }
     }
 
     /// Counts the name servers per namespace. All name servers in a namespace are assumed to serve one cluster.
-    fn name_servers<'p>(&self, parts: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Fact<u32>> {
+    fn name_server_counts<'p>(&self, parts: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Fact<u32>> {
         let (mut counts, mut positions): (Vec<Fact<u32>>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
         for component in parts {
             let Some(workload) = self.inventory.workload(component) else { continue };
@@ -74,14 +74,14 @@ impl ModelBuilder<'_> {
             let index = *positions.entry(format!("{:?}", workload.identity.namespace)).or_insert(counts.len());
             match counts.get_mut(index) {
                 Some(all) => all.value = all.value.saturating_add(count),
-                None => counts.push(replicas(workload, count)),
+                None => counts.push(replica_count_fact(workload, count)),
             }
         }
         counts
     }
 
     /// Returns the RocketMQ controllers that a component runs, either standalone or embedded in name servers.
-    fn controllers(&self, component: &DiscoveredComponent) -> Option<Controllers> {
+    fn build_controllers(&self, component: &DiscoveredComponent) -> Option<Controllers> {
         let is_embedded = || self.config(component).is_ok_and(|config| config.is_on("enableControllerInNamesrv"));
         let is_relevant = match component.role {
             Role::Controller => true,
@@ -92,21 +92,22 @@ impl ModelBuilder<'_> {
             return None;
         }
         let workload = self.inventory.workload(component)?;
-        let (replicas, store) = (replicas(workload, workload.count()), self.store(component, workload));
+        let (replicas, store) =
+            (replica_count_fact(workload, workload.count()), self.store_persistence(component, workload));
         Some(Controllers { replicas, store, team: pod_group(self.inventory, workload) })
     }
 
-    fn store(&self, component: &DiscoveredComponent, workload: &Workload) -> Known<Fact<PersistenceType>> {
+    fn store_persistence(&self, component: &DiscoveredComponent, workload: &Workload) -> Known<Fact<PersistenceType>> {
         if let Some(operated) = &workload.operated {
             return Ok(operated.store.clone());
         }
         self.inventory.store_of(component).map(|(kind, volume)| {
-            fact(workload, kind, "spec.template.spec.volumes", volume.and_then(|volume| volume.location))
+            workload_fact(workload, kind, "spec.template.spec.volumes", volume.and_then(|volume| volume.location))
         })
     }
 
     /// Returns the broker groups. Workloads that list the same DLedger peers are merged into one group.
-    fn groups<'p>(&self, brokers: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Group> {
+    fn build_broker_groups<'p>(&self, brokers: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Group> {
         let (mut groups, mut positions): (Vec<Group>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
         for component in brokers {
             // Skip brokers that read the image's default `broker.conf`: a separate lint rule reports them.
@@ -115,10 +116,10 @@ impl ModelBuilder<'_> {
                 .inventory
                 .workload(component)
                 .filter(|_| matches!(&component.config, Config::Files(files) if is_user_file(files)));
-            let group = workload.and_then(|workload| group(workload, &self.config(component).ok()?));
+            let group = workload.and_then(|workload| build_broker_group(workload, &self.config(component).ok()?));
             let Some(mut group) = group else { continue };
             let repeated = workload.filter(|workload| self.inventory.has_duplicate_identity(component, workload));
-            group.repeated = repeated.map(|workload| replicas(workload, workload.count()));
+            group.repeated = repeated.map(|workload| replica_count_fact(workload, workload.count()));
             let key = format!("{} {} {:?}", group.registry, group.name.value, group.peers.as_deref());
             let existing = positions.get(&key).and_then(|index| groups.get_mut(*index)).filter(|existing| {
                 let is_new = |member: &Member| existing.members.iter().all(|other| other.id != member.id);
@@ -135,10 +136,10 @@ impl ModelBuilder<'_> {
     }
 
     fn config(&self, component: &DiscoveredComponent) -> Known<Entries> {
-        entries(self.inventory, self.sources, component)
+        config_entries(self.inventory, self.sources, component)
     }
 
-    fn container(&self, component: &DiscoveredComponent) -> Option<Container> {
+    fn build_container(&self, component: &DiscoveredComponent) -> Option<Container> {
         let workload = self.inventory.workload(component)?;
         let memory = component
             .container
@@ -149,7 +150,7 @@ impl ModelBuilder<'_> {
     }
 
     /// Returns the size limit of the log volume of a name server or broker, if it has one.
-    fn log_volume(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
+    fn log_volume_limit(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
         if !matches!(component.role, Role::NameServer | Role::Broker) {
             return None;
         }
@@ -158,7 +159,7 @@ impl ModelBuilder<'_> {
         self.inventory.workload(component)?.volume(mount)?.size_limit.clone()
     }
 
-    fn console(&self, component: &DiscoveredComponent) -> Option<Console> {
+    fn build_console(&self, component: &DiscoveredComponent) -> Option<Console> {
         let workload = self.inventory.workload(component)?;
         let service = self.inventory.services_of(workload).find_map(Service::external_exposure);
         let is_outside = service.or_else(|| self.inventory.ingress_to(workload))?.with(true);
@@ -168,8 +169,8 @@ impl ModelBuilder<'_> {
 }
 
 /// Returns the replication mode of a group with `count` replicas.
-fn mode(config: &Entries, count: u32) -> Mode {
-    let is_replica = config.all("brokerRole").any(|role| role.trim() == "SLAVE");
+fn replication_mode(config: &Entries, count: u32) -> Mode {
+    let is_replica = config.values_of("brokerRole").any(|role| role.trim() == "SLAVE");
     match () {
         () if config.is_on("enableDLegerCommitLog") => Mode::Dledger,
         () if config.is_on("enableControllerMode") => Mode::Controller,
@@ -180,7 +181,7 @@ fn mode(config: &Entries, count: u32) -> Mode {
 
 /// Returns the Pods of name servers or proxies. Any anti-affinity sets `is_apart`; only required anti-affinity sets the
 /// anti-affinity key, `circle`.
-fn spread_pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
+fn stateless_pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     let mut team = pod_group(inventory, workload);
     team.circle = team.is_apart.then(|| workload.identity.key());
     team.is_apart |= workload.has_any_anti_affinity(workload) && !inventory.is_colocated(workload);
@@ -206,13 +207,13 @@ fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
 }
 
 /// Returns the group of a workload whose config files share one `brokerName`.
-fn group(workload: &Workload, config: &Entries) -> Option<Group> {
-    let mut names = config.all("brokerName");
+fn build_broker_group(workload: &Workload, config: &Entries) -> Option<Group> {
+    let mut names = config.values_of("brokerName");
     let name = names.next().filter(|_| names.next().is_none())?.clone();
-    let mode = mode(config, 0);
+    let mode = replication_mode(config, 0);
     let is_raft = mode == Mode::Dledger;
     let mut ids: Vec<String> =
-        config.all(if is_raft { "dLegerSelfId" } else { "brokerId" }).map(|id| id.trim().to_owned()).collect();
+        config.values_of(if is_raft { "dLegerSelfId" } else { "brokerId" }).map(|id| id.trim().to_owned()).collect();
     match mode {
         Mode::Dledger => {}
         // The controllers assign the IDs, regardless of the config files.
@@ -226,14 +227,14 @@ fn group(workload: &Workload, config: &Entries) -> Option<Group> {
         registry: name_server_key(workload, config),
         name,
         members: ids.into_iter().map(|id| Member { id, address: address() }).collect(),
-        peers: config.all("dLegerPeers").next().filter(|_| is_raft).cloned(),
+        peers: config.values_of("dLegerPeers").next().filter(|_| is_raft).cloned(),
         repeated: None,
     })
 }
 
 /// Returns a key that identifies the name servers that the brokers register with. Clusters can share name servers.
 fn name_server_key(workload: &Workload, config: &Entries) -> String {
-    let value_of = |key: &'static str| config.all(key).next().map(|value| value.trim().to_owned());
+    let value_of = |key: &'static str| config.values_of(key).next().map(|value| value.trim().to_owned());
     let namespace = &workload.identity.namespace;
     match value_of("namesrvAddr").filter(|list| !list.is_empty()) {
         // A short DNS name resolves differently in each namespace.
@@ -243,9 +244,9 @@ fn name_server_key(workload: &Workload, config: &Entries) -> String {
     }
 }
 
-fn replicas(workload: &Workload, count: u32) -> Fact<u32> {
+fn replica_count_fact(workload: &Workload, count: u32) -> Fact<u32> {
     match &workload.replicas {
-        Some(replicas) => fact(workload, count, &replicas.field, replicas.location),
-        None => fact(workload, count, "spec.replicas", None),
+        Some(replicas) => workload_fact(workload, count, &replicas.field, replicas.location),
+        None => workload_fact(workload, count, "spec.replicas", None),
     }
 }

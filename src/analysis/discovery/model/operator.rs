@@ -6,7 +6,7 @@ use crate::diagnostic::Message;
 use crate::values::{Exposure, Mode, PersistenceType};
 
 /// Returns the brokers of a `Broker` resource. The operator adds no anti-affinity by default.
-pub(super) fn brokers(workload: &Workload, operated: &OperatorManaged) -> Brokers {
+pub(super) fn build_brokers(workload: &Workload, operated: &OperatorManaged) -> Brokers {
     let why = || Message::from("the operator writes it");
     let team = |group| {
         let pods = operated.pods(&workload.identity.name, group);

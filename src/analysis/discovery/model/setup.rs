@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{BrokerGroups, ModelBuilder};
 use crate::analysis::discovery::live::{self, LivePod};
 use crate::analysis::discovery::{Inventory, Workload};
-use crate::analysis::survival::{Assumption, Premise, Setup, Shortfall, Status};
+use crate::analysis::survival::{Assumption, Premise, Setup, Status, UnreadyPodCount};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::diagnostic::source::Sources;
@@ -40,9 +40,9 @@ impl Setup {
         {
             reader.add_workload(workload);
         }
-        rename_pods(&mut setup.model, &reader.real_names);
+        apply_live_pod_names(&mut setup.model, &reader.real_names);
         for (workloads, mut model) in clusters.iter().zip(cluster_models(inventory, sources, clusters)) {
-            rename_pods(&mut model, &reader.real_names);
+            apply_live_pod_names(&mut model, &reader.real_names);
             setup
                 .clusters
                 .push((inventory.first_broker(workloads).map(Workload::qualified_name).unwrap_or_default(), model));
@@ -62,16 +62,16 @@ fn cluster_models(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usiz
         let first = |workload: usize| inventory.parts.partition_point(|component| component.workload < workload);
         first(*workload)..first(workload + 1)
     };
-    clusters.iter().map(|cluster| builder.model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
+    clusters.iter().map(|cluster| builder.build_model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
 }
 
 /// The namespace, kind and name of a Pod or of its owner.
-type Key = (Option<String>, String, String);
+type ObjectKey = (Option<String>, String, String);
 
 struct StatusReader<'a> {
     inventory: &'a Inventory,
     /// The live Pods, each indexed under its own name and under the names of its owners.
-    pods: BTreeMap<Key, Vec<&'a LivePod>>,
+    pods: BTreeMap<ObjectKey, Vec<&'a LivePod>>,
     unready_nodes: BTreeSet<&'a str>,
     /// Maps the model's `NAME-ORDINAL` Pod names to the live names where they differ, as for a Deployment.
     real_names: BTreeMap<String, String>,
@@ -81,9 +81,11 @@ struct StatusReader<'a> {
 
 impl<'a> StatusReader<'a> {
     fn new(inventory: &'a Inventory) -> Self {
-        let mut pods: BTreeMap<Key, Vec<&LivePod>> = BTreeMap::new();
+        let mut pods: BTreeMap<ObjectKey, Vec<&LivePod>> = BTreeMap::new();
         for pod in &inventory.live.pods {
-            for (kind, name) in pod.owner.iter().flat_map(live::owners).chain([("Pod".to_owned(), pod.name.clone())]) {
+            for (kind, name) in
+                pod.owner.iter().flat_map(live::owner_chain).chain([("Pod".to_owned(), pod.name.clone())])
+            {
                 pods.entry((pod.namespace.clone(), kind, name)).or_default().push(pod);
             }
         }
@@ -144,12 +146,16 @@ impl<'a> StatusReader<'a> {
         if count >= candidates.len() {
             self.status.unready.extend(candidates);
         } else if count > 0 {
-            self.status.shortfalls.push(Shortfall { workload: workload.identity.name.clone(), candidates, count });
+            self.status.shortfalls.push(UnreadyPodCount {
+                workload: workload.identity.name.clone(),
+                candidates,
+                count,
+            });
         }
     }
 }
 
-fn rename_pods(model: &mut Model, real_names: &BTreeMap<String, String>) {
+fn apply_live_pod_names(model: &mut Model, real_names: &BTreeMap<String, String>) {
     let brokers = model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
     let controllers = model.controllers.iter_mut().map(|controllers| &mut controllers.team);
     let proxies = model.proxies.iter_mut().map(|proxies| &mut proxies.team);

@@ -8,12 +8,12 @@ use crate::cluster::Role;
 /// Returns the configs of all brokers in the namespace of `server`, if `server` has the fixed `brokerRole` `role`.
 ///
 /// Returns `None` unless every config is fully known: an unknown broker could be the missing master or slave.
-pub(crate) fn namespace_configs<'s, 'a>(
+pub(crate) fn broker_configs_in_namespace<'s, 'a>(
     context: &'s LintContext<'a>,
     server: &Server<'a>,
     role: &str,
 ) -> Option<Vec<&'s Settings>> {
-    if server.settings.value("brokerRole") != Some(role) || server.settings.is_elected() {
+    if server.settings.value("brokerRole") != Some(role) || server.settings.has_master_election() {
         return None;
     }
     let configs: Vec<&Settings> =

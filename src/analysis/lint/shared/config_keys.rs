@@ -6,7 +6,7 @@ use crate::diagnostic::{Severity, nearest};
 use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, Table};
 
 /// The keys for identity, addresses, storage, replication and access control. All other keys are only tuning.
-const ESSENTIAL: &str = "\
+const ESSENTIAL_KEYS: &str = "\
 brokerClusterName brokerName brokerId brokerRole rocketMQClusterName proxyMode \
 brokerIP1 brokerIP2 listenPort haListenPort namesrvAddr grpcServerPort remotingListenPort remotingAccessAddr \
 useEndpointPortFromRequest \
@@ -17,7 +17,7 @@ aclEnable enableACL authenticationEnabled authorizationEnabled brokerPermission 
 autoCreateSubscriptionGroup tlsTestModeEnable tlsKeyPath tlsCertPath";
 
 /// Returns the definition of a key in the newest version that has it.
-pub(crate) fn newest_key(file: ConfigFile, name: &str) -> Option<Key> {
+pub(crate) fn newest_key_definition(file: ConfigFile, name: &str) -> Option<Key> {
     Table::all().filter_map(|table| table.key(file, name)).last()
 }
 
@@ -53,20 +53,20 @@ pub(crate) fn intended_key(table: Table, file: ConfigFile, key: &str) -> Option<
 
 /// Returns the severity of a config line that RocketMQ ignores. It is an error only if the intended key is essential,
 /// the value is not the default, and no other line sets that key.
-pub(crate) fn ignored_severity(
+pub(crate) fn ignored_key_severity(
     file: ConfigFile,
     intended: Option<&str>,
     entry: &ConfigEntry,
     config: &[ConfigEntry],
 ) -> Severity {
     let is_lost = |intended: &str| {
-        let is_default = newest_key(file, intended).is_some_and(|key| {
+        let is_default = newest_key_definition(file, intended).is_some_and(|key| {
             matches!(key.default, DefaultValue::Value(default) if default.eq_ignore_ascii_case(entry.value.trim()))
         });
         let is_set = intended != entry.key.value && config.iter().any(|other| other.key.value == intended);
         !is_default && !is_set
     };
-    let essential = intended.filter(|intended| ESSENTIAL.split(' ').any(|key| key == *intended));
+    let essential = intended.filter(|intended| ESSENTIAL_KEYS.split(' ').any(|key| key == *intended));
     if essential.is_some_and(is_lost) { Severity::Error } else { Severity::Warning }
 }
 
@@ -77,8 +77,8 @@ mod tests {
     #[test]
     fn every_essential_key_exists() {
         let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
-        for key in ESSENTIAL.split(' ') {
-            assert!(files.iter().any(|file| newest_key(*file, key).is_some()), "{key}");
+        for key in ESSENTIAL_KEYS.split(' ') {
+            assert!(files.iter().any(|file| newest_key_definition(*file, key).is_some()), "{key}");
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
 use crate::cluster::Role;
 
-pub(crate) const DASHBOARDS: &[Role] = &[Role::Console];
+pub(crate) const DASHBOARD_ROLES: &[Role] = &[Role::Console];
 
 /// Returns true if an Ingress or a Service makes `server` reachable from outside the Kubernetes cluster.
 pub(crate) fn is_exposed(context: &LintContext<'_>, server: &Server<'_>) -> bool {

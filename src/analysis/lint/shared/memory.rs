@@ -5,7 +5,7 @@ use crate::cluster::{Fact, Jvm, Resources};
 pub(crate) const GIB: u64 = 1 << 30;
 
 /// Returns the memory limit in bytes, if there is one.
-pub(crate) fn limit(resources: &Resources) -> Option<Fact<u64>> {
+pub(crate) fn memory_limit(resources: &Resources) -> Option<Fact<u64>> {
     resources.limits.get("memory").map(|limit| limit.with(limit.units()))
 }
 
@@ -13,20 +13,20 @@ pub(crate) fn limit(resources: &Resources) -> Option<Fact<u64>> {
 ///
 /// Measured on a name server with a fully touched 128 MiB heap, the serial collector and Java 17: 67 MiB on RocketMQ
 /// 4.9.7, 93 MiB on 5.5.0.
-const MIN_OVERHEAD: u64 = 64 << 20;
+const MIN_JVM_OVERHEAD_BYTES: u64 = 64 << 20;
 
 /// Returns the bytes that a JVM certainly uses once heap and direct memory are full.
 pub(crate) fn minimum_usage(jvm: &Jvm) -> u64 {
-    heap_and_direct(jvm).saturating_add(MIN_OVERHEAD)
+    heap_and_direct_bytes(jvm).saturating_add(MIN_JVM_OVERHEAD_BYTES)
 }
 
 /// Returns the bytes that a JVM needs: heap and direct memory, plus an overhead of 20 % and at least 64 MiB.
 pub(crate) fn expected_usage(jvm: &Jvm) -> u64 {
-    let memory = heap_and_direct(jvm);
-    memory.saturating_add((memory / 5).max(MIN_OVERHEAD))
+    let memory = heap_and_direct_bytes(jvm);
+    memory.saturating_add((memory / 5).max(MIN_JVM_OVERHEAD_BYTES))
 }
 
-fn heap_and_direct(jvm: &Jvm) -> u64 {
+fn heap_and_direct_bytes(jvm: &Jvm) -> u64 {
     jvm.heap.saturating_add(jvm.direct.as_ref().map_or(0, |direct| direct.value))
 }
 

@@ -19,10 +19,10 @@ use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::diagnostic::Severity;
 
-pub(super) const BROKERS: &[Role] = &[Role::Broker];
+pub(super) const BROKER_ROLES: &[Role] = &[Role::Broker];
 
 /// The roles that RocketMQ's start scripts launch.
-pub(super) const SERVERS: &[Role] = &[Role::NameServer, Role::Broker, Role::Controller, Role::Proxy];
+pub(super) const SERVER_ROLES: &[Role] = &[Role::NameServer, Role::Broker, Role::Controller, Role::Proxy];
 
 /// Returns the severity of a finding about message loss: an error, unless `acceptKnownDataLoss` is set.
 pub(super) fn data_loss_severity(model: &Model) -> Severity {

@@ -40,13 +40,13 @@ fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec
 }
 
 fn has_only_rocketmq_containers(context: &LintContext<'_>, server: &Server<'_>) -> bool {
-    server.pod.containers().all(|container| context.in_same_pod(server).any(|other| other.runs_in(container)))
+    server.pod.containers().all(|container| context.servers_in_pod(server).any(|other| other.runs_in(container)))
 }
 
 /// Returns all ports on which the Pod of `server` listens, or `None` if an unknown process may listen too.
 pub(crate) fn pod_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<BTreeSet<u16>> {
     let per_server: Vec<Vec<u16>> =
-        context.in_same_pod(server).map(|other| listening_ports(context, other)).collect::<Option<_>>()?;
+        context.servers_in_pod(server).map(|other| listening_ports(context, other)).collect::<Option<_>>()?;
     has_only_rocketmq_containers(context, server).then(|| per_server.into_iter().flatten().collect())
 }
 
@@ -61,8 +61,8 @@ pub(crate) fn is_listening(context: &LintContext<'_>, server: &Server<'_>, port:
         .find(|(default_port, _)| *default_port == port)?
         .1;
     let is_certain = has_only_rocketmq_containers(context, server)
-        && context.in_same_pod(server).all(|other| other.program().is_some() && other.role != Role::Proxy);
-    let has_role = context.has_in_pod(server, role);
+        && context.servers_in_pod(server).all(|other| other.program().is_some() && other.role != Role::Proxy);
+    let has_role = context.pod_has_role(server, role);
     (has_role || is_certain).then_some(has_role)
 }
 

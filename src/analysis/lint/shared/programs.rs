@@ -9,7 +9,7 @@ use crate::yaml::Node;
 /// Returns RocketMQ's installation directory in an official image. If the image tag has no version, the directory is
 /// derived from the container's working directory.
 pub(crate) fn rocketmq_home(server: &Server<'_>) -> Option<String> {
-    server.home().or_else(|| {
+    server.rocketmq_home().or_else(|| {
         if !server.image().is_some_and(Image::is_official) || server.container_spec.get("workingDir").is_some() {
             return None;
         }
@@ -18,7 +18,7 @@ pub(crate) fn rocketmq_home(server: &Server<'_>) -> Option<String> {
 }
 
 /// Returns the path with which a command calls `program`, if the image has no such file.
-pub(crate) fn find_broken_call<'a>(
+pub(crate) fn find_wrong_program_path<'a>(
     server: &Server<'_>,
     home: &str,
     program: &str,

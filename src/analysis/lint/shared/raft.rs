@@ -1,6 +1,6 @@
 //! The peer lists of DLedger brokers and of controllers.
 
-use crate::analysis::lint::settings::{Settings, is_unexpanded};
+use crate::analysis::lint::settings::{Settings, has_placeholder};
 use crate::cluster::{ConfigEntry, Role};
 
 /// For brokers and for controllers: the key of the server's own ID, and the key of its peer list.
@@ -16,7 +16,7 @@ pub(crate) fn peer_list(file: &Settings) -> Option<(&'static str, &ConfigEntry)>
         _ if file.is_on("enableControllerInNamesrv") => controller_keys,
         _ => return None,
     };
-    Some((id_key, file.get(key).filter(|peers| !is_unexpanded(&peers.value))?))
+    Some((id_key, file.get(key).filter(|peers| !has_placeholder(&peers.value))?))
 }
 
 /// Returns the ID and address of each peer.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::analysis::plan::comparison::Pair;
-use crate::analysis::plan::json::{Lookup, scalar};
+use crate::analysis::plan::comparison::ObjectPair;
+use crate::analysis::plan::json::{Lookup, scalar_to_string};
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if};
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
@@ -21,7 +21,7 @@ pub(super) struct AclFile {
 }
 
 /// Parses an ACL file; `None` for any other text.
-pub(super) fn users(text: &str) -> Option<AclFile> {
+pub(super) fn parse_acl_file(text: &str) -> Option<AclFile> {
     let mut sources = Sources::new();
     let file = sources.add("", text.contains("accounts").then_some(text)?);
     let documents = documents::split(file, sources.text(file)).ok()?;
@@ -30,19 +30,19 @@ pub(super) fn users(text: &str) -> Option<AclFile> {
     let accounts = rest.as_object_mut()?.remove("accounts")?;
     let mut users = BTreeMap::new();
     for user in accounts.as_array().into_iter().flatten() {
-        users.insert(scalar(user.at("accessKey"))?, user.clone());
+        users.insert(scalar_to_string(user.at("accessKey"))?, user.clone());
     }
     Some(AclFile { users, rest })
 }
 
-pub(super) fn compare(pair: &Pair<'_>, old: &AclFile, new: &AclFile) -> Vec<(String, Verdict)> {
+pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &AclFile) -> Vec<(String, Verdict)> {
     // `rmq` imports the file into ACL 2.0, which never changes an existing user. ACL 1.0 reloads it.
-    let is_imported = pair.is_rendered();
+    let is_imported = pair.is_rendered_by_rmq();
     // In ACL 1.0 an access key is part of the credentials, so the output identifies users by position instead.
     let name = |(index, key): (usize, &String)| {
         if is_imported { format!("user {key}") } else { format!("user #{}", index + 1) }
     };
-    let stale = |message| Effect::new(Severity::Behind, message).guide("renew.md").into();
+    let stale = |message| Effect::new(Severity::Behind, message).with_guide("renew.md").into();
     let mut verdicts = Vec::new();
     for (index, (key, user)) in old.users.iter().enumerate() {
         let (sign, verdict) = match new.users.get(key) {

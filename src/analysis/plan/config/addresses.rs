@@ -9,7 +9,7 @@ use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unk
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
-fn list(addresses: &str) -> BTreeSet<&str> {
+fn split_addresses(addresses: &str) -> BTreeSet<&str> {
     let mut list = BTreeSet::new();
     list.extend(addresses.split(';').map(str::trim).filter(|address| !address.is_empty()));
     list
@@ -18,11 +18,11 @@ fn list(addresses: &str) -> BTreeSet<&str> {
 /// Returns true if the host of an address is a Service in the manifests, or a Pod of one.
 fn is_in_manifests(side: &Side<'_>, address: &str) -> bool {
     let host = address.split(':').next().unwrap_or(address);
-    host.split('.').take(2).any(|name| side.has("Service", name))
+    host.split('.').take(2).any(|name| side.has_object("Service", name))
 }
 
 /// Returns the effect of a changed cluster domain in `.svc` host names; `None` if the domain is unchanged.
-pub(super) fn domain_change(old: &str, new: &str) -> Option<Verdict> {
+pub(super) fn assess_domain_change(old: &str, new: &str) -> Option<Verdict> {
     let [old, new] = [old, new].map(|names| {
         names.split_once(".svc.")?.1.split([':', ';']).next().map(|domain| domain.trim_end_matches(['.', ' ']))
     });
@@ -36,12 +36,15 @@ pub(super) fn domain_change(old: &str, new: &str) -> Option<Verdict> {
 }
 
 /// Assesses a changed list of name servers.
-pub(in crate::analysis::plan) fn name_servers(sides: &Comparison<'_>, values: &[Option<String>; 2]) -> Verdict {
+pub(in crate::analysis::plan) fn assess_name_server_list(
+    sides: &Comparison<'_>,
+    values: &[Option<String>; 2],
+) -> Verdict {
     let [Some(old), Some(new)] = values else { return UNKNOWN };
-    if let Some(verdict) = domain_change(old, new) {
+    if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
-    let (old, new) = (list(old), list(new));
+    let (old, new) = (split_addresses(old), split_addresses(new));
     let drops_external = old.difference(&new).any(|address| !is_in_manifests(sides.old, address));
     let adds_external = new.difference(&old).any(|address| !is_in_manifests(sides.new, address));
     match (drops_external, adds_external) {
@@ -57,24 +60,24 @@ pub(in crate::analysis::plan) fn name_servers(sides: &Comparison<'_>, values: &[
             Severity::Small,
             msg!("Brokers also register with other name servers, whose clients start to use them"),
         )
-        .guide("move.md")
+        .with_guide("move.md")
         .into(),
         // The `routing` module reports the name server addresses that stop working.
         (false, false) => harmless_if(!old.is_disjoint(&new), "the list still names this cluster's name servers"),
     }
 }
 
-pub(super) fn controllers(sides: &Comparison<'_>, old: &str, new: &str) -> Verdict {
-    if let Some(verdict) = domain_change(old, new) {
+pub(super) fn assess_controller_list(sides: &Comparison<'_>, old: &str, new: &str) -> Verdict {
+    if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
-    let (old, new) = (list(old), list(new));
+    let (old, new) = (split_addresses(old), split_addresses(new));
     if old.is_disjoint(&new) {
         return Effect::new(
             Severity::Stop,
             msg!("Brokers switch to different controllers, which have none of their metadata and refuse them"),
         )
-        .guide("move.md")
+        .with_guide("move.md")
         .into();
     }
     harmless_if(
@@ -84,8 +87,8 @@ pub(super) fn controllers(sides: &Comparison<'_>, old: &str, new: &str) -> Verdi
 }
 
 /// Assesses a changed `brokerIP1`.
-pub(super) fn advertised(old: &str, new: &str) -> Verdict {
-    if let Some(verdict) = domain_change(old, new) {
+pub(super) fn assess_advertised_host(old: &str, new: &str) -> Verdict {
+    if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
     let [was_internal, is_internal] = [old, new].map(|host| host.contains(".svc"));

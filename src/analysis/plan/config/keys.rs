@@ -4,24 +4,24 @@
 
 use std::ops::RangeInclusive;
 
-use super::{Setting, addresses, raft};
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harmless_if, unknown};
-use crate::analysis::plan::workload::{Context, Store, is_tls_switched};
+use super::{ChangedSetting, addresses, raft};
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
+use crate::analysis::plan::workload::{Context, StoreChange, is_tls_switched};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
-use crate::rocketmq::timer::Timer;
+use crate::rocketmq::timer::TimerConfig;
 use crate::values::Mode;
 
 /// The read and write bits of `brokerPermission`, from RocketMQ's `PermName`.
-const READ: u64 = 4;
-pub(in crate::analysis::plan) const WRITE: u64 = 2;
+const PERM_READ: u64 = 4;
+pub(in crate::analysis::plan) const PERM_WRITE: u64 = 2;
 
 /// Each thread that stores messages holds 4 MiB of direct memory, so only moderate pool sizes are known to be safe.
-const POOL_SIZES: RangeInclusive<u64> = 4..=64;
+const SAFE_THREAD_POOL_SIZES: RangeInclusive<u64> = 4..=64;
 
-impl Setting<'_> {
-    fn numbers(&self) -> Option<[u64; 2]> {
+impl ChangedSetting<'_> {
+    fn old_and_new_numbers(&self) -> Option<[u64; 2]> {
         let [old, new] = self.values.each_ref().map(|value| value.as_deref()?.parse().ok());
         Some([old?, new?])
     }
@@ -36,43 +36,45 @@ impl Setting<'_> {
     }
 
     fn is_raised(&self) -> bool {
-        self.numbers().is_some_and(|[old, new]| new > old)
+        self.old_and_new_numbers().is_some_and(|[old, new]| new > old)
     }
 
     /// Assesses a numeric key that is harmless to raise. Lowering it has the given effect.
-    fn if_lowered(&self, severity: Severity, message: impl FnOnce(u64, u64) -> Message) -> Verdict {
-        match self.numbers() {
+    fn harmful_if_lowered(&self, severity: Severity, message: impl FnOnce(u64, u64) -> Message) -> Verdict {
+        match self.old_and_new_numbers() {
             Some([old, new]) if new < old => harmful(severity, message(old, new)),
             numbers => harmless_if(numbers.is_some(), "a higher value restricts nothing"),
         }
     }
 
     /// Assesses a boolean key that is harmless to enable. Disabling it has the given effect.
-    fn if_off(&self, severity: Severity, message: Message) -> Verdict {
+    fn harmful_if_disabled(&self, severity: Severity, message: Message) -> Verdict {
         if self.is_on() { Verdict::Harmless("it enables a feature") } else { harmful(severity, message) }
     }
 }
 
-pub(super) fn verdict(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Verdict {
+pub(super) fn assess_key(context: &Context<'_>, role: Role, setting: &ChangedSetting<'_>) -> Verdict {
     let role_verdict = match role {
-        Role::Broker => store(context, setting)
-            .or_else(|| timer_messages(context, setting))
-            .or_else(|| replication(context, setting))
-            .or_else(|| clients(context, setting)),
-        Role::Proxy => proxy(setting),
+        Role::Broker => assess_store_key(context, setting)
+            .or_else(|| assess_timer_key(context, setting))
+            .or_else(|| assess_replication_key(context, setting))
+            .or_else(|| assess_client_key(context, setting)),
+        Role::Proxy => assess_proxy_key(setting),
         _ => None,
     };
-    role_verdict.or_else(|| network(context, role, setting)).unwrap_or_else(|| tuning(context, setting))
+    role_verdict
+        .or_else(|| assess_network_key(context, role, setting))
+        .unwrap_or_else(|| assess_tuning_key(context, setting))
 }
 
 /// Assesses the keys that determine message retention and the format of the store; `None` for other keys.
-fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
+fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
-        "storePathRootDir" | "storePathCommitLog" if context.store == Store::Same => {
+        "storePathRootDir" | "storePathCommitLog" if context.store == StoreChange::Same => {
             Verdict::Harmless("the directory on the volume is the same")
         }
         "storePathRootDir" | "storePathCommitLog" | "enableControllerMode" | "enableDLegerCommitLog" => {
-            covered_if(matches!(context.store, Store::Moved(_)))
+            reported_elsewhere_if(matches!(context.store, StoreChange::Moved(_)))
         }
         // RocketMQ's `MappedFileQueue.doLoad` fails if an existing file does not have the configured size.
         "mappedFileSizeCommitLog" | "mappedFileSizeConsumeQueue" | "mappedFileSizeTimerLog" => Effect::new(
@@ -87,16 +89,16 @@ fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
                 "The consume queues change their format and are not converted, so stored messages can become unreadable"
             ),
         )
-        .guide("move.md")
+        .with_guide("move.md")
         .into(),
         "configManagerVersion" => {
             unknown(msg!("it changes the format in which topics and consumer offsets are stored"))
         }
         // `DefaultMessageStore.CleanCommitLogService` deletes by age and disk usage, not by consumer offset.
-        "fileReservedTime" => setting.if_lowered(Severity::Loss, |old, new| {
+        "fileReservedTime" => setting.harmful_if_lowered(Severity::Loss, |old, new| {
             msg!("Retention drops from {} to {} hours: older messages are deleted, even unconsumed ones", old, new)
         }),
-        "diskSpaceCleanForciblyRatio" => match setting.numbers() {
+        "diskSpaceCleanForciblyRatio" => match setting.old_and_new_numbers() {
             Some([old, new]) if new < old => harmful(
                 Severity::Loss,
                 msg!("Unconsumed messages are deleted from {}% disk usage instead of {}%", new, old),
@@ -121,25 +123,27 @@ fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
 }
 
 /// Assesses the keys that determine whether timer (scheduled) messages are delivered; `None` for other keys.
-fn timer_messages(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
+fn assess_timer_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
-        "timerWheelEnable" => setting
-            .if_off(Severity::Unread, msg!("Pending timer messages are never delivered, and new ones are rejected")),
+        "timerWheelEnable" => setting.harmful_if_disabled(
+            Severity::Unread,
+            msg!("Pending timer messages are never delivered, and new ones are rejected"),
+        ),
         "timerStopEnqueue" if setting.is_on() => {
             harmful(Severity::Unread, msg!("New timer messages are stored but not delivered"))
         }
-        "timerMaxDelaySec" => setting.if_lowered(Severity::Clients, |_, new| {
+        "timerMaxDelaySec" => setting.harmful_if_lowered(Severity::Clients, |_, new| {
             msg!("Timer messages with a delay above {} seconds are rejected", new)
         }),
         "timerPrecisionMs" => unknown(msg!("pending timer messages were scheduled with the old value")),
         // Each timer log entry records whether its message must be rewritten later, so pending ones are not affected.
-        "timerRollWindowSlot" if timer(context).is_some_and(Timer::rolls_in_time) => {
+        "timerRollWindowSlot" if new_timer_settings(context).is_some_and(TimerConfig::rolls_within_retention) => {
             Verdict::Harmless("timer messages are rewritten before the retention deletes them")
         }
         "timerRollWindowSlot" => {
             unknown(msg!("a timer message is lost if both its delay and the roll window exceed the retention"))
         }
-        "timerEnableRetryUntilSuccess" => setting.if_off(
+        "timerEnableRetryUntilSuccess" => setting.harmful_if_disabled(
             Severity::Restart,
             msg!("Durability is weaker: timer messages that become due while the disk is full or stalls are discarded"),
         ),
@@ -148,15 +152,16 @@ fn timer_messages(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdic
 }
 
 /// Returns the new timer settings of the first broker.
-fn timer(context: &Context<'_>) -> Option<Timer> {
+fn new_timer_settings(context: &Context<'_>) -> Option<TimerConfig> {
     let new = &context.pair.new;
     let file = *new.component(Role::Broker)?.likely_files().first()?;
-    Some(Timer::new(|key| new.side.inventory.setting(file, key)?.parse().ok()))
+    Some(TimerConfig::new(|key| new.side.inventory.setting(file, key)?.parse().ok()))
 }
 
 /// Assesses the keys that determine a broker's group and when it acknowledges a message; `None` for other keys.
-fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
-    let group = context.pair.new.side.analysis.group(context.new, &context.new.pod_name(0)).map(|(_, group)| group);
+fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
+    let group =
+        context.pair.new.side.analysis.group_of_pod(context.new, &context.new.pod_name(0)).map(|(_, group)| group);
     let has_controllers = group.is_some_and(|group| group.mode == Mode::Controller);
     let weaker = || {
         msg!("Durability is weaker: a broker acknowledges messages sooner, so a failure can lose acknowledged messages")
@@ -172,7 +177,7 @@ fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> 
             | "inSyncReplicas"
             | "minInSyncReplicas",
             _,
-        ) if matches!(context.store, Store::Moved(_)) => Verdict::Covered,
+        ) if matches!(context.store, StoreChange::Moved(_)) => Verdict::Covered,
         ("brokerClusterName" | "brokerName", _) if has_controllers => harmful(
             Severity::Stop,
             msg!(
@@ -198,7 +203,7 @@ fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> 
         }
         ("allAckInSyncStateSet", _) if !setting.is_on() => harmful(Severity::Restart, weaker()),
         ("inSyncReplicas" | "minInSyncReplicas", _) if !setting.is_raised() => {
-            setting.if_lowered(Severity::Restart, |_, _| weaker())
+            setting.harmful_if_lowered(Severity::Restart, |_, _| weaker())
         }
         ("inSyncReplicas" | "minInSyncReplicas" | "allAckInSyncStateSet", _)
         | ("brokerRole", [Some("ASYNC_MASTER"), Some("SYNC_MASTER")]) => match group {
@@ -207,45 +212,48 @@ fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> 
             }
             group => harmless_if(group.is_some(), "the group has enough replicas"),
         },
-        ("dLegerPeers", [Some(old), Some(new)]) => raft::brokers(old, new),
+        ("dLegerPeers", [Some(old), Some(new)]) => raft::assess_broker_peers(old, new),
         ("slaveReadEnable", _) => harmless_if(setting.is_on(), "consumers can also read from replicas"),
         _ => return None,
     })
 }
 
 /// Assesses the keys that determine which client requests brokers accept; `None` for other keys.
-fn clients(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
+fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
-        "brokerPermission" => match setting.numbers() {
-            Some([old, new]) if old & !new & READ != 0 => harmful(
+        "brokerPermission" => match setting.old_and_new_numbers() {
+            Some([old, new]) if old & !new & PERM_READ != 0 => harmful(
                 Severity::Unread,
                 msg!("These brokers no longer deliver messages: `brokerPermission` lacks the read permission"),
             ),
-            Some([old, new]) if old & !new & WRITE != 0 && context.pair.sides.has_writable_group() => harmful(
+            Some([old, new]) if old & !new & PERM_WRITE != 0 && context.pair.sides.has_writable_group() => harmful(
                 Severity::Restart,
                 msg!("These brokers become read-only; producers use other groups that have the topic"),
             ),
-            Some([old, new]) if old & !new & WRITE != 0 => {
+            Some([old, new]) if old & !new & PERM_WRITE != 0 => {
                 harmful(Severity::Stop, msg!("These brokers become read-only and accept no messages"))
             }
             numbers => harmless_if(numbers.is_some(), "it removes no permission"),
         },
-        "maxMessageSize" => max_message_size(setting),
-        "autoCreateTopicEnable" => {
-            setting.if_off(Severity::Clients, msg!("Producers can no longer send to topics that do not exist yet"))
+        "maxMessageSize" => assess_max_message_size(setting),
+        "autoCreateTopicEnable" => setting.harmful_if_disabled(
+            Severity::Clients,
+            msg!("Producers can no longer send to topics that do not exist yet"),
+        ),
+        "autoCreateSubscriptionGroup" => setting.harmful_if_disabled(
+            Severity::Clients,
+            msg!("Consumers can no longer use consumer groups that do not exist yet"),
+        ),
+        "enablePropertyFilter" => setting
+            .harmful_if_disabled(Severity::Clients, msg!("Consumers that filter by SQL expressions are rejected")),
+        "traceTopicEnable" => {
+            setting.harmful_if_disabled(Severity::Clients, msg!("Clients can no longer store message traces"))
         }
-        "autoCreateSubscriptionGroup" => {
-            setting.if_off(Severity::Clients, msg!("Consumers can no longer use consumer groups that do not exist yet"))
-        }
-        "enablePropertyFilter" => {
-            setting.if_off(Severity::Clients, msg!("Consumers that filter by SQL expressions are rejected"))
-        }
-        "traceTopicEnable" => setting.if_off(Severity::Clients, msg!("Clients can no longer store message traces")),
         "rejectTransactionMessage" if setting.is_on() => {
             harmful(Severity::Clients, msg!("Transactional messages are rejected"))
         }
         "defaultTopicQueueNums" => harmless_if(
-            setting.numbers().is_some_and(|[_, new]| new > 0),
+            setting.old_and_new_numbers().is_some_and(|[_, new]| new > 0),
             "it only applies to topics that are created later",
         ),
         "transactionCheckMax" | "transactionTimeOut" => {
@@ -255,20 +263,21 @@ fn clients(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
     })
 }
 
-fn max_message_size(setting: &Setting<'_>) -> Verdict {
+fn assess_max_message_size(setting: &ChangedSetting<'_>) -> Verdict {
     /// RocketMQ's `MessageExtEncoder` allocates a direct buffer of `maxMessageSize` for each sending thread.
     const MAX_SAFE_BYTES: u64 = 8 << 20;
-    match setting.numbers() {
+    match setting.old_and_new_numbers() {
         Some([old, new]) if new > old.max(MAX_SAFE_BYTES) => {
             unknown(msg!("each sending thread holds a buffer of this size in direct memory"))
         }
-        _ => setting.if_lowered(Severity::Clients, |_, new| msg!("Messages larger than {} bytes are rejected", new)),
+        _ => setting
+            .harmful_if_lowered(Severity::Clients, |_, new| msg!("Messages larger than {} bytes are rejected", new)),
     }
 }
 
-fn proxy(setting: &Setting<'_>) -> Option<Verdict> {
+fn assess_proxy_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
-        "maxMessageSize" => max_message_size(setting),
+        "maxMessageSize" => assess_max_message_size(setting),
         "remotingAccessAddr" => harmful(
             Severity::Clients,
             msg!("Proxies advertise a different address, which remoting clients must be able to reach"),
@@ -278,15 +287,15 @@ fn proxy(setting: &Setting<'_>) -> Option<Verdict> {
 }
 
 /// Assesses the keys that hold addresses and ports; `None` for other keys.
-fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<Verdict> {
+fn assess_network_key(context: &Context<'_>, role: Role, setting: &ChangedSetting<'_>) -> Option<Verdict> {
     let sides = context.pair.sides;
 
     Some(match (setting.key, &setting.values) {
-        ("namesrvAddr", _) => addresses::name_servers(sides, &setting.values),
-        ("controllerAddr", [Some(old), Some(new)]) => addresses::controllers(sides, old, new),
-        ("controllerDLegerPeers", [Some(old), Some(new)]) => raft::controllers(old, new),
-        ("brokerIP1", [Some(old), Some(new)]) => addresses::advertised(old, new),
-        ("brokerIP2", [Some(old), Some(new)]) => addresses::domain_change(old, new).unwrap_or(UNKNOWN),
+        ("namesrvAddr", _) => addresses::assess_name_server_list(sides, &setting.values),
+        ("controllerAddr", [Some(old), Some(new)]) => addresses::assess_controller_list(sides, old, new),
+        ("controllerDLegerPeers", [Some(old), Some(new)]) => raft::assess_controller_peers(old, new),
+        ("brokerIP1", [Some(old), Some(new)]) => addresses::assess_advertised_host(old, new),
+        ("brokerIP2", [Some(old), Some(new)]) => addresses::assess_domain_change(old, new).unwrap_or(UNKNOWN),
         ("listenPort", _) if role == Role::Broker => Effect::new(
             Severity::Clients,
             msg!("Brokers listen on a different port, which firewalls and NetworkPolicies must allow"),
@@ -297,7 +306,7 @@ fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<V
         ("haListenPort", _) => {
             let [old, new] = [&context.pair.old, &context.pair.new]
                 .map(|view| view.side.inventory.setting(*view.component(role)?.likely_files().first()?, "listenPort"));
-            covered_if(context.pair.is_rendered() && old != new)
+            reported_elsewhere_if(context.pair.is_rendered_by_rmq() && old != new)
         }
         // A proxy has a remoting port and a gRPC port, so changing one of them affects only some of its clients.
         ("listenPort" | "remotingListenPort" | "grpcServerPort", _) => harmful(
@@ -309,16 +318,16 @@ fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<V
 }
 
 /// Assesses the authentication, TLS, metrics and performance keys of any server, mostly by name prefix or suffix.
-fn tuning(context: &Context<'_>, setting: &Setting<'_>) -> Verdict {
+fn assess_tuning_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Verdict {
     let key = setting.key;
-    let is_rendered = context.pair.is_rendered();
+    let is_rendered = context.pair.is_rendered_by_rmq();
     let is_auth = ["authentication", "authorization"].iter().any(|prefix| key.starts_with(prefix))
         || matches!(key, "aclEnable" | "migrateAuthFromV1Enabled" | "enableAclRpcHookForClusterMode");
-    let is_pool_size = |size: &str| size.parse().is_ok_and(|size| POOL_SIZES.contains(&size));
+    let is_pool_size = |size: &str| size.parse().is_ok_and(|size| SAFE_THREAD_POOL_SIZES.contains(&size));
     match key {
-        _ if is_auth => covered_if(context.pair.sides.acl_switch().is_some()),
+        _ if is_auth => reported_elsewhere_if(context.pair.sides.changed_acl_requirement().is_some()),
         // `rmq` sets the `tls*` keys together with the JVM's TLS options, whose change reports the effect.
-        _ if key.starts_with("tls") => covered_if(is_rendered && is_tls_switched(context.pair)),
+        _ if key.starts_with("tls") => reported_elsewhere_if(is_rendered && is_tls_switched(context.pair)),
         "metricsExporterType"
         | "metricsPromExporterHost"
         | "metricsPromExporterPort"

@@ -9,10 +9,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::comparison::{Pair, View};
-use super::diff::{Change, describe};
+use super::comparison::{ObjectPair, ObjectVersion};
+use super::diff::{Change, format_change};
 use super::transition::Transition;
-use super::verdict::{UNKNOWN, Verdict, covered_if, harmful, unknown};
+use super::verdict::{UNKNOWN, Verdict, harmful, reported_elsewhere_if, unknown};
 use super::workload::Context;
 use super::{Severity, agent};
 use crate::analysis::discovery::volume::Volume;
@@ -22,11 +22,11 @@ use crate::diagnostic::msg;
 use crate::diagnostic::redact::MASK;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, KeyType, Table, TableMatch, check_value, for_version};
-pub(super) use addresses::name_servers;
-pub(super) use keys::WRITE;
+pub(super) use addresses::assess_name_server_list;
+pub(super) use keys::PERM_WRITE;
 
 /// The string-valued config keys that cannot hold a password, so the plan may print their values.
-const PRINTABLE: [&str; 8] = [
+const NON_SECRET_STRING_KEYS: [&str; 8] = [
     "brokerClusterName",
     "brokerIP1",
     "brokerIP2",
@@ -44,15 +44,15 @@ pub(super) struct FilePair<'a> {
 }
 
 /// A key whose effective value changes.
-struct Setting<'a> {
+struct ChangedSetting<'a> {
     key: &'a str,
     /// The old and new value; `None` if the key is unset and its default is not a constant.
     values: [Option<String>; 2],
 }
 
 /// Pairs the old and new config files of a workload's servers. Returns `None` if any of the files is unknown.
-pub(super) fn file_pairs<'a>(pair: &Pair<'a>, transition: &mut Transition<'_>) -> Option<Vec<FilePair<'a>>> {
-    record_renamed(pair, transition);
+pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'_>) -> Option<Vec<FilePair<'a>>> {
+    record_renamed_config_maps(pair, transition);
     let [before, after] = pair.workloads()?;
     let (mut pairs, mut compared) = (Vec::new(), Vec::new());
     for new in pair.new.components().filter(|component| file_kind(component.role).is_some()) {
@@ -68,13 +68,14 @@ pub(super) fn file_pairs<'a>(pair: &Pair<'a>, transition: &mut Transition<'_>) -
             old_files.len().max(new_files.len()).max(1)
         };
         let pods = usize::try_from(before.pods().min(after.pods())).unwrap_or(usize::MAX);
-        let is_per_pod =
-            [old, new].iter().all(|component| !matches!(component.config, Config::Unknown(_))) || pair.is_rendered();
+        let is_per_pod = [old, new].iter().all(|component| !matches!(component.config, Config::Unknown(_)))
+            || pair.is_rendered_by_rmq();
         if !is_per_pod && old_files.len() != new_files.len() {
             return None;
         }
         for index in 0..if is_per_pod { count.min(pods.max(1)) } else { count } {
-            let file = |view: &View<'a>, ids: &[FileId]| view.side.inventory.file(*ids.get(index).or(ids.first())?);
+            let file =
+                |view: &ObjectVersion<'a>, ids: &[FileId]| view.side.inventory.file(*ids.get(index).or(ids.first())?);
             pairs.push(FilePair {
                 components: [old, new],
                 files: [file(&pair.old, old_files), file(&pair.new, new_files)],
@@ -90,7 +91,7 @@ pub(super) fn file_pairs<'a>(pair: &Pair<'a>, transition: &mut Transition<'_>) -
 }
 
 /// Returns the names of the old and new ConfigMap of each volume.
-fn mounted_maps<'a>(pair: &Pair<'a>) -> Vec<[&'a str; 2]> {
+fn mounted_config_map_names<'a>(pair: &ObjectPair<'a>) -> Vec<[&'a str; 2]> {
     let Some([old, new]) = pair.workloads() else { return Vec::new() };
     let mut before: BTreeMap<&str, &Volume> = BTreeMap::new();
     before.extend(old.volumes.iter().map(|volume| (volume.name.as_str(), volume)));
@@ -101,9 +102,9 @@ fn mounted_maps<'a>(pair: &Pair<'a>) -> Vec<[&'a str; 2]> {
     sources.flatten().map(|(old, new)| [old.name.as_str(), new.name.as_str()]).collect()
 }
 
-fn record_renamed(pair: &Pair<'_>, transition: &mut Transition<'_>) {
+fn record_renamed_config_maps(pair: &ObjectPair<'_>, transition: &mut Transition<'_>) {
     let Some([before, after]) = pair.workloads() else { return };
-    for [old, new] in mounted_maps(pair).into_iter().filter(|[old, new]| old != new) {
+    for [old, new] in mounted_config_map_names(pair).into_iter().filter(|[old, new]| old != new) {
         if let (Some(old), Some(new)) =
             (pair.old.side.inventory.config_map(before, old), pair.new.side.inventory.config_map(after, new))
         {
@@ -113,8 +114,8 @@ fn record_renamed(pair: &Pair<'_>, transition: &mut Transition<'_>) {
 }
 
 /// Returns true if the old Pods would read the new config files, because the ConfigMaps keep their names.
-pub(super) fn is_updated_in_place(pair: &Pair<'_>) -> bool {
-    mounted_maps(pair).iter().all(|[old, new]| old == new)
+pub(super) fn is_updated_in_place(pair: &ObjectPair<'_>) -> bool {
+    mounted_config_map_names(pair).iter().all(|[old, new]| old == new)
 }
 
 fn file_kind(role: Role) -> Option<ConfigFile> {
@@ -128,7 +129,7 @@ fn file_kind(role: Role) -> Option<ConfigFile> {
 }
 
 /// Returns the verdict on every key that differs between the old and new files.
-pub(super) fn settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(String, Verdict)> {
+pub(super) fn assess_settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(String, Verdict)> {
     let (mut verdicts, mut seen) = (Vec::new(), BTreeSet::new());
     for FilePair { components, files } in pairs {
         let [old, new] = files.map(|file| file.map(|file| &file.text.value));
@@ -151,14 +152,14 @@ pub(super) fn settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(St
         }
         for (key, values) in written {
             if seen.insert(format!("{key} {values:?}")) {
-                verdicts.push(setting(context, *components, &key, values));
+                verdicts.push(assess_setting(context, *components, &key, values));
             }
         }
     }
     verdicts
 }
 
-fn setting(
+fn assess_setting(
     context: &Context<'_>,
     components: [&DiscoveredComponent; 2],
     key: &str,
@@ -175,14 +176,14 @@ fn setting(
     let values = [old.or_else(|| default(before)), new.or_else(|| default(after))];
     let is_printable = |value: &&str| {
         after.or(before).is_some_and(|known| match known.kind {
-            KeyType::String => PRINTABLE.contains(&key),
+            KeyType::String => NON_SECRET_STRING_KEYS.contains(&key),
             _ => check_value(&known, value).is_ok(),
         })
     };
     let [old, new] = values.each_ref().map(|value| value.as_deref().map(|value| Some(value).filter(is_printable)));
     // An unknown key without a value may be the rest of a line-wrapped password, so its name is masked.
     let has_value = values.iter().flatten().any(|value| !value.trim_matches('=').is_empty());
-    let text = describe(if has_value || after.or(before).is_some() { key } else { MASK }, old, new);
+    let text = format_change(if has_value || after.or(before).is_some() { key } else { MASK }, old, new);
     let is_official = components.iter().all(|component| component.image().is_some_and(Image::is_official));
     let is_ignored = is_official
         && before.or(after).is_none()
@@ -198,22 +199,25 @@ fn setting(
         () if is_ignored => {
             harmful(Severity::Behind, msg!("This has no effect: this RocketMQ version does not read the key"))
         }
-        () if context.pair.is_rendered() && (before.is_none() || after.is_none()) && before.or(after).is_some() => {
+        () if context.pair.is_rendered_by_rmq()
+            && (before.is_none() || after.is_none())
+            && before.or(after).is_some() =>
+        {
             Verdict::Harmless("only one of the two RocketMQ versions has the key")
         }
-        () => keys::verdict(context, component.role, &Setting { key, values }),
+        () => keys::assess_key(context, component.role, &ChangedSetting { key, values }),
     };
     (text, verdict)
 }
 
 /// Assesses a changed file in a ConfigMap.
-pub(super) fn file(
-    pair: &Pair<'_>,
+pub(super) fn assess_file(
+    pair: &ObjectPair<'_>,
     name: &str,
     change: &Change<'_>,
     transition: &Transition<'_>,
 ) -> Vec<(String, Verdict)> {
-    if let Some(verdict) = agent::script(pair, name) {
+    if let Some(verdict) = agent::assess_script(pair, name) {
         return vec![(change.text(), verdict)];
     }
     let [old, new] = [&pair.old, &pair.new].map(|view| {
@@ -221,28 +225,28 @@ pub(super) fn file(
         Some(FileId { map, entry: config_map.entries.iter().position(|entry| entry.key == name)? })
     });
     // A file is added or removed together with its workloads if they exist only before or only after the change.
-    let is_unpaired = |view: &View<'_>, other: &View<'_>, id| {
+    let is_unpaired = |view: &ObjectVersion<'_>, other: &ObjectVersion<'_>, id| {
         let mut readers =
             view.side.inventory.readers(id).filter_map(|component| view.side.inventory.workload(component)).peekable();
-        readers.peek().is_some() && readers.all(|reader| other.side.counterpart(&reader.identity).is_none())
+        readers.peek().is_some() && readers.all(|reader| other.side.find_matching_object(&reader.identity).is_none())
     };
     let verdict = match (old, new) {
         (_, Some(new)) if transition.compared.contains(&new) || is_unpaired(&pair.new, &pair.old, new) => {
             Verdict::Covered
         }
-        (Some(old), None) => covered_if(
+        (Some(old), None) => reported_elsewhere_if(
             transition.retired.contains(&old)
                 || is_unpaired(&pair.old, &pair.new, old)
                 || is_acl_file(pair, name)
-                || (is_coordinator_script(pair, name) && !is_needed(pair, name)),
+                || (is_coordinator_script(pair, name) && !is_script_needed(pair, name)),
         ),
         _ if name.contains("logback") && !change.is_removal() => Verdict::Harmless("it only configures logging"),
         _ if is_acl_file(pair, name) => Verdict::Covered,
         _ if is_coordinator_script(pair, name) && change.is_addition() => {
             Verdict::Harmless("only new Pods run the script")
         }
-        _ => match [change.old, change.new].map(|text| acl::users(text.as_str()?)) {
-            [Some(old), Some(new)] => return acl::compare(pair, &old, &new),
+        _ => match [change.old, change.new].map(|text| acl::parse_acl_file(text.as_str()?)) {
+            [Some(old), Some(new)] => return acl::assess_user_changes(pair, &old, &new),
             _ => UNKNOWN,
         },
     };
@@ -250,17 +254,17 @@ pub(super) fn file(
 }
 
 /// Returns true for `users.yml`, the ACL file that `rmq` adds or removes when ACL is switched on or off.
-fn is_acl_file(pair: &Pair<'_>, name: &str) -> bool {
-    pair.is_rendered() && name == "users.yml" && pair.sides.acl_switch().is_some()
+fn is_acl_file(pair: &ObjectPair<'_>, name: &str) -> bool {
+    pair.is_rendered_by_rmq() && name == "users.yml" && pair.sides.changed_acl_requirement().is_some()
 }
 
 /// Returns true for a script of the coordinator sidecar. Only the manifests of earlier `rmq` releases have them.
-fn is_coordinator_script(pair: &Pair<'_>, name: &str) -> bool {
-    pair.is_rendered() && matches!(name, "coordinator.sh" | "positions.sh")
+fn is_coordinator_script(pair: &ObjectPair<'_>, name: &str) -> bool {
+    pair.is_rendered_by_rmq() && matches!(name, "coordinator.sh" | "positions.sh")
 }
 
 /// Returns true if the new Pods that mount this ConfigMap still run the given script of the coordinator sidecar.
-fn is_needed(pair: &Pair<'_>, script: &str) -> bool {
+fn is_script_needed(pair: &ObjectPair<'_>, script: &str) -> bool {
     let side = pair.new.side;
     side.inventory.mounting(&pair.new.object.identity).any(|workload| {
         let has_coordinator =

@@ -3,13 +3,13 @@
 //! DLedger has no membership change: each peer counts votes against the list that it read at startup. During a rollout,
 //! old and new peers therefore disagree about the quorum. RMQ401's docs list what `cargo xtask e2e change` observed.
 
-use super::addresses::domain_change;
+use super::addresses::assess_domain_change;
 use crate::analysis::plan::verdict::{Verdict, harmful, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
 /// How a list of peers changes.
-enum Membership {
+enum MembershipChange {
     /// The same number of peers, with other ids or addresses.
     Replaced,
     /// Peers are removed, and the remaining ones keep a quorum of the old list even while one of them restarts.
@@ -21,65 +21,65 @@ enum Membership {
     GrownByMajority,
 }
 
-fn membership(old: &str, new: &str) -> Membership {
+fn classify_peer_change(old: &str, new: &str) -> MembershipChange {
     let [old, new] =
         [old, new].map(|peers| peers.split(';').map(str::trim).filter(|peer| !peer.is_empty()).collect::<Vec<_>>());
     let (shorter, longer) = if old.len() < new.len() { (&old, &new) } else { (&new, &old) };
     match () {
-        () if old.len() == new.len() || !longer.starts_with(shorter) => Membership::Replaced,
-        () if new.len() < old.len() && new.len() > old.len() / 2 + 1 => Membership::ShrunkSafely,
-        () if new.len() < old.len() => Membership::Shrunk,
-        () if new.len() - old.len() > new.len() / 2 => Membership::GrownByMajority,
-        () => Membership::Grown,
+        () if old.len() == new.len() || !longer.starts_with(shorter) => MembershipChange::Replaced,
+        () if new.len() < old.len() && new.len() > old.len() / 2 + 1 => MembershipChange::ShrunkSafely,
+        () if new.len() < old.len() => MembershipChange::Shrunk,
+        () if new.len() - old.len() > new.len() / 2 => MembershipChange::GrownByMajority,
+        () => MembershipChange::Grown,
     }
 }
 
-fn replaced(old: &str, new: &str) -> Verdict {
-    domain_change(old, new)
+fn assess_replaced_peers(old: &str, new: &str) -> Verdict {
+    assess_domain_change(old, new)
         .unwrap_or_else(|| unknown(msg!("old and new Raft peers may not find each other during the rollout")))
 }
 
 /// Assesses a change of `dLegerPeers`, the Raft peers of a broker group.
-pub(super) fn brokers(old: &str, new: &str) -> Verdict {
-    let effect = match membership(old, new) {
-        Membership::Replaced => return replaced(old, new),
-        Membership::Shrunk => Effect::new(
+pub(super) fn assess_broker_peers(old: &str, new: &str) -> Verdict {
+    let effect = match classify_peer_change(old, new) {
+        MembershipChange::Replaced => return assess_replaced_peers(old, new),
+        MembershipChange::Shrunk => Effect::new(
             Severity::Stop,
             msg!("Sending stops during the rollout: the remaining brokers lack the quorum of the old Raft group"),
         ),
-        Membership::GrownByMajority => Effect::new(
+        MembershipChange::GrownByMajority => Effect::new(
             Severity::Loss,
             msg!(
                 "Messages can be lost: the new, empty brokers are a Raft quorum and can elect a leader among themselves"
             ),
         ),
-        Membership::Grown | Membership::ShrunkSafely => Effect::new(
+        MembershipChange::Grown | MembershipChange::ShrunkSafely => Effect::new(
             Severity::Stop,
             msg!(
                 "Raft membership changes, which DLedger does not support: old and new brokers disagree about the quorum during the rollout"
             ),
         ),
     };
-    effect.guide("move.md").into()
+    effect.with_guide("move.md").into()
 }
 
 /// Assesses a change of `controllerDLegerPeers`, the Raft peers of the controllers.
-pub(super) fn controllers(old: &str, new: &str) -> Verdict {
-    match membership(old, new) {
-        Membership::Replaced => replaced(old, new),
-        Membership::Shrunk => harmful(
+pub(super) fn assess_controller_peers(old: &str, new: &str) -> Verdict {
+    match classify_peer_change(old, new) {
+        MembershipChange::Replaced => assess_replaced_peers(old, new),
+        MembershipChange::Shrunk => harmful(
             Severity::Stop,
             msg!(
                 "The controllers lose their quorum until the remaining ones restart, so no master can be elected meanwhile"
             ),
         ),
-        Membership::GrownByMajority => harmful(
+        MembershipChange::GrownByMajority => harmful(
             Severity::Stop,
             msg!(
                 "The new, empty controllers elect a leader among themselves and lose the metadata of all brokers: the rollout stalls, and failover stops"
             ),
         ),
-        Membership::Grown | Membership::ShrunkSafely => harmful(
+        MembershipChange::Grown | MembershipChange::ShrunkSafely => harmful(
             Severity::Restart,
             msg!(
                 "The controllers change their Raft peers by restarting: old and new ones disagree about the quorum until the rollout ends"

@@ -2,24 +2,24 @@
 
 use crate::analysis::discovery::Workload;
 use crate::analysis::plan::Severity;
-use crate::analysis::plan::comparison::{Comparison, View};
+use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::{self, Lookup};
-use crate::analysis::plan::related::selected;
+use crate::analysis::plan::related::selected_workloads;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful};
 use crate::cluster::Role;
 use crate::diagnostic::msg;
 
 /// Assesses the new state of a PodDisruptionBudget.
-pub(super) fn assess(budget: &View<'_>) -> Verdict {
-    let selector = json::selector(budget.value.at("spec.selector"));
-    let workloads: Vec<&Workload> = selected(budget.side, budget.object, &selector).collect();
+pub(super) fn assess(budget: &ObjectVersion<'_>) -> Verdict {
+    let selector = json::parse_selector(budget.value.at("spec.selector"));
+    let workloads: Vec<&Workload> = selected_workloads(budget.side, budget.object, &selector).collect();
     let pods = workloads.iter().fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
-    let share = |field| json::share(budget.value.at(field), pods, true);
+    let share = |field| json::resolve_int_or_percent(budget.value.at(field), pods, true);
     let Some(allowed) = share("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(share("spec.minAvailable")?)))
     else {
         return UNKNOWN;
     };
-    let is_tolerated = |workload: &&Workload| match budget.side.analysis.group(workload, &workload.pod_name(0)) {
+    let is_tolerated = |workload: &&Workload| match budget.side.analysis.group_of_pod(workload, &workload.pod_name(0)) {
         Some((_, group)) => allowed <= group.size().saturating_sub(group.quorum),
         None if budget.side.component(workload, Role::Broker).is_some() => false,
         None => allowed <= (workload.count().saturating_sub(1)) / 2,
@@ -41,9 +41,9 @@ pub(super) fn assess(budget: &View<'_>) -> Verdict {
 }
 
 /// Assesses the new `unhealthyPodEvictionPolicy`.
-pub(super) fn unhealthy_pods(budget: &View<'_>) -> Verdict {
-    let selector = json::selector(budget.value.at("spec.selector"));
-    let brokers = selected(budget.side, budget.object, &selector)
+pub(super) fn assess_eviction_policy(budget: &ObjectVersion<'_>) -> Verdict {
+    let selector = json::parse_selector(budget.value.at("spec.selector"));
+    let brokers = selected_workloads(budget.side, budget.object, &selector)
         .filter(|workload| budget.side.component(workload, Role::Broker).is_some())
         .fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
     match budget.value.text("spec.unhealthyPodEvictionPolicy") {
@@ -58,6 +58,8 @@ pub(super) fn unhealthy_pods(budget: &View<'_>) -> Verdict {
 }
 
 /// Returns true if the Pods that an old PodDisruptionBudget protects still exist afterwards.
-pub(super) fn still_selects(sides: &Comparison<'_>, budget: &View<'_>) -> bool {
-    selected(sides.new, budget.object, &json::selector(budget.value.at("spec.selector"))).next().is_some()
+pub(super) fn still_selects_pods(sides: &Comparison<'_>, budget: &ObjectVersion<'_>) -> bool {
+    selected_workloads(sides.new, budget.object, &json::parse_selector(budget.value.at("spec.selector")))
+        .next()
+        .is_some()
 }

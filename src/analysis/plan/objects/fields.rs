@@ -1,43 +1,56 @@
 //! Assesses changed fields of objects other than RocketMQ workloads.
 
 use super::{budget, lifecycle, metadata, service};
-use crate::analysis::plan::comparison::Pair;
+use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::diff::Change;
-use crate::analysis::plan::ledger::Ledger;
+use crate::analysis::plan::ledger::EffectCollector;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Severity, config};
 use crate::diagnostic::msg;
 
-pub(super) fn record(pair: &Pair<'_>, change: &Change<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
+pub(super) fn record_field_change(
+    pair: &ObjectPair<'_>,
+    change: &Change<'_>,
+    transition: &Transition<'_>,
+    ledger: &mut EffectCollector,
+) {
     let label = pair.new.object.label();
     match (pair.new.kind(), change.path().as_slice()) {
         ("ConfigMap", ["data", key]) if !lifecycle::is_monitoring(&pair.new) && !pair.new.is_auxiliary() => {
-            for (text, verdict) in config::file(pair, key, change, transition) {
+            for (text, verdict) in config::assess_file(pair, key, change, transition) {
                 ledger.record(&label, text, verdict);
             }
         }
-        (kind, path) => ledger.record(&label, change.text(), verdict(pair, kind, path, change, transition)),
+        (kind, path) => ledger.record(&label, change.text(), assess_field(pair, kind, path, change, transition)),
     }
 }
 
-fn verdict(pair: &Pair<'_>, kind: &str, path: &[&str], change: &Change<'_>, transition: &Transition<'_>) -> Verdict {
+fn assess_field(
+    pair: &ObjectPair<'_>,
+    kind: &str,
+    path: &[&str],
+    change: &Change<'_>,
+    transition: &Transition<'_>,
+) -> Verdict {
     match (kind, path) {
-        (_, ["apiVersion"]) => metadata::api_version(pair),
+        (_, ["apiVersion"]) => metadata::assess_api_version(pair),
         // Prometheus and Grafana find monitoring objects by their labels.
         (_, ["metadata", "labels", key])
             if lifecycle::is_monitoring(&pair.old) && !key.starts_with("app.kubernetes.io/") =>
         {
-            monitoring_change()
+            monitoring_change_verdict()
         }
         (_, ["metadata", rest @ ..]) => metadata::object_verdict(pair, rest),
-        _ if lifecycle::is_monitoring(&pair.new) => monitoring_change(),
+        _ if lifecycle::is_monitoring(&pair.new) => monitoring_change_verdict(),
         _ if pair.old.workload().is_some() => unknown(msg!("the new Pods are not recognised as RocketMQ servers")),
-        ("Service", ["spec", rest @ ..]) => service::changed(pair, rest, change, transition),
-        ("ConfigMap" | "Deployment" | "Ingress" | "Job", _) if pair.new.is_auxiliary() => super::auxiliary_change(),
+        ("Service", ["spec", rest @ ..]) => service::assess_changed(pair, rest, change, transition),
+        ("ConfigMap" | "Deployment" | "Ingress" | "Job", _) if pair.new.is_auxiliary() => {
+            super::assess_auxiliary_change()
+        }
         ("PodDisruptionBudget", ["spec", "maxUnavailable" | "minAvailable"]) => budget::assess(&pair.new),
-        ("PodDisruptionBudget", ["spec", "unhealthyPodEvictionPolicy"]) => budget::unhealthy_pods(&pair.new),
-        ("NetworkPolicy", ["spec", ..]) => lifecycle::network_policy(pair.sides),
+        ("PodDisruptionBudget", ["spec", "unhealthyPodEvictionPolicy"]) => budget::assess_eviction_policy(&pair.new),
+        ("NetworkPolicy", ["spec", ..]) => lifecycle::assess_network_policy(pair.sides),
         ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => harmful(
             Severity::Small,
             msg!("The PVC grows if its StorageClass allows volume expansion; otherwise Kubernetes rejects the change"),
@@ -61,6 +74,6 @@ fn verdict(pair: &Pair<'_>, kind: &str, path: &[&str], change: &Change<'_>, tran
     }
 }
 
-fn monitoring_change() -> Verdict {
+fn monitoring_change_verdict() -> Verdict {
     harmful(Severity::Small, msg!("Monitoring changes; servers and clients are not affected"))
 }

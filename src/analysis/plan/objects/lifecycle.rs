@@ -1,36 +1,36 @@
 //! Assesses objects that are added or removed.
 
 use super::{budget, service};
-use crate::analysis::plan::analysis::Access;
-use crate::analysis::plan::comparison::{Comparison, View};
+use crate::analysis::plan::analysis::ClientReachability;
+use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::Lookup;
-use crate::analysis::plan::ledger::{Ledger, Rank};
+use crate::analysis::plan::ledger::{EffectCollector, Rank};
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmless_if, unknown};
 use crate::analysis::plan::workload::scaling;
 use crate::analysis::plan::{Effect, Severity, side, topics};
 use crate::diagnostic::msg;
 
-pub(super) fn is_monitoring(view: &View<'_>) -> bool {
+pub(super) fn is_monitoring(view: &ObjectVersion<'_>) -> bool {
     let is_dashboard = view.kind() == "ConfigMap" && !view.side.references().objects.contains(&view.object.label());
     matches!(view.kind(), "PodMonitor" | "ServiceMonitor" | "PrometheusRule")
         || (is_dashboard && !view.value.at("metadata.labels").field("grafana_dashboard").is_null())
 }
 
-pub(super) fn added(sides: &Comparison<'_>, new: &View<'_>) -> Verdict {
+pub(super) fn assess_added(sides: &Comparison<'_>, new: &ObjectVersion<'_>) -> Verdict {
     // If the old Pods already refer to this object, it existed outside the manifests, and its contents may change.
     let is_replacing = || sides.old.references().objects.contains(&new.object.label());
     match new.kind() {
         _ if is_monitoring(new) => Verdict::Harmless("it only affects monitoring"),
-        _ if new.workload().is_some() => scaling::added(sides, new),
-        "Service" => service::added(new),
-        "Ingress" if new.is_auxiliary() => service::exposed(),
+        _ if new.workload().is_some() => scaling::assess_added(sides, new),
+        "Service" => service::assess_added(new),
+        "Ingress" if new.is_auxiliary() => service::newly_exposed_verdict(),
         _ if new.is_auxiliary() => Verdict::Harmless("no message passes through this component"),
         "Job" if new.component_label() == Some("topics") => {
             harmless_if(topics::runs_known_script(&new.value), "the Job only applies the declared topics and groups")
         }
         "PodDisruptionBudget" => budget::assess(new),
-        "NetworkPolicy" => network_policy(sides),
+        "NetworkPolicy" => assess_network_policy(sides),
         "ServiceAccount" => {
             harmless_if(new.value.at("imagePullSecrets").is_null(), "it grants no permission by itself")
         }
@@ -38,28 +38,29 @@ pub(super) fn added(sides: &Comparison<'_>, new: &View<'_>) -> Verdict {
         "ConfigMap" | "Secret" | "PersistentVolumeClaim" => harmless_if(!is_replacing(), "only new Pods use it"),
         "PersistentVolume" => {
             let is_for_new_pod =
-                new.value.text("spec.claimRef.name").is_some_and(|claim| !scaling::has_claim(sides.old, claim));
+                new.value.text("spec.claimRef.name").is_some_and(|claim| !scaling::mounts_pvc(sides.old, claim));
             if is_for_new_pod {
                 Verdict::Harmless("only new Pods use it")
             } else {
                 unknown(msg!("an existing PVC stays bound to its current volume"))
             }
         }
-        "Certificate" if new.component_label().is_some() => {
-            harmless_if(!sides.old.references().objects.contains(&secret_of(new)), "only new Pods use it")
-        }
+        "Certificate" if new.component_label().is_some() => harmless_if(
+            !sides.old.references().objects.contains(&certificate_secret_label(new)),
+            "only new Pods use it",
+        ),
         _ => UNKNOWN,
     }
 }
 
-fn secret_of(certificate: &View<'_>) -> String {
+fn certificate_secret_label(certificate: &ObjectVersion<'_>) -> String {
     side::label("Secret", certificate.value.text("spec.secretName").unwrap_or(""))
 }
 
 /// Assesses any change of a NetworkPolicy by the connections that all policies together allow afterwards.
-pub(super) fn network_policy(sides: &Comparison<'_>) -> Verdict {
+pub(super) fn assess_network_policy(sides: &Comparison<'_>) -> Verdict {
     let (old, new) = (&sides.old.analysis, &sides.new.analysis);
-    let is_open = |access: &Access| {
+    let is_open = |access: &ClientReachability| {
         let before = old.access.iter().find(|before| before.position == access.position);
         !access.is_uncertain && before.is_some_and(|before| before.verdict == access.verdict)
     };
@@ -70,14 +71,19 @@ pub(super) fn network_policy(sides: &Comparison<'_>) -> Verdict {
     }
 }
 
-pub(super) fn removed(sides: &Comparison<'_>, old: &View<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
+pub(super) fn assess_removed(
+    sides: &Comparison<'_>,
+    old: &ObjectVersion<'_>,
+    transition: &Transition<'_>,
+    ledger: &mut EffectCollector,
+) {
     let is_kept = old.value.annotation("helm.sh/resource-policy") == Some("keep");
     let is_rerouted = transition.rerouted.contains(&old.object.place.document);
     let verdict = match old.kind() {
         _ if old.is_auxiliary() || is_monitoring(old) || is_rerouted => None,
-        _ if old.workload().is_some() => scaling::removed(sides, old),
+        _ if old.workload().is_some() => scaling::assess_removed(sides, old),
         "Namespace" | "PersistentVolumeClaim" if is_kept => None,
-        _ => if_pruned(sides, old),
+        _ => assess_pruning(sides, old),
     };
     if let Some(verdict) = verdict {
         return ledger.record(&old.object.label(), String::new(), verdict);
@@ -89,16 +95,16 @@ pub(super) fn removed(sides: &Comparison<'_>, old: &View<'_>, transition: &Trans
 }
 
 /// Assesses the deletion of an object; `None` if nothing needs it any more.
-fn if_pruned(sides: &Comparison<'_>, old: &View<'_>) -> Option<Verdict> {
+fn assess_pruning(sides: &Comparison<'_>, old: &ObjectVersion<'_>) -> Option<Verdict> {
     let (name, references) = (&old.object.identity.name, sides.new.references());
-    let is_bound = || old.value.text("spec.claimRef.name").is_none_or(|claim| scaling::has_claim(sides.new, claim));
+    let is_bound = || old.value.text("spec.claimRef.name").is_none_or(|claim| scaling::mounts_pvc(sides.new, claim));
     let (severity, message) = match old.kind() {
         "Namespace" => {
             (Severity::Loss, msg!("Messages are lost if the namespace is pruned: its PVCs are deleted with it"))
         }
         "PersistentVolumeClaim" => (Severity::Loss, msg!("The data on this PVC is lost if it is pruned")),
         "PersistentVolume" if is_bound() => return Some(unknown(msg!("a PVC may still be bound to this volume"))),
-        "Service" if references.is_dialled(name) => (
+        "Service" if references.is_configured_host(name) => (
             Severity::Stop,
             msg!("Servers lose each other if this Service is pruned: their configuration still uses its name"),
         ),
@@ -110,11 +116,11 @@ fn if_pruned(sides: &Comparison<'_>, old: &View<'_>) -> Option<Verdict> {
         "NetworkPolicy" => {
             (Severity::Behind, msg!("If this NetworkPolicy is pruned, its rules no longer protect or admit anything"))
         }
-        "PodDisruptionBudget" if budget::still_selects(sides, old) => (
+        "PodDisruptionBudget" if budget::still_selects_pods(sides, old) => (
             Severity::Behind,
             msg!("If this PodDisruptionBudget is pruned, node drains can evict all of its Pods at once"),
         ),
-        "Certificate" => return references.objects.contains(&secret_of(old)).then_some(UNKNOWN),
+        "Certificate" => return references.objects.contains(&certificate_secret_label(old)).then_some(UNKNOWN),
         "ConfigMap" => return name.contains("coredns").then_some(UNKNOWN),
         "Secret" | "Service" | "ServiceAccount" | "PersistentVolume" | "PodDisruptionBudget" => return None,
         _ => return Some(UNKNOWN),

@@ -1,13 +1,13 @@
 //! Assesses changes to `apiVersion`, labels and annotations.
 
-use crate::analysis::plan::comparison::Pair;
-use crate::analysis::plan::related::needed;
+use crate::analysis::plan::comparison::ObjectPair;
+use crate::analysis::plan::related::required_objects;
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmless_if, unknown};
 use crate::diagnostic::msg;
 use crate::k8s::schema;
 
 /// Prefixes of keys that only describe an object, or that only monitoring and deployment tools read.
-const DESCRIPTIVE: [&str; 15] = [
+const DESCRIPTIVE_KEY_PREFIXES: [&str; 15] = [
     "app.kubernetes.io/",
     "argocd.argoproj.io/compare-options",
     "argocd.argoproj.io/sync-wave",
@@ -26,7 +26,7 @@ const DESCRIPTIVE: [&str; 15] = [
 ];
 
 /// Prefixes of annotations that decide whether an object is applied, pruned or restarted.
-const DEPLOYMENT_CONTROLS: [&str; 6] = [
+const DEPLOY_TOOL_PREFIXES: [&str; 6] = [
     "argocd.argoproj.io/",
     "config.kubernetes.io/",
     "helm.sh/",
@@ -52,11 +52,11 @@ const INERT_METADATA_KINDS: [&str; 10] = [
 /// Returns true for a label or annotation key that does not affect behaviour.
 /// That includes every key without a prefix, because Kubernetes components always use a prefix.
 fn is_descriptive(key: &str) -> bool {
-    !key.contains('/') || DESCRIPTIVE.iter().any(|prefix| key.starts_with(prefix))
+    !key.contains('/') || DESCRIPTIVE_KEY_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
 }
 
 /// Assesses a changed field in the `metadata` of an object. `path` is relative to `metadata`.
-pub(in crate::analysis::plan) fn object_verdict(pair: &Pair<'_>, path: &[&str]) -> Verdict {
+pub(in crate::analysis::plan) fn object_verdict(pair: &ObjectPair<'_>, path: &[&str]) -> Verdict {
     let kind = pair.new.kind();
     let is_inert = INERT_METADATA_KINDS.contains(&kind);
     match path {
@@ -70,7 +70,7 @@ pub(in crate::analysis::plan) fn object_verdict(pair: &Pair<'_>, path: &[&str]) 
             "it only describes the object",
         ),
         ["annotations", key] if is_descriptive(key) => Verdict::Harmless("it only describes the object"),
-        ["annotations", key] if is_inert && !DEPLOYMENT_CONTROLS.iter().any(|prefix| key.contains(prefix)) => {
+        ["annotations", key] if is_inert && !DEPLOY_TOOL_PREFIXES.iter().any(|prefix| key.contains(prefix)) => {
             Verdict::Harmless("Kubernetes does not act on annotations of this kind")
         }
         ["annotations", _] if matches!(kind, "Service" | "Ingress") => {
@@ -81,12 +81,12 @@ pub(in crate::analysis::plan) fn object_verdict(pair: &Pair<'_>, path: &[&str]) 
 }
 
 /// Assesses a changed field in the `metadata` of a Pod template. `path` is relative to `metadata`.
-pub(in crate::analysis::plan) fn pod_verdict(pair: &Pair<'_>, path: &[&str]) -> Verdict {
+pub(in crate::analysis::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str]) -> Verdict {
     let is_selected =
         |key: &str| [pair.old.side, pair.new.side].iter().any(|side| side.references().selector_keys.contains(key));
     match path {
         ["labels", key] if is_selected(key) => unknown(msg!("a selector uses this label")),
-        ["annotations", key] if is_checksum(key) => checksum(pair, key),
+        ["annotations", key] if is_checksum(key) => assess_checksum(pair, key),
         ["labels" | "annotations", key] => harmless_if(is_descriptive(key), "it only describes the Pods"),
         _ => UNKNOWN,
     }
@@ -97,18 +97,19 @@ pub(in crate::analysis::plan) fn is_checksum(key: &str) -> bool {
 }
 
 /// Assesses a changed checksum annotation. It is harmless only if the input has the objects that it may be a hash of.
-fn checksum(pair: &Pair<'_>, key: &str) -> Verdict {
+fn assess_checksum(pair: &ObjectPair<'_>, key: &str) -> Verdict {
     let is_missing = |(kind, name): &(&str, &str)| {
-        (*kind == "ConfigMap" || (*kind == "Secret" && key.contains("secret"))) && !(pair.new.side.has(kind, name))
+        (*kind == "ConfigMap" || (*kind == "Secret" && key.contains("secret")))
+            && !(pair.new.side.has_object(kind, name))
     };
-    match needed(&pair.new.value).into_iter().find(is_missing) {
+    match required_objects(&pair.new.value).into_iter().find(is_missing) {
         Some((kind, name)) => unknown(msg!("{} `{}` may have changed, and it is not in the input", kind, name)),
         None => Verdict::Harmless("it only triggers the restart"),
     }
 }
 
 /// Assesses a changed `apiVersion` within the same API group.
-pub(in crate::analysis::plan) fn api_version(pair: &Pair<'_>) -> Verdict {
+pub(in crate::analysis::plan) fn assess_api_version(pair: &ObjectPair<'_>) -> Verdict {
     let identity = &pair.new.object.identity;
     harmless_if(
         schema::knows(&identity.api_version, &identity.kind),

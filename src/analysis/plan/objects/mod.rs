@@ -6,9 +6,9 @@ mod lifecycle;
 pub(super) mod metadata;
 mod service;
 
-use super::comparison::{Comparison, Pair, View};
+use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::Change;
-use super::ledger::{Ledger, Rank};
+use super::ledger::{EffectCollector, Rank};
 use super::rejection::{self, NodePorts};
 use super::related::is_related;
 use super::side::Object;
@@ -17,32 +17,37 @@ use super::verdict::{UNKNOWN, Verdict};
 use super::{Effect, Severity, agent};
 use crate::diagnostic::msg;
 
-pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut Ledger) {
+pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut EffectCollector) {
     let mut node_ports = NodePorts(sides.old.status.node_ports.clone());
-    for (old, new) in sides.applied() {
+    for (old, new) in sides.objects_to_apply() {
         match old {
             Some(old) if sides.old.workload(old).is_some() && sides.new.workload(new).is_some() => {}
             Some(old) if old.json == new.json => ledger.result.plan.same += 1,
-            Some(old) => update(&Pair::new(sides, old, new), transition, &mut node_ports, ledger),
-            None => create(sides, new, transition, &mut node_ports, ledger),
+            Some(old) => assess_update(&ObjectPair::new(sides, old, new), transition, &mut node_ports, ledger),
+            None => assess_creation(sides, new, transition, &mut node_ports, ledger),
         }
     }
-    for old in sides.removed() {
-        let old = View::new(sides.old, old);
+    for old in sides.removed_objects() {
+        let old = ObjectVersion::new(sides.old, old);
         // Finished Jobs are harmless, whether they are pruned or not.
         if old.kind() == "Job" {
             continue;
         }
         ledger.other_differences += 1;
         if is_related(old.side, old.object, &old.value) {
-            lifecycle::removed(sides, &old, transition, ledger);
+            lifecycle::assess_removed(sides, &old, transition, ledger);
         } else {
             ledger.result.unrelated += 1;
         }
     }
 }
 
-fn update(pair: &Pair<'_>, transition: &Transition<'_>, node_ports: &mut NodePorts, ledger: &mut Ledger) {
+fn assess_update(
+    pair: &ObjectPair<'_>,
+    transition: &Transition<'_>,
+    node_ports: &mut NodePorts,
+    ledger: &mut EffectCollector,
+) {
     let label = pair.new.object.label();
     let (rejected, changes): (Vec<Change<'_>>, _) =
         pair.changes().into_iter().partition(|change| rejection::is_rejected(pair, change));
@@ -52,10 +57,10 @@ fn update(pair: &Pair<'_>, transition: &Transition<'_>, node_ports: &mut NodePor
         return;
     }
     ledger.changed.push(label.clone());
-    let rejection = (!rejected.is_empty()).then(|| rejection::explain(pair, &rejected));
+    let rejection = (!rejected.is_empty()).then(|| rejection::describe_rejection(pair, &rejected));
     if is_unreadable {
         ledger.record(&label, String::new(), UNKNOWN);
-    } else if let Some(effect) = rejection.or_else(|| invalid(Some(&pair.old), &pair.new, node_ports)) {
+    } else if let Some(effect) = rejection.or_else(|| find_api_rejection(Some(&pair.old), &pair.new, node_ports)) {
         ledger.add(Rank::Direct, &label, effect);
     } else if [&pair.old, &pair.new].iter().any(|view| is_related(view.side, view.object, &view.value)) {
         record_changes(pair, &changes, transition, ledger);
@@ -64,7 +69,12 @@ fn update(pair: &Pair<'_>, transition: &Transition<'_>, node_ports: &mut NodePor
     }
 }
 
-fn record_changes(pair: &Pair<'_>, changes: &[Change<'_>], transition: &Transition<'_>, ledger: &mut Ledger) {
+fn record_changes(
+    pair: &ObjectPair<'_>,
+    changes: &[Change<'_>],
+    transition: &Transition<'_>,
+    ledger: &mut EffectCollector,
+) {
     let label = pair.new.object.label();
     let (restarting, others): (Vec<&Change<'_>>, _) =
         changes.iter().partition(|change| pair.new.is_auxiliary() && change.path().starts_with(&["spec", "template"]));
@@ -73,15 +83,15 @@ fn record_changes(pair: &Pair<'_>, changes: &[Change<'_>], transition: &Transiti
         ledger.add(
             Rank::Routine,
             &label,
-            auxiliary_restart().with_changes(restarting.into_iter().map(Change::text).collect()),
+            auxiliary_restart_effect().with_changes(restarting.into_iter().map(Change::text).collect()),
         );
     }
     for change in others {
-        fields::record(pair, change, transition, ledger);
+        fields::record_field_change(pair, change, transition, ledger);
     }
 }
 
-pub(super) fn auxiliary_change() -> Verdict {
+pub(super) fn assess_auxiliary_change() -> Verdict {
     Effect::new(
         Severity::Small,
         msg!("The dashboard, metrics or toolbox change, which can affect their users; no message passes through them"),
@@ -89,21 +99,21 @@ pub(super) fn auxiliary_change() -> Verdict {
     .into()
 }
 
-pub(super) fn auxiliary_restart() -> Effect {
+pub(super) fn auxiliary_restart_effect() -> Effect {
     Effect::new(Severity::Small, msg!("Dashboard, exporter or toolbox Pods restart; no message passes through them"))
 }
 
-fn create(
+fn assess_creation(
     sides: &Comparison<'_>,
     new: &Object,
     transition: &Transition<'_>,
     node_ports: &mut NodePorts,
-    ledger: &mut Ledger,
+    ledger: &mut EffectCollector,
 ) {
-    let (label, view) = (new.label(), View::new(sides.new, new));
-    let is_unlisted = sides.is_unlisted(view.kind());
+    let (label, view) = (new.label(), ObjectVersion::new(sides.new, new));
+    let is_unlisted = sides.live_objects_omit_kind(view.kind());
     *(if is_unlisted { &mut ledger.other_differences } else { &mut ledger.result.plan.added }) += 1;
-    if let Some(effect) = invalid(None, &view, node_ports) {
+    if let Some(effect) = find_api_rejection(None, &view, node_ports) {
         return ledger.add(Rank::Direct, &label, effect);
     }
     // A new ConfigMap with `rmq`'s agent JAR is harmless: the workloads that mount it report their own restart.
@@ -111,7 +121,7 @@ fn create(
         return ledger.record(&label, String::new(), Verdict::Harmless("only new Pods use it"));
     }
     if let Some(old) = transition.renamed.get(&new.place.document).and_then(|index| sides.old.objects.get(*index)) {
-        let pair = Pair::new(sides, old, new);
+        let pair = ObjectPair::new(sides, old, new);
         let mut changes = pair.changes();
         changes.retain(|change| change.path().first() != Some(&"metadata"));
         return record_changes(&pair, &changes, transition, ledger);
@@ -120,7 +130,7 @@ fn create(
         ledger.result.unrelated += usize::from(!is_unlisted);
         return;
     }
-    match lifecycle::added(sides, &view) {
+    match lifecycle::assess_added(sides, &view) {
         verdict if !is_unlisted => ledger.record(&label, String::new(), verdict),
         // The live objects omit this kind. A harmless new object needs no old state, except for the kinds below.
         Verdict::Harmless(_)
@@ -141,6 +151,11 @@ fn create(
 }
 
 /// Returns the API server's rejection of an object that violates its schema or requests a node port that is in use.
-fn invalid(old: Option<&View<'_>>, new: &View<'_>, node_ports: &mut NodePorts) -> Option<Effect> {
-    rejection::schema(old, new).or_else(|| (new.kind() == "Service").then(|| node_ports.apply(old, new))?)
+fn find_api_rejection(
+    old: Option<&ObjectVersion<'_>>,
+    new: &ObjectVersion<'_>,
+    node_ports: &mut NodePorts,
+) -> Option<Effect> {
+    rejection::find_schema_violation(old, new)
+        .or_else(|| (new.kind() == "Service").then(|| node_ports.apply(old, new))?)
 }

@@ -1,7 +1,7 @@
 //! Assesses added and changed Services. The `routing` module has already reported the connections that break.
 
 use crate::analysis::discovery::{Service, ServicePort};
-use crate::analysis::plan::comparison::{Pair, View};
+use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::transition::Transition;
@@ -10,25 +10,31 @@ use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
 /// Assesses a changed field in the `spec` of a Service. `path` is relative to `spec`.
-pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, transition: &Transition<'_>) -> Verdict {
-    let (Some(old), Some(new)) = (service(&pair.old), service(&pair.new)) else { return UNKNOWN };
+pub(super) fn assess_changed(
+    pair: &ObjectPair<'_>,
+    path: &[&str],
+    change: &Change<'_>,
+    transition: &Transition<'_>,
+) -> Verdict {
+    let (Some(old), Some(new)) = (discovered_service(&pair.old), discovered_service(&pair.new)) else { return UNKNOWN };
     let is_rerouted = transition.rerouted.contains(&pair.old.object.place.document);
     let is_balanced = [old, new].iter().all(|service| service.kind.value == "LoadBalancer");
     match path {
-        ["type"] if !old.is_external() && new.is_external() => exposed(),
+        ["type"] if !old.is_external() && new.is_external() => newly_exposed_verdict(),
         ["selector" | "ports" | "type", ..] if is_rerouted => Verdict::Covered,
         ["ports", _, "protocol" | "appProtocol"] => UNKNOWN,
-        ["ports" | "type", ..] if pair.new.is_auxiliary() => super::auxiliary_change(),
+        ["ports" | "type", ..] if pair.new.is_auxiliary() => super::assess_auxiliary_change(),
         ["ports", ..] if old.is_headless && new.is_headless => {
             Verdict::Harmless("clients of a headless Service connect to the Pods directly")
         }
         ["ports"] if change.is_reordered => Verdict::Harmless("the order of ports has no meaning"),
-        ["ports", ..] if new.is_external() && new.ports.len() > old.ports.len() => exposed(),
-        ["ports", ..] => {
-            harmless_if(old.ports.iter().all(|port| is_kept(port, new)), "every existing port keeps its target")
-        }
+        ["ports", ..] if new.is_external() && new.ports.len() > old.ports.len() => newly_exposed_verdict(),
+        ["ports", ..] => harmless_if(
+            old.ports.iter().all(|port| is_port_unchanged(port, new)),
+            "every existing port keeps its target",
+        ),
         ["sessionAffinity"] => {
-            harmless_if(change.is_one_of(&["None", "ClientIP"]), "RocketMQ clients keep long-lived connections")
+            harmless_if(change.is_unset_or_in(&["None", "ClientIP"]), "RocketMQ clients keep long-lived connections")
         }
         ["publishNotReadyAddresses"] => harmless_if(change.new == true && new.is_headless, "names resolve earlier"),
         ["loadBalancerSourceRanges" | "loadBalancerIP" | "loadBalancerClass" | "externalTrafficPolicy"]
@@ -36,7 +42,7 @@ pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, trans
         {
             Verdict::Covered
         }
-        ["loadBalancerSourceRanges"] if is_balanced => source_ranges(pair, change),
+        ["loadBalancerSourceRanges"] if is_balanced => assess_source_ranges(pair, change),
         ["loadBalancerIP"] if is_balanced && !change.is_addition() && !change.is_removal() => {
             let message = msg!(
                 "The load balancer changes its address at once: clients lose it until they and the brokers use the new one"
@@ -54,9 +60,9 @@ pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, trans
     }
 }
 
-pub(super) fn added(view: &View<'_>) -> Verdict {
-    match service(view) {
-        Some(service) if service.external_exposure().is_some() => exposed(),
+pub(super) fn assess_added(view: &ObjectVersion<'_>) -> Verdict {
+    match discovered_service(view) {
+        Some(service) if service.external_exposure().is_some() => newly_exposed_verdict(),
         Some(service) if !service.selector.is_empty() => {
             Verdict::Harmless("it adds an address inside the Kubernetes cluster")
         }
@@ -64,15 +70,15 @@ pub(super) fn added(view: &View<'_>) -> Verdict {
     }
 }
 
-fn service<'a>(view: &View<'a>) -> Option<&'a Service> {
+fn discovered_service<'a>(view: &ObjectVersion<'a>) -> Option<&'a Service> {
     view.side.inventory.service_at(&view.object.place)
 }
 
-pub(super) fn exposed() -> Verdict {
+pub(super) fn newly_exposed_verdict() -> Verdict {
     harmful(Severity::Small, msg!("These objects expose RocketMQ or its dashboard outside the Kubernetes cluster"))
 }
 
-fn is_kept(port: &ServicePort, new: &Service) -> bool {
+fn is_port_unchanged(port: &ServicePort, new: &Service) -> bool {
     let node_port = |port: &ServicePort| port.node_port.as_deref().copied();
     new.ports.iter().any(|other| {
         let keeps_node_port = node_port(port).zip(node_port(other)).is_none_or(|(old, new)| old == new);
@@ -80,7 +86,7 @@ fn is_kept(port: &ServicePort, new: &Service) -> bool {
     })
 }
 
-fn source_ranges(pair: &Pair<'_>, change: &Change<'_>) -> Verdict {
+fn assess_source_ranges(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
     let [old, new] = [&pair.old, &pair.new].map(|view| view.value.items("spec.loadBalancerSourceRanges"));
     if new.is_empty() || new.iter().any(|range| range == "0.0.0.0/0") || (!old.is_empty() && change.is_superset()) {
         return Verdict::Harmless("it only admits more clients");

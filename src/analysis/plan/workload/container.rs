@@ -2,18 +2,18 @@
 
 use serde_json::Value;
 
-use super::storage::Store;
+use super::storage::StoreChange;
 use super::{Context, image, jvm, pod};
 use crate::analysis::discovery::DiscoveredComponent;
-use crate::analysis::plan::comparison::View;
+use crate::analysis::plan::comparison::ObjectVersion;
 use crate::analysis::plan::diff::Change;
-use crate::analysis::plan::json::{ABSENT, Lookup, scalar};
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harmless_if, unknown};
+use crate::analysis::plan::json::{ABSENT, Lookup, scalar_to_string};
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Severity, config};
 use crate::diagnostic::msg;
 
 /// Requests that few nodes can satisfy, in thousandths: 16 CPUs and 64 GiB.
-const LARGE_REQUEST: [(&str, u64); 3] =
+const LARGE_REQUEST_THRESHOLDS: [(&str, u64); 3] =
     [("cpu", 16_000), ("memory", (64 << 30) * 1000), ("ephemeral-storage", (64 << 30) * 1000)];
 
 /// Requests that no common node can satisfy, in thousandths: 256 CPUs and 4 TiB.
@@ -31,42 +31,52 @@ pub(super) struct Container<'a> {
 }
 
 /// Assesses a changed field of the container `name`. `list` is `containers` or `initContainers`.
-pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&str], change: &Change<'_>) -> Verdict {
+pub(super) fn assess_change(
+    context: &Context<'_>,
+    [list, name]: [&str; 2],
+    path: &[&str],
+    change: &Change<'_>,
+) -> Verdict {
     let pair = context.pair;
     let server = pair.new.components().find(|component| {
         list == "containers" && component.container.as_ref().is_some_and(|container| container.name == name)
     });
-    let container = Container { old: find(&pair.old, list, name), new: find(&pair.new, list, name), server };
-    let is_rendered = pair.is_rendered();
+    let container =
+        Container { old: find_container(&pair.old, list, name), new: find_container(&pair.new, list, name), server };
+    let is_rendered = pair.is_rendered_by_rmq();
     match path {
-        ["image"] => image::verdict(context, &container),
-        _ if image::follows_version(context, path, change, &container) => {
+        ["image"] => image::assess_change(context, &container),
+        _ if image::is_versioned_path_change(context, path, change, &container) => {
             Verdict::Harmless("the path follows the version of the image")
         }
         ["imagePullPolicy"] => {
-            harmless_if(change.is_one_of(&["Always", "IfNotPresent"]), "the image is pulled if it is missing")
+            harmless_if(change.is_unset_or_in(&["Always", "IfNotPresent"]), "the image is pulled if it is missing")
         }
         ["ports" | "volumeMounts"] if change.is_reordered => Verdict::Harmless("the order has no meaning"),
         ["resources", bound @ ("requests" | "limits"), resource] => {
-            resources(context, &container, [bound, resource], change)
+            assess_resources(context, &container, [bound, resource], change)
         }
-        ["args" | "command", "-n"] if server.is_some() => config::name_servers(pair.sides, &change.values()),
+        ["args" | "command", "-n"] if server.is_some() => config::assess_name_server_list(pair.sides, &change.values()),
         ["args" | "command", "-c" | "-pc"]
             if change.values().iter().flatten().all(|path| !path.contains(char::is_whitespace)) =>
         {
-            covered_if(
-                server.is_some() && context.has_known_config && (!is_rendered || pair.sides.acl_switch().is_some()),
+            reported_elsewhere_if(
+                server.is_some()
+                    && context.has_known_config
+                    && (!is_rendered || pair.sides.changed_acl_requirement().is_some()),
             )
         }
-        ["args" | "command", option] if server.is_some() => jvm::option(context, &container, option, &change.values()),
-        ["env", variable] | ["env", variable, "value"] => environment(context, &container, variable),
-        ["ports", port, ..] if port.contains("metrics") => metrics_port(context, &container),
+        ["args" | "command", option] if server.is_some() => {
+            jvm::assess_option(context, &container, option, &change.values())
+        }
+        ["env", variable] | ["env", variable, "value"] => assess_env_var(context, &container, variable),
+        ["ports", port, ..] if port.contains("metrics") => assess_metrics_port(context, &container),
         ["ports", _, rest @ ..] => {
             let binds_node = matches!(rest, ["hostPort" | "hostIP"])
                 || [change.old, change.new].iter().any(|port| !port.at("hostPort").is_null());
             // The `routing` module checks the Service ports that refer to a container port by its name.
             harmless_if(
-                !binds_node && !matches!(rest, ["protocol"]) && !is_probed_by_name(&container),
+                !binds_node && !matches!(rest, ["protocol"]) && !is_probed_port_changed(&container),
                 "a container port only documents what the server listens on",
             )
         }
@@ -74,14 +84,14 @@ pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&s
             Verdict::Covered
         }
         [probe @ ("startupProbe" | "livenessProbe" | "readinessProbe"), rest @ ..] => {
-            self::probe(context, &container, probe, rest, change)
+            self::assess_probe(context, &container, probe, rest, change)
         }
-        ["securityContext", rest @ ..] => pod::security_context(context, rest, change),
-        ["volumeMounts", "/run/tls"] if is_rendered => covered_if(jvm::is_tls_switched(pair)),
+        ["securityContext", rest @ ..] => pod::assess_security_context(context, rest, change),
+        ["volumeMounts", "/run/tls"] if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(pair)),
         ["volumeMounts", "/run/rocketmq" | "/run/broker.conf"] if is_rendered => {
-            covered_if(pair.sides.acl_switch().is_some())
+            reported_elsewhere_if(pair.sides.changed_acl_requirement().is_some())
         }
-        ["volumeMounts", ..] => covered_if(matches!(context.store, Store::Moved(_))),
+        ["volumeMounts", ..] => reported_elsewhere_if(matches!(context.store, StoreChange::Moved(_))),
         ["terminationMessagePath" | "terminationMessagePolicy"] => {
             Verdict::Harmless("it only affects the Pod's status")
         }
@@ -89,12 +99,12 @@ pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&s
     }
 }
 
-fn find<'a>(view: &'a View<'_>, list: &str, name: &str) -> &'a Value {
+fn find_container<'a>(view: &'a ObjectVersion<'_>, list: &str, name: &str) -> &'a Value {
     view.value.pod_spec().items(list).iter().find(|container| container.at("name") == name).unwrap_or(&ABSENT)
 }
 
 /// Prometheus and the metrics Service find the port by its name, so it must match the server's configuration.
-fn metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
+fn assess_metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
     let Some(component) = container.server.filter(|_| context.has_known_config) else { return UNKNOWN };
     let setting = |key| context.pair.new.side.inventory.setting(*component.likely_files().first()?, key);
     let configured =
@@ -103,13 +113,13 @@ fn metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
         container.new.items("ports").iter().find(|port| port.at("name") == "metrics" && port.at("hostPort").is_null());
     let is_tcp = declared.is_none_or(|port| port.text("protocol").is_none_or(|protocol| protocol == "TCP"));
     harmless_if(
-        is_tcp && declared.and_then(|port| scalar(port.at("containerPort"))) == configured,
+        is_tcp && declared.and_then(|port| scalar_to_string(port.at("containerPort"))) == configured,
         "it is the configured metrics port",
     )
 }
 
 /// Returns true if a probe refers to a port by a name that now has another number, or none.
-fn is_probed_by_name(container: &Container<'_>) -> bool {
+fn is_probed_port_changed(container: &Container<'_>) -> bool {
     let number = |container: &Value, name: &str| {
         container
             .items("ports")
@@ -123,13 +133,13 @@ fn is_probed_by_name(container: &Container<'_>) -> bool {
     names.any(|name| number(container.old, name) != number(container.new, name))
 }
 
-fn resources(
+fn assess_resources(
     context: &Context<'_>,
     container: &Container<'_>,
     [bound, resource]: [&str; 2],
     change: &Change<'_>,
 ) -> Verdict {
-    let [old, new] = change.amounts();
+    let [old, new] = change.milli_quantities();
     let known = context.pair.old.side.status.allocatable.get(resource).copied();
     let largest = known.or_else(|| MAX_NODE_CAPACITY.iter().find(|(name, _)| *name == resource).map(|(_, max)| *max));
     // A request defaults to the limit.
@@ -140,7 +150,7 @@ fn resources(
             msg!("The rollout stalls: no node can satisfy this request, so the first new Pod stays Pending"),
         );
     }
-    let is_large = LARGE_REQUEST.iter().any(|(name, max)| *name == resource && new > Some(*max));
+    let is_large = LARGE_REQUEST_THRESHOLDS.iter().any(|(name, max)| *name == resource && new > Some(*max));
     if is_request && is_large && known.is_none() && new > old {
         return unknown(msg!("only large nodes can satisfy this request"));
     }
@@ -165,38 +175,44 @@ fn resources(
     }
 }
 
-fn environment(context: &Context<'_>, container: &Container<'_>, name: &str) -> Verdict {
+fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) -> Verdict {
     let variables = [container.old, container.new]
         .map(|container| container.items("env").iter().rfind(|variable| variable.at("name") == name));
     if variables.iter().flatten().any(|variable| !variable.at("valueFrom").is_null()) {
         return UNKNOWN;
     }
     let values = variables.map(|variable| variable?.text("value").map(str::to_owned));
-    let is_rendered = context.pair.is_rendered();
+    let is_rendered = context.pair.is_rendered_by_rmq();
     match name {
         "TZ" => Verdict::Harmless("it shifts log timestamps and the hour of `deleteWhen`"),
         "ROCKSDB_SHAREDLIB_DIR" if is_rendered => harmless_if(
             values.last().is_some_and(|new| new.as_deref().is_none_or(|directory| directory == "/tmp")),
             "RocksDB extracts its library into the same volume",
         ),
-        "NAMESRV_ADDR" => config::name_servers(context.pair.sides, &values),
+        "NAMESRV_ADDR" => config::assess_name_server_list(context.pair.sides, &values),
         "JAVA_OPT" | "JAVA_OPTS" | "JAVA_OPT_EXT" | "JAVA_TOOL_OPTIONS" | "HEAP_OPTS" if container.server.is_some() => {
-            jvm::options(context, container, &values)
+            jvm::assess_options_variable(context, container, &values)
         }
-        "TLS" if is_rendered => covered_if(jvm::is_tls_switched(context.pair)),
+        "TLS" if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(context.pair)),
         // These variables repeat keys of the proxy's config file, whose change reports the effect.
         "CLUSTER_NAME" | "REMOTING_PORT" if is_rendered => {
             let key = if name == "CLUSTER_NAME" { "rocketMQClusterName" } else { "remotingListenPort" };
             let configured = container
                 .server
                 .and_then(|component| context.pair.new.side.inventory.setting(*component.likely_files().first()?, key));
-            covered_if(configured.is_some() && values.last() == Some(&configured))
+            reported_elsewhere_if(configured.is_some() && values.last() == Some(&configured))
         }
         _ => UNKNOWN,
     }
 }
 
-fn probe(context: &Context<'_>, container: &Container<'_>, probe: &str, path: &[&str], change: &Change<'_>) -> Verdict {
+fn assess_probe(
+    context: &Context<'_>,
+    container: &Container<'_>,
+    probe: &str,
+    path: &[&str],
+    change: &Change<'_>,
+) -> Verdict {
     let exists_on_both = [container.old, container.new].iter().all(|container| container.at(probe).is_object());
     match path {
         ["tcpSocket", "port"] if exists_on_both => {

@@ -5,16 +5,16 @@ use serde_json::Value;
 use super::Context;
 use super::container::Container;
 use crate::analysis::discovery::Image;
-use crate::analysis::plan::comparison::View;
+use crate::analysis::plan::comparison::ObjectVersion;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::Lookup;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, unknown};
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
 use crate::diagnostic::msg;
 use crate::rocketmq::{Version, keys};
 
-pub(super) fn verdict(context: &Context<'_>, container: &Container<'_>) -> Verdict {
+pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) -> Verdict {
     let [Some(old), Some(new)] =
         [container.old, container.new].map(|spec| spec.text("image").map(Image::from_reference))
     else {
@@ -23,11 +23,12 @@ pub(super) fn verdict(context: &Context<'_>, container: &Container<'_>) -> Verdi
     let pair = context.pair;
     let Some(server) = container.server else {
         // If a sidecar or init container runs the server's image, the server's container reports the change.
-        let is_shared =
-            |view: &View<'_>, image: &Image| view.components().any(|component| component.image() == Some(image));
-        return covered_if(is_shared(&pair.old, &old) && is_shared(&pair.new, &new));
+        let is_shared = |view: &ObjectVersion<'_>, image: &Image| {
+            view.components().any(|component| component.image() == Some(image))
+        };
+        return reported_elsewhere_if(is_shared(&pair.old, &old) && is_shared(&pair.new, &new));
     };
-    if !is_same_repository(&old, &new) || variant(&old) != variant(&new) {
+    if !is_same_repository(&old, &new) || tag_variant(&old) != tag_variant(&new) {
         return unknown(msg!("this is a different image, whose contents are unknown"));
     }
     if old.tag == new.tag && digest(&old) == digest(&new) {
@@ -46,12 +47,12 @@ pub(super) fn verdict(context: &Context<'_>, container: &Container<'_>) -> Verdi
             );
             Effect::new(Severity::Unread, message)
                 .help(msg!("RocketMQ does not promise that older versions can read newer data"))
-                .guide("move.md")
+                .with_guide("move.md")
                 .into()
         }
-        () if before != after && container.new.to_string().contains(&home(before)) => unknown(msg!(
+        () if before != after && container.new.to_string().contains(&install_directory(before)) => unknown(msg!(
             "the container still uses the directory `{}`, which the new image does not have",
-            home(before)
+            install_directory(before)
         )),
         () if keys::for_version(after)
             .table()
@@ -79,7 +80,7 @@ fn is_same_repository(old: &Image, new: &Image) -> bool {
 }
 
 /// Returns what follows the version in a tag, such as `alpine`.
-fn variant(image: &Image) -> Option<&str> {
+fn tag_variant(image: &Image) -> Option<&str> {
     image.version().and(image.tag.as_deref()?.split_once('-')).map(|(_, variant)| variant)
 }
 
@@ -88,19 +89,19 @@ fn digest(image: &Image) -> Option<&str> {
 }
 
 /// The directory of RocketMQ in the official image.
-fn home(version: Version) -> String {
+fn install_directory(version: Version) -> String {
     format!("rocketmq-{version}")
 }
 
 /// Returns true if a value differs only in the versioned directory of the image.
-pub(super) fn follows_version(
+pub(super) fn is_versioned_path_change(
     context: &Context<'_>,
     path: &[&str],
     change: &Change<'_>,
     container: &Container<'_>,
 ) -> bool {
     let [Some(old), Some(new)] = context.pair.versions() else { return false };
-    let moved = |value: &Value, from, to| value.to_string().replace(&home(from), &home(to));
+    let moved = |value: &Value, from, to| value.to_string().replace(&install_directory(from), &install_directory(to));
     let has_mount = |owner: &Value, mount: String| {
         owner.items("volumeMounts").iter().map(ToString::to_string).any(|other| other == mount)
     };
@@ -109,6 +110,8 @@ pub(super) fn follows_version(
         // Mounts are keyed by their path, so a moved mount is one removal and one addition.
         ["volumeMounts", _] if change.is_removal() => has_mount(container.new, moved(change.old, old, new)),
         ["volumeMounts", _] => has_mount(container.old, moved(change.new, new, old)),
-        _ => change.old.as_str().is_some_and(|text| change.new.as_str() == Some(&text.replace(&home(old), &home(new)))),
+        _ => change.old.as_str().is_some_and(|text| {
+            change.new.as_str() == Some(&text.replace(&install_directory(old), &install_directory(new)))
+        }),
     }
 }

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use super::Context;
 use super::container::Container;
 use crate::analysis::discovery::java_size;
-use crate::analysis::plan::comparison::{Pair, View};
+use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::option_name;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmless_if, unknown};
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
 /// Assesses one changed JVM option. `values` holds its old and its new argument.
-pub(super) fn option(
+pub(super) fn assess_option(
     context: &Context<'_>,
     container: &Container<'_>,
     name: &str,
@@ -53,17 +53,21 @@ pub(super) fn option(
             !values.iter().flatten().any(|argument| argument.ends_with(['=', ' '])),
             "it only tunes the JVM",
         ),
-        "-Dtls.server.mode" | "-Dtls.enable" => tls(context.pair),
-        "-Dtls.test.mode.enable" | "-Dtls.server.certPath" | "-Dtls.server.keyPath" => {
-            covered_if(context.pair.is_rendered() && is_added_or_removed && is_tls_switched(context.pair))
-        }
-        "-Drocketmq.acl.plain.file" => covered_if(context.pair.sides.acl_switch().is_some()),
+        "-Dtls.server.mode" | "-Dtls.enable" => assess_tls_change(context.pair),
+        "-Dtls.test.mode.enable" | "-Dtls.server.certPath" | "-Dtls.server.keyPath" => reported_elsewhere_if(
+            context.pair.is_rendered_by_rmq() && is_added_or_removed && is_tls_switched(context.pair),
+        ),
+        "-Drocketmq.acl.plain.file" => reported_elsewhere_if(context.pair.sides.changed_acl_requirement().is_some()),
         _ => UNKNOWN,
     }
 }
 
 /// Assesses a changed environment variable that holds JVM options, and returns the worst verdict of any option.
-pub(super) fn options(context: &Context<'_>, container: &Container<'_>, values: &[Option<String>; 2]) -> Verdict {
+pub(super) fn assess_options_variable(
+    context: &Context<'_>,
+    container: &Container<'_>,
+    values: &[Option<String>; 2],
+) -> Verdict {
     let mut options: BTreeMap<&str, [Option<String>; 2]> = BTreeMap::new();
     for (side, text) in values.iter().enumerate() {
         for argument in text.iter().flat_map(|text| text.split_whitespace()) {
@@ -73,7 +77,7 @@ pub(super) fn options(context: &Context<'_>, container: &Container<'_>, values: 
         }
     }
     let changed = options.into_iter().filter(|(_, [old, new])| old != new);
-    let verdicts = changed.map(|(name, values)| option(context, container, name, &values));
+    let verdicts = changed.map(|(name, values)| assess_option(context, container, name, &values));
     let weight = |verdict: &Verdict| match verdict {
         Verdict::Harmless(_) | Verdict::Covered => 0,
         Verdict::NotAssessed(_) => 1,
@@ -92,7 +96,7 @@ struct Tls {
 
 impl Tls {
     /// Reads the TLS settings from a workload's JVM options; `None` if `tls.server.mode` has an unknown value.
-    fn new(view: &View<'_>) -> Option<Self> {
+    fn new(view: &ObjectVersion<'_>) -> Option<Self> {
         let value = |option: &str| {
             view.object.json.rsplit_once(option).and_then(|(_, rest)| rest.split([' ', '"', '\\']).next())
         };
@@ -105,18 +109,18 @@ impl Tls {
         Some(Self { accepts_encrypted, accepts_plaintext, dials_encrypted: value("-Dtls.enable=") == Some("true") })
     }
 
-    fn can_dial(self, server: Self) -> bool {
+    fn can_connect_to(self, server: Self) -> bool {
         if self.dials_encrypted { server.accepts_encrypted } else { server.accepts_plaintext }
     }
 }
 
-pub(in crate::analysis::plan) fn is_tls_switched(pair: &Pair<'_>) -> bool {
+pub(in crate::analysis::plan) fn is_tls_switched(pair: &ObjectPair<'_>) -> bool {
     Tls::new(&pair.old) != Tls::new(&pair.new)
 }
 
-fn tls(pair: &Pair<'_>) -> Verdict {
+fn assess_tls_change(pair: &ObjectPair<'_>) -> Verdict {
     let (Some(old), Some(new)) = (Tls::new(&pair.old), Tls::new(&pair.new)) else { return UNKNOWN };
-    let is_step_skipped = !old.can_dial(new) || !new.can_dial(old);
+    let is_step_skipped = !old.can_connect_to(new) || !new.can_connect_to(old);
     let message = match () {
         () if old.accepts_plaintext && !new.accepts_plaintext => {
             msg!("Clients without TLS can no longer send or receive")
@@ -127,7 +131,7 @@ fn tls(pair: &Pair<'_>) -> Verdict {
         ),
         () => {
             return harmless_if(
-                pair.is_rendered(),
+                pair.is_rendered_by_rmq(),
                 "old and new Pods accept each other's connections, provided that the certificate's Secret exists",
             );
         }

@@ -8,10 +8,10 @@ mod pod;
 pub(super) mod scaling;
 mod storage;
 
-use super::comparison::{Comparison, Pair};
+use super::comparison::{Comparison, ObjectPair};
 use super::diff::Change;
-use super::ledger::{Ledger, Rank};
-use super::objects::{auxiliary_change, auxiliary_restart, metadata};
+use super::ledger::{EffectCollector, Rank};
+use super::objects::{assess_auxiliary_change, auxiliary_restart_effect, metadata};
 use super::rollout::{Rollout, Strategy};
 use super::transition::Transition;
 use super::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
@@ -19,14 +19,14 @@ use super::{Effect, Severity, config, rejection};
 use crate::analysis::discovery::Workload;
 use crate::diagnostic::msg;
 pub(super) use jvm::is_tls_switched;
-pub(super) use storage::Store;
+pub(super) use storage::StoreChange;
 
 /// The old and the new version of a workload, with the facts that the checks of its fields share.
 pub(super) struct Context<'a> {
-    pub(super) pair: &'a Pair<'a>,
+    pub(super) pair: &'a ObjectPair<'a>,
     pub(super) old: &'a Workload,
     pub(super) new: &'a Workload,
-    pub(super) store: storage::Store,
+    pub(super) store: storage::StoreChange,
     /// True if the old and the new config files of all servers in the workload are known.
     pub(super) has_known_config: bool,
 }
@@ -34,18 +34,18 @@ pub(super) struct Context<'a> {
 /// The verdicts on the changes of one workload.
 type Verdicts = Vec<(String, Verdict)>;
 
-pub(super) fn assess<'a>(sides: &'a Comparison<'a>, ledger: &mut Ledger) -> Transition<'a> {
+pub(super) fn assess<'a>(sides: &'a Comparison<'a>, ledger: &mut EffectCollector) -> Transition<'a> {
     let mut transition = Transition::default();
-    for (old, new) in sides.applied() {
+    for (old, new) in sides.objects_to_apply() {
         let Some(old) = old.filter(|old| sides.old.workload(old).is_some() && sides.new.workload(new).is_some()) else {
             continue;
         };
-        assess_workload(&Pair::new(sides, old, new), &mut transition, ledger);
+        assess_workload(&ObjectPair::new(sides, old, new), &mut transition, ledger);
     }
     transition
 }
 
-fn assess_workload<'a>(pair: &Pair<'a>, transition: &mut Transition<'a>, ledger: &mut Ledger) {
+fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, ledger: &mut EffectCollector) {
     let Some([old, new]) = pair.workloads() else { return };
     let label = pair.new.object.label();
     let (rejected, changes): (Vec<Change<'_>>, _) =
@@ -57,38 +57,38 @@ fn assess_workload<'a>(pair: &Pair<'a>, transition: &mut Transition<'a>, ledger:
     }
     let files = config::file_pairs(pair, transition);
     let context = Context { pair, old, new, store: storage::compare(pair), has_known_config: files.is_some() };
-    let settings = files.map_or_else(Vec::new, |files| config::settings(&context, &files));
+    let settings = files.map_or_else(Vec::new, |files| config::assess_settings(&context, &files));
     let (template, others): (Vec<&Change<'_>>, Vec<_>) =
-        changes.iter().partition(|change| pod_path(pair, &change.path()).is_some());
-    let mut verdicts: Verdicts = others.iter().map(|change| (change.text(), verdict(&context, change))).collect();
+        changes.iter().partition(|change| path_in_pod_template(pair, &change.path()).is_some());
+    let mut verdicts: Verdicts = others.iter().map(|change| (change.text(), assess_field(&context, change))).collect();
     if !pair.new.is_auxiliary() {
-        verdicts.extend(template.iter().map(|change| (change.text(), pod::verdict(&context, change))));
+        verdicts.extend(template.iter().map(|change| (change.text(), pod::assess_change(&context, change))));
     }
-    if let storage::Store::Moved(effect) = &context.store {
+    if let storage::StoreChange::Moved(effect) = &context.store {
         verdicts.push((String::new(), effect.clone().into()));
     }
-    let rejection = (!rejected.is_empty()).then(|| rejection::explain(pair, &rejected));
-    if let Some(effect) = rejection.or_else(|| rejection::schema(Some(&pair.old), &pair.new)) {
+    let rejection = (!rejected.is_empty()).then(|| rejection::describe_rejection(pair, &rejected));
+    if let Some(effect) = rejection.or_else(|| rejection::find_schema_violation(Some(&pair.old), &pair.new)) {
         transition.rejected.insert(new.place.document);
         // A ConfigMap that keeps its name is still applied, and the old Pods read it when they next start.
         if config::is_updated_in_place(pair) {
-            record(&label, deferred(settings), ledger);
+            record_verdicts(&label, mark_as_deferred(settings), ledger);
         } else {
             verdicts.extend(settings);
         }
-        return ledger.add(Rank::Direct, &label, with_workaround(effect, &verdicts));
+        return ledger.add(Rank::Direct, &label, add_workaround_warning(effect, &verdicts));
     }
-    record(&label, verdicts, ledger);
-    transition.rollouts.extend(restart(pair, &context, &template, settings, ledger));
+    record_verdicts(&label, verdicts, ledger);
+    transition.rollouts.extend(assess_restart(pair, &context, &template, settings, ledger));
 }
 
 /// Decides whether changes of the template and of config keys restart the Pods now, and returns the rollout of servers.
-fn restart<'a>(
-    pair: &Pair<'a>,
+fn assess_restart<'a>(
+    pair: &ObjectPair<'a>,
     context: &Context<'_>,
     template: &[&Change<'_>],
     settings: Verdicts,
-    ledger: &mut Ledger,
+    ledger: &mut EffectCollector,
 ) -> Option<Rollout<'a>> {
     let label = pair.new.object.label();
     // If config keys changed, list them as the reason for the restart instead of the checksum annotation.
@@ -99,7 +99,7 @@ fn restart<'a>(
     let is_replaced = !template.is_empty() || (context.new.is_reloaded && !settings.is_empty());
     let strategy = Strategy::new(&pair.new.value, context.new.count());
     let is_restarted = is_replaced && strategy != Strategy::Manual;
-    record(&label, if is_restarted { settings } else { deferred(settings) }, ledger);
+    record_verdicts(&label, if is_restarted { settings } else { mark_as_deferred(settings) }, ledger);
     if !reasons.is_empty() && (!is_restarted || strategy.is_partial()) {
         let message = msg!(
             "Some or all of these Pods are not restarted now, so the change takes effect only at their next restart"
@@ -111,23 +111,25 @@ fn restart<'a>(
     }
     ledger.result.restarts.push(label.clone());
     if pair.new.is_auxiliary() {
-        ledger.add(Rank::Routine, &label, auxiliary_restart().with_changes(reasons));
+        ledger.add(Rank::Routine, &label, auxiliary_restart_effect().with_changes(reasons));
         return None;
     }
-    for verdict in storage::on_restart(context).into_iter().chain(placement::on_restart(context)) {
+    for verdict in
+        storage::assess_restart_data_loss(context).into_iter().chain(placement::assess_cordoned_nodes(context))
+    {
         ledger.record(&label, String::new(), verdict);
     }
     Some(Rollout::new(pair, pair.workloads()?, strategy, template, reasons))
 }
 
-fn record(label: &str, verdicts: Verdicts, ledger: &mut Ledger) {
+fn record_verdicts(label: &str, verdicts: Verdicts, ledger: &mut EffectCollector) {
     for (text, verdict) in verdicts {
         ledger.record(label, text, verdict);
     }
 }
 
 /// Prefixes each effect with "When the Pods next restart", for config keys that running Pods have not read yet.
-fn deferred(mut settings: Verdicts) -> Verdicts {
+fn mark_as_deferred(mut settings: Verdicts) -> Verdicts {
     for (_, verdict) in &mut settings {
         if let Verdict::Harmful(effect) = verdict {
             effect.message = msg!("When the Pods next restart: {}", effect.message);
@@ -137,7 +139,7 @@ fn deferred(mut settings: Verdicts) -> Verdicts {
 }
 
 /// Extends the API server's rejection with the worst effect that the change would have if the object were recreated.
-fn with_workaround(rejection: Effect, verdicts: &Verdicts) -> Effect {
+fn add_workaround_warning(rejection: Effect, verdicts: &Verdicts) -> Effect {
     let effects = verdicts
         .iter()
         .filter_map(|(_, verdict)| if let Verdict::Harmful(effect) = verdict { Some(effect) } else { None });
@@ -156,7 +158,7 @@ fn with_workaround(rejection: Effect, verdicts: &Verdicts) -> Effect {
 }
 
 /// Returns a field path relative to the Pod template; `None` for a field whose change replaces no Pods.
-fn pod_path<'p, 's>(pair: &Pair<'_>, path: &'p [&'s str]) -> Option<&'p [&'s str]> {
+fn path_in_pod_template<'p, 's>(pair: &ObjectPair<'_>, path: &'p [&'s str]) -> Option<&'p [&'s str]> {
     match path {
         ["spec", "template", rest @ ..] if pair.new.workload()?.operated.is_none() => Some(rest),
         ["spec", ..] if pair.new.kind() == "Pod" => Some(path),
@@ -165,17 +167,17 @@ fn pod_path<'p, 's>(pair: &Pair<'_>, path: &'p [&'s str]) -> Option<&'p [&'s str
 }
 
 /// Assesses a changed field of a workload outside its Pod template.
-fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
+fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let pair = context.pair;
     let path = change.path();
     match path.as_slice() {
-        ["apiVersion"] => metadata::api_version(pair),
+        ["apiVersion"] => metadata::assess_api_version(pair),
         ["metadata", rest @ ..] => metadata::object_verdict(pair, rest),
-        _ if pair.new.is_auxiliary() && context.new.operated.is_none() => auxiliary_change(),
+        _ if pair.new.is_auxiliary() && context.new.operated.is_none() => assess_auxiliary_change(),
         _ if !matches!(pair.new.kind(), "StatefulSet" | "Deployment" | "DaemonSet") => {
             unknown(msg!("an operator decides what happens to the Pods"))
         }
-        ["spec", "replicas"] => scaling::resized(context),
+        ["spec", "replicas"] => scaling::assess_replica_change(context),
         ["spec", "revisionHistoryLimit" | "progressDeadlineSeconds"] => {
             Verdict::Harmless("it does not affect the Pods")
         }
@@ -188,20 +190,20 @@ fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
             harmless_if(change.old == "Delete", "it protects the data")
         }
         ["spec", _, "type"]
-            if !change.is_one_of(&[
+            if !change.is_unset_or_in(&[
                 "RollingUpdate",
                 if context.new.identity.kind == "Deployment" { "Recreate" } else { "OnDelete" },
             ]) =>
         {
             UNKNOWN
         }
-        ["spec", "updateStrategy" | "strategy" | "paused", ..] => strategy(context),
+        ["spec", "updateStrategy" | "strategy" | "paused", ..] => assess_update_strategy(context),
         _ => UNKNOWN,
     }
 }
 
 /// Assesses what a changed update strategy means for later rollouts. The `rollout` module assesses the current one.
-fn strategy(context: &Context<'_>) -> Verdict {
+fn assess_update_strategy(context: &Context<'_>) -> Verdict {
     let pair = context.pair;
     let [old, new] = [&pair.old, &pair.new].map(|view| Strategy::new(&view.value, context.new.count()));
     match new {
@@ -215,11 +217,12 @@ fn strategy(context: &Context<'_>) -> Verdict {
         {
             unknown(msg!("Pods with a pending update restart now"))
         }
-        _ if new.unavailable() > old.unavailable().max(1) => {
-            harmful(Severity::Behind, msg!("From now on, a rollout stops {} of these Pods at once", new.unavailable()))
-        }
+        _ if new.max_unavailable() > old.max_unavailable().max(1) => harmful(
+            Severity::Behind,
+            msg!("From now on, a rollout stops {} of these Pods at once", new.max_unavailable()),
+        ),
         _ => harmless_if(
-            new.unavailable() > 0 || context.store == storage::Store::None,
+            new.max_unavailable() > 0 || context.store == storage::StoreChange::None,
             "rollouts stop at most as many Pods as before",
         ),
     }

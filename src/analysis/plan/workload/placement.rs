@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{Context, Store};
+use super::{Context, StoreChange};
 use crate::analysis::discovery::NodeConstraint;
 use crate::analysis::plan::Severity;
 use crate::analysis::plan::diff::Change;
@@ -11,12 +11,12 @@ use crate::analysis::plan::verdict::{Verdict, harmful, harmless_if, unknown};
 use crate::diagnostic::msg;
 use crate::values::PersistenceType;
 
-const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+const PREFERRED_AFFINITY_FIELD: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
-pub(super) fn verdict(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
+pub(super) fn assess_change(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     let is_soft = |constraint: &Value| constraint.at("whenUnsatisfiable") == "ScheduleAnyway";
     match path {
-        ["affinity", _, PREFERRED, ..] => Verdict::Harmless("a preference never blocks scheduling"),
+        ["affinity", _, PREFERRED_AFFINITY_FIELD, ..] => Verdict::Harmless("a preference never blocks scheduling"),
         ["affinity", "podAntiAffinity", _, _] if change.is_removal() => {
             Verdict::Harmless("`rmq survives` assesses the weaker placement")
         }
@@ -24,18 +24,18 @@ pub(super) fn verdict(context: &Context<'_>, path: &[&str], change: &Change<'_>)
         ["topologySpreadConstraints", _] if change.is_removal() || is_soft(change.new) => {
             Verdict::Harmless("it never blocks scheduling")
         }
-        ["nodeSelector" | "nodeName", ..] | ["affinity", "nodeAffinity", ..] => node(context, change),
-        _ => depends_on_nodes(),
+        ["nodeSelector" | "nodeName", ..] | ["affinity", "nodeAffinity", ..] => assess_node_constraint(context, change),
+        _ => unknown_scheduling_verdict(),
     }
 }
 
-fn depends_on_nodes() -> Verdict {
+fn unknown_scheduling_verdict() -> Verdict {
     unknown(msg!(
         "a Pod stays Pending if no node satisfies this, and existing volumes stay in their zone or on their node"
     ))
 }
 
-fn node(context: &Context<'_>, change: &Change<'_>) -> Verdict {
+fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let (old, new) = (context.old, context.new);
     let inventory = &context.pair.old.side.inventory;
     let is_on_node = context.pair.old.components().any(|component| {
@@ -52,7 +52,7 @@ fn node(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         return if change.is_removal() && !is_on_node && new.nodes == NodeConstraint::Any {
             Verdict::Harmless("the Pods can run on more nodes")
         } else {
-            depends_on_nodes()
+            unknown_scheduling_verdict()
         };
     };
     let is_bound_elsewhere = old.node.is_none()
@@ -64,11 +64,11 @@ fn node(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         );
         return harmful(Severity::Stop, message);
     }
-    depends_on_nodes()
+    unknown_scheduling_verdict()
 }
 
 /// Returns the effect of cordoned nodes on a restart.
-pub(super) fn on_restart(context: &Context<'_>) -> Option<Verdict> {
+pub(super) fn assess_cordoned_nodes(context: &Context<'_>) -> Option<Verdict> {
     let (status, new) = (&context.pair.old.side.status, context.new);
     if status.cordoned.is_empty() {
         return None;
@@ -85,6 +85,6 @@ pub(super) fn on_restart(context: &Context<'_>) -> Option<Verdict> {
     }
     let runs_there = (0..new.pods())
         .any(|ordinal| status.placement.get(&new.pod_name(ordinal)).is_some_and(|node| status.cordoned.contains(node)));
-    (runs_there && context.store != Store::None)
+    (runs_there && context.store != StoreChange::None)
         .then(|| unknown(msg!("a Pod runs on a cordoned node, and stays Pending if its volume is bound to that node")))
 }

@@ -2,55 +2,56 @@
 
 use serde_json::Value;
 
-use super::storage::Store;
-use super::{Context, container, jvm, placement, pod_path};
+use super::storage::StoreChange;
+use super::{Context, container, jvm, path_in_pod_template, placement};
 use crate::analysis::discovery::Image;
-use crate::analysis::plan::comparison::{Pair, View};
+use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::objects::metadata;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harmless_if, unknown};
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Effect, Severity, agent};
 use crate::diagnostic::msg;
 
 /// The container names of `rmq`'s coordinator sidecar. The second is used if a user's container has the first.
-const COORDINATOR: [&str; 2] = ["coordinator", "rmq-coordinator"];
+const COORDINATOR_NAMES: [&str; 2] = ["coordinator", "rmq-coordinator"];
 
-pub(super) fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
+pub(super) fn assess_change(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let path = change.path();
-    match pod_path(context.pair, &path) {
+    match path_in_pod_template(context.pair, &path) {
         Some(["metadata", rest @ ..]) => metadata::pod_verdict(context.pair, rest),
-        Some(["spec", rest @ ..]) => {
-            agent::pod(context.pair, rest, change).unwrap_or_else(|| spec(context, rest, change))
-        }
+        Some(["spec", rest @ ..]) => agent::assess_pod_field(context.pair, rest, change)
+            .unwrap_or_else(|| assess_spec_field(context, rest, change)),
         _ => UNKNOWN,
     }
 }
 
-fn spec(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
-    let is_rendered = context.pair.is_rendered();
+fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
+    let is_rendered = context.pair.is_rendered_by_rmq();
     match path {
         ["volumes" | "tolerations" | "imagePullSecrets"] if change.is_reordered => {
             Verdict::Harmless("the order has no meaning")
         }
         ["containers", name, rest @ ..]
-            if is_rendered && COORDINATOR.contains(name) && matches!(rest, [] | ["args", "1"]) =>
+            if is_rendered && COORDINATOR_NAMES.contains(name) && matches!(rest, [] | ["args", "1"]) =>
         {
-            coordinator(context, change)
+            assess_coordinator(context, change)
         }
-        ["initContainers", "credentials"] if is_rendered => covered_if(context.pair.sides.acl_switch().is_some()),
+        ["initContainers", "credentials"] if is_rendered => {
+            reported_elsewhere_if(context.pair.sides.changed_acl_requirement().is_some())
+        }
         // The init container `join` only blocks a broker whose name is in use. `namesrvAddr` reports the effect.
         ["initContainers", "join"] | ["initContainers", "join", "env", "JOINED", "value"] if is_rendered => {
             Verdict::Covered
         }
         [list @ ("containers" | "initContainers"), name, rest @ ..] if !rest.is_empty() => {
-            container::verdict(context, [list, name], rest, change)
+            container::assess_change(context, [list, name], rest, change)
         }
-        ["volumes", name, rest @ ..] => volume(context, name, rest, change),
+        ["volumes", name, rest @ ..] => assess_volume(context, name, rest, change),
         ["nodeSelector" | "nodeName" | "affinity" | "topologySpreadConstraints" | "tolerations", ..] => {
-            placement::verdict(context, path, change)
+            placement::assess_change(context, path, change)
         }
-        ["securityContext", rest @ ..] => security_context(context, rest, change),
+        ["securityContext", rest @ ..] => assess_security_context(context, rest, change),
         ["terminationGracePeriodSeconds"] => harmless_if(change.is_raised(), "servers get more time to stop"),
         ["imagePullSecrets", _] => harmless_if(change.is_addition(), "the existing pull secrets still apply"),
         ["automountServiceAccountToken" | "enableServiceLinks"] => {
@@ -74,18 +75,18 @@ fn spec(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
 }
 
 /// Returns true if `rmq` adds or removes the coordinator sidecar, which also changes the broker's probes.
-pub(super) fn is_coordinator_switched(pair: &Pair<'_>) -> bool {
-    let has_coordinator = |view: &View<'_>| {
+pub(super) fn is_coordinator_switched(pair: &ObjectPair<'_>) -> bool {
+    let has_coordinator = |view: &ObjectVersion<'_>| {
         view.value
             .pod_spec()
             .items("containers")
             .iter()
-            .any(|container| container.text("name").is_some_and(|name| COORDINATOR.contains(&name)))
+            .any(|container| container.text("name").is_some_and(|name| COORDINATOR_NAMES.contains(&name)))
     };
-    pair.is_rendered() && has_coordinator(&pair.old) != has_coordinator(&pair.new)
+    pair.is_rendered_by_rmq() && has_coordinator(&pair.old) != has_coordinator(&pair.new)
 }
 
-fn coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
+fn assess_coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     // The coordinator sidecar's argument lists its disabled features, so an empty one means that all are enabled.
     if !change.is_removal() && change.new.as_str().is_none_or(str::is_empty) {
         return Verdict::Harmless("the coordinator only shortens failovers and repairs replication");
@@ -96,7 +97,7 @@ fn coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         .new
         .side
         .analysis
-        .group(context.new, &context.new.pod_name(0))
+        .group_of_pod(context.new, &context.new.pod_name(0))
         .is_none_or(|(_, group)| group.has_failover());
     if !has_failover && version.is_some_and(|version| !version.replicas_miss_consumer_offsets()) {
         return Verdict::Harmless("this version replicates consumer offsets by itself");
@@ -109,46 +110,48 @@ fn coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     )
 }
 
-fn volume(context: &Context<'_>, name: &str, path: &[&str], change: &Change<'_>) -> Verdict {
-    let (pair, is_rendered) = (context.pair, context.pair.is_rendered());
+fn assess_volume(context: &Context<'_>, name: &str, path: &[&str], change: &Change<'_>) -> Verdict {
+    let (pair, is_rendered) = (context.pair, context.pair.is_rendered_by_rmq());
     let has_secret = |volume: &Value| !volume.at("secret").is_null() || !volume.at("projected").is_null();
     match (name, path) {
-        ("certificate", []) if is_rendered => covered_if(jvm::is_tls_switched(pair)),
-        ("secrets" | "credentials", []) if is_rendered && pair.sides.acl_switch().is_some() => Verdict::Covered,
-        ("secrets", ["projected", "sources", file, rest @ ..]) if is_rendered => credentials(pair, file, rest),
+        ("certificate", []) if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(pair)),
+        ("secrets" | "credentials", []) if is_rendered && pair.sides.changed_acl_requirement().is_some() => {
+            Verdict::Covered
+        }
+        ("secrets", ["projected", "sources", file, rest @ ..]) if is_rendered => assess_credentials(pair, file, rest),
         // The `objects` module compares the files of a renamed ConfigMap with those of the old ConfigMap.
         (_, ["configMap", "name"]) => {
             let [Some(old), Some(new)] = change.values() else { return UNKNOWN };
             let (before, after) = (pair.old.side, pair.new.side);
-            covered_if(
+            reported_elsewhere_if(
                 context.has_known_config
-                    && before.has("ConfigMap", &old)
-                    && after.has("ConfigMap", &new)
-                    && !before.has("ConfigMap", &new),
+                    && before.has_object("ConfigMap", &old)
+                    && after.has_object("ConfigMap", &new)
+                    && !before.has_object("ConfigMap", &new),
             )
         }
         // `rmq` derives the log rotation limits from the size of the `logs` volume, so that volume may also shrink.
         (_, ["emptyDir", "sizeLimit"]) => harmless_if(
             change.is_raised()
                 || change.is_removal()
-                || (is_rendered && name == "logs" && !change.amounts().contains(&None)),
+                || (is_rendered && name == "logs" && !change.milli_quantities().contains(&None)),
             "the volume stays large enough",
         ),
-        (_, ["secret" | "projected", ..]) => unknown_secret(),
-        (_, []) if has_secret(change.old) || has_secret(change.new) => unknown_secret(),
+        (_, ["secret" | "projected", ..]) => unknown_secret_verdict(),
+        (_, []) if has_secret(change.old) || has_secret(change.new) => unknown_secret_verdict(),
         (_, ["persistentVolumeClaim" | "hostPath" | "nfs" | "emptyDir", ..]) => {
-            covered_if(matches!(context.store, Store::Moved(_)))
+            reported_elsewhere_if(matches!(context.store, StoreChange::Moved(_)))
         }
         _ => UNKNOWN,
     }
 }
 
-fn unknown_secret() -> Verdict {
+fn unknown_secret_verdict() -> Verdict {
     unknown(msg!("the contents of the Secret are not compared"))
 }
 
 /// Assesses a Secret that `rmq` projects into the file `USER/password`, or into `admin/username` and its password.
-fn credentials(pair: &Pair<'_>, file: &str, path: &[&str]) -> Verdict {
+fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdict {
     let [old, new] = [&pair.old, &pair.new].map(|view| view.value.at("spec.template.metadata.annotations"));
     let (severity, message) = match path {
         ["secret", "name"] if file == "admin/username" => (
@@ -163,13 +166,13 @@ fn credentials(pair: &Pair<'_>, file: &str, path: &[&str]) -> Verdict {
         ),
         // A user is added or removed. The ACL file, whose checksum annotation changes too, reports the effect.
         [] if file.ends_with("/password") && old != new => return Verdict::Covered,
-        _ => return unknown_secret(),
+        _ => return unknown_secret_verdict(),
     };
-    Effect::new(severity, message).guide("renew.md").into()
+    Effect::new(severity, message).with_guide("renew.md").into()
 }
 
 /// Assesses a changed field in the `securityContext` of a Pod or container.
-pub(super) fn security_context(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
+pub(super) fn assess_security_context(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     let pod = context.pair.new.value.pod_spec();
     let contexts = || pod.items("containers").iter().chain([pod]).map(|owner| owner.at("securityContext"));
     match path {
@@ -193,9 +196,10 @@ pub(super) fn security_context(context: &Context<'_>, path: &[&str], change: &Ch
             unknown(msg!("existing files keep their owner, so the server may be unable to write them"))
         }
         ["allowPrivilegeEscalation"] => Verdict::Harmless("RocketMQ does not depend on it"),
-        ["fsGroupChangePolicy"] => {
-            harmless_if(change.is_one_of(&["OnRootMismatch"]) && !change.is_removal(), "volumes are mounted sooner")
-        }
+        ["fsGroupChangePolicy"] => harmless_if(
+            change.is_unset_or_in(&["OnRootMismatch"]) && !change.is_removal(),
+            "volumes are mounted sooner",
+        ),
         ["seccompProfile", "type"] => {
             harmless_if(change.new == "RuntimeDefault", "RocketMQ runs under the default seccomp profile")
         }

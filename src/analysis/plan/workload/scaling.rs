@@ -6,7 +6,7 @@ use std::ops::Range;
 use super::Context;
 use crate::analysis::discovery::Workload;
 use crate::analysis::discovery::volume::VolumeSource;
-use crate::analysis::plan::comparison::{Comparison, View};
+use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::side::{Side, label};
 use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, unknown};
@@ -14,10 +14,10 @@ use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
 
-pub(super) fn resized(context: &Context<'_>) -> Verdict {
+pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
     let (pair, old, new) = (context.pair, context.old, context.new);
     if new.count() > old.count() {
-        return grown(pair.sides, &pair.new, new, old.pods()..new.pods());
+        return assess_added_pods(pair.sides, &pair.new, new, old.pods()..new.pods());
     }
     let deletes_claims = pair.new.value.at("spec.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete";
     let removed = RemovedPods {
@@ -27,43 +27,43 @@ pub(super) fn resized(context: &Context<'_>) -> Verdict {
         ordinals: new.pods()..old.pods(),
         deletes_claims,
     };
-    match removed.verdict() {
+    match removed.assess() {
         Some(Verdict::Harmful(effect)) if new.count() == 0 && effect.severity == Severity::Unread => harmful(
             Severity::Stop,
             msg!("These brokers are scaled to zero: they accept and deliver no messages until they return"),
         ),
         Some(verdict) => verdict,
         None => Effect::new(Severity::Small, msg!("Pods are removed; their clients reconnect to the remaining ones"))
-            .with_changes(removed.pods())
+            .with_changes(removed.change_lines())
             .into(),
     }
 }
 
-pub(in crate::analysis::plan) fn added(sides: &Comparison<'_>, view: &View<'_>) -> Verdict {
-    view.workload().map_or(UNKNOWN, |workload| grown(sides, view, workload, 0..workload.pods()))
+pub(in crate::analysis::plan) fn assess_added(sides: &Comparison<'_>, view: &ObjectVersion<'_>) -> Verdict {
+    view.workload().map_or(UNKNOWN, |workload| assess_added_pods(sides, view, workload, 0..workload.pods()))
 }
 
 /// Assesses a removed workload. Returns `None` if the remaining servers serve its clients.
-pub(in crate::analysis::plan) fn removed(sides: &Comparison<'_>, view: &View<'_>) -> Option<Verdict> {
+pub(in crate::analysis::plan) fn assess_removed(sides: &Comparison<'_>, view: &ObjectVersion<'_>) -> Option<Verdict> {
     let workload = view.workload()?;
     let deletes_claims = view.value.at("spec.persistentVolumeClaimRetentionPolicy.whenDeleted") == "Delete";
-    RemovedPods { sides, view, workload, ordinals: 0..workload.pods(), deletes_claims }.verdict()
+    RemovedPods { sides, view, workload, ordinals: 0..workload.pods(), deletes_claims }.assess()
 }
 
 /// Returns true if a RocketMQ Pod in these manifests mounts the PVC.
-pub(in crate::analysis::plan) fn has_claim(side: &Side<'_>, claim: &str) -> bool {
+pub(in crate::analysis::plan) fn mounts_pvc(side: &Side<'_>, claim: &str) -> bool {
     let has_pod = |(start, _): (usize, &str)| {
         let (name, ordinal) = claim.get(start + 1..)?.rsplit_once('-')?;
-        let workload = side.workload(side.named("StatefulSet", name).next()?)?;
+        let workload = side.workload(side.objects_named("StatefulSet", name).next()?)?;
         Some(ordinal.parse::<u32>().ok()? < workload.count())
     };
     let references = side.references();
     references.objects.contains(&label("PersistentVolumeClaim", claim))
-        || references.is_mounted(claim) && claim.match_indices('-').filter_map(has_pod).any(|has_pod| has_pod)
+        || references.is_pvc_mounted(claim) && claim.match_indices('-').filter_map(has_pod).any(|has_pod| has_pod)
 }
 
 /// Returns one line for each Pod of a StatefulSet, prefixed with `sign`. `with_claims` adds the PVCs of the Pod.
-fn pods(workload: &Workload, ordinals: Range<u32>, sign: char, with_claims: bool) -> Vec<String> {
+fn format_pod_lines(workload: &Workload, ordinals: Range<u32>, sign: char, with_claims: bool) -> Vec<String> {
     let templates = workload.volumes.iter().filter(|volume| with_claims && volume.source == VolumeSource::Claim(None));
     let line = |ordinal| {
         let pod = workload.pod_name(ordinal);
@@ -73,9 +73,15 @@ fn pods(workload: &Workload, ordinals: Range<u32>, sign: char, with_claims: bool
     ordinals.filter(|_| workload.is_stateful()).map(line).collect()
 }
 
-fn grown(sides: &Comparison<'_>, view: &View<'_>, workload: &Workload, ordinals: Range<u32>) -> Verdict {
+fn assess_added_pods(
+    sides: &Comparison<'_>,
+    view: &ObjectVersion<'_>,
+    workload: &Workload,
+    ordinals: Range<u32>,
+) -> Verdict {
     let small = |message| {
-        let effect = Effect::new(Severity::Small, message).with_changes(pods(workload, ordinals.clone(), '+', true));
+        let effect =
+            Effect::new(Severity::Small, message).with_changes(format_pod_lines(workload, ordinals.clone(), '+', true));
         let needs_nodes =
             sides.old.status.schedulable == 0 && workload.count() > 1 && workload.has_anti_affinity(workload);
         if needs_nodes {
@@ -101,47 +107,49 @@ fn grown(sides: &Comparison<'_>, view: &View<'_>, workload: &Workload, ordinals:
     if view.component(Role::Broker).is_none() {
         return small(msg!("Pods are added")).into();
     }
-    let groups: Option<Vec<_>> =
-        ordinals.clone().map(|ordinal| view.side.analysis.group(workload, &workload.pod_name(ordinal))).collect();
+    let groups: Option<Vec<_>> = ordinals
+        .clone()
+        .map(|ordinal| view.side.analysis.group_of_pod(workload, &workload.pod_name(ordinal)))
+        .collect();
     let Some(groups) = groups else {
         return unknown(msg!("the manifests do not show which broker group these Pods belong to"));
     };
     let mut seen = BTreeSet::new();
-    let existed = |pod: &String| sides.old.analysis.counterpart(workload, pod).is_some();
+    let existed = |pod: &String| sides.old.analysis.find_matching_group(workload, pod).is_some();
     if groups.into_iter().filter(|(index, _)| seen.insert(*index)).all(|(_, group)| group.pods.iter().any(existed)) {
         return small(msg!("Broker replicas are added, and replicate from their master")).into();
     }
     small(msg!("A broker group is added. It serves the topics in your values; create any other topics on it yourself"))
-        .guide("groups.md")
+        .with_guide("groups.md")
         .into()
 }
 
 /// The Pods of a workload that a change removes.
 struct RemovedPods<'a> {
     sides: &'a Comparison<'a>,
-    view: &'a View<'a>,
+    view: &'a ObjectVersion<'a>,
     workload: &'a Workload,
     ordinals: Range<u32>,
     deletes_claims: bool,
 }
 
 impl RemovedPods<'_> {
-    fn pods(&self) -> Vec<String> {
-        pods(self.workload, self.ordinals.clone(), '-', self.deletes_claims)
+    fn change_lines(&self) -> Vec<String> {
+        format_pod_lines(self.workload, self.ordinals.clone(), '-', self.deletes_claims)
     }
 
     fn effect(&self, severity: Severity, message: Message) -> Effect {
-        Effect::new(severity, message).with_changes(self.pods())
+        Effect::new(severity, message).with_changes(self.change_lines())
     }
 
-    fn verdict(&self) -> Option<Verdict> {
+    fn assess(&self) -> Option<Verdict> {
         let is_last = |role| {
             self.view.component(role).is_some()
-                && self.sides.new.servers(role).all(|(workload, _)| workload.count() == 0)
+                && self.sides.new.workloads_with_role(role).all(|(workload, _)| workload.count() == 0)
         };
         let effect = match () {
             () if self.ordinals.is_empty() => return None,
-            () if self.view.component(Role::Broker).is_some() => return Some(self.brokers()),
+            () if self.view.component(Role::Broker).is_some() => return Some(self.assess_broker_removal()),
             () if is_last(Role::NameServer) => {
                 self.effect(Severity::Stop, msg!("No name server remains: clients cannot look up any broker"))
             }
@@ -154,21 +162,24 @@ impl RemovedPods<'_> {
                 .components()
                 .any(|component| self.view.side.inventory.needs_persistent_store(component)) =>
             {
-                return Some(self.controllers());
+                return Some(self.assess_controller_removal());
             }
             () => return None,
         };
         Some(effect.into())
     }
 
-    fn controllers(&self) -> Verdict {
+    fn assess_controller_removal(&self) -> Verdict {
         if self.view.component(Role::Proxy).is_some() {
             return unknown(msg!("these proxies run a broker in the same process"));
         }
         // If the list of Raft peers shrinks too, the `config` module reports the effect during the rollout.
         let new = self.sides.new;
-        let mut components =
-            self.sides.successor(self.workload).into_iter().flat_map(|workload| new.inventory.components_of(workload));
+        let mut components = self
+            .sides
+            .new_version_of(self.workload)
+            .into_iter()
+            .flat_map(|workload| new.inventory.components_of(workload));
         let peers = components.find_map(|component| new.inventory.common_setting(component, "controllerDLegerPeers"));
         let peers =
             peers.and_then(|peers| u32::try_from(peers.split(';').count()).ok()).unwrap_or(self.workload.count());
@@ -183,18 +194,18 @@ impl RemovedPods<'_> {
         self.effect(Severity::Stop, msg!("The controllers lose their quorum, so no master can be elected")).into()
     }
 
-    fn brokers(&self) -> Verdict {
+    fn assess_broker_removal(&self) -> Verdict {
         let (old, new) = (&self.sides.old.analysis, &self.sides.new.analysis);
         let (mut worst, mut remaining): (Option<Effect>, _) = (None, BTreeMap::new());
         for pod in self.ordinals.clone().map(|ordinal| self.workload.pod_name(ordinal)) {
-            let (survivors, is_master, quorum) = match old.group(self.workload, &pod) {
+            let (survivors, is_master, quorum) = match old.group_of_pod(self.workload, &pod) {
                 Some((index, group)) => {
                     let (survivors, kept) = *remaining.entry(index).or_insert_with(|| {
-                        let mut kept = group.pods.iter().filter_map(|pod| new.counterpart(self.workload, pod));
+                        let mut kept = group.pods.iter().filter_map(|pod| new.find_matching_group(self.workload, pod));
                         let first = kept.next();
                         (first.into_iter().chain(kept).count(), first)
                     });
-                    (survivors, group.depends_on(&pod), kept.map_or(0, |group| group.quorum))
+                    (survivors, group.is_static_master(&pod), kept.map_or(0, |group| group.quorum))
                 }
                 // The broker group is unknown, but every Pod of the workload is removed, so assume that none remains.
                 None if self.ordinals.start == 0 => (0, false, 0),
@@ -204,19 +215,19 @@ impl RemovedPods<'_> {
                     ));
                 }
             };
-            let (severity, message) = self.consequence(survivors, is_master, quorum);
+            let (severity, message) = self.broker_removal_effect(survivors, is_master, quorum);
             if worst.as_ref().is_none_or(|worst| severity > worst.severity) {
                 worst = Some(self.effect(severity, message));
             }
         }
         worst.map_or(UNKNOWN, |effect| {
             let help = msg!("Make the group read-only and let consumers catch up first");
-            if effect.severity > Severity::Stop { effect.help(help).guide("groups.md") } else { effect }.into()
+            if effect.severity > Severity::Stop { effect.help(help).with_guide("groups.md") } else { effect }.into()
         })
     }
 
     /// Returns the effect of removing a broker. `survivors` brokers remain in its group, of which `quorum` must run.
-    fn consequence(&self, survivors: usize, is_master: bool, quorum: u32) -> (Severity, Message) {
+    fn broker_removal_effect(&self, survivors: usize, is_master: bool, quorum: u32) -> (Severity, Message) {
         match survivors {
             0 if self.deletes_claims => (
                 Severity::Loss,

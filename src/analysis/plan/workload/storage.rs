@@ -1,8 +1,8 @@
 //! Whether brokers and controllers find their data again after a restart.
 
 use super::Context;
-use crate::analysis::discovery::{ELECTION_KEYS, entries};
-use crate::analysis::plan::comparison::Pair;
+use crate::analysis::discovery::{ELECTION_KEYS, config_entries};
+use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::verdict::{Verdict, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
@@ -11,7 +11,7 @@ use crate::values::PersistenceType;
 
 /// What a change does to the data directory (the store) of a workload.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::analysis::plan) enum Store {
+pub(in crate::analysis::plan) enum StoreChange {
     /// The servers of the workload keep no data.
     None,
     /// The brokers keep the same directories on the same volumes.
@@ -21,35 +21,38 @@ pub(in crate::analysis::plan) enum Store {
     Moved(Effect),
 }
 
-pub(super) fn compare(pair: &Pair<'_>) -> Store {
+pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
     let (old, new) = (pair.old.side, pair.new.side);
     let (Some([old_component, new_component]), Some([before, after])) =
         (pair.components(Role::Broker), pair.workloads())
     else {
         return if pair.old.components().any(|component| old.inventory.needs_persistent_store(component)) {
-            Store::Unknown
+            StoreChange::Unknown
         } else {
-            Store::None
+            StoreChange::None
         };
     };
     // Without Pods, no config file can be attributed to the workload.
     if before.count() == 0 || after.count() == 0 {
-        return Store::Unknown;
+        return StoreChange::Unknown;
     }
     let lost = |message, help| Effect::new(Severity::Loss, message).help(help);
-    match (entries(&old.inventory, old.sources, old_component), entries(&new.inventory, new.sources, new_component)) {
+    match (
+        config_entries(&old.inventory, old.sources, old_component),
+        config_entries(&new.inventory, new.sources, new_component),
+    ) {
         (Ok(before), Ok(after)) if ELECTION_KEYS.iter().any(|key| before.is_on(key) != after.is_on(key)) => {
             let message =
                 msg!("Messages are lost: brokers in the new replication mode do not read the store of the old one");
-            return Store::Moved(
-                lost(message, msg!("Create a new cluster and migrate your applications")).guide("move.md"),
+            return StoreChange::Moved(
+                lost(message, msg!("Create a new cluster and migrate your applications")).with_guide("move.md"),
             );
         }
         (Ok(_), Ok(_)) | (Err(_), Err(_)) => {}
         // Only one of the old and new config files is known, and the other may name the same store directory.
-        _ => return Store::Unknown,
+        _ => return StoreChange::Unknown,
     }
-    let mut store = Store::Unknown;
+    let mut store = StoreChange::Unknown;
     for pod in 0..before.pods().min(after.pods()) {
         let (kept, used) = (
             old.inventory.persistent_directories(old_component, pod),
@@ -61,18 +64,18 @@ pub(super) fn compare(pair: &Pair<'_>) -> Store {
             } else {
                 msg!("Messages are lost: these brokers start with an empty store, and the old one stays where it was")
             };
-            return Store::Moved(lost(message, msg!("Keep the path and the volume of the store")));
+            return StoreChange::Moved(lost(message, msg!("Keep the path and the volume of the store")));
         }
         if !kept.is_empty() {
-            store = Store::Same;
+            store = StoreChange::Same;
         }
     }
     store
 }
 
 /// Returns what a restart does to a store that is not persistent.
-pub(super) fn on_restart(context: &Context<'_>) -> Option<Verdict> {
-    let reason = context.old.loss.clone().filter(|_| !matches!(context.store, Store::Moved(_)))?;
+pub(super) fn assess_restart_data_loss(context: &Context<'_>) -> Option<Verdict> {
+    let reason = context.old.loss.clone().filter(|_| !matches!(context.store, StoreChange::Moved(_)))?;
     let (view, inventory) = (&context.pair.old, &context.pair.old.side.inventory);
     let component = view.components().find(|component| inventory.needs_persistent_store(component))?;
     let is_broker = !matches!(component.role, Role::Controller | Role::NameServer);

@@ -6,7 +6,7 @@ use crate::clients::coredns::remarks::POST_CHANGE_NOTES;
 use crate::diagnostic::Diagnostics;
 use clap::{ArgMatches, Command};
 
-use super::super::{Subcommand, flags, inputs, text};
+use super::super::{Subcommand, flags, inputs, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
@@ -30,20 +30,20 @@ fn define(command: Command) -> Command {
     inputs::define(command).args([
         flags::choice("distribution", "DISTRIBUTION", &distributions, distribution).required(true),
         flags::switch("nodelocaldns", node_local),
-        super::strategy(strategy),
+        super::strategy_flag(strategy),
     ])
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // clap has already validated `--distribution`.
-    let Some(distribution) = text(matches, "distribution").and_then(Distribution::parse) else { return Ok(()) };
-    let cluster = inputs::access(matches, session)?;
-    let strategy = text(matches, "strategy").and_then(Strategy::parse);
+    let Some(distribution) = string_arg(matches, "distribution").and_then(Distribution::parse) else { return Ok(()) };
+    let cluster = inputs::load_access(matches, session)?;
+    let strategy = string_arg(matches, "strategy").and_then(Strategy::parse);
     let node_local = matches.get_flag("nodelocaldns");
     let printed = cluster.and_then(|cluster| distribution.custom(&cluster, strategy, node_local, io::language()));
-    let printed = session.check(printed)?;
-    session.hint(&printed.beside);
+    let printed = session.report_to_result(printed)?;
+    session.print_hint(&printed.beside);
     io::write_stdout(&printed.text)?;
-    session.hint_on_terminal(&language::lines(POST_CHANGE_NOTES));
+    session.hint_on_terminal(&language::translate_lines(POST_CHANGE_NOTES));
     Ok(())
 }

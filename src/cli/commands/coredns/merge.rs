@@ -11,7 +11,7 @@ use crate::output::diff;
 use crate::pipeline;
 use clap::{Arg, ArgMatches, Command};
 
-use super::super::{Subcommand, flags, inputs, paths, text};
+use super::super::{Subcommand, flags, inputs, paths, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
@@ -40,16 +40,16 @@ fn define(command: Command) -> Command {
         .help("Corefile, or manifests with its ConfigMap, or - for stdin; a single argument is the FILE");
     inputs::define(command).args([
         flags::switch("remove", "Remove the names of this cluster"),
-        super::strategy(strategy).conflicts_with("remove"),
+        super::strategy_flag(strategy).conflicts_with("remove"),
         flags::switch("nodelocaldns", node_local).conflicts_with_all(["remove", "strategy"]),
         flags::option("port", "PORT", port).value_parser(clap::value_parser!(u16)),
         flags::switch("diff", "Print only the changes, as a unified diff"),
-        paths::read(file),
+        paths::mark_input_file(file),
     ])
 }
 
 fn validate(matches: &ArgMatches) -> Option<Message> {
-    let Some((_, file)) = positionals(matches) else {
+    let Some((_, file)) = name_and_file_args(matches) else {
         return Some(msg!("a FILE is missing: name a Corefile, or - for stdin"));
     };
     let mut values = matches.get_many::<PathBuf>("values").into_iter().flatten();
@@ -58,8 +58,8 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
 }
 
 /// Returns the positional arguments NAME and FILE. A single argument is the file.
-fn positionals(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)> {
-    let name = text(matches, "name").map(str::to_owned);
+fn name_and_file_args(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)> {
+    let name = string_arg(matches, "name").map(str::to_owned);
     match (name, matches.get_one::<PathBuf>("corefile")) {
         (name, Some(file)) => Some((name, file.clone())),
         (Some(file), None) => Some((None, file.into())),
@@ -69,27 +69,27 @@ fn positionals(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)> {
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // `validate` has already rejected a command line without a file.
-    let Some((name, path)) = positionals(matches) else { return Ok(()) };
+    let Some((name, path)) = name_and_file_args(matches) else { return Ok(()) };
     inputs::load(matches, session)?;
-    let release = RequestedRelease { name, ..inputs::release(matches, session) };
+    let release = RequestedRelease { name, ..inputs::requested_release(matches, session) };
     let (file, corefile, encoding) = inputs::read_for_editing(&path)?;
     let source = session.sources.add(file.clone(), corefile);
     let job = match (matches.get_flag("remove"), matches.get_flag("nodelocaldns")) {
         (true, _) => Some(MergeAction::Remove),
         (false, true) => Some(MergeAction::AskCoreDns),
-        (false, false) => text(matches, "strategy").and_then(Strategy::parse).map(MergeAction::Put),
+        (false, false) => string_arg(matches, "strategy").and_then(Strategy::parse).map(MergeAction::Put),
     };
     let port = matches.get_one::<u16>("port").copied();
     let cluster = pipeline::access(&session.sources, &session.inputs, &release);
     let merged = cluster.and_then(|cluster| pipeline::merge_corefile(&cluster, &session.sources, source, job, port));
-    let merged = session.check(inputs::with_pasted_hint(session, source, merged))?;
+    let merged = session.report_to_result(inputs::with_pasted_text_hint(session, source, merged))?;
     if matches.get_flag("diff") {
         let (before, after) = &merged.compared;
         return io::write_stdout_as(encoding.for_embedded_lines(), [diff::unified(&file, before, after).as_str()]);
     }
     io::write_stdout_as(encoding, [merged.text.as_str()])?;
     if job != Some(MergeAction::Remove) {
-        session.hint_on_terminal(&language::lines(POST_CHANGE_NOTES));
+        session.hint_on_terminal(&language::translate_lines(POST_CHANGE_NOTES));
     }
     Ok(())
 }

@@ -9,7 +9,7 @@ use clap::Arg;
 use super::{Subcommand, flags};
 use crate::clients::coredns::Strategy;
 
-pub(super) const GROUP: Subcommand = Subcommand {
+pub(super) const COMMAND_GROUP: Subcommand = Subcommand {
     name: "coredns",
     about: "Print what CoreDNS needs to resolve the broker names",
     examples: "\
@@ -19,10 +19,16 @@ Examples:
   {program} coredns rewrite -f values.yaml                  names point to Services: no addresses to maintain
   {program} coredns custom --distribution k3s -f values.yaml    the way that k3s provides
   {program} coredns merge -f values.yaml Corefile --diff    what would change in your Corefile",
-    subcommands: &[&snippets::HOSTS, &snippets::ZONE, &snippets::REWRITE, &custom::COMMAND, &merge::COMMAND],
+    subcommands: &[
+        &snippets::HOSTS_COMMAND,
+        &snippets::ZONE_COMMAND,
+        &snippets::REWRITE_COMMAND,
+        &custom::COMMAND,
+        &merge::COMMAND,
+    ],
     ..Subcommand::EMPTY
 };
 
-fn strategy(help: &'static str) -> Arg {
+fn strategy_flag(help: &'static str) -> Arg {
     flags::choice("strategy", "STRATEGY", Strategy::NAMES, help)
 }

@@ -10,7 +10,7 @@ use crate::clients::coredns::{PORT, Strategy};
 use crate::diagnostic::Diagnostics;
 use crate::pipeline;
 
-pub(super) const HOSTS: Subcommand = Subcommand {
+pub(super) const HOSTS_COMMAND: Subcommand = Subcommand {
     name: "hosts",
     about: "Print a hosts block for your existing server block",
     examples: "\
@@ -18,42 +18,47 @@ Examples:
   {program} hosts -f values.yaml -n mq
   {program} hosts -f values.yaml --set external.domain=mq.example.com",
     define: inputs::define,
-    run: |matches, session| print(matches, session, Strategy::Hosts, PORT),
+    run: |matches, session| print_snippet(matches, session, Strategy::Hosts, PORT),
     ..Subcommand::EMPTY
 };
 
-pub(super) const ZONE: Subcommand = Subcommand {
+pub(super) const ZONE_COMMAND: Subcommand = Subcommand {
     name: "zone",
     about: "Print a separate server block for the names",
     examples: "\
 Examples:
   {program} zone -f values.yaml -n mq
   {program} zone -f values.yaml --port 5353",
-    define: with_port,
-    run: |matches, session| print(matches, session, Strategy::Zone, *matches.get_one("port").unwrap_or(&PORT)),
+    define: define_with_port,
+    run: |matches, session| print_snippet(matches, session, Strategy::Zone, *matches.get_one("port").unwrap_or(&PORT)),
     ..Subcommand::EMPTY
 };
 
-pub(super) const REWRITE: Subcommand = Subcommand {
+pub(super) const REWRITE_COMMAND: Subcommand = Subcommand {
     name: "rewrite",
     about: "Print rewrite rules that point the names to Services",
     examples: "\
 Examples:
   {program} rewrite -f values.yaml -n mq",
     define: inputs::define,
-    run: |matches, session| print(matches, session, Strategy::Rewrite, PORT),
+    run: |matches, session| print_snippet(matches, session, Strategy::Rewrite, PORT),
     ..Subcommand::EMPTY
 };
 
-fn with_port(command: Command) -> Command {
+fn define_with_port(command: Command) -> Command {
     let port = "Port of your other server blocks; default: 53";
     inputs::define(command).arg(flags::option("port", "PORT", port).value_parser(value_parser!(u16).range(1..)))
 }
 
-fn print(matches: &ArgMatches, session: &mut Session, strategy: Strategy, port: u16) -> Result<(), Diagnostics> {
-    let cluster = inputs::access(matches, session)?;
+fn print_snippet(
+    matches: &ArgMatches,
+    session: &mut Session,
+    strategy: Strategy,
+    port: u16,
+) -> Result<(), Diagnostics> {
+    let cluster = inputs::load_access(matches, session)?;
     let lines = cluster.and_then(|cluster| pipeline::coredns(&cluster, Some(strategy), port, io::language()));
-    io::write_stdout(&session.check(lines)?)?;
-    session.hint_on_terminal(&language::lines(POST_CHANGE_NOTES));
+    io::write_stdout(&session.report_to_result(lines)?)?;
+    session.hint_on_terminal(&language::translate_lines(POST_CHANGE_NOTES));
     Ok(())
 }

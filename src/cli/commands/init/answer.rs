@@ -22,12 +22,12 @@ impl From<InvalidAnswer> for Diagnostics {
 }
 
 /// Parses a release name or a namespace.
-pub(super) fn name(answer: &str) -> Result<String, InvalidAnswer> {
-    parse_format(answer, &NAME)
+pub(super) fn parse_name(answer: &str) -> Result<String, InvalidAnswer> {
+    validate_format(answer, &NAME)
 }
 
 /// Parses the answer to "May a message be lost when one machine dies?".
-pub(super) fn mode(answer: &str) -> Result<Mode, InvalidAnswer> {
+pub(super) fn parse_mode(answer: &str) -> Result<Mode, InvalidAnswer> {
     match answer.to_ascii_lowercase().as_str() {
         "" | "no" | "n" => Ok(Mode::Controller),
         "yes" | "y" => Ok(Mode::Standalone),
@@ -36,10 +36,10 @@ pub(super) fn mode(answer: &str) -> Result<Mode, InvalidAnswer> {
 }
 
 /// Parses all `--node` flags. Node names must be unique. If any node is given, there must be one for each broker.
-pub(super) fn nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, String)>, InvalidAnswer> {
+pub(super) fn parse_nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, String)>, InvalidAnswer> {
     let mut nodes = Vec::new();
     for answer in answers {
-        let next = node(answer, &nodes)?;
+        let next = parse_node(answer, &nodes)?;
         nodes.push(next);
     }
     check_node_count(&nodes, mode)?;
@@ -47,7 +47,7 @@ pub(super) fn nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, Strin
 }
 
 /// Returns the default number of brokers per group in this mode.
-pub(super) fn brokers(mode: Mode) -> usize {
+pub(super) fn default_broker_count(mode: Mode) -> usize {
     match default_at(mode, "broker.replicas") {
         Some(Value::Int(replicas)) => usize::try_from(replicas).unwrap_or(1),
         _ => 1,
@@ -56,7 +56,7 @@ pub(super) fn brokers(mode: Mode) -> usize {
 
 /// Rejects a node list that is not empty but has fewer nodes than a broker group has brokers.
 pub(super) fn check_node_count(nodes: &[(String, String)], mode: Mode) -> Result<(), InvalidAnswer> {
-    let (actual, expected) = (nodes.len(), brokers(mode));
+    let (actual, expected) = (nodes.len(), default_broker_count(mode));
     if actual == 0 || actual >= expected {
         return Ok(());
     }
@@ -64,17 +64,17 @@ pub(super) fn check_node_count(nodes: &[(String, String)], mode: Mode) -> Result
 }
 
 /// Returns the error for local storage without nodes.
-pub(super) fn no_nodes(mode: Mode) -> Diagnostics {
-    let message = msg!("local storage needs {} nodes, one for each broker", brokers(mode));
+pub(super) fn missing_nodes_error(mode: Mode) -> Diagnostics {
+    let message = msg!("local storage needs {} nodes, one for each broker", default_broker_count(mode));
     Diagnostic::error(code::INVALID_VALUE, message).help("name each with `--node NAME=ADDRESS`").into()
 }
 
 /// Parses `NAME=ADDRESS`, and rejects a name that is already in `known`.
-pub(super) fn node(answer: &str, known: &[(String, String)]) -> Result<(String, String), InvalidAnswer> {
+pub(super) fn parse_node(answer: &str, known: &[(String, String)]) -> Result<(String, String), InvalidAnswer> {
     let Some((node, address)) = answer.split_once('=') else {
         return reject(msg!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
     };
-    let (node, address) = (parse_format(node.trim(), &NAME)?, parse_format(address.trim(), &ADDRESS)?);
+    let (node, address) = (validate_format(node.trim(), &NAME)?, validate_format(address.trim(), &ADDRESS)?);
     if known.iter().any(|(other, _)| *other == node) {
         return reject(msg!("the node `{}` is given twice", node), "give each node once");
     }
@@ -82,28 +82,28 @@ pub(super) fn node(answer: &str, known: &[(String, String)]) -> Result<(String, 
 }
 
 /// Parses a registry. An empty answer selects the public registries.
-pub(in crate::cli::commands) fn registry(answer: &str) -> Result<String, InvalidAnswer> {
-    if answer.is_empty() { Ok(String::new()) } else { parse_format(answer.trim_end_matches('/'), &REGISTRY) }
+pub(in crate::cli::commands) fn parse_registry(answer: &str) -> Result<String, InvalidAnswer> {
+    if answer.is_empty() { Ok(String::new()) } else { validate_format(answer.trim_end_matches('/'), &REGISTRY) }
 }
 
 /// Parses a `StorageClass` name. An empty answer selects the default `StorageClass`.
-pub(super) fn storage_class(answer: &str) -> Result<Storage, InvalidAnswer> {
-    let class = if answer.is_empty() { String::new() } else { parse_format(answer, &NAME)? };
+pub(super) fn parse_storage_class(answer: &str) -> Result<Storage, InvalidAnswer> {
+    let class = if answer.is_empty() { String::new() } else { validate_format(answer, &NAME)? };
     Ok(Storage::Claim(class))
 }
 
 /// Parses the directory of local volumes. An empty answer selects the default path.
-pub(super) fn path(answer: &str) -> Result<Storage, InvalidAnswer> {
+pub(super) fn parse_local_path(answer: &str) -> Result<Storage, InvalidAnswer> {
     let path = if answer.is_empty() {
         DEFAULT_LOCAL_PATH.to_owned()
     } else {
-        parse_format(answer.trim_end_matches('/'), &ABSOLUTE_PATH)?
+        validate_format(answer.trim_end_matches('/'), &ABSOLUTE_PATH)?
     };
     Ok(Storage::Local(path))
 }
 
 /// Parses the storage type, and returns true for `local`.
-pub(super) fn is_local(answer: &str) -> Result<bool, InvalidAnswer> {
+pub(super) fn parse_is_local(answer: &str) -> Result<bool, InvalidAnswer> {
     match answer {
         "claim" => Ok(false),
         "local" => Ok(true),
@@ -111,15 +111,15 @@ pub(super) fn is_local(answer: &str) -> Result<bool, InvalidAnswer> {
     }
 }
 
-fn parse_format(answer: &str, format: &Format) -> Result<String, InvalidAnswer> {
+fn validate_format(answer: &str, format: &Format) -> Result<String, InvalidAnswer> {
     match (format.check)(answer) {
         Ok(()) => Ok(answer.to_owned()),
-        Err(FormatError::Plain) => reject(mismatch(answer, format), format.help),
-        Err(FormatError::Because(help)) => reject(mismatch(answer, format), help),
+        Err(FormatError::Plain) => reject(format_mismatch_message(answer, format), format.help),
+        Err(FormatError::Because(help)) => reject(format_mismatch_message(answer, format), help),
     }
 }
 
-fn mismatch(answer: &str, format: &Format) -> Message {
+fn format_mismatch_message(answer: &str, format: &Format) -> Message {
     // The text before an `@` may be a password.
     let masked = answer.rsplit_once('@').map_or(answer.to_owned(), |(_, host)| format!("{MASK}@{host}"));
     msg!("expected {}, found `{}`", format.expected, masked)

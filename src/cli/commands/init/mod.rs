@@ -13,8 +13,8 @@ use crate::render::shell_quote;
 use crate::values::{self, Exposure, Input, Mode, Starter, Storage};
 use clap::{Arg, ArgMatches, Command};
 
-use super::flags::{choice, option, repeated, switch};
-use super::{Subcommand, inputs, paths, text, texts};
+use super::flags::{choice, option, repeatable_option, switch};
+use super::{Subcommand, inputs, paths, string_arg, string_args};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use answer::InvalidAnswer;
@@ -43,11 +43,11 @@ fn define(command: Command) -> Command {
     let language = "Language of the comments; default: from $LANG";
     let node = "A node and the address at which clients reach it; repeat it for each broker, e.g. node1=192.168.1.176";
     let file = Arg::new("file").value_name("FILE").help("File to write; default: stdout");
-    command.arg(paths::written(file)).args([
+    command.arg(paths::mark_output_file(file)).args([
         option("name", "NAME", "Name of the cluster").default_value("rocketmq"),
         option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
         choice("mode", "MODE", Mode::NAMES, mode),
-        repeated("node", "NAME=ADDRESS", node),
+        repeatable_option("node", "NAME=ADDRESS", node),
         option("registry", "REGISTRY", "Registry that all images are pulled from, e.g. registry.example:5000"),
         choice("storage", "TYPE", &["claim", "local"], storage),
         option("storage-class", "CLASS", "Storage class of the claims"),
@@ -59,7 +59,7 @@ fn define(command: Command) -> Command {
 }
 
 fn validate(matches: &ArgMatches) -> Option<Message> {
-    match (text(matches, "storage"), text(matches, "storage-class"), text(matches, "path")) {
+    match (string_arg(matches, "storage"), string_arg(matches, "storage-class"), string_arg(matches, "path")) {
         (_, Some(_), Some(_)) => Some(msg!("`--storage-class` belongs to claims, `--path` to local storage")),
         (Some("local"), Some(_), _) => Some(msg!("`--storage-class` has no effect on `--storage local`")),
         (Some("claim"), _, Some(_)) => Some(msg!("`--path` has no effect on `--storage claim`")),
@@ -75,7 +75,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     let mut terminal = Terminal;
     let dialogue = io::is_interactive().then_some(&mut terminal as &mut dyn Dialogue);
-    let starter = starter(matches, dialogue, session)?;
+    let starter = collect_answers(matches, dialogue, session)?;
     let text = values::starter(&starter);
     verify_renders(&text, &starter, session)?;
     let Some(path) = file else { return io::write_stdout(&text) };
@@ -103,47 +103,51 @@ fn verify_renders(text: &str, starter: &Starter, session: &mut Session) -> Resul
     if report.diagnostics.has_errors() { Err(report.diagnostics) } else { Ok(()) }
 }
 
-fn starter(
+fn collect_answers(
     matches: &ArgMatches,
     mut dialogue: Option<&mut dyn Dialogue>,
     session: &Session,
 ) -> Result<Starter, Diagnostics> {
-    let owned = |name| text(matches, name).unwrap_or_default().to_owned();
-    let name = answer::name(&owned("name"))?;
-    let namespace = text(matches, "namespace").or(session.caller.helm_namespace.as_deref());
-    let namespace = answer::name(namespace.unwrap_or("default"))?;
-    let mode = match (text(matches, "mode").and_then(Mode::parse), dialogue.as_deref_mut()) {
-        (None, Some(dialogue)) => prompt::mode(dialogue)?,
+    let owned = |name| string_arg(matches, name).unwrap_or_default().to_owned();
+    let name = answer::parse_name(&owned("name"))?;
+    let namespace = string_arg(matches, "namespace").or(session.caller.helm_namespace.as_deref());
+    let namespace = answer::parse_name(namespace.unwrap_or("default"))?;
+    let mode = match (string_arg(matches, "mode").and_then(Mode::parse), dialogue.as_deref_mut()) {
+        (None, Some(dialogue)) => prompt::ask_mode(dialogue)?,
         (given, _) => given.unwrap_or(Mode::Controller),
     };
-    let given = answer::nodes(&texts(matches, "node"), mode)?;
+    let given = answer::parse_nodes(&string_args(matches, "node"), mode)?;
     let nodes = match dialogue.as_deref_mut() {
-        Some(dialogue) if given.is_empty() => prompt::nodes(dialogue, mode)?,
+        Some(dialogue) if given.is_empty() => prompt::ask_nodes(dialogue, mode)?,
         _ => given,
     };
-    let registry = match (text(matches, "registry"), dialogue.as_deref_mut()) {
-        (None, Some(dialogue)) => prompt::registry(dialogue)?,
-        (given, _) => answer::registry(given.unwrap_or_default())?,
+    let registry = match (string_arg(matches, "registry"), dialogue.as_deref_mut()) {
+        (None, Some(dialogue)) => prompt::ask_registry(dialogue)?,
+        (given, _) => answer::parse_registry(given.unwrap_or_default())?,
     };
     // External clients connect to a node's address, so default to local storage, which pins each broker to its node.
-    let storage = match (given_storage(matches)?, dialogue) {
-        (Some(Storage::Local(_)), _) if nodes.is_empty() => return Err(answer::no_nodes(mode)),
+    let storage = match (storage_from_flags(matches)?, dialogue) {
+        (Some(Storage::Local(_)), _) if nodes.is_empty() => return Err(answer::missing_nodes_error(mode)),
         (Some(given), _) => given,
-        (None, Some(dialogue)) => prompt::storage(dialogue, !nodes.is_empty())?,
+        (None, Some(dialogue)) => prompt::ask_storage(dialogue, !nodes.is_empty())?,
         (None, None) if nodes.is_empty() => Storage::Claim(String::new()),
-        (None, None) => answer::path("")?,
+        (None, None) => answer::parse_local_path("")?,
     };
     let external = if nodes.is_empty() { Exposure::Inside } else { Exposure::NodePort };
-    let schema = text(matches, "schema").map(str::to_owned);
-    let language = text(matches, "lang").and_then(Language::parse).unwrap_or_else(io::language);
+    let schema = string_arg(matches, "schema").map(str::to_owned);
+    let language = string_arg(matches, "lang").and_then(Language::parse).unwrap_or_else(io::language);
     let file = output_file(matches).map_or("values.yaml".to_owned(), |path| shell_quote(&path.display().to_string()));
     Ok(Starter { language, name, namespace, file, mode, nodes, registry, storage, external, schema })
 }
 
-fn given_storage(matches: &ArgMatches) -> Result<Option<Storage>, InvalidAnswer> {
-    match (text(matches, "storage"), text(matches, "storage-class"), text(matches, "path")) {
-        (Some("local"), _, path) | (_, _, path @ Some(_)) => answer::path(path.unwrap_or_default()).map(Some),
-        (Some(_), class, _) | (_, class @ Some(_), _) => answer::storage_class(class.unwrap_or_default()).map(Some),
+fn storage_from_flags(matches: &ArgMatches) -> Result<Option<Storage>, InvalidAnswer> {
+    match (string_arg(matches, "storage"), string_arg(matches, "storage-class"), string_arg(matches, "path")) {
+        (Some("local"), _, path) | (_, _, path @ Some(_)) => {
+            answer::parse_local_path(path.unwrap_or_default()).map(Some)
+        }
+        (Some(_), class, _) | (_, class @ Some(_), _) => {
+            answer::parse_storage_class(class.unwrap_or_default()).map(Some)
+        }
         (None, None, None) => Ok(None),
     }
 }

@@ -26,7 +26,7 @@ pub(super) struct Terminal;
 
 impl Dialogue for Terminal {
     fn translate(&self, message: &Message) -> Option<String> {
-        language::try_message(message)
+        language::try_translate_message(message)
     }
 
     fn print(&mut self, text: &str) {
@@ -39,29 +39,29 @@ impl Dialogue for Terminal {
 }
 
 /// Asks whether message loss is acceptable, and returns the matching mode: `standalone` or `controller`.
-pub(super) fn mode(dialogue: &mut dyn Dialogue) -> Result<Mode, Diagnostics> {
+pub(super) fn ask_mode(dialogue: &mut dyn Dialogue) -> Result<Mode, Diagnostics> {
     let no = msg!("three brokers hold each message, and another one takes over within seconds");
     let yes = msg!("one broker holds it: cheaper, but its messages wait while it is down");
     dialogue.print_message("\n", &msg!("May a message be lost when one machine dies?"), "\n");
     dialogue.print_message("  no   ", &no, "\n");
     dialogue.print_message("  yes  ", &yes, "\n");
-    ask(dialogue, "", &msg!("no or yes [no]:"), answer::mode)
+    ask_until_valid(dialogue, "", &msg!("no or yes [no]:"), answer::parse_mode)
 }
 
 /// Asks for the nodes, one per line, until the user enters an empty line.
-pub(super) fn nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
+pub(super) fn ask_nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
     let question = msg!("Will clients outside of the Kubernetes cluster connect? If not, press Enter.");
     let instruction = msg!(
         "If so, name a node for each of the {} brokers, and the address at which clients reach it: NAME=ADDRESS.",
-        answer::brokers(mode)
+        answer::default_broker_count(mode)
     );
     dialogue.print_message("\n", &question, "\n");
     dialogue.print_message("", &instruction, "\n");
     let mut nodes = Vec::new();
     loop {
-        let next = ask(dialogue, "", &msg!("node {}:", nodes.len() + 1), |line| match line {
+        let next = ask_until_valid(dialogue, "", &msg!("node {}:", nodes.len() + 1), |line| match line {
             "" => answer::check_node_count(&nodes, mode).map(|()| None),
-            line => answer::node(line, &nodes).map(Some),
+            line => answer::parse_node(line, &nodes).map(Some),
         })?;
         match next {
             Some(node) => nodes.push(node),
@@ -70,23 +70,38 @@ pub(super) fn nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(Stri
     }
 }
 
-pub(super) fn registry(dialogue: &mut dyn Dialogue) -> Result<String, Diagnostics> {
-    ask(dialogue, "\n", &msg!("Registry that every image is pulled from, empty for Docker Hub:"), answer::registry)
+pub(super) fn ask_registry(dialogue: &mut dyn Dialogue) -> Result<String, Diagnostics> {
+    ask_until_valid(
+        dialogue,
+        "\n",
+        &msg!("Registry that every image is pulled from, empty for Docker Hub:"),
+        answer::parse_registry,
+    )
 }
 
 /// Asks for the storage. Local storage is offered only if the user has named nodes.
-pub(super) fn storage(dialogue: &mut dyn Dialogue, has_nodes: bool) -> Result<Storage, Diagnostics> {
+pub(super) fn ask_storage(dialogue: &mut dyn Dialogue, has_nodes: bool) -> Result<Storage, Diagnostics> {
     let prompt =
         msg!("Storage, `claim` (a storage class makes the volumes) or `local` (folders of the nodes) [local]:");
-    let is_local = |line: &str| answer::is_local(if line.is_empty() { "local" } else { line });
-    if has_nodes && ask(dialogue, "\n", &prompt, is_local)? {
-        return ask(dialogue, "", &msg!("Folder on every node [/var/lib/rocketmq]:"), answer::path);
+    let is_local = |line: &str| answer::parse_is_local(if line.is_empty() { "local" } else { line });
+    if has_nodes && ask_until_valid(dialogue, "\n", &prompt, is_local)? {
+        return ask_until_valid(
+            dialogue,
+            "",
+            &msg!("Folder on every node [/var/lib/rocketmq]:"),
+            answer::parse_local_path,
+        );
     }
-    ask(dialogue, "\n", &msg!("Storage class, empty for the default of the cluster:"), answer::storage_class)
+    ask_until_valid(
+        dialogue,
+        "\n",
+        &msg!("Storage class, empty for the default of the cluster:"),
+        answer::parse_storage_class,
+    )
 }
 
 /// Prompts until `parse` accepts an answer. `before` is printed before each prompt.
-fn ask<T>(
+fn ask_until_valid<T>(
     dialogue: &mut dyn Dialogue,
     before: &str,
     prompt: &Message,
@@ -98,7 +113,7 @@ fn ask<T>(
         dialogue.print(&[before, &prompt].concat());
         let Some(line) = dialogue.read_line()? else {
             dialogue.print("\n");
-            return Err(unexpected_end());
+            return Err(end_of_input_error());
         };
         match parse(&line) {
             Ok(value) => return Ok(value),
@@ -110,7 +125,7 @@ fn ask<T>(
     }
 }
 
-fn unexpected_end() -> Diagnostics {
+fn end_of_input_error() -> Diagnostics {
     let error = Diagnostic::error(code::INVALID_VALUE, "the answers end before the questions do; nothing is written");
     error.help("answer every question, or give the flags `--mode`, `--node`, `--registry` and `--storage`").into()
 }

@@ -5,12 +5,12 @@ use crate::cli::Caller;
 use crate::output::MessageFormat;
 
 #[derive(Default)]
-struct Script {
+struct ScriptedDialogue {
     answers: VecDeque<&'static str>,
     output: String,
 }
 
-impl Dialogue for Script {
+impl Dialogue for ScriptedDialogue {
     fn translate(&self, _: &Message) -> Option<String> {
         None
     }
@@ -24,11 +24,11 @@ impl Dialogue for Script {
     }
 }
 
-fn ask(flags: &[&str], answers: &[&'static str]) -> (Result<Starter, Diagnostics>, String) {
-    let mut dialogue = Script { answers: answers.iter().copied().collect(), output: String::new() };
+fn run_with_answers(flags: &[&str], answers: &[&'static str]) -> (Result<Starter, Diagnostics>, String) {
+    let mut dialogue = ScriptedDialogue { answers: answers.iter().copied().collect(), output: String::new() };
     let matches = define(Command::new("init")).try_get_matches_from([&["init"], flags].concat()).expect("flags");
     let session = Session::new(Caller::default(), MessageFormat::Text, false);
-    let starter = starter(&matches, Some(&mut dialogue), &session);
+    let starter = collect_answers(&matches, Some(&mut dialogue), &session);
     (starter, dialogue.output)
 }
 
@@ -49,7 +49,7 @@ fn an_invalid_answer_repeats_the_prompt() {
         "data",
         "/data/",
     ];
-    let (starter, output) = ask(&[], &answers);
+    let (starter, output) = run_with_answers(&[], &answers);
     let starter = starter.expect("a starter");
     assert_eq!(starter.nodes, [("node1".to_owned(), "192.168.1.176".to_owned())]);
     assert_eq!(starter.registry, "r:5000");
@@ -70,14 +70,16 @@ fn an_invalid_answer_repeats_the_prompt() {
 
 #[test]
 fn flags_skip_their_prompts() {
-    let (starter, output) =
-        ask(&["--mode", "standalone", "--node", "a=b.example", "--registry", "", "--storage-class", "fast"], &[]);
+    let (starter, output) = run_with_answers(
+        &["--mode", "standalone", "--node", "a=b.example", "--registry", "", "--storage-class", "fast"],
+        &[],
+    );
     assert!(matches!(starter.expect("a starter").storage, Storage::Claim(class) if class == "fast"));
     assert_eq!(output, "");
 }
 
 #[test]
 fn early_end_of_input_is_an_error() {
-    let (starter, _) = ask(&["--mode", "standalone", "--node", "a=b.example"], &[""]);
+    let (starter, _) = run_with_answers(&["--mode", "standalone", "--node", "a=b.example"], &[""]);
     assert!(starter.expect_err("an error").iter().any(|error| error.message.contains("nothing is written")));
 }

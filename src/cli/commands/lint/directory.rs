@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::lint_together;
-use super::summary::{Reason, Skipped};
+use super::summary::{SkipReason, SkippedPaths};
 use crate::analysis::lint::{self, Relevance};
 use crate::cli::emit::Session;
 use crate::cli::io;
@@ -18,11 +18,16 @@ const ROCKETMQ_PATH_HINTS: [&str; 7] =
     ["mq", "broker", "namesrv", "nameserver", "controller.conf", "values", "plain_acl"];
 
 /// Lints the files under a directory.
-pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) -> Result<Vec<LintReport>, Diagnostics> {
+pub(super) fn lint(
+    session: &mut Session,
+    root: &Path,
+    skipped: &mut SkippedPaths,
+) -> Result<Vec<LintReport>, Diagnostics> {
     let tree = io::search(root)?;
     let charts = tree.files.iter().chain(&tree.linked_files).filter(|path| is_third_party_chart(path));
     let charts = charts.filter_map(|path| path.parent()).collect();
-    let mut reader = Reader { root, charts, skipped, files: Vec::new(), findings: Diagnostics::new(), digests: None };
+    let mut reader =
+        DirectoryReader { root, charts, skipped, files: Vec::new(), findings: Diagnostics::new(), digests: None };
     for path in &tree.files {
         reader.read(&mut session.sources, path);
     }
@@ -36,14 +41,17 @@ pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) ->
     for (path, reason) in &tree.failed_links {
         let message = msg!("the symbolic link `{}` is not checked: {}", path.display(), reason);
         let error = Diagnostic::error(code::FILE_NOT_CHECKED, message);
-        reader.unreadable(path, &error.help(msg!("repair the link, or name its target on the command line")).into());
+        reader.report_unreadable(
+            path,
+            &error.help(msg!("repair the link, or name its target on the command line")).into(),
+        );
     }
-    let Reader { files, findings, .. } = reader;
+    let DirectoryReader { files, findings, .. } = reader;
     for (reason, paths) in [
-        (Reason::OtherExtension, &tree.other_extensions),
-        (Reason::ExcludedDirectory, &tree.excluded),
-        (Reason::NestedLink, &tree.nested_links),
-        (Reason::SpecialFile, &tree.special),
+        (SkipReason::OtherExtension, &tree.other_extensions),
+        (SkipReason::ExcludedDirectory, &tree.excluded),
+        (SkipReason::NestedLink, &tree.nested_links),
+        (SkipReason::SpecialFile, &tree.special),
     ] {
         for path in paths {
             skipped.add(reason, path.display().to_string());
@@ -52,7 +60,7 @@ pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) ->
     if files.is_empty() && findings.is_empty() {
         let message = msg!("nothing below `{}` describes RocketMQ", root.display());
         let help = "name a folder with manifests, values or config files; of a chart, lint what it renders: `helm template . | rmq lint -`";
-        session.details(&skipped.lines(io::language()));
+        session.print_details(&skipped.lines(io::language()));
         return Err(Diagnostic::error(code::NOTHING_TO_LINT, message).help(help).into());
     }
     let mut linted = lint_together(&session.sources, &files);
@@ -73,49 +81,49 @@ fn digest(text: &str) -> String {
     crate::k8s::digest::hex(text.as_bytes())
 }
 
-struct Reader<'a> {
+struct DirectoryReader<'a> {
     root: &'a Path,
     /// The directories of third-party charts.
     charts: BTreeSet<&'a Path>,
-    skipped: &'a mut Skipped,
+    skipped: &'a mut SkippedPaths,
     files: Vec<SourceId>,
     findings: Diagnostics,
     /// The content digests of `files`, set while symlinks are read. A symlink with a known digest is skipped.
     digests: Option<BTreeSet<String>>,
 }
 
-impl Reader<'_> {
+impl DirectoryReader<'_> {
     fn read(&mut self, sources: &mut Sources, path: &Path) {
         let name = path.display().to_string();
         if self.is_chart_values(path) {
-            return self.skipped.add(Reason::ChartValues, name);
+            return self.skipped.add(SkipReason::ChartValues, name);
         }
-        let bytes = match io::read(path, &io::STREAM) {
+        let bytes = match io::read(path, &io::MANIFEST_LIMITS) {
             Ok((_, bytes)) => bytes,
-            Err(error) => return self.unreadable(path, &error),
+            Err(error) => return self.report_unreadable(path, &error),
         };
         // For a file that is not UTF-8, use its ASCII characters to decide whether it concerns RocketMQ.
         let ascii = std::str::from_utf8(&bytes).is_err() || bytes.contains(&0);
         let ascii = ascii.then(|| String::from_utf8_lossy(&documents::searchable(&bytes)).replace('\u{fffd}', "?"));
         let pasted = match lint::decode_file(&name, bytes) {
             Ok(text) => CleanedText::new(text),
-            Err(error) if lint::relevance(&name, &ascii.unwrap_or_default()) == Relevance::RocketMq => {
+            Err(error) if lint::classify_relevance(&name, &ascii.unwrap_or_default()) == Relevance::RocketMq => {
                 self.findings.extend(error);
-                return self.skipped.add(Reason::Unreadable, name);
+                return self.skipped.add(SkipReason::Unreadable, name);
             }
-            Err(_) => return self.skipped.add(Reason::NotText, name),
+            Err(_) => return self.skipped.add(SkipReason::NotText, name),
         };
-        let is_failed_export = pasted.has_failure() && self.path_suggests_rocketmq(path);
-        match if is_failed_export { Relevance::RocketMq } else { lint::relevance(&name, &pasted.text) } {
-            Relevance::Empty => self.skipped.add(Reason::Empty, name),
-            Relevance::Unrelated => self.skipped.add(Reason::Unrelated, name),
-            Relevance::Invalid => self.skipped.add(Reason::InvalidYaml, name),
+        let is_failed_export = pasted.has_tool_error() && self.path_suggests_rocketmq(path);
+        match if is_failed_export { Relevance::RocketMq } else { lint::classify_relevance(&name, &pasted.text) } {
+            Relevance::Empty => self.skipped.add(SkipReason::Empty, name),
+            Relevance::Unrelated => self.skipped.add(SkipReason::Unrelated, name),
+            Relevance::Invalid => self.skipped.add(SkipReason::InvalidYaml, name),
             _ if self.digests.as_mut().is_some_and(|known| !known.insert(digest(&pasted.text))) => {
-                self.skipped.add(Reason::DuplicateLink, name);
+                self.skipped.add(SkipReason::DuplicateLink, name);
             }
             Relevance::RocketMq | Relevance::Context => {
                 let is_template = lint::SkippedFile::classify(&pasted.text, None).is_some();
-                let (file, notices) = pasted.add(sources, name);
+                let (file, notices) = pasted.add_to_sources(sources, name);
                 // The `if` and `else` branches of a Helm template repeat keys, so drop the diagnostics for templates.
                 self.findings.extend(if is_template { Diagnostics::new() } else { notices });
                 self.files.push(file);
@@ -137,12 +145,12 @@ impl Reader<'_> {
     }
 
     /// Reports an unreadable file: as an error if it appears to concern RocketMQ, and otherwise as a warning.
-    fn unreadable(&mut self, path: &Path, errors: &Diagnostics) {
+    fn report_unreadable(&mut self, path: &Path, errors: &Diagnostics) {
         let is_too_large = errors.iter().any(|error| error.code == code::INPUT_TOO_LARGE);
         let is_relevant = self.path_suggests_rocketmq(path)
-            || is_too_large && io::read_start(path).is_some_and(|start| !documents::is_unrelated(&start));
+            || is_too_large && io::read_file_prefix(path).is_some_and(|start| !documents::is_unrelated(&start));
         let severity = if is_relevant { Severity::Error } else { Severity::Warning };
         self.findings.extend(errors.iter().map(|error| Diagnostic { severity, ..error.clone() }).collect());
-        self.skipped.add(Reason::Unreadable, path.display().to_string());
+        self.skipped.add(SkipReason::Unreadable, path.display().to_string());
     }
 }

@@ -13,10 +13,10 @@ use crate::pipeline::{self, LintReport};
 use crate::values::Input;
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, paths, text, texts};
+use super::{Subcommand, flags, inputs, paths, string_arg, string_args};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
-use summary::{Counts, Skipped};
+use summary::{Counts, SkippedPaths};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "lint",
@@ -37,7 +37,7 @@ Exit codes: 0 nothing at or above `--deny` was found, 1 something was, 2 a file 
 };
 
 fn define(command: Command) -> Command {
-    let files = paths::searched(Arg::new("file").value_name("FILE"))
+    let files = paths::mark_search_path(Arg::new("file").value_name("FILE"))
         .action(ArgAction::Append)
         .num_args(1..)
         .required_unless_present("values")
@@ -45,20 +45,25 @@ fn define(command: Command) -> Command {
     let deny = "Exit with 1 if anything of this severity or above is found";
     let deny = flags::choice("deny", "SEVERITY", Severity::NAMES, deny).default_value(Severity::Error.as_str());
     // Accept `-f`, because the other commands take their files that way.
-    let values = paths::read(flags::repeated("values", "FILE", "Checks this file too")).short('f').hide(true);
-    let ignore =
-        flags::repeated("ignore", "CODE", "Leave out the findings of these codes or rule names, e.g. RMQ201,bare-pod");
+    let values = paths::mark_input_file(flags::repeatable_option("values", "FILE", "Checks this file too"))
+        .short('f')
+        .hide(true);
+    let ignore = flags::repeatable_option(
+        "ignore",
+        "CODE",
+        "Leave out the findings of these codes or rule names, e.g. RMQ201,bare-pod",
+    );
     command.args([files, values, deny, ignore])
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let (mut named, mut results, mut skipped) = (Vec::new(), Vec::new(), Skipped::default());
+    let (mut named, mut results, mut skipped) = (Vec::new(), Vec::new(), SkippedPaths::default());
     let mut all = LintReport::default();
     for path in ["file", "values"].into_iter().filter_map(|name| matches.get_many::<PathBuf>(name)).flatten() {
         if !inputs::is_stdin(path) && io::is_directory(path) {
             results.extend(directory::lint(session, path, &mut skipped)?);
         } else {
-            let (file, notices) = inputs::read_stream(session, path)?;
+            let (file, notices) = inputs::read_manifests(session, path)?;
             named.push(file);
             if SkippedFile::classify(session.sources.text(file), None).is_none() {
                 all.findings.extend(notices);
@@ -85,12 +90,12 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         session.inputs.push(Input::File(file));
         session.inputs.extend(pipeline::cluster_documents(&session.sources, file));
     }
-    let denied = text(matches, "deny").and_then(Severity::parse);
+    let denied = string_arg(matches, "deny").and_then(Severity::parse);
     session.is_denied = findings.iter().any(|finding| Some(finding.severity) >= denied);
-    io::write_stdout(&session.lint_report(&findings))?;
+    io::write_stdout(&session.format_lint_report(&findings))?;
     let counts =
         Counts { checked: files.len() - all.left.len(), skipped: skipped.count(), ignored, findings: &findings };
-    session.details(&summary(&all, &skipped, &counts));
+    session.print_details(&summary_lines(&all, &skipped, &counts));
     Ok(())
 }
 
@@ -121,7 +126,8 @@ fn filter_findings(
     let mut reported = all.findings.clone();
     for (file, skip) in &all.left {
         let at = Location { source: *file, span: Span::new(0, 0) };
-        if !named.contains(file) && *skip == SkippedFile::ChartValues && lint::is_ambiguous(sources.text(*file)) {
+        if !named.contains(file) && *skip == SkippedFile::ChartValues && lint::is_ambiguous_values(sources.text(*file))
+        {
             let message =
                 msg!("this file is not checked: it has several unknown keys, like the values of another chart");
             let help = msg!("if these are values of `rmq`, `rmq render -f FILE` lists the unknown keys");
@@ -129,12 +135,12 @@ fn filter_findings(
         }
     }
     let mut kept = lint::apply_ignores(sources, &sources.ids().collect::<Vec<_>>(), &reported);
-    let lists = texts(matches, "ignore");
+    let lists = string_args(matches, "ignore");
     let words = lists.iter().flat_map(|list| list.split(|ch: char| ch.is_whitespace() || ",;，".contains(ch)));
     for word in words.filter(|word| !word.is_empty()) {
         match lint::find_code(word) {
             Some(code) => kept.retain(|finding| finding.code != code),
-            None => kept.push(lint::unknown_code(word)),
+            None => kept.push(lint::unknown_code_warning(word)),
         }
     }
     let count =
@@ -157,16 +163,17 @@ fn filter_findings(
     (kept, ignored)
 }
 
-fn summary(all: &LintReport, skipped: &Skipped, counts: &Counts<'_>) -> Vec<String> {
+fn summary_lines(all: &LintReport, skipped: &SkippedPaths, counts: &Counts<'_>) -> Vec<String> {
     let mut seen = BTreeSet::new();
     let unchecked = all.unseen_said.iter().filter(|object| seen.insert(object.as_str()));
-    let mut lines: Vec<String> =
-        unchecked.map(|object| language::message(&msg!("Config keys are not checked in {}.", object))).collect();
+    let mut lines: Vec<String> = unchecked
+        .map(|object| language::translate_message(&msg!("Config keys are not checked in {}.", object)))
+        .collect();
     lines.extend(skipped.lines(io::language()));
     lines.push(if all.seen == 0 && counts.findings.is_empty() {
-        language::message(&msg!("No RocketMQ found in these files, so nothing was checked."))
+        language::translate_message(&msg!("No RocketMQ found in these files, so nothing was checked."))
     } else {
-        counts.line(io::language())
+        counts.summary_line(io::language())
     });
     lines
 }

@@ -8,11 +8,11 @@ use crate::i18n::{Language, Localized};
 use crate::output::grouped;
 
 /// The maximum number of skipped paths that the report lists for each skip reason.
-const MAX_NAMED: usize = 5;
+const MAX_LISTED_PATHS: usize = 5;
 
 /// Why `rmq lint` skipped a path. The report lists reasons in this order: those that can hide a problem come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Reason {
+pub(super) enum SkipReason {
     Unreadable,
     InvalidYaml,
     NotText,
@@ -29,7 +29,7 @@ pub(super) enum Reason {
     OtherExtension,
 }
 
-impl From<SkippedFile> for Reason {
+impl From<SkippedFile> for SkipReason {
     fn from(skip: SkippedFile) -> Self {
         match skip {
             SkippedFile::Template => Self::Template,
@@ -41,7 +41,7 @@ impl From<SkippedFile> for Reason {
     }
 }
 
-impl Reason {
+impl SkipReason {
     fn text(self) -> Localized {
         match self {
             Self::Unreadable => Localized("cannot be read", "无法读取"),
@@ -77,19 +77,19 @@ impl Reason {
 
 /// The paths that `rmq lint` skipped, grouped by reason.
 #[derive(Default)]
-pub(super) struct Skipped(BTreeMap<Reason, Vec<String>>);
+pub(super) struct SkippedPaths(BTreeMap<SkipReason, Vec<String>>);
 
-impl Skipped {
-    pub(super) fn add(&mut self, reason: Reason, path: String) {
+impl SkippedPaths {
+    pub(super) fn add(&mut self, reason: SkipReason, path: String) {
         self.0.entry(reason).or_default().push(path);
     }
 
     /// Returns one `Skipped (REASON): PATHS` line for each reason.
     pub(super) fn lines(&self, language: Language) -> Vec<String> {
-        let line = |(reason, paths): (&Reason, &Vec<String>)| {
-            let named: Vec<&str> = paths.iter().take(MAX_NAMED).map(String::as_str).collect();
+        let line = |(reason, paths): (&SkipReason, &Vec<String>)| {
+            let named: Vec<&str> = paths.iter().take(MAX_LISTED_PATHS).map(String::as_str).collect();
             let (named, rest) =
-                (named.join(Localized(", ", "、").text(language)), paths.len().saturating_sub(MAX_NAMED));
+                (named.join(Localized(", ", "、").text(language)), paths.len().saturating_sub(MAX_LISTED_PATHS));
             let template = match rest {
                 0 => Localized("Skipped ({}): {}", "已跳过（{}）：{}"),
                 _ => Localized("Skipped ({}): {} and {} more", "已跳过（{}）：{}，另有 {} 个"),
@@ -114,7 +114,7 @@ pub(super) struct Counts<'a> {
 
 impl Counts<'_> {
     /// Returns a line such as `Checked 3 files, skipped 1: 1 error, 2 warnings, at 7 locations.`
-    pub(super) fn line(&self, language: Language) -> String {
+    pub(super) fn summary_line(&self, language: Language) -> String {
         let count = |number: usize, singular: Localized, plural: &'static str| {
             if number == 1 { singular } else { Localized(plural, singular.1) }.format(language, &[&number.to_string()])
         };
@@ -122,7 +122,7 @@ impl Counts<'_> {
         files.extend(
             (self.skipped > 0).then(|| count(self.skipped, Localized("skipped {}", "跳过 {} 个"), "skipped {}")),
         );
-        let groups = grouped::groups(self.findings);
+        let groups = grouped::group_findings(self.findings);
         let mut parts = Vec::new();
         for (severity, singular, plural) in [
             (Severity::Error, Localized("{} error", "{} 个错误"), "{} errors"),

@@ -6,34 +6,36 @@ use super::*;
 use crate::cli::{args, io};
 
 /// The generated file that tells the WebAssembly launcher which command-line arguments are paths.
-const LIST: &str = "edges/launcher/src/args/list.txt";
+const ARG_LIST_PATH: &str = "edges/launcher/src/args/list.txt";
 
-const HEADER: &str = "\
+const ARG_LIST_HEADER: &str = "\
 # What follows a word of the command line, for the launcher: value, or a file or folder and what happens to it.
 # A test of the program writes it from the grammar: RMQ_BLESS=1 cargo test --lib
 ";
 
 /// Generates the launcher's argument list from the clap definitions: one line per argument that takes a value.
-fn list() -> String {
-    let root = args::root("rmq");
-    let mut list = HEADER.to_owned();
+fn generate_arg_list() -> String {
+    let root = args::build_root_command("rmq");
+    let mut list = ARG_LIST_HEADER.to_owned();
     for name in io::ENV_VARS {
         writeln!(list, "* ${name} value").expect("a line");
     }
-    describe(&mut list, "*", &root);
-    root.get_subcommands().for_each(|command| describe_all(&mut list, command.get_name(), command));
+    append_command_args(&mut list, "*", &root);
+    root.get_subcommands().for_each(|command| append_subcommand_args(&mut list, command.get_name(), command));
     list
 }
 
 /// Appends the arguments of a command to `list`. Nested subcommands are listed under the name `parent/command`.
-fn describe_all(list: &mut String, name: &str, command: &Command) {
+fn append_subcommand_args(list: &mut String, name: &str, command: &Command) {
     if !command.has_subcommands() {
-        return describe(list, name, command);
+        return append_command_args(list, name, command);
     }
-    command.get_subcommands().for_each(|inner| describe_all(list, &format!("{name}/{}", inner.get_name()), inner));
+    command
+        .get_subcommands()
+        .for_each(|inner| append_subcommand_args(list, &format!("{name}/{}", inner.get_name()), inner));
 }
 
-fn describe(list: &mut String, name: &str, command: &Command) {
+fn append_command_args(list: &mut String, name: &str, command: &Command) {
     let mut position = 0;
     let positions = command.get_positionals().count();
     if command.get_arguments().any(|arg| arg.get_id() == "report") {
@@ -47,16 +49,16 @@ fn describe(list: &mut String, name: &str, command: &Command) {
         }
         // Earlier positional arguments are optional, so the launcher identifies the final one as the last argument.
         if arg.is_positional() && position > 1 && position == positions {
-            writeln!(list, "{name} last {}", kind(arg)).expect("a line");
+            writeln!(list, "{name} last {}", path_usage(arg)).expect("a line");
             continue;
         }
-        for spelling in spellings(arg, position) {
-            writeln!(list, "{name} {spelling} {}", kind(arg)).expect("a line");
+        for spelling in arg_spellings(arg, position) {
+            writeln!(list, "{name} {spelling} {}", path_usage(arg)).expect("a line");
         }
     }
 }
 
-fn spellings(arg: &Arg, position: usize) -> Vec<String> {
+fn arg_spellings(arg: &Arg, position: usize) -> Vec<String> {
     if arg.is_positional() {
         let many =
             matches!(arg.get_action(), ArgAction::Append) || arg.get_num_args().is_some_and(|n| n.max_values() > 1);
@@ -69,7 +71,7 @@ fn spellings(arg: &Arg, position: usize) -> Vec<String> {
 }
 
 /// Returns how `rmq` uses an argument's value, such as `read` or `written`. Panics if a path argument is unmarked.
-fn kind(arg: &Arg) -> &'static str {
+fn path_usage(arg: &Arg) -> &'static str {
     let kind = match arg.get_value_hint() {
         ValueHint::FilePath => "read",
         ValueHint::ExecutablePath => "searched",
@@ -87,11 +89,11 @@ fn kind(arg: &Arg) -> &'static str {
 #[test]
 #[expect(clippy::disallowed_methods, reason = "the test reads and writes a file")]
 fn the_launcher_knows_every_argument_that_names_a_file() {
-    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(LIST);
-    let list = list();
+    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(ARG_LIST_PATH);
+    let list = generate_arg_list();
     if std::env::var("RMQ_BLESS").is_ok() {
         std::fs::write(&path, &list).expect("the list is written");
     }
     let kept = std::fs::read_to_string(&path).expect("the list of the launcher");
-    assert_eq!(kept, list, "{LIST} is old: RMQ_BLESS=1 cargo test --lib");
+    assert_eq!(kept, list, "{ARG_LIST_PATH} is old: RMQ_BLESS=1 cargo test --lib");
 }

@@ -28,7 +28,7 @@ pub enum ImportPlace {
 }
 
 /// Rejects a pattern that CoreDNS rejects regardless of which files exist.
-pub(super) fn check(pattern: &Token) -> Result<(), ParseError> {
+pub(super) fn validate_pattern(pattern: &Token) -> Result<(), ParseError> {
     let count = |wildcard: char| pattern.text.matches(wildcard).count();
     let has_class = pattern.text.contains('[') && pattern.text.contains(']');
     if count('*') > 1 || count('?') > 1 || has_class {

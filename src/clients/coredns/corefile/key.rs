@@ -28,7 +28,7 @@ pub enum Zone {
 }
 
 /// The schemes that a key may begin with, each with its default port.
-const TRANSPORTS: [(&str, &str); 7] = [
+const TRANSPORT_DEFAULT_PORTS: [(&str, &str); 7] = [
     ("tls", "853"),
     ("dns", "53"),
     ("quic", "853"),
@@ -44,24 +44,24 @@ const MAX_LABEL_BYTES: usize = 63;
 
 impl Key {
     /// Returns a key that is not parsed yet.
-    pub(super) fn raw(token: Token) -> Self {
+    pub(super) fn unparsed(token: Token) -> Self {
         Self { token, zone: Zone::Domain(String::new()), port: String::new(), transport: "dns" }
     }
 
     /// Parses the token into transport, zone and port.
-    pub(super) fn normalise(&mut self) -> Result<(), ParseError> {
+    pub(super) fn parse_token(&mut self) -> Result<(), ParseError> {
         let text = self.token.text.as_str();
-        let scheme = TRANSPORTS.iter().find_map(|(transport, port)| {
+        let scheme = TRANSPORT_DEFAULT_PORTS.iter().find_map(|(transport, port)| {
             let rest = text.strip_prefix(transport)?.strip_prefix("://")?;
             Some((*transport, *port, rest))
         });
         let (transport, default_port, rest) = scheme.unwrap_or(("dns", "53", text));
-        let (host, port) = split_host_port(rest).map_err(|reason| self.error(reason))?;
-        let zone = if is_network(host) {
+        let (host, port) = split_host_port(rest).map_err(|reason| self.invalid_zone_error(reason))?;
+        let zone = if is_cidr(host) {
             Zone::Reverse(host.to_owned())
         } else {
-            let domain = qualified(host);
-            split_host_port(&domain).map_err(|reason| self.error(reason))?;
+            let domain = with_trailing_dot(host);
+            split_host_port(&domain).map_err(|reason| self.invalid_zone_error(reason))?;
             Zone::Domain(domain.chars().flat_map(char::to_lowercase).collect())
         };
         let port = port.map_or_else(|| default_port.to_owned(), |port| port.to_string());
@@ -69,7 +69,7 @@ impl Key {
         Ok(())
     }
 
-    fn error(&self, reason: &str) -> ParseError {
+    fn invalid_zone_error(&self, reason: &str) -> ParseError {
         let text = &self.token.text;
         let help = "a server block begins with names of zones, each with its port if it has one: `.:53 {`";
         let error = ParseError::new(self.token.span, msg!("`{}` is no zone: {}", text, reason), help);
@@ -103,13 +103,13 @@ fn split_host_port(text: &str) -> Result<(&str, Option<i64>), &'static str> {
     if !is_domain(host) {
         return Err("it is no domain name");
     }
-    if is_network(host) && (host.starts_with(':') || (host.starts_with('0') && host.contains(':'))) {
+    if is_cidr(host) && (host.starts_with(':') || (host.starts_with('0') && host.contains(':'))) {
         return Err("the network begins with zeros");
     }
     Ok((host, port))
 }
 
-fn is_network(text: &str) -> bool {
+fn is_cidr(text: &str) -> bool {
     let Some((address, length)) = text.split_once('/') else { return false };
     let is_number = !length.is_empty() && length.bytes().all(|byte| byte.is_ascii_digit());
     match (address.parse::<IpAddr>(), length.parse::<u32>()) {
@@ -119,7 +119,7 @@ fn is_network(text: &str) -> bool {
 }
 
 /// Returns a name with a trailing dot.
-pub(crate) fn qualified(name: &str) -> String {
+pub(crate) fn with_trailing_dot(name: &str) -> String {
     let is_qualified = name.strip_suffix('.').is_some_and(|rest| {
         let slashes = rest.len() - rest.trim_end_matches('\\').len();
         slashes.is_multiple_of(2)
@@ -132,7 +132,7 @@ fn is_domain(name: &str) -> bool {
     if name.is_empty() {
         return false;
     }
-    let name = qualified(name);
+    let name = with_trailing_dot(name);
     let bytes = name.as_bytes();
     let (mut index, mut begin, mut length) = (0, 0, 0);
     let (mut was_dot, mut is_escaped) = (false, false);

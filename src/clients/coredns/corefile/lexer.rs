@@ -28,10 +28,10 @@ impl Token {
 }
 
 /// Splits a text into tokens.
-pub(super) fn tokens(text: &str) -> Vec<Token> {
+pub(super) fn tokenize(text: &str) -> Vec<Token> {
     let mut lexer = Lexer { text, chars: text.char_indices().peekable(), line: 1 };
     lexer.chars.next_if(|(_, first)| *first == '\u{feff}');
-    std::iter::from_fn(|| lexer.token()).collect()
+    std::iter::from_fn(|| lexer.next_token()).collect()
 }
 
 struct Lexer<'a> {
@@ -45,7 +45,7 @@ impl Lexer<'_> {
     ///
     /// A `#` starts a comment that runs to the end of the line. If the `#` is attached to a token, the comment ends at
     /// the next whitespace instead.
-    fn token(&mut self) -> Option<Token> {
+    fn next_token(&mut self) -> Option<Token> {
         let (mut word, mut start, mut line) = (String::new(), 0, self.line);
         let mut is_comment = false;
         let mut end = 0;
@@ -63,7 +63,7 @@ impl Lexer<'_> {
                 }
                 '#' => is_comment = true,
                 _ if is_comment => {}
-                '"' if word.is_empty() => return self.quoted(offset),
+                '"' if word.is_empty() => return self.read_quoted(offset),
                 c => {
                     if word.is_empty() {
                         (start, line) = (offset, self.line);
@@ -73,11 +73,11 @@ impl Lexer<'_> {
                 }
             }
         }
-        (!word.is_empty()).then(|| token(word, line, Span::new(start, end)))
+        (!word.is_empty()).then(|| new_token(word, line, Span::new(start, end)))
     }
 
     /// Reads a token up to its closing quote. Only a quote can be escaped.
-    fn quoted(&mut self, start: usize) -> Option<Token> {
+    fn read_quoted(&mut self, start: usize) -> Option<Token> {
         let (mut word, line) = (String::new(), self.line);
         let mut is_escaped = false;
         for (offset, c) in self.chars.by_ref() {
@@ -86,7 +86,7 @@ impl Lexer<'_> {
                     is_escaped = true;
                     continue;
                 }
-                '"' if !is_escaped => return Some(token(word, line, Span::new(start, offset + 1))),
+                '"' if !is_escaped => return Some(new_token(word, line, Span::new(start, offset + 1))),
                 '\n' => self.line += 1,
                 _ => {}
             }
@@ -96,11 +96,11 @@ impl Lexer<'_> {
             word.push(c);
             is_escaped = false;
         }
-        (!word.is_empty()).then(|| token(word, line, Span::new(start, self.text.len())))
+        (!word.is_empty()).then(|| new_token(word, line, Span::new(start, self.text.len())))
     }
 }
 
-fn token(text: String, line: usize, span: Span) -> Token {
+fn new_token(text: String, line: usize, span: Span) -> Token {
     Token { text, line, span, has_variable: false, is_imported: false }
 }
 
@@ -109,7 +109,7 @@ mod tests {
     use super::*;
 
     fn lines_and_texts(text: &str) -> Vec<(usize, String)> {
-        tokens(text).into_iter().map(|token| (token.line, token.text)).collect()
+        tokenize(text).into_iter().map(|token| (token.line, token.text)).collect()
     }
 
     #[test]
@@ -135,7 +135,7 @@ mod tests {
     #[test]
     fn spans_cover_the_source_text() {
         let text = "a \"b c\"  中#x\n";
-        let slices: Vec<&str> = tokens(text).iter().filter_map(|token| text.get(token.span.range())).collect();
+        let slices: Vec<&str> = tokenize(text).iter().filter_map(|token| text.get(token.span.range())).collect();
         assert_eq!(slices, ["a", "\"b c\"", "中"]);
     }
 }

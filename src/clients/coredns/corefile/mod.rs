@@ -12,7 +12,7 @@ mod variables;
 use crate::diagnostic::Message;
 use crate::diagnostic::source::Span;
 pub use import::{Import, ImportPlace};
-pub(crate) use key::qualified;
+pub(crate) use key::with_trailing_dot;
 pub use key::{Key, Zone};
 pub use lexer::Token;
 
@@ -75,7 +75,7 @@ impl Corefile {
     pub fn parse(text: &str) -> Result<Self, ParseError> {
         let mut corefile = parser::parse(text)?;
         for block in &mut corefile.blocks {
-            let normalised = block.keys.iter_mut().try_for_each(Key::normalise);
+            let normalised = block.keys.iter_mut().try_for_each(Key::parse_token);
             normalised.map_err(|error| block.slash_comment_error().unwrap_or(error))?;
         }
         Ok(corefile)
@@ -83,8 +83,8 @@ impl Corefile {
 }
 
 /// Returns the first `{` at the end of a line that has no space before it. CoreDNS reads it as part of a word.
-pub(crate) fn attached_brace(text: &str) -> Option<ParseError> {
-    let tokens = lexer::tokens(text);
+pub(crate) fn find_unspaced_brace(text: &str) -> Option<ParseError> {
+    let tokens = lexer::tokenize(text);
     let next_lines = tokens.iter().skip(1).map(|next| Some(next.line)).chain([None]);
     let (token, _) = tokens.iter().zip(next_lines).find(|(token, next_line)| {
         let written = text.get(token.span.range()).unwrap_or_default();

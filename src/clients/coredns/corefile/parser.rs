@@ -18,12 +18,12 @@ const MAX_TOKENS: usize = 500_000;
 
 /// Parses the server blocks of a Corefile.
 pub(super) fn parse(text: &str) -> Result<Corefile, ParseError> {
-    let mut rest = lexer::tokens(text);
+    let mut rest = lexer::tokenize(text);
 
     rest.reverse();
     let mut parser = Parser { rest, end: text.len(), ..Parser::default() };
     while parser.advance() {
-        parser.server_block()?;
+        parser.parse_server_block()?;
     }
     Ok(parser.corefile)
 }
@@ -59,7 +59,7 @@ impl Parser {
     }
 
     /// Undoes the last advance.
-    fn retreat(&mut self) {
+    fn step_back(&mut self) {
         self.rest.extend(self.current.take());
         self.current = self.previous.take();
     }
@@ -87,15 +87,15 @@ impl Parser {
         self.corefile.blocks.len()
     }
 
-    fn server_block(&mut self) -> Result<(), ParseError> {
+    fn parse_server_block(&mut self) -> Result<(), ParseError> {
         self.block = ServerBlock::default();
-        if self.keys()? {
+        if self.parse_keys()? {
             match self.snippet_name() {
                 Some(name) => {
-                    self.snippet(name)?;
+                    self.parse_snippet(name)?;
                     self.block.keys.clear();
                 }
-                None => self.body()?,
+                None => self.parse_block_body()?,
             }
         }
         if !self.block.keys.is_empty() {
@@ -105,17 +105,17 @@ impl Parser {
     }
 
     /// Parses the keys of a server block. Returns false if the file ends after them.
-    fn keys(&mut self) -> Result<bool, ParseError> {
+    fn parse_keys(&mut self) -> Result<bool, ParseError> {
         let mut expects_key = false;
         loop {
             let Some(mut token) = self.current.clone() else { return Ok(false) };
-            variables::replace(&mut token);
+            variables::strip_from_token(&mut token);
             if token.text == "import" && self.is_new_line() {
-                self.import(ImportPlace::Top)?;
+                self.expand_import(ImportPlace::Top)?;
                 if self.advance() {
                     continue;
                 }
-                return self.keys_end(expects_key);
+                return self.end_keys_at_eof(expects_key);
             }
             if token.text == "{" {
                 if expects_key {
@@ -131,10 +131,10 @@ impl Parser {
                 if expects_key {
                     token.text.pop();
                 }
-                self.block.keys.push(Key::raw(token));
+                self.block.keys.push(Key::unparsed(token));
             }
             if !self.advance() {
-                return self.keys_end(expects_key);
+                return self.end_keys_at_eof(expects_key);
             }
             if !expects_key && self.is_new_line() {
                 return Ok(true);
@@ -142,7 +142,7 @@ impl Parser {
         }
     }
 
-    fn keys_end(&self, expects_key: bool) -> Result<bool, ParseError> {
+    fn end_keys_at_eof(&self, expects_key: bool) -> Result<bool, ParseError> {
         if expects_key {
             let message = "the file ends behind a comma";
             let help = "write the name that is missing, or take the comma away";
@@ -157,7 +157,7 @@ impl Parser {
         key.token.text.ends_with(')').then(|| name.strip_suffix(')').unwrap_or(name).to_owned())
     }
 
-    fn snippet(&mut self, name: String) -> Result<(), ParseError> {
+    fn parse_snippet(&mut self, name: String) -> Result<(), ParseError> {
         if self.snippets.contains_key(&name) {
             return self.error(msg!("the snippet `({})` is there twice", name), "give one of them another name");
         }
@@ -190,37 +190,37 @@ impl Parser {
         Ok(())
     }
 
-    fn body(&mut self) -> Result<(), ParseError> {
+    fn parse_block_body(&mut self) -> Result<(), ParseError> {
         if !self.is_at("{") {
             // A file with a single server block needs no braces: this token is the first directive.
-            self.retreat();
-            return self.directives();
+            self.step_back();
+            return self.parse_directives();
         }
         let opening = self.span();
         self.block.open = self.current.clone();
-        self.directives()?;
+        self.parse_directives()?;
         if !self.is_at("}") {
             return Err(unclosed_error(opening, "the server block"));
         }
         Ok(())
     }
 
-    fn directives(&mut self) -> Result<(), ParseError> {
+    fn parse_directives(&mut self) -> Result<(), ParseError> {
         while self.advance() {
             if self.is_at("}") {
                 self.block.close = self.current.clone();
                 break;
             }
             if self.is_at("import") {
-                self.import(ImportPlace::Block(self.block_index()))?;
+                self.expand_import(ImportPlace::Block(self.block_index()))?;
                 continue;
             }
-            self.directive()?;
+            self.parse_directive()?;
         }
         Ok(())
     }
 
-    fn directive(&mut self) -> Result<(), ParseError> {
+    fn parse_directive(&mut self) -> Result<(), ParseError> {
         let Some(first) = self.current.clone() else { return Ok(()) };
         let mut directive = Directive { name: variables::strip(&first.text), tokens: vec![first] };
         let mut open: Vec<Span> = Vec::new();
@@ -228,7 +228,7 @@ impl Parser {
             if self.is_at("{") {
                 open.push(self.span());
             } else if self.is_new_line() && open.is_empty() {
-                self.retreat();
+                self.step_back();
                 break;
             } else if self.is_at("}") {
                 if open.pop().is_none() {
@@ -238,11 +238,11 @@ impl Parser {
                     );
                 }
             } else if self.is_at("import") && self.is_new_line() {
-                self.import(ImportPlace::Directive(self.block_index()))?;
+                self.expand_import(ImportPlace::Directive(self.block_index()))?;
                 continue;
             }
             if let Some(token) = &mut self.current {
-                variables::replace(token);
+                variables::strip_from_token(token);
                 directive.tokens.push(token.clone());
             }
         }
@@ -254,13 +254,13 @@ impl Parser {
     }
 
     /// Replaces `import` and its argument with the imported tokens, and makes the preceding token current.
-    fn import(&mut self, place: ImportPlace) -> Result<(), ParseError> {
+    fn expand_import(&mut self, place: ImportPlace) -> Result<(), ParseError> {
         let (before, import) = (self.previous.clone(), self.span());
         if !self.advance_on_line() {
             return self.error("`import` names nothing", "name a snippet or a file on the same line, or take it away");
         }
         let Some(mut pattern) = self.current.clone() else { return Ok(()) };
-        variables::replace(&mut pattern);
+        variables::strip_from_token(&mut pattern);
         if pattern.text.is_empty() {
             return self.error("`import` names nothing", "name a snippet or a file");
         }
@@ -277,7 +277,7 @@ impl Parser {
             }
             self.rest.extend(body.iter().rev().cloned());
         } else {
-            import::check(&pattern)?;
+            import::validate_pattern(&pattern)?;
             let span = Span { start: import.start, end: pattern.span.end.max(import.start) };
             self.corefile.imports.push(Import { pattern: pattern.text, span, place });
         }

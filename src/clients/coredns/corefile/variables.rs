@@ -8,7 +8,7 @@ pub(super) fn strip(word: &str) -> String {
 }
 
 /// Removes variable references from a token, and sets `has_variable` if there were any.
-pub(super) fn replace(token: &mut Token) {
+pub(super) fn strip_from_token(token: &mut Token) {
     let text = strip(&token.text);
     token.has_variable |= text != token.text;
     token.text = text;

@@ -1,7 +1,7 @@
 //! Alibaba Cloud ACK with managed CoreDNS: the object `CustomDNSConfig`.
 
-use super::object::{document, list, mapping, object};
-use super::{Context, Distribution, DnsConfig, NodeLocal, stock};
+use super::object::{list, mapping, object, to_yaml_document};
+use super::{Context, Distribution, DnsConfig, NodeLocalDnsMode, stock};
 use crate::clients::coredns::{Strategy, records_with_addresses};
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Localized;
@@ -11,17 +11,17 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     word: "ack",
     title: "ACK",
     default_strategy: Strategy::Zone,
-    unsupported: &[(Strategy::Hosts, ZONES_ONLY), (Strategy::Rewrite, ZONES_ONLY)],
-    node_local: NodeLocal::ForwardsToCoreDns(Localized(
+    unsupported: &[(Strategy::Hosts, ZONES_ONLY_REASON), (Strategy::Rewrite, ZONES_ONLY_REASON)],
+    node_local: NodeLocalDnsMode::ForwardsToCoreDns(Localized(
         "ACK documents it as a cache before CoreDNS, which is the place to configure",
         "按 ACK 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
     )),
     generate,
 };
 
-const ZONES_ONLY: &str = "managed CoreDNS takes zones with host names from a CustomDNSConfig and nothing else";
+const ZONES_ONLY_REASON: &str = "managed CoreDNS takes zones with host names from a CustomDNSConfig and nothing else";
 
-const MERGE_WITH_EXISTING: Localized = Localized(
+const MERGE_EXISTING_NOTE: Localized = Localized(
     "There is one such object. If `kubectl get customdnsconfig default -o yaml` shows zones, add this one to them.",
     "这种对象只有一个。如果 `kubectl get customdnsconfig default -o yaml` 显示已有 zone，请把这个 zone 加进去。",
 );
@@ -45,8 +45,8 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let mut comments = vec![
         context.heading(Localized("the managed CoreDNS of {}", "{} 的托管 CoreDNS")),
         context.apply_comment(),
-        context.comment(MERGE_WITH_EXISTING, &[]),
-        context.comment(
+        context.localized_comment(MERGE_EXISTING_NOTE, &[]),
+        context.localized_comment(
             Localized(
                 "Where CoreDNS is not managed, its Corefile is edited:",
                 "CoreDNS 不是托管的时，请修改它的 Corefile：",
@@ -56,8 +56,8 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     ];
     comments.extend(stock::edit_commands(context, "coredns", ""));
     if domain.is_empty() {
-        comments.push(context.comment(UNTESTED_NOTE, &[]));
+        comments.push(context.localized_comment(UNTESTED_NOTE, &[]));
     }
-    comments.extend(context.node_local()?);
-    Ok(DnsConfig::with_comments(&comments, &document(object)))
+    comments.extend(context.node_local_instructions()?);
+    Ok(DnsConfig::with_comments(&comments, &to_yaml_document(object)))
 }

@@ -1,8 +1,8 @@
 //! The ConfigMap `coredns-custom`. A managed Corefile imports its `*.override` keys into the server block `.:53`, and
 //! its `*.server` keys at the top level.
 
-use super::object::{config_map, document, lines};
-use super::{CORE_DNS, Context, Distribution, DnsConfig, NodeLocal};
+use super::object::{config_map, multiline_string, to_yaml_document};
+use super::{COREDNS_HEADING, Context, Distribution, DnsConfig, NodeLocalDnsMode};
 use crate::clients::coredns::Strategy;
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Localized;
@@ -13,7 +13,7 @@ pub(super) const K3S: Distribution = Distribution {
     title: "k3s",
     default_strategy: Strategy::Zone,
     unsupported: &[(Strategy::Hosts, "its server block `.:53` has a hosts block, and CoreDNS takes only one")],
-    node_local: NodeLocal::Bypasses,
+    node_local: NodeLocalDnsMode::Bypasses,
     generate: |context| generate(context, &[RELOAD_NOTE]),
 };
 
@@ -23,7 +23,7 @@ pub(super) const AKS: Distribution = Distribution {
     title: "AKS",
     default_strategy: Strategy::Zone,
     unsupported: &[],
-    node_local: NodeLocal::ForwardsToCoreDns(Localized(
+    node_local: NodeLocalDnsMode::ForwardsToCoreDns(Localized(
         "LocalDNS, `kubeDNSOverrides`: the zone `.` is forwarded to ClusterCoreDNS unless you changed it",
         "LocalDNS 的 `kubeDNSOverrides`：除非你修改过，zone `.` 会转发给 ClusterCoreDNS",
     )),
@@ -52,17 +52,17 @@ fn generate(context: &Context<'_>, notes: &[Localized]) -> Result<DnsConfig, Dia
         Strategy::Zone => "server",
         Strategy::Hosts | Strategy::Rewrite => "override",
     };
-    let key = context.key(extension);
+    let key = context.config_map_key(extension);
 
     let patch = format!(
         "kubectl -n kube-system patch configmap coredns-custom --type=json -p '[{{\"op\":\"remove\",\"path\":\"/data/{key}\"}}]'"
     );
-    let remove_comment = context.comment(Localized("Take out: {}", "删除：{}"), &[&patch]);
-    let mut comments = vec![context.heading(CORE_DNS), context.apply_comment(), remove_comment];
-    comments.extend(notes.iter().map(|note| context.comment(*note, &[])));
-    comments.extend(context.node_local()?);
+    let remove_comment = context.localized_comment(Localized("Take out: {}", "删除：{}"), &[&patch]);
+    let mut comments = vec![context.heading(COREDNS_HEADING), context.apply_comment(), remove_comment];
+    comments.extend(notes.iter().map(|note| context.localized_comment(*note, &[])));
+    comments.extend(context.node_local_instructions()?);
     Ok(DnsConfig::with_comments(
         &comments,
-        &document(config_map("coredns-custom", &key, lines(&context.snippet()?.lines))),
+        &to_yaml_document(config_map("coredns-custom", &key, multiline_string(&context.snippet()?.lines))),
     ))
 }

@@ -1,7 +1,7 @@
 //! `KubeKey`, which generates the ConfigMaps from the `dns:` section of its cluster file.
 
-use super::object::{document, list, mapping};
-use super::{Context, Distribution, DnsConfig, NodeLocal, node_local, object};
+use super::object::{list, mapping, to_yaml_document};
+use super::{Context, Distribution, DnsConfig, NodeLocalDnsMode, node_local, object};
 use crate::clients::coredns::{Snippet, Strategy};
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Localized;
@@ -12,11 +12,11 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     title: "KubeKey",
     default_strategy: Strategy::Hosts,
     unsupported: &[(Strategy::Zone, "its `externalZones` can only forward to other DNS servers")],
-    node_local: NodeLocal::ServesHosts,
+    node_local: NodeLocalDnsMode::ServesHosts,
     generate,
 };
 
-const WHERE_TO_PUT: Localized = Localized(
+const USAGE_NOTE: Localized = Localized(
     "Put it under `spec:` of the Cluster file of KubeKey 3.1 before `kk create cluster`. For a cluster that runs, edit\n\
      its Corefiles with the same lines: `rmq coredns merge`.",
     "执行 `kk create cluster` 之前，把它放到 KubeKey 3.1 的 Cluster 文件的 `spec:` 之下。\n\
@@ -41,28 +41,28 @@ const PLACEHOLDER_NOTE: Localized = Localized(
 
 fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let Snippet { lines, entries, .. } = context.snippet()?;
-    let mut comments = vec![context.heading(Localized("{}", "{}")), context.comment(WHERE_TO_PUT, &[])];
+    let mut comments = vec![context.heading(Localized("{}", "{}")), context.localized_comment(USAGE_NOTE, &[])];
     let mut fields = Vec::new();
     if context.strategy == Strategy::Hosts {
-        comments.push(context.comment(HOSTS_NOTE, &[]));
+        comments.push(context.localized_comment(HOSTS_NOTE, &[]));
         comments.extend(kubekey_4_example(&entries));
-        fields.push(("dnsEtcHosts", object::lines(&entries)));
+        fields.push(("dnsEtcHosts", object::multiline_string(&entries)));
     } else {
-        comments.push(context.comment(REWRITE_NOTE, &[]));
-        fields.push(("coredns", mapping([("rewriteBlock", object::lines(&lines))])));
+        comments.push(context.localized_comment(REWRITE_NOTE, &[]));
+        fields.push(("coredns", mapping([("rewriteBlock", object::multiline_string(&lines))])));
         if context.has_node_local {
-            comments.push(context.comment(PLACEHOLDER_NOTE, &[]));
+            comments.push(context.localized_comment(PLACEHOLDER_NOTE, &[]));
             fields.push((
                 "nodelocaldns",
                 mapping([("externalZones", node_local::external_zones(context.cluster, "COREDNS", "")?)]),
             ));
         }
     }
-    Ok(DnsConfig::with_comments(&comments, &document(mapping([("dns", mapping(fields))]))))
+    Ok(DnsConfig::with_comments(&comments, &to_yaml_document(mapping([("dns", mapping(fields))]))))
 }
 
 fn kubekey_4_example(entries: &[String]) -> Vec<String> {
     let lines = || list(entries.iter().map(|entry| Value::from(entry.as_str())));
     let section = mapping([("dns_etc_hosts", lines()), ("coredns", mapping([("dns_etc_hosts", lines())]))]);
-    document(mapping([("dns", section)])).lines().map(|line| format!("  {line}")).collect()
+    to_yaml_document(mapping([("dns", section)])).lines().map(|line| format!("  {line}")).collect()
 }

@@ -1,7 +1,7 @@
 //! kubespray, which regenerates the ConfigMaps from `group_vars` at every run.
 
-use super::object::{document, mapping};
-use super::{Context, Distribution, DnsConfig, NodeLocal, node_local, object};
+use super::object::{mapping, to_yaml_document};
+use super::{Context, Distribution, DnsConfig, NodeLocalDnsMode, node_local, object};
 use crate::clients::coredns::{Snippet, Strategy};
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Localized;
@@ -11,11 +11,11 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     title: "kubespray",
     default_strategy: Strategy::Hosts,
     unsupported: &[(Strategy::Zone, "its `coredns_external_zones` can only forward to other DNS servers")],
-    node_local: NodeLocal::ServesHosts,
+    node_local: NodeLocalDnsMode::ServesHosts,
     generate,
 };
 
-const WHERE_TO_PUT: Localized = Localized(
+const USAGE_NOTE: Localized = Localized(
     "Put it into inventory/CLUSTER/group_vars/k8s_cluster/, beside what you have for the same variables; then:\n  \
      ansible-playbook -i inventory/CLUSTER/inventory.ini -b cluster.yml --tags coredns,nodelocaldns\n\
      Edits of the ConfigMaps would be lost at the next run.",
@@ -34,18 +34,18 @@ const FORWARDING_NOTE: Localized = Localized(
 
 fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let Snippet { lines, entries, .. } = context.snippet()?;
-    let mut comments = vec![context.heading(Localized("{}", "{}")), context.comment(WHERE_TO_PUT, &[])];
+    let mut comments = vec![context.heading(Localized("{}", "{}")), context.localized_comment(USAGE_NOTE, &[])];
     let mut variables = Vec::new();
     if context.strategy == Strategy::Hosts {
-        comments.push(context.comment(HOSTS_NOTE, &[]));
-        variables.push(("dns_etchosts", object::lines(&entries)));
+        comments.push(context.localized_comment(HOSTS_NOTE, &[]));
+        variables.push(("dns_etchosts", object::multiline_string(&entries)));
     } else {
-        variables.push(("coredns_rewrite_block", object::lines(&lines)));
+        variables.push(("coredns_rewrite_block", object::multiline_string(&lines)));
         if context.has_node_local {
-            comments.push(context.comment(FORWARDING_NOTE, &[]));
+            comments.push(context.localized_comment(FORWARDING_NOTE, &[]));
             let zones = node_local::external_zones(context.cluster, "{{ skydns_server }}", ":53")?;
             variables.push(("nodelocaldns_external_zones", zones));
         }
     }
-    Ok(DnsConfig::with_comments(&comments, &document(mapping(variables))))
+    Ok(DnsConfig::with_comments(&comments, &to_yaml_document(mapping(variables))))
 }

@@ -15,7 +15,7 @@ mod object;
 mod rke2;
 mod stock;
 
-use super::{PORT, Snippet, Strategy, commented, remarks, snippet, title};
+use super::{PORT, Snippet, Strategy, format_as_comments, remarks, snippet, title_comment};
 use crate::cluster::reach::Access;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::i18n::{Language, Localized};
@@ -33,13 +33,13 @@ pub struct Distribution {
     /// The unsupported strategies, each with the reason.
     unsupported: &'static [(Strategy, &'static str)],
     /// How the distribution's `NodeLocal DNSCache` resolves names outside the cluster domain.
-    node_local: NodeLocal,
+    node_local: NodeLocalDnsMode,
     generate: fn(&Context<'_>) -> Result<DnsConfig, Diagnostics>,
 }
 
 /// How the `NodeLocal DNSCache` of a distribution resolves names outside the cluster domain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum NodeLocal {
+enum NodeLocalDnsMode {
     /// The cache forwards such queries to the node's resolver, bypassing CoreDNS.
     Bypasses,
     /// The cache bypasses CoreDNS, but the distribution gives the cache the same hosts entries as CoreDNS.
@@ -68,13 +68,13 @@ struct Context<'a> {
     cluster: &'a Access,
     strategy: Strategy,
     has_node_local: bool,
-    node_local: NodeLocal,
+    node_local: NodeLocalDnsMode,
     language: Language,
 }
 
 /// The default end of the heading comment, which names the DNS server that the output configures.
-const CORE_DNS: Localized = Localized("the CoreDNS of {}", "{} 的 CoreDNS");
-const APPLY: &str = "kubectl apply --server-side --field-manager=rmq -f -";
+const COREDNS_HEADING: Localized = Localized("the CoreDNS of {}", "{} 的 CoreDNS");
+const APPLY_COMMAND: &str = "kubectl apply --server-side --field-manager=rmq -f -";
 
 impl Distribution {
     /// Returns the names of all distributions, in the order of [`ALL`].
@@ -109,7 +109,7 @@ impl Distribution {
         }
         let node_local = self.node_local;
         let mut diagnostics = remarks::check_names(cluster, strategy);
-        if !diagnostics.has_errors() && !has_node_local && node_local.bypasses(strategy) {
+        if !diagnostics.has_errors() && !has_node_local && node_local.bypasses_entries(strategy) {
             diagnostics.push(remarks::node_local(cluster, "custom"));
         }
         let context = Context { name: self.title, cluster, strategy, has_node_local, node_local, language };
@@ -127,9 +127,9 @@ impl Distribution {
     }
 }
 
-impl NodeLocal {
+impl NodeLocalDnsMode {
     /// Returns true if queries for names outside the cluster domain never reach the generated entries.
-    fn bypasses(self, strategy: Strategy) -> bool {
+    fn bypasses_entries(self, strategy: Strategy) -> bool {
         match self {
             Self::Bypasses => true,
             Self::ServesHosts => strategy != Strategy::Hosts,
@@ -145,28 +145,31 @@ impl Context<'_> {
     }
 
     /// Returns a localized comment with its placeholders filled in.
-    fn comment(&self, text: Localized, args: &[&str]) -> String {
+    fn localized_comment(&self, text: Localized, args: &[&str]) -> String {
         text.format(self.language, args)
     }
 
     /// Returns the first comment, which says what the output is for.
     fn heading(&self, target: Localized) -> String {
-        let title = title(&self.cluster.release, self.language);
-        self.comment(Localized("{}, for {}", "{}，用于 {}"), &[&title, &self.comment(target, &[self.name])])
+        let title = title_comment(&self.cluster.release, self.language);
+        self.localized_comment(
+            Localized("{}, for {}", "{}，用于 {}"),
+            &[&title, &self.localized_comment(target, &[self.name])],
+        )
     }
 
     /// Returns the comment with the apply command.
     fn apply_comment(&self) -> String {
-        self.comment(Localized("Apply: {}", "部署：{}"), &[APPLY])
+        self.localized_comment(Localized("Apply: {}", "部署：{}"), &[APPLY_COMMAND])
     }
 
     /// Returns a ConfigMap key that is unique to the cluster.
-    fn key(&self, extension: &str) -> String {
+    fn config_map_key(&self, extension: &str) -> String {
         format!("rmq-{}.{}.{extension}", self.cluster.release.namespace, self.cluster.release.name)
     }
 
     /// Returns the `rmq` arguments that identify the cluster. `values.yaml` stands for the user's file.
-    fn arguments(&self) -> String {
+    fn release_arguments(&self) -> String {
         let release = &self.cluster.release;
         format!("{} -n {} -f values.yaml", release.name, release.namespace)
     }
@@ -184,6 +187,6 @@ pub struct DnsConfig {
 impl DnsConfig {
     /// Prepends comments to `body`.
     fn with_comments(comments: &[String], body: &str) -> Self {
-        Self { text: commented(comments) + body, beside: String::new() }
+        Self { text: format_as_comments(comments) + body, beside: String::new() }
     }
 }

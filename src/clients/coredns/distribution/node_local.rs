@@ -1,6 +1,6 @@
 //! The additional configuration for `NodeLocal DNSCache`.
 
-use super::{Context, NodeLocal, stock};
+use super::{Context, NodeLocalDnsMode, stock};
 use crate::clients::coredns::PORT;
 use crate::clients::coredns::snippet::{forwarding_block, zones};
 use crate::cluster::reach::Access;
@@ -23,18 +23,19 @@ const SERVER_BLOCK_NOTE: Localized = Localized(
 
 impl Context<'_> {
     /// Returns instructions for the upstream `NodeLocal DNSCache` manifest, if the cluster uses the cache.
-    pub(super) fn node_local(&self) -> Result<Vec<String>, Diagnostics> {
+    pub(super) fn node_local_instructions(&self) -> Result<Vec<String>, Diagnostics> {
         if !self.has_node_local {
             return Ok(Vec::new());
         }
-        if let NodeLocal::ForwardsToCoreDns(source) = self.node_local {
-            return Ok(vec![String::new(), self.comment(NO_CHANGE_NOTE, &[source.text(self.language)])]);
+        if let NodeLocalDnsMode::ForwardsToCoreDns(source) = self.node_local {
+            return Ok(vec![String::new(), self.localized_comment(NO_CHANGE_NOTE, &[source.text(self.language)])]);
         }
         // NodeLocal DNSCache replaces these placeholders with its listen addresses and the address of CoreDNS.
         let lines = forwarding_block(self.cluster, PORT, "__PILLAR__LOCAL__DNS__", "__PILLAR__CLUSTER__DNS__")?;
-        let mut comments = vec![String::new(), self.comment(FORWARDING_NOTE, &[&self.cluster.cluster_domain])];
+        let mut comments =
+            vec![String::new(), self.localized_comment(FORWARDING_NOTE, &[&self.cluster.cluster_domain])];
         comments.extend(stock::edit_commands(self, "node-local-dns", " --nodelocaldns"));
-        comments.push(self.comment(SERVER_BLOCK_NOTE, &[]));
+        comments.push(self.localized_comment(SERVER_BLOCK_NOTE, &[]));
         comments.extend(lines.iter().map(|line| format!("  {line}")));
         Ok(comments)
     }

@@ -4,11 +4,11 @@ use crate::yaml::{Node, Value, write};
 pub(super) use crate::yaml::{list, mapping};
 
 /// Joins lines into one string value.
-pub(super) fn lines(lines: &[String]) -> Value {
+pub(super) fn multiline_string(lines: &[String]) -> Value {
     lines.iter().flat_map(|line| [line, "\n"]).collect::<String>().into()
 }
 
-pub(super) fn document(value: Value) -> String {
+pub(super) fn to_yaml_document(value: Value) -> String {
     write::document(&Node::generated(value))
 }
 

@@ -1,7 +1,7 @@
 //! RKE2: values of its chart `rke2-coredns`, in a `HelmChartConfig`.
 
-use super::object::{config_map, document, lines, list, mapping, object};
-use super::{CORE_DNS, Context, Distribution, DnsConfig, NodeLocal};
+use super::object::{config_map, list, mapping, multiline_string, object, to_yaml_document};
+use super::{COREDNS_HEADING, Context, Distribution, DnsConfig, NodeLocalDnsMode};
 use crate::clients::coredns::snippet::zones;
 use crate::clients::coredns::{Snippet, Strategy};
 use crate::diagnostic::Diagnostics;
@@ -13,14 +13,14 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     title: "RKE2",
     default_strategy: Strategy::Zone,
     unsupported: &[],
-    node_local: NodeLocal::Bypasses,
+    node_local: NodeLocalDnsMode::Bypasses,
     generate,
 };
 
 /// The mount path of the extra server blocks, separate from the directory of the Corefile.
 const MOUNT_PATH: &str = "/etc/coredns-custom";
 
-const MERGE_WITH_EXISTING: Localized = Localized(
+const MERGE_EXISTING_NOTE: Localized = Localized(
     "There is one HelmChartConfig rke2-coredns. If you have one, put these values into it; then only the rest is applied.",
     "HelmChartConfig rke2-coredns 只有一个。如果已经存在，请把这些 values 合并进去，然后只部署其余部分。",
 );
@@ -36,33 +36,40 @@ const FORWARDING_NOTE: Localized = Localized(
 );
 
 fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
-    let mut comments =
-        vec![context.heading(CORE_DNS), context.apply_comment(), context.comment(MERGE_WITH_EXISTING, &[])];
+    let mut comments = vec![
+        context.heading(COREDNS_HEADING),
+        context.apply_comment(),
+        context.localized_comment(MERGE_EXISTING_NOTE, &[]),
+    ];
     let mut values = Vec::new();
     let mut body = String::new();
     match context.strategy {
         Strategy::Zone => {
-            values.extend(import_values());
-            let zone = config_map("coredns-custom", &context.key("server"), lines(&context.snippet()?.lines));
-            body = "---\n".to_owned() + &document(zone);
+            values.extend(chart_import_values());
+            let zone = config_map(
+                "coredns-custom",
+                &context.config_map_key("server"),
+                multiline_string(&context.snippet()?.lines),
+            );
+            body = "---\n".to_owned() + &to_yaml_document(zone);
         }
         Strategy::Hosts | Strategy::Rewrite => {
-            comments.push(context.comment(FULL_BLOCK_NOTE, &[]));
+            comments.push(context.localized_comment(FULL_BLOCK_NOTE, &[]));
             values.push(("servers", list([server_block(context)?])));
         }
     }
     if context.has_node_local {
-        comments.extend([String::new(), context.comment(FORWARDING_NOTE, &[])]);
+        comments.extend([String::new(), context.localized_comment(FORWARDING_NOTE, &[])]);
         let zones = zones(context.cluster)?.into_iter().map(Value::from);
         values.push(("nodelocal", mapping([("enabled", Value::Bool(true)), ("extraClusterDomains", list(zones))])));
     }
-    let spec = mapping([("valuesContent", Value::from(document(mapping(values))))]);
+    let spec = mapping([("valuesContent", Value::from(to_yaml_document(mapping(values))))]);
     let config = object("helm.cattle.io/v1", "HelmChartConfig", ("kube-system", "rke2-coredns"), ("spec", spec));
-    Ok(DnsConfig::with_comments(&comments, &(document(config) + &body)))
+    Ok(DnsConfig::with_comments(&comments, &(to_yaml_document(config) + &body)))
 }
 
 /// Returns the chart values that make the Corefile import server blocks from a ConfigMap.
-fn import_values() -> [(&'static str, Value); 3] {
+fn chart_import_values() -> [(&'static str, Value); 3] {
     let import = mapping([("parameters", Value::from(format!("{MOUNT_PATH}/*.server")))]);
     let source = mapping([("name", Value::from("coredns-custom")), ("optional", Value::Bool(true))]);
     let volume = mapping([("name", Value::from("custom")), ("configMap", source)]);

@@ -1,9 +1,9 @@
 //! Distributions in which you edit the Corefile itself, and the Corefile that each of them installs.
 
-use super::object::{config_map, document};
-use super::{CORE_DNS, Context, Distribution, DnsConfig, NodeLocal};
+use super::object::{config_map, to_yaml_document};
+use super::{COREDNS_HEADING, Context, Distribution, DnsConfig, NodeLocalDnsMode};
 use crate::clients::coredns::merge::{MergeAction, SourceMap, merge};
-use crate::clients::coredns::{Strategy, commented};
+use crate::clients::coredns::{Strategy, format_as_comments};
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::Sources;
 use crate::i18n::Localized;
@@ -15,7 +15,7 @@ pub(super) const KUBEADM: Distribution = Distribution {
     title: "kubeadm",
     default_strategy: Strategy::Hosts,
     unsupported: &[],
-    node_local: NodeLocal::Bypasses,
+    node_local: NodeLocalDnsMode::Bypasses,
     generate: |context| generate(context, KUBEADM_COREFILE),
 };
 
@@ -28,7 +28,7 @@ pub(super) const TKE: Distribution = Distribution {
     title: "TKE",
     default_strategy: Strategy::Hosts,
     unsupported: &[],
-    node_local: NodeLocal::ForwardsToCoreDns(Localized(
+    node_local: NodeLocalDnsMode::ForwardsToCoreDns(Localized(
         "TKE documents it as a cache before CoreDNS, which is the place to configure",
         "按 TKE 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
     )),
@@ -41,8 +41,8 @@ pub(super) const EKS: Distribution = Distribution {
     title: "EKS",
     default_strategy: Strategy::Hosts,
     unsupported: &[],
-    node_local: NodeLocal::Bypasses,
-    generate: generate_add_on,
+    node_local: NodeLocalDnsMode::Bypasses,
+    generate: generate_eks_add_on,
 };
 
 /// The default Corefile of kubeadm 1.33.
@@ -122,7 +122,7 @@ const EKS_COREFILE: &str = "\
 const DOMAIN_PLACEHOLDER: &str = "CLUSTER_DOMAIN";
 
 /// Returns a default Corefile with the cluster's advertised DNS names added, as `rmq coredns merge` would add them.
-fn corefile(context: &Context<'_>, stock: &str) -> Result<String, Diagnostics> {
+fn merged_corefile(context: &Context<'_>, stock: &str) -> Result<String, Diagnostics> {
     let stock = stock.replace(DOMAIN_PLACEHOLDER, &context.cluster.cluster_domain);
     let source_map = SourceMap::from_plain_text(Sources::new().add(context.name, stock.as_str()));
     let merged = merge(context.cluster, &stock, &source_map, MergeAction::Put(context.strategy), None);
@@ -143,12 +143,12 @@ const REPLACE_NOTE: Localized = Localized(
 
 /// Returns the commands that edit the live Corefile, and the default Corefile with the advertised DNS names added.
 fn generate(context: &Context<'_>, stock: &str) -> Result<DnsConfig, Diagnostics> {
-    let mut comments = vec![context.heading(CORE_DNS), context.comment(EDIT_NOTE, &[])];
+    let mut comments = vec![context.heading(COREDNS_HEADING), context.localized_comment(EDIT_NOTE, &[])];
     comments.extend(edit_commands(context, "coredns", ""));
-    comments.push(context.comment(REPLACE_NOTE, &[context.name]));
-    comments.extend(context.node_local()?);
-    let object = config_map("coredns", "Corefile", corefile(context, stock)?.into());
-    Ok(DnsConfig::with_comments(&comments, &document(object)))
+    comments.push(context.localized_comment(REPLACE_NOTE, &[context.name]));
+    comments.extend(context.node_local_instructions()?);
+    let object = config_map("coredns", "Corefile", merged_corefile(context, stock)?.into());
+    Ok(DnsConfig::with_comments(&comments, &to_yaml_document(object)))
 }
 
 /// Returns the commands that edit the Corefile in a `ConfigMap`.
@@ -159,7 +159,7 @@ pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, option: &st
     };
     [
         format!("  kubectl -n kube-system get configmap {config_map} -o yaml |"),
-        format!("    rmq coredns merge {}{strategy} - | kubectl replace -f -", context.arguments()),
+        format!("    rmq coredns merge {}{strategy} - | kubectl replace -f -", context.release_arguments()),
     ]
 }
 
@@ -175,12 +175,12 @@ const ADD_ON_NOTE: Localized = Localized(
 );
 
 /// Returns the JSON configuration of the EKS add-on. JSON has no comments, so the instructions are returned separately.
-fn generate_add_on(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
-    let corefile = corefile(context, EKS_COREFILE)?;
+fn generate_eks_add_on(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
+    let corefile = merged_corefile(context, EKS_COREFILE)?;
     let target = Localized("the {} add-on coredns", "{} 插件（add-on）coredns");
-    let mut comments = vec![context.heading(target), context.comment(ADD_ON_NOTE, &[])];
+    let mut comments = vec![context.heading(target), context.localized_comment(ADD_ON_NOTE, &[])];
     comments.extend(edit_commands(context, "coredns", ""));
-    comments.extend(context.node_local()?);
+    comments.extend(context.node_local_instructions()?);
     let configuration = Node::generated(mapping([("corefile", Value::from(corefile))]));
-    Ok(DnsConfig { text: write::flow(&configuration) + "\n", beside: commented(&comments) })
+    Ok(DnsConfig { text: write::flow(&configuration) + "\n", beside: format_as_comments(&comments) })
 }

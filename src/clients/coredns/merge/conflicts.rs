@@ -15,36 +15,45 @@ pub(super) fn check(block: &ServerBlock, source_map: &SourceMap, records: &[Reco
     for directive in block.directives_of("hosts") {
         let Ok(hosts) = Hosts::read(directive) else { continue };
         for (name, address, span) in hosts.names() {
-            for record in records.iter().filter(|record| super::qualified(&record.name) == name) {
+            for record in records.iter().filter(|record| super::lowercase_fqdn(&record.name) == name) {
                 let is_same = Some(address) == record.address.map(IpAddr::V4);
-                diagnostics.push(conflict(source_map, span, record, &address.to_string(), is_same));
+                diagnostics.push(conflict_diagnostic(source_map, span, record, &address.to_string(), is_same));
             }
         }
     }
     for directive in block.directives_of("rewrite") {
-        let Some((name, to, span)) = exact_rewrite(directive) else { continue };
-        for record in records.iter().filter(|record| super::qualified(&record.name) == name) {
-            diagnostics.push(conflict(source_map, span, record, &to, to == super::qualified(&record.service)));
+        let Some((name, to, span)) = parse_exact_rewrite(directive) else { continue };
+        for record in records.iter().filter(|record| super::lowercase_fqdn(&record.name) == name) {
+            diagnostics.push(conflict_diagnostic(
+                source_map,
+                span,
+                record,
+                &to,
+                to == super::lowercase_fqdn(&record.service),
+            ));
         }
     }
     diagnostics
 }
 
-fn conflict(source_map: &SourceMap, span: Span, record: &Record, to: &str, is_same: bool) -> Diagnostic {
+fn conflict_diagnostic(source_map: &SourceMap, span: Span, record: &Record, to: &str, is_same: bool) -> Diagnostic {
     let name = &record.name;
     if is_same {
         let message = msg!("a line that is not of this cluster leads `{}` to the same place already", name);
         let info = Diagnostic::info(code::NAME_TAKEN, message);
-        return source_map
-            .at(span, info.help("it stays as it is; take it out, so that only the marked lines have to be kept"));
+        return source_map.locate_diagnostic(
+            span,
+            info.help("it stays as it is; take it out, so that only the marked lines have to be kept"),
+        );
     }
     let message = msg!("another line leads `{}` to {}", name, to);
     let error = Diagnostic::error(code::NAME_TAKEN, message);
-    source_map.at(span, error.help("take the line out, or give the cluster another name or `external.domain`"))
+    source_map
+        .locate_diagnostic(span, error.help("take the line out, or give the cluster another name or `external.domain`"))
 }
 
 /// Returns the source name, the target name and the span of the source name for an exact `rewrite` rule.
-fn exact_rewrite(directive: &Directive) -> Option<(String, String, Span)> {
+fn parse_exact_rewrite(directive: &Directive) -> Option<(String, String, Span)> {
     let mut tokens = directive.tokens.iter().skip_while(|token| token.text != "name").skip(1);
     let mut from = tokens.next()?;
     match from.text.as_str() {
@@ -52,5 +61,5 @@ fn exact_rewrite(directive: &Directive) -> Option<(String, String, Span)> {
         "prefix" | "suffix" | "substring" | "regex" => return None,
         _ => {}
     }
-    Some((super::qualified(&from.text), super::qualified(&tokens.next()?.text), from.span))
+    Some((super::lowercase_fqdn(&from.text), super::lowercase_fqdn(&tokens.next()?.text), from.span))
 }

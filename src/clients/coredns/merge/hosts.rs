@@ -36,7 +36,7 @@ const ENTRY_AFTER_FALLTHROUGH: LayoutError =
     ("CoreDNS takes no line behind `fallthrough` in `hosts`", "move `fallthrough` to the end of the block");
 const TOKEN_AFTER_BLOCK: LayoutError = ("CoreDNS takes nothing behind the `}` of `hosts`", "begin a new line there");
 
-const OPTIONS: [&str; 5] = ["ttl", "no_reverse", "reload", "fallthrough", "fallthrough_unsupported"];
+const HOSTS_PLUGIN_OPTIONS: [&str; 5] = ["ttl", "no_reverse", "reload", "fallthrough", "fallthrough_unsupported"];
 
 impl<'a> Hosts<'a> {
     /// Parses a directive.
@@ -88,7 +88,7 @@ impl<'a> Hosts<'a> {
     }
 
     /// Returns true if the block has this option.
-    pub(super) fn has(&self, option: &str) -> bool {
+    pub(super) fn has_option(&self, option: &str) -> bool {
         self.entries.iter().any(|entry| entry.first.text == option)
     }
 
@@ -106,7 +106,7 @@ impl<'a> Hosts<'a> {
 
 impl Entry<'_> {
     pub(super) fn is_option(&self) -> bool {
-        OPTIONS.contains(&self.first.text.as_str())
+        HOSTS_PLUGIN_OPTIONS.contains(&self.first.text.as_str())
     }
 
     /// Returns the whitespace-separated fields of the line. A quoted token may contain several.
@@ -122,6 +122,6 @@ impl Entry<'_> {
     /// Returns the host names of the line. The plugin ignores a line that does not start with an IP address.
     fn names(&self) -> Vec<(String, IpAddr, Span)> {
         let Some(address) = self.address() else { return Vec::new() };
-        self.fields().skip(1).map(|(field, span)| (super::qualified(field), address, span)).collect()
+        self.fields().skip(1).map(|(field, span)| (super::lowercase_fqdn(field), address, span)).collect()
     }
 }

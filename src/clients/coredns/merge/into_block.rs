@@ -1,13 +1,13 @@
 //! Plans the insertion of `rewrite` directives and of new server blocks.
 
-use super::verify::Expected;
+use super::verify::ExpectedChange;
 use super::{Insertion, MergeContext, Strategy, splice};
 use crate::clients::coredns::corefile::{Corefile, Directive, ImportPlace, Key, ServerBlock, Zone};
 use crate::clients::coredns::snippet::{forwarding_block, snippet};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// Plans the insertion of `rewrite` rules. They go before existing rules, because the first matching rule wins.
-pub(super) fn rewrite<'a>(context: &MergeContext<'a>) -> Result<Insertion<'a>, Diagnostics> {
+pub(super) fn plan_rewrite_rules<'a>(context: &MergeContext<'a>) -> Result<Insertion<'a>, Diagnostics> {
     if context.target.block.directives_of("kubernetes").next().is_none() {
         let message =
             "this server block has no `kubernetes`, so it does not know the Services to which names would lead";
@@ -17,16 +17,16 @@ pub(super) fn rewrite<'a>(context: &MergeContext<'a>) -> Result<Insertion<'a>, D
     let lines = snippet(context.cluster, Strategy::Rewrite, context.port())?.lines;
     let first = context.target.block.directives_of("rewrite").filter_map(|directive| directive.tokens.first());
     let local = first.filter(|token| !token.is_imported).map(|token| token.span.range().start).next();
-    let (at, indent) = match local.and_then(|start| Some((start, splice::indent(context.text, start)?))) {
+    let (at, indent) = match local.and_then(|start| Some((start, splice::indent_before(context.text, start)?))) {
         Some((start, indent)) => (splice::line_start(context.text, start), indent.to_owned()),
         None => append_position(context)?,
     };
-    let expected = Expected::Directives(context.target.index, lines.len());
+    let expected = ExpectedChange::Directives(context.target.index, lines.len());
     Ok(Insertion { lines: context.markers.around(&lines, &indent, context.line_end), at, expected })
 }
 
 /// Plans the insertion of a server block that resolves the cluster's advertised DNS names.
-pub(super) fn zone<'a>(
+pub(super) fn plan_zone_block<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
 ) -> Result<Insertion<'a>, Diagnostics> {
@@ -36,20 +36,20 @@ pub(super) fn zone<'a>(
     {
         lines.insert(open + 1, format!("    bind {bind}"));
     }
-    server_block(context, &lines, diagnostics)
+    plan_server_block(context, &lines, diagnostics)
 }
 
 /// Plans the insertion of a server block that makes `NodeLocal DNSCache` forward the advertised names to CoreDNS.
-pub(super) fn forward<'a>(
+pub(super) fn plan_forwarding_block<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
 ) -> Result<Insertion<'a>, Diagnostics> {
-    let domain = super::qualified(&context.cluster.cluster_domain);
+    let domain = super::lowercase_fqdn(&context.cluster.cluster_domain);
     let serves_cluster_domain =
         |block: &&ServerBlock| block.keys.iter().any(|key| matches!(&key.zone, Zone::Domain(zone) if *zone == domain));
     let block = context.corefile.blocks.iter().find(serves_cluster_domain);
     let servers: Vec<String> =
-        block.iter().flat_map(|block| block.directives_of("forward")).flat_map(arguments).skip(1).collect();
+        block.iter().flat_map(|block| block.directives_of("forward")).flat_map(directive_arguments).skip(1).collect();
     if servers.is_empty() {
         let message = msg!(
             "no server block forwards the names of `{}`, so this is not the Corefile of NodeLocal DNSCache",
@@ -59,11 +59,11 @@ pub(super) fn forward<'a>(
         return Err(context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help));
     }
     let lines = forwarding_block(context.cluster, context.port(), &bind_addresses(context), &servers.join(" "))?;
-    server_block(context, &lines, diagnostics)
+    plan_server_block(context, &lines, diagnostics)
 }
 
 /// Plans the insertion of a server block at the end of the Corefile.
-fn server_block<'a>(
+fn plan_server_block<'a>(
     context: &MergeContext<'a>,
     lines: &[String],
     diagnostics: &mut Diagnostics,
@@ -83,10 +83,10 @@ fn server_block<'a>(
         );
         let warning = Diagnostic::warning(code::COREFILE_UNSEEN, message);
         let help = "look into the ConfigMap that it reads, often coredns-custom";
-        diagnostics.push(context.source_map.at(import.span, warning.help(help)));
+        diagnostics.push(context.source_map.locate_diagnostic(import.span, warning.help(help)));
     }
     let lines = context.markers.around(lines, "", context.line_end);
-    Ok(Insertion { lines, at: context.text.len(), expected: Expected::Block })
+    Ok(Insertion { lines, at: context.text.len(), expected: ExpectedChange::Block })
 }
 
 /// Rejects a second server block for the same zone and port, with which CoreDNS does not start.
@@ -102,11 +102,11 @@ fn reject_duplicate_zone(context: &MergeContext<'_>, new_keys: &[&Key]) -> Resul
 
 /// Returns the `bind` addresses of the target server block. A new block must listen on the same ones.
 fn bind_addresses(context: &MergeContext<'_>) -> String {
-    context.target.block.directives_of("bind").flat_map(arguments).collect::<Vec<_>>().join(" ")
+    context.target.block.directives_of("bind").flat_map(directive_arguments).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the arguments of a directive, up to its opening brace.
-fn arguments(directive: &Directive) -> Vec<String> {
+fn directive_arguments(directive: &Directive) -> Vec<String> {
     directive.tokens.iter().skip(1).map(|token| token.text.clone()).take_while(|argument| argument != "{").collect()
 }
 
@@ -115,14 +115,15 @@ pub(super) fn append_position(context: &MergeContext<'_>) -> Result<(usize, Stri
     let block = context.target.block;
     let firsts = block.directives.iter().filter_map(|directive| directive.tokens.first());
     let mut local = firsts.filter(|token| !token.is_imported);
-    let indent = local.find_map(|token| splice::indent(context.text, token.span.range().start)).unwrap_or("    ");
+    let indent =
+        local.find_map(|token| splice::indent_before(context.text, token.span.range().start)).unwrap_or("    ");
     let Some(open) = &block.open else { return Ok((context.text.len(), indent.to_owned())) };
     let Some(close) = block.close.as_ref().filter(|close| !close.is_imported) else {
         let message = "this server block is not closed: CoreDNS takes the brace of a directive for its own";
         return Err(context.source_map.error(open.span, code::COREFILE_SYNTAX, message, "add the `}` that is missing"));
     };
     let start = close.span.range().start;
-    if splice::indent(context.text, start).is_none() {
+    if splice::indent_before(context.text, start).is_none() {
         let message = "the `}` of this server block stands behind other words";
         return Err(context.source_map.error(
             close.span,

@@ -2,27 +2,27 @@
 
 use super::hosts::{self, Hosts, LayoutError};
 use super::splice::{self, GENERATED_HOSTS_END, GENERATED_HOSTS_START};
-use super::verify::Expected;
-use super::{Insertion, MergeContext, Strategy, display_name, into_block, qualified, shadow};
+use super::verify::ExpectedChange;
+use super::{Insertion, MergeContext, Strategy, display_name, into_block, lowercase_fqdn, shadow};
 use crate::clients::coredns::corefile::{Directive, ImportPlace, Zone};
 use crate::clients::coredns::snippet;
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The file that the `hosts` plugin reads by default. It lists only the names of the CoreDNS Pod.
-const DEFAULT_FILE: &str = "/etc/hosts";
-const OTHER_STRATEGIES: &str = "use `--strategy zone` or `--strategy rewrite`";
+const DEFAULT_HOSTS_FILE: &str = "/etc/hosts";
+const OTHER_STRATEGIES_HELP: &str = "use `--strategy zone` or `--strategy rewrite`";
 
-pub(super) fn plan<'a>(
+pub(super) fn plan_insertion<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
 ) -> Result<Insertion<'a>, Diagnostics> {
     let lines = snippet(context.cluster, Strategy::Hosts, context.port())?.entries;
-    diagnostics.extend(shadow::check(context.target.block, context.source_map, context.records));
-    let expected = Expected::Hosts(context.target.index, context.records);
+    diagnostics.extend(shadow::shadowing_warnings(context.target.block, context.source_map, context.records));
+    let expected = ExpectedChange::Hosts(context.target.index, context.records);
     let mut all = context.target.block.directives_of("hosts");
     match (all.next(), all.next()) {
-        (Some(first), Some(second)) => Err(duplicate_error(context, first, second)),
+        (Some(first), Some(second)) => Err(duplicate_hosts_error(context, first, second)),
         (Some(hosts), None) => {
             let (at, indent) = insert_position(context, hosts, diagnostics)?;
             Ok(Insertion { lines: context.markers.around(&lines, &indent, context.line_end), at, expected })
@@ -30,13 +30,13 @@ pub(super) fn plan<'a>(
         (None, _) => {
             reject_block_imports(context)?;
             let (at, indent) = into_block::append_position(context)?;
-            Ok(Insertion { lines: new_block(context, &lines, &indent), at, expected })
+            Ok(Insertion { lines: new_hosts_block(context, &lines, &indent), at, expected })
         }
     }
 }
 
 /// Returns a new `hosts` block that contains the lines.
-fn new_block(context: &MergeContext<'_>, lines: &[String], indent: &str) -> String {
+fn new_hosts_block(context: &MergeContext<'_>, lines: &[String], indent: &str) -> String {
     let step = if indent.is_empty() { "    " } else { indent };
     let inner = format!("{indent}{step}");
     let [ttl, fallthrough, end] = GENERATED_HOSTS_END;
@@ -61,9 +61,9 @@ fn insert_position(
     }
     reject_nested_import(context, start)?;
     let hosts = Hosts::read(directive).map_err(|(span, error)| layout_error(context, span, error))?;
-    if let Some(file) = hosts.file.filter(|file| file.text != DEFAULT_FILE || file.has_variable) {
+    if let Some(file) = hosts.file.filter(|file| file.text != DEFAULT_HOSTS_FILE || file.has_variable) {
         let message = msg!("`hosts` reads {}, which rmq does not see: a name in it would get two answers", file.text);
-        return Err(context.source_map.error(file.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES));
+        return Err(context.source_map.error(file.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP));
     }
     check_zones(context, &hosts)?;
     let Some((open, close)) = hosts.braces else {
@@ -75,40 +75,43 @@ fn insert_position(
             "give it one: `hosts {`, `fallthrough`, `}`",
         ));
     };
-    diagnostics.extend(warnings(context, &hosts, start));
+    diagnostics.extend(hosts_block_warnings(context, &hosts, start));
     let next = hosts.entries.iter().find(|entry| entry.is_option()).map_or(close, |entry| entry.first);
-    let (Some(lead), true) = (splice::indent(context.text, next.span.range().start), next.line > open.line) else {
+    let (Some(lead), true) = (splice::indent_before(context.text, next.span.range().start), next.line > open.line)
+    else {
         return Err(layout_error(context, next.span, hosts::MISPLACED_BRACE));
     };
     let inner = match hosts.entries.first() {
-        Some(entry) => splice::indent(context.text, entry.first.span.range().start).unwrap_or(lead).to_owned(),
+        Some(entry) => splice::indent_before(context.text, entry.first.span.range().start).unwrap_or(lead).to_owned(),
         None => format!("{lead}{}", if lead.is_empty() { "    " } else { lead }),
     };
     Ok((splice::line_start(context.text, next.span.range().start), inner))
 }
 
-fn warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, start: Span) -> Diagnostics {
+fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, start: Span) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
-    if !hosts.has("fallthrough") {
+    if !hosts.has_option("fallthrough") {
         let message = "this `hosts` has no `fallthrough`: every name that is not in it gets SERVFAIL, so it was before";
         let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
         diagnostics.push(
-            context.source_map.at(start, warning.help("add the line `fallthrough` as the last one of the block")),
+            context
+                .source_map
+                .locate_diagnostic(start, warning.help("add the line `fallthrough` as the last one of the block")),
         );
     }
     for token in hosts.ignored_lines() {
         let message = msg!("CoreDNS drops this line of `hosts` without a word: `{}` is no address", token.text);
         let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
-        diagnostics.push(
-            context
-                .source_map
-                .at(token.span, warning.help("begin a comment with `#`, and every other line with an address")),
-        );
+        diagnostics.push(context.source_map.locate_diagnostic(
+            token.span,
+            warning.help("begin a comment with `#`, and every other line with an address"),
+        ));
     }
-    if hosts.has("no_reverse") {
+    if hosts.has_option("no_reverse") {
         let message = "this `hosts` has `no_reverse`: addresses do not lead back to the names";
         let info = Diagnostic::info(code::COREFILE_BEHAVIOUR, message);
-        diagnostics.push(context.source_map.at(start, info.help("RocketMQ does not need it; leave it so")));
+        diagnostics
+            .push(context.source_map.locate_diagnostic(start, info.help("RocketMQ does not need it; leave it so")));
     }
     diagnostics
 }
@@ -116,13 +119,13 @@ fn warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, start: Span) -> Diagn
 /// Rejects a name outside the plugin's zones, which the plugin would silently ignore.
 fn check_zones(context: &MergeContext<'_>, hosts: &Hosts<'_>) -> Result<(), Diagnostics> {
     let Some(first) = hosts.zones.first() else { return Ok(()) };
-    let zones: Vec<Zone> = hosts.zones.iter().map(|zone| Zone::Domain(qualified(&zone.text))).collect();
+    let zones: Vec<Zone> = hosts.zones.iter().map(|zone| Zone::Domain(lowercase_fqdn(&zone.text))).collect();
     let is_outside = |name: &String| !zones.iter().any(|zone| zone.contains(name));
-    let Some(name) = context.records.iter().map(|record| qualified(&record.name)).find(is_outside) else {
+    let Some(name) = context.records.iter().map(|record| lowercase_fqdn(&record.name)).find(is_outside) else {
         return Ok(());
     };
     let message = msg!("this `hosts` takes names of its zones only and drops `{}` without a word", display_name(&name));
-    Err(context.source_map.error(first.span, code::HOSTS_UNFIT, message, OTHER_STRATEGIES))
+    Err(context.source_map.error(first.span, code::HOSTS_UNFIT, message, OTHER_STRATEGIES_HELP))
 }
 
 fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
@@ -130,7 +133,7 @@ fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
     let Some(import) = context.corefile.imports.iter().find(|import| import.place == level) else { return Ok(()) };
     let message =
         msg!("`import {}` may bring a `hosts` of its own: with two of them CoreDNS does not start", import.pattern);
-    Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES))
+    Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP))
 }
 
 fn reject_nested_import(context: &MergeContext<'_>, start: Span) -> Result<(), Diagnostics> {
@@ -141,15 +144,18 @@ fn reject_nested_import(context: &MergeContext<'_>, start: Span) -> Result<(), D
     let inside = context.corefile.imports.iter().find(|import| import.place == level && is_inside(import.span));
     let Some(import) = inside else { return Ok(()) };
     let message = msg!("`import {}` brings lines into this `hosts` that rmq does not see", import.pattern);
-    Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES))
+    Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP))
 }
 
 fn layout_error(context: &MergeContext<'_>, span: Span, (message, help): LayoutError) -> Diagnostics {
     context.source_map.error(span, code::HOSTS_UNFIT, message, help)
 }
 
-fn duplicate_error(context: &MergeContext<'_>, first: &Directive, second: &Directive) -> Diagnostics {
+fn duplicate_hosts_error(context: &MergeContext<'_>, first: &Directive, second: &Directive) -> Diagnostics {
     let message = "`hosts` stands twice in this server block: CoreDNS does not start with it";
     let error = Diagnostic::error(code::HOSTS_UNFIT, message).help("make one block of the two");
-    context.source_map.label(first.span(), "the first one", context.source_map.at(second.span(), error)).into()
+    context
+        .source_map
+        .add_label(first.span(), "the first one", context.source_map.locate_diagnostic(second.span(), error))
+        .into()
 }

@@ -11,9 +11,9 @@ use crate::yaml::edit::{self, Change};
 use crate::yaml::{FieldPath, Node, Value};
 
 /// The ConfigMap key that holds the Corefile.
-const KEY: &str = "Corefile";
-const NAMESPACE: &str = "kube-system";
-const NAME: &str = "coredns";
+const COREFILE_KEY: &str = "Corefile";
+const COREDNS_NAMESPACE: &str = "kube-system";
+const COREDNS_CONFIG_MAP: &str = "coredns";
 
 /// Metadata that the API server sets, which would make a later `kubectl apply` of the file fail. Annotations are kept,
 /// because `kubectl replace` would otherwise remove them from the object.
@@ -60,7 +60,7 @@ pub fn find_corefile(source: SourceId, input: &str) -> Result<CorefileInput<'_>,
             if !object.identity.is_kind("", "ConfigMap") {
                 continue;
             }
-            let Some(text) = object.node.get("data").and_then(|data| data.get(KEY)) else { continue };
+            let Some(text) = object.node.get("data").and_then(|data| data.get(COREFILE_KEY)) else { continue };
             let Some(corefile) = text.as_str() else { continue };
             let span = text.location.map_or(Span::new(0, 0), |location| location.span);
             let places = SourceMap::from_yaml_string(source, input, span, corefile);
@@ -91,16 +91,18 @@ fn is_manifest(source: SourceId, input: &str) -> bool {
 }
 
 fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result<CorefileInput<'_>, Diagnostics> {
-    let is_default = |identity: &Identity| identity.name == NAME && identity.namespace.as_deref() == Some(NAMESPACE);
+    let is_default = |identity: &Identity| {
+        identity.name == COREDNS_CONFIG_MAP && identity.namespace.as_deref() == Some(COREDNS_NAMESPACE)
+    };
     if candidates.iter().filter(|(identity, _)| is_default(identity)).count() == 1 {
         candidates.retain(|(identity, _)| is_default(identity));
     }
     let names: Vec<String> = candidates.iter().map(|(identity, _)| identity.to_string()).collect();
-    let message = msg!("there are {} Corefiles: {}", names.len(), not_found::list(&names));
+    let message = msg!("there are {} Corefiles: {}", names.len(), not_found::join_truncated(&names));
     let several = Diagnostic::error(code::NO_COREFILE, message).help("give the one that Pods ask");
     match (candidates.pop(), names.as_slice()) {
         (Some((_, live)), [_]) => Ok(live),
-        (Some((_, last)), _) => Err(last.places.at(Span::new(0, 0), several).into()),
+        (Some((_, last)), _) => Err(last.places.locate_diagnostic(Span::new(0, 0), several).into()),
         (None, _) => Err(several.into()),
     }
 }
@@ -124,7 +126,7 @@ impl CorefileInput<'_> {
         let mut changes: Vec<Change> = server_set.filter(is_set).map(Change::Remove).collect();
         if corefile != self.corefile {
             let value = Node::generated(Value::from(corefile));
-            changes.push(Change::Set(path.clone().key("data").key(KEY), value));
+            changes.push(Change::Set(path.clone().key("data").key(COREFILE_KEY), value));
         }
         let written = documents::rewrite(document, tree, &changes).map_err(|reason| edit_error(document, &reason))?;
         if let Some(reason) = written.anew {
@@ -136,7 +138,7 @@ impl CorefileInput<'_> {
     /// Returns a warning if another controller or tool would revert changes to the ConfigMap.
     pub fn managed(&self) -> Option<Diagnostic> {
         let ConfigMapSource { tree, path, .. } = self.config_map.as_ref()?;
-        owner::check(tree.at(path)?)
+        owner::managed_by_warning(tree.at(path)?)
     }
 }
 

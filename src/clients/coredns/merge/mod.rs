@@ -21,14 +21,14 @@ use std::ops::Range;
 pub use manifest::{CorefileInput, find_corefile};
 pub use source_map::SourceMap;
 
-use super::corefile::{Corefile, ParseError, ServerBlock, Token, attached_brace, qualified as with_dot};
+use super::corefile::{Corefile, ParseError, ServerBlock, Token, find_unspaced_brace, with_trailing_dot as with_dot};
 use super::{PORT, Record, Strategy, plugins, records};
 use crate::clients::managed_block::{self, Markers};
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Report, code, msg};
 use target::TargetBlock;
-use verify::Expected;
+use verify::ExpectedChange;
 
 /// What to do with the lines that `rmq` manages for a cluster in a Corefile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub enum MergeAction {
 const PARSE_ERROR_CODES: [Code; 2] = [code::COREFILE_SYNTAX, code::SERVER_BLOCK_UNCLEAR];
 
 /// The maximum number of unknown plugins and options to report.
-const MAX_UNKNOWN_NAMES: usize = 20;
+const MAX_PLUGIN_FINDINGS: usize = 20;
 
 /// The size limit of a ConfigMap.
 const MAX_COREFILE_BYTES: usize = 1 << 20;
@@ -67,13 +67,15 @@ pub fn merge(
     let merged = try_merge(cluster, text, source_map, job, port, &mut diagnostics);
     let merged = merged
         .and_then(|text| if text.len() > MAX_COREFILE_BYTES { Err(too_large_error(source_map)) } else { Ok(text) });
-    let brace = (text.len() <= MAX_COREFILE_BYTES).then(|| attached_brace(text)).flatten();
+    let brace = (text.len() <= MAX_COREFILE_BYTES).then(|| find_unspaced_brace(text)).flatten();
     if let Some(ParseError { span, message, help, .. }) = brace.clone().filter(|_| merged.is_ok()) {
-        diagnostics.push(source_map.at(span, Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help)));
+        diagnostics
+            .push(source_map.locate_diagnostic(span, Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help)));
     }
     let merged = merged.map_err(|errors| {
         let is_parse_error = |error: &Diagnostic| PARSE_ERROR_CODES.contains(&error.code);
-        let wrong_input = errors.iter().all(is_parse_error).then(|| not_found::text_error(text, source_map)).flatten();
+        let wrong_input =
+            errors.iter().all(is_parse_error).then(|| not_found::not_a_corefile_error(text, source_map)).flatten();
         // A `{` without a preceding space opens no block and causes misleading errors, so report only that brace.
         wrong_input.map(Into::into).or_else(|| Some(syntax_error(source_map, brace?))).unwrap_or(errors)
     });
@@ -93,9 +95,9 @@ fn try_merge(
     }
     parse(text, source_map)?;
     let markers = Markers::new(&cluster.release);
-    let old = splice::find(text, &markers).map_err(|span| broken_marker_error(source_map, span))?;
-    let without = managed_block::without(text, old.clone());
-    let source_map = &source_map.without(old.clone());
+    let old = splice::find_managed_block(text, &markers).map_err(|span| broken_marker_error(source_map, span))?;
+    let without = managed_block::remove_range(text, old.clone());
+    let source_map = &source_map.with_removed_range(old.clone());
     if job == MergeAction::Remove {
         if old.is_none() {
             diagnostics.push(markers.nothing_to_remove());
@@ -104,7 +106,7 @@ fn try_merge(
     }
     let corefile = parse(&without, source_map)?;
     let records = records(cluster)?;
-    let names: Vec<String> = records.iter().map(|record| qualified(&record.name)).collect();
+    let names: Vec<String> = records.iter().map(|record| lowercase_fqdn(&record.name)).collect();
     let context = MergeContext {
         cluster,
         corefile: &corefile,
@@ -117,15 +119,15 @@ fn try_merge(
     };
     diagnostics.extend(check_plugins(&corefile, source_map));
     diagnostics.extend(conflicts::check(context.target.block, source_map, &records));
-    diagnostics.extend(check_k3s(&context).into_iter().collect());
+    diagnostics.extend(k3s_overwrite_warning(&context).into_iter().collect());
     let plan = match job {
-        MergeAction::Put(Strategy::Hosts) => into_hosts::plan(&context, diagnostics)?,
-        MergeAction::Put(Strategy::Zone) => into_block::zone(&context, diagnostics)?,
-        MergeAction::Put(Strategy::Rewrite) => into_block::rewrite(&context)?,
-        MergeAction::AskCoreDns | MergeAction::Remove => into_block::forward(&context, diagnostics)?,
+        MergeAction::Put(Strategy::Hosts) => into_hosts::plan_insertion(&context, diagnostics)?,
+        MergeAction::Put(Strategy::Zone) => into_block::plan_zone_block(&context, diagnostics)?,
+        MergeAction::Put(Strategy::Rewrite) => into_block::plan_rewrite_rules(&context)?,
+        MergeAction::AskCoreDns | MergeAction::Remove => into_block::plan_forwarding_block(&context, diagnostics)?,
     };
     let previous_offset = old.map(|old| old.start);
-    if let Some(owner) = splice::owner(&without, plan.at) {
+    if let Some(owner) = splice::enclosing_block_marker(&without, plan.at) {
         return Err(other_cluster_error(&context, owner));
     }
     plan.apply(&context, previous_offset).ok_or_else(|| verification_error(&context))
@@ -154,29 +156,31 @@ impl MergeContext<'_> {
 struct Insertion<'a> {
     lines: String,
     at: usize,
-    expected: Expected<'a>,
+    expected: ExpectedChange<'a>,
 }
 
 impl Insertion<'_> {
     /// Inserts the lines where an earlier merge put them if they are still valid there, or else at the planned offset.
     fn apply(&self, context: &MergeContext<'_>, previous_offset: Option<usize>) -> Option<String> {
-        let offsets =
-            previous_offset.into_iter().chain([self.at]).filter(|at| splice::owner(context.text, *at).is_none());
+        let offsets = previous_offset
+            .into_iter()
+            .chain([self.at])
+            .filter(|at| splice::enclosing_block_marker(context.text, *at).is_none());
         let mut candidates = offsets.filter_map(|at| splice::insert(context.text, at, &self.lines, context.line_end));
         candidates.find_map(|(text, inserted)| self.is_valid(context, &text, &inserted).then_some(text))
     }
 
     fn is_valid(&self, context: &MergeContext<'_>, text: &str, inserted: &Range<usize>) -> bool {
         let is_removable = || {
-            splice::find(text, context.markers)
-                .is_ok_and(|old| old.is_some() && managed_block::without(text, old) == context.text)
+            splice::find_managed_block(text, context.markers)
+                .is_ok_and(|old| old.is_some() && managed_block::remove_range(text, old) == context.text)
         };
         verify::is_as_expected(context.corefile, text, inserted, &self.expected) && is_removable()
     }
 }
 
 /// Returns a name in lower case with a trailing dot.
-fn qualified(name: &str) -> String {
+fn lowercase_fqdn(name: &str) -> String {
     with_dot(name).to_ascii_lowercase()
 }
 
@@ -209,7 +213,10 @@ fn check_plugins(corefile: &Corefile, source_map: &SourceMap) -> Diagnostics {
             .into_iter()
             .chain(options.filter_map(|option| Some((option, plugins::option(&directive.name, &option.text)?))))
     });
-    findings.take(MAX_UNKNOWN_NAMES).map(|(token, finding)| source_map.at(token.span, finding)).collect()
+    findings
+        .take(MAX_PLUGIN_FINDINGS)
+        .map(|(token, finding)| source_map.locate_diagnostic(token.span, finding))
+        .collect()
 }
 
 fn syntax_error(source_map: &SourceMap, error: ParseError) -> Diagnostics {
@@ -251,16 +258,16 @@ fn broken_marker_error(source_map: &SourceMap, span: Span) -> Diagnostics {
 }
 
 /// The hosts file that identifies the Corefile of k3s.
-const K3S_HOSTS: &str = "/etc/coredns/NodeHosts";
+const K3S_HOSTS_FILE: &str = "/etc/coredns/NodeHosts";
 
 /// Warns about the Corefile of k3s, which k3s regenerates.
-fn check_k3s(context: &MergeContext<'_>) -> Option<Diagnostic> {
+fn k3s_overwrite_warning(context: &MergeContext<'_>) -> Option<Diagnostic> {
     let mut tokens = context.target.block.directives_of("hosts").flat_map(|hosts| &hosts.tokens);
-    let file = tokens.find(|token| token.text == K3S_HOSTS)?;
+    let file = tokens.find(|token| token.text == K3S_HOSTS_FILE)?;
     let message = "this is the Corefile of k3s, which writes it anew whenever a server starts: the lines are lost then";
     let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
     let help = "put the names into the ConfigMap coredns-custom: `rmq coredns custom --distribution k3s`";
-    Some(context.source_map.at(file.span, warning.help(help)))
+    Some(context.source_map.locate_diagnostic(file.span, warning.help(help)))
 }
 
 fn other_cluster_error(context: &MergeContext<'_>, owner: &str) -> Diagnostics {

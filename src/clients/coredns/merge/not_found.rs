@@ -7,13 +7,14 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents::{self, Identity};
 use crate::yaml::Node;
 
-const HELP: &str = "give what `kubectl -n kube-system get configmap coredns -o yaml` prints, or a Corefile";
+const EXPECTED_INPUT_HELP: &str =
+    "give what `kubectl -n kube-system get configmap coredns -o yaml` prints, or a Corefile";
 
 /// The maximum number of characters to quote from a line.
 const MAX_EXCERPT_CHARS: usize = 40;
 
 /// Cluster DNS objects that contain no Corefile, each with the help text.
-const RELATED_OBJECTS: [(&str, &str); 2] = [
+const HELP_BY_OBJECT_NAME: [(&str, &str); 2] = [
     (
         "coredns-custom",
         "print a key for it with `rmq coredns custom --distribution aks`; on k3s and RKE2, name `k3s` or `rke2`",
@@ -28,26 +29,26 @@ const RELATED_OBJECTS: [(&str, &str); 2] = [
 /// RMQ001 if the manifests cannot be parsed.
 pub(super) fn manifests_error(source: SourceId, input: &str) -> Result<Diagnostic, Diagnostics> {
     let start = Location { source, span: Span::new(0, 0) };
-    let (mut descriptions, mut location, mut help) = (Vec::new(), Some(start), HELP);
+    let (mut descriptions, mut location, mut help) = (Vec::new(), Some(start), EXPECTED_INPUT_HELP);
     for document in documents::split(source, input)? {
         let tree = document.read()?;
         for object in documents::objects(&tree) {
-            let other = RELATED_OBJECTS.iter().find(|(name, _)| *name == object.identity.name);
+            let other = HELP_BY_OBJECT_NAME.iter().find(|(name, _)| *name == object.identity.name);
             let name = object.node.get("metadata").and_then(|metadata| metadata.get("name"));
             if descriptions.is_empty() || other.is_some() {
                 location = name.unwrap_or(object.node).location;
             }
             help = other.map_or(help, |(_, help)| help);
-            descriptions.push(describe(&object.identity, object.node));
+            descriptions.push(describe_object(&object.identity, object.node));
         }
     }
-    let message = msg!("there is no ConfigMap with the key `Corefile`; found: {}", list(&descriptions));
+    let message = msg!("there is no ConfigMap with the key `Corefile`; found: {}", join_truncated(&descriptions));
     Ok(Diagnostic::error(code::NO_COREFILE, message).at(location).help(help))
 }
 
 /// Returns an error if the text is not a Corefile at all: it does not start with a server block, and no line or block
 /// starts with a plugin name.
-pub(super) fn text_error(text: &str, source_map: &SourceMap) -> Option<Diagnostic> {
+pub(super) fn not_a_corefile_error(text: &str, source_map: &SourceMap) -> Option<Diagnostic> {
     let is_skipped = |line: &&str| line.trim().is_empty() || line.starts_with('#');
     let start = text.split_inclusive('\n').take_while(is_skipped).map(str::len).sum();
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
@@ -62,12 +63,12 @@ pub(super) fn text_error(text: &str, source_map: &SourceMap) -> Option<Diagnosti
         None => format!("`{line}`"),
     };
     let message = msg!("expected a Corefile or the ConfigMap that holds it, found {}", excerpt);
-    let error = Diagnostic::error(code::NO_COREFILE, message).help(HELP);
-    Some(source_map.at(Span::new(start, start + line.len()), error))
+    let error = Diagnostic::error(code::NO_COREFILE, message).help(EXPECTED_INPUT_HELP);
+    Some(source_map.locate_diagnostic(Span::new(start, start + line.len()), error))
 }
 
 /// Describes an object by its identity and, for a ConfigMap, its keys.
-fn describe(identity: &Identity, node: &Node) -> String {
+fn describe_object(identity: &Identity, node: &Node) -> String {
     let data = if identity.kind == "ConfigMap" { node.get("data").and_then(Node::as_mapping) } else { None };
     let keys: Vec<&str> =
         data.into_iter().flat_map(|data| data.iter()).map(|entry| entry.key.as_str()).take(5).collect();
@@ -75,7 +76,7 @@ fn describe(identity: &Identity, node: &Node) -> String {
 }
 
 /// Lists the first few items, and the number of remaining ones.
-pub(super) fn list(all: &[String]) -> String {
+pub(super) fn join_truncated(all: &[String]) -> String {
     const MAX_LISTED: usize = 5;
     let listed = all.get(..MAX_LISTED.min(all.len())).unwrap_or_default().join("; ");
     match all.len() {

@@ -8,7 +8,7 @@ use crate::yaml::Node;
 const GITOPS_HELP: &str = "commit the printed ConfigMap to the repository from which it comes";
 
 /// Each row has a label or annotation, a prefix of its value, the managing tool, and how to make a change persist.
-const OWNERS: [(&str, &str, &str, &str); 7] = [
+const MANAGING_TOOLS: [(&str, &str, &str, &str); 7] = [
     (
         "eks.amazonaws.com/component",
         "coredns",
@@ -39,10 +39,10 @@ const OWNERS: [(&str, &str, &str, &str); 7] = [
 ];
 
 /// Warns if another tool would revert changes to the object.
-pub(super) fn check(object: &Node) -> Option<Diagnostic> {
+pub(super) fn managed_by_warning(object: &Node) -> Option<Diagnostic> {
     let metadata = object.get("metadata")?;
     let value = |key: &str| ["labels", "annotations"].iter().find_map(|field| metadata.get(field)?.get(key));
-    OWNERS.iter().find_map(|(key, start, owner, help)| {
+    MANAGING_TOOLS.iter().find_map(|(key, start, owner, help)| {
         let value = value(key).filter(|value| value.as_str().is_some_and(|text| text.starts_with(start)))?;
         let message = msg!("{} restores this ConfigMap, and the names are lost then", owner);
         Some(Diagnostic::warning(code::COREFILE_BEHAVIOUR, message).at(value.location).help(*help))

@@ -1,16 +1,16 @@
 //! Finds plugins that run before `hosts` and may answer for the cluster's names instead.
 
 use super::source_map::SourceMap;
-use super::{display_name, qualified};
+use super::{display_name, lowercase_fqdn};
 use crate::clients::coredns::Record;
 use crate::clients::coredns::corefile::{Directive, ServerBlock, Token, Zone};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The query types that ask for an address.
-const ADDRESS_TYPES: [&str; 3] = ["ANY", "A", "AAAA"];
+const ADDRESS_QUERY_TYPES: [&str; 3] = ["ANY", "A", "AAAA"];
 
 /// Warns about directives that match an advertised DNS name before the `hosts` plugin sees the query.
-pub(super) fn check(block: &ServerBlock, source_map: &SourceMap, records: &[Record]) -> Diagnostics {
+pub(super) fn shadowing_warnings(block: &ServerBlock, source_map: &SourceMap, records: &[Record]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for directive in &block.directives {
         let matches_name = match directive.name.as_str() {
@@ -18,13 +18,14 @@ pub(super) fn check(block: &ServerBlock, source_map: &SourceMap, records: &[Reco
             "rewrite" => rewrite_matches,
             _ => continue,
         };
-        let shadowed = records.iter().map(|record| qualified(&record.name)).find(|name| matches_name(directive, name));
+        let shadowed =
+            records.iter().map(|record| lowercase_fqdn(&record.name)).find(|name| matches_name(directive, name));
         if let Some((name, first)) = shadowed.zip(directive.tokens.first()) {
             let message =
                 msg!("CoreDNS asks this `{}` before `hosts`, and `{}` fits it", first.text, display_name(&name));
             let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
             let help = "see that it does not answer the names of the cluster, or use `--strategy zone`";
-            diagnostics.push(source_map.at(first.span, warning.help(help)));
+            diagnostics.push(source_map.locate_diagnostic(first.span, warning.help(help)));
         }
     }
     diagnostics
@@ -36,8 +37,8 @@ fn template_matches(directive: &Directive, name: &str) -> bool {
     let tokens = directive.tokens.iter().skip(1).take_while(|token| Some(token.line) == line && token.text != "{");
     let tokens: Vec<&Token> = tokens.collect();
     let is_address_query =
-        tokens.get(1).is_none_or(|kind| ADDRESS_TYPES.contains(&kind.text.to_ascii_uppercase().as_str()));
-    let mut zones = tokens.iter().skip(2).map(|zone| Zone::Domain(qualified(&zone.text))).peekable();
+        tokens.get(1).is_none_or(|kind| ADDRESS_QUERY_TYPES.contains(&kind.text.to_ascii_uppercase().as_str()));
+    let mut zones = tokens.iter().skip(2).map(|zone| Zone::Domain(lowercase_fqdn(&zone.text))).peekable();
     is_address_query && (zones.peek().is_none() || zones.any(|zone| zone.contains(name)))
 }
 
@@ -48,7 +49,7 @@ fn rewrite_matches(directive: &Directive, name: &str) -> bool {
     let (Some(kind), Some(pattern)) = (tokens.next(), tokens.next()) else { return false };
     match kind {
         "prefix" => name.starts_with(pattern),
-        "suffix" => name.ends_with(&qualified(pattern)),
+        "suffix" => name.ends_with(&lowercase_fqdn(pattern)),
         "substring" => name.contains(pattern),
         _ => false,
     }

@@ -46,12 +46,12 @@ impl SourceMap {
     }
 
     /// Returns the source map for the Corefile with this byte range removed.
-    pub(super) fn without(&self, removed: Option<Range<usize>>) -> Self {
+    pub(super) fn with_removed_range(&self, removed: Option<Range<usize>>) -> Self {
         Self { removed: removed.unwrap_or(0..0), ..self.clone() }
     }
 
     /// Points a diagnostic at a span of the Corefile.
-    pub(super) fn at(&self, span: Span, diagnostic: Diagnostic) -> Diagnostic {
+    pub(super) fn locate_diagnostic(&self, span: Span, diagnostic: Diagnostic) -> Diagnostic {
         let span = self.original_span(span);
         let diagnostic = diagnostic.at(self.location(span));
         match &self.layout {
@@ -65,11 +65,11 @@ impl SourceMap {
 
     /// Returns an error at a span of the Corefile.
     pub(super) fn error(&self, span: Span, code: Code, message: impl Into<Message>, help: &str) -> Diagnostics {
-        self.at(span, Diagnostic::error(code, message).help(help)).into()
+        self.locate_diagnostic(span, Diagnostic::error(code, message).help(help)).into()
     }
 
     /// Adds a secondary label to a diagnostic.
-    pub(super) fn label(&self, span: Span, text: impl Into<Message>, diagnostic: Diagnostic) -> Diagnostic {
+    pub(super) fn add_label(&self, span: Span, text: impl Into<Message>, diagnostic: Diagnostic) -> Diagnostic {
         diagnostic.label(self.location(self.original_span(span)), text)
     }
 

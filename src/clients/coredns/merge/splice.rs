@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::clients::managed_block::{Markers, with_line_end};
+use crate::clients::managed_block::{Markers, include_added_line_break};
 use crate::diagnostic::source::Span;
 
 /// The first line of a `hosts` block that `rmq` created. The block is removed with the last managed block in it.
@@ -11,17 +11,17 @@ pub(super) const GENERATED_HOSTS_START: &str = "hosts { # made by rmq, and taken
 pub(super) const GENERATED_HOSTS_END: [&str; 3] = ["ttl 60", "fallthrough", "}"];
 
 /// The marker prefixes, which are the same for all clusters.
-const BEGIN: &str = "# BEGIN rmq ";
-const END: &str = "# END rmq ";
+const BEGIN_MARKER_PREFIX: &str = "# BEGIN rmq ";
+const END_MARKER_PREFIX: &str = "# END rmq ";
 
 /// Returns the byte range of everything that was inserted for one cluster.
 ///
 /// # Errors
 ///
 /// The span of an unmatched marker.
-pub(super) fn find(text: &str, markers: &Markers) -> Result<Option<Range<usize>>, Span> {
-    let inserted = markers.range(text).map_err(|marker| Span::new(marker.start, marker.end))?;
-    Ok(inserted.map(|lines| with_line_end(text, generated_hosts_range(text, &lines).unwrap_or(lines))))
+pub(super) fn find_managed_block(text: &str, markers: &Markers) -> Result<Option<Range<usize>>, Span> {
+    let inserted = markers.block_range(text).map_err(|marker| Span::new(marker.start, marker.end))?;
+    Ok(inserted.map(|lines| include_added_line_break(text, generated_hosts_range(text, &lines).unwrap_or(lines))))
 }
 
 /// Extends the range to the enclosing `hosts` block, if `rmq` created it and it contains nothing else.
@@ -54,16 +54,16 @@ pub(super) fn insert(text: &str, at: usize, lines: &str, line_end: &str) -> Opti
 }
 
 /// Returns the `# BEGIN` marker of another cluster, if the offset is inside its managed block.
-pub(super) fn owner(text: &str, at: usize) -> Option<&str> {
+pub(super) fn enclosing_block_marker(text: &str, at: usize) -> Option<&str> {
     let mut open = None;
     for line in text.get(..at)?.split_inclusive('\n').map(str::trim) {
-        if line.starts_with(BEGIN) {
+        if line.starts_with(BEGIN_MARKER_PREFIX) {
             open = Some(line);
-        } else if line.starts_with(END) {
+        } else if line.starts_with(END_MARKER_PREFIX) {
             open = None;
         }
     }
-    let end = open?.replacen(BEGIN, END, 1);
+    let end = open?.replacen(BEGIN_MARKER_PREFIX, END_MARKER_PREFIX, 1);
     text.get(at..)?.lines().any(|line| line.trim() == end).then_some(open).flatten()
 }
 
@@ -73,7 +73,7 @@ pub(super) fn line_start(text: &str, at: usize) -> usize {
 }
 
 /// Returns the indentation before an offset, if only whitespace precedes it on its line.
-pub(super) fn indent(text: &str, at: usize) -> Option<&str> {
+pub(super) fn indent_before(text: &str, at: usize) -> Option<&str> {
     let before = text.get(line_start(text, at)..at)?;
     before.trim_matches([' ', '\t']).is_empty().then_some(before)
 }

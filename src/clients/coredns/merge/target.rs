@@ -34,20 +34,20 @@ pub(super) fn find<'a>(
     names: &[String],
     port: Option<u16>,
 ) -> Result<TargetBlock<'a>, Diagnostics> {
-    if let Some(key) = keys(corefile).find(|key| key.token.has_variable) {
+    if let Some(key) = server_block_keys(corefile).find(|key| key.token.has_variable) {
         return Err(super::variable_key_error(source_map, key.token.span));
     }
     let port = port.map_or_else(|| queried_port(corefile, source_map, names), |port| Ok(port.to_string()))?;
     let mut target: Option<(usize, &ServerBlock, &Key)> = None;
     for name in names {
-        let matching = candidates(corefile, name, &port);
+        let matching = best_matching_blocks(corefile, name, &port);
         let (index, block, key) = match matching.as_slice() {
             [only] => *only,
             [] => return Err(no_block_error(corefile, source_map, name, &port)),
             several => return Err(ambiguous_error(source_map, name, several)),
         };
         match target {
-            Some((other, _, first)) if other != index => return Err(split_names_error(source_map, first, key)),
+            Some((other, _, first)) if other != index => return Err(multiple_blocks_error(source_map, first, key)),
             _ => target = Some((index, block, key)),
         }
     }
@@ -57,25 +57,25 @@ pub(super) fn find<'a>(
     }
 }
 
-type Candidate<'a> = (usize, &'a ServerBlock, &'a Key);
+type CandidateBlock<'a> = (usize, &'a ServerBlock, &'a Key);
 
 /// Returns the server blocks with the longest zone that contains a name.
-fn candidates<'a>(corefile: &'a Corefile, name: &str, port: &str) -> Vec<Candidate<'a>> {
-    let mut all: Vec<Candidate<'a>> = Vec::new();
+fn best_matching_blocks<'a>(corefile: &'a Corefile, name: &str, port: &str) -> Vec<CandidateBlock<'a>> {
+    let mut all: Vec<CandidateBlock<'a>> = Vec::new();
     for (index, block) in corefile.blocks.iter().enumerate() {
         let keys = block.keys.iter().filter(|key| is_plain_dns(key) && key.port == port && key.zone.contains(name));
         all.extend(keys.map(|key| (index, block, key)));
     }
-    let longest = all.iter().map(|(.., key)| length(&key.zone)).max();
-    all.retain(|(.., key)| Some(length(&key.zone)) == longest);
+    let longest = all.iter().map(|(.., key)| zone_name_length(&key.zone)).max();
+    all.retain(|(.., key)| Some(zone_name_length(&key.zone)) == longest);
     all
 }
 
-fn keys(corefile: &Corefile) -> impl Iterator<Item = &Key> {
+fn server_block_keys(corefile: &Corefile) -> impl Iterator<Item = &Key> {
     corefile.blocks.iter().flat_map(|block| &block.keys)
 }
 
-fn length(zone: &Zone) -> usize {
+fn zone_name_length(zone: &Zone) -> usize {
     match zone {
         Zone::Domain(name) => name.len(),
         Zone::Reverse(_) => 0,
@@ -102,7 +102,7 @@ fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -
         ([port], _) | (_, [port]) => Ok((*port).to_owned()),
         ([], _) => Err(no_block_error(corefile, source_map, names.first().map_or(".", String::as_str), "53")),
         _ => {
-            let serving: Vec<&Key> = keys(corefile).filter(serves_names).collect();
+            let serving: Vec<&Key> = server_block_keys(corefile).filter(serves_names).collect();
             let message = msg!("the names are answered on several ports: {}", all.join(", "));
             let help = "say with `--port` on which one Pods ask: the targetPort of the Service of the cluster DNS";
             Err(error_with_labels(source_map, &serving, message).help(help).into())
@@ -122,25 +122,27 @@ fn no_block_error(corefile: &Corefile, source_map: &SourceMap, name: &str, port:
     error_with_labels(source_map, &all, message).help(help).into()
 }
 
-fn ambiguous_error(source_map: &SourceMap, name: &str, several: &[Candidate<'_>]) -> Diagnostics {
+fn ambiguous_error(source_map: &SourceMap, name: &str, several: &[CandidateBlock<'_>]) -> Diagnostics {
     let message = msg!("{} server blocks answer `{}` on one port", several.len(), display_name(name));
     let help =
         "only `view` or `bind` tells them apart: put the lines of `rmq coredns hosts` into the right one yourself";
     error_with_labels(source_map, &several.iter().map(|(.., key)| *key).collect::<Vec<_>>(), message).help(help).into()
 }
 
-fn split_names_error(source_map: &SourceMap, first: &Key, other: &Key) -> Diagnostics {
+fn multiple_blocks_error(source_map: &SourceMap, first: &Key, other: &Key) -> Diagnostics {
     let message = "the names are answered by two server blocks";
     let error = Diagnostic::error(code::SERVER_BLOCK_UNCLEAR, message);
-    let error =
-        source_map.at(first.token.span, error.help("take a domain that one server block answers as `external.domain`"));
-    source_map.label(other.token.span, "and here", error).into()
+    let error = source_map.locate_diagnostic(
+        first.token.span,
+        error.help("take a domain that one server block answers as `external.domain`"),
+    );
+    source_map.add_label(other.token.span, "and here", error).into()
 }
 
 /// Returns an error that points at each candidate.
 fn error_with_labels(source_map: &SourceMap, candidates: &[&Key], message: Message) -> Diagnostic {
     let mut spans = candidates.iter().map(|key| key.token.span);
     let first = spans.next().unwrap_or(Span::new(0, 0));
-    let error = source_map.at(first, Diagnostic::error(code::SERVER_BLOCK_UNCLEAR, message));
-    spans.take(8).fold(error, |error, span| source_map.label(span, "and here", error))
+    let error = source_map.locate_diagnostic(first, Diagnostic::error(code::SERVER_BLOCK_UNCLEAR, message));
+    spans.take(8).fold(error, |error, span| source_map.add_label(span, "and here", error))
 }

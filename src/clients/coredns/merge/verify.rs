@@ -8,7 +8,7 @@ use crate::clients::coredns::Record;
 use crate::clients::coredns::corefile::{Corefile, Token};
 
 /// The expected effect of the inserted lines.
-pub(super) enum Expected<'a> {
+pub(super) enum ExpectedChange<'a> {
     /// The server block with this index has exactly one `hosts` directive, which resolves these records.
     Hosts(usize, &'a [Record]),
     /// The server block with this index (first field) gains this many directives (second field).
@@ -18,38 +18,45 @@ pub(super) enum Expected<'a> {
 }
 
 /// Returns true if the lines in `inserted` have the expected effect and everything else parses as before.
-pub(super) fn is_as_expected(before: &Corefile, text: &str, inserted: &Range<usize>, expected: &Expected<'_>) -> bool {
+pub(super) fn is_as_expected(
+    before: &Corefile,
+    text: &str,
+    inserted: &Range<usize>,
+    expected: &ExpectedChange<'_>,
+) -> bool {
     let Ok(after) = Corefile::parse(text) else { return false };
     let is_inserted = |token: &Token| inserted.contains(&token.span.range().start);
-    if structure(&after, is_inserted) != structure(before, |_| false) || after.imports.len() != before.imports.len() {
+    if block_tokens(&after, is_inserted) != block_tokens(before, |_| false)
+        || after.imports.len() != before.imports.len()
+    {
         return false;
     }
     match expected {
-        Expected::Hosts(index, records) => {
+        ExpectedChange::Hosts(index, records) => {
             let Some(block) = after.blocks.get(*index) else { return false };
             let mut all = block.directives_of("hosts").map(Hosts::read);
             match (all.next(), all.next()) {
-                (Some(Ok(hosts)), None) => records.iter().all(|record| resolves(&hosts, record)),
+                (Some(Ok(hosts)), None) => records.iter().all(|record| resolves_record(&hosts, record)),
                 _ => false,
             }
         }
-        Expected::Directives(index, count) => after.blocks.get(*index).is_some_and(|block| {
+        ExpectedChange::Directives(index, count) => after.blocks.get(*index).is_some_and(|block| {
             let firsts = block.directives.iter().filter_map(|directive| directive.tokens.first());
             firsts.filter(|first| is_inserted(first)).count() == *count
         }),
-        Expected::Block => after.blocks.len() == before.blocks.len() + 1,
+        ExpectedChange::Block => after.blocks.len() == before.blocks.len() + 1,
     }
 }
 
-fn resolves(hosts: &Hosts<'_>, record: &Record) -> bool {
-    let name = super::qualified(&record.name);
+fn resolves_record(hosts: &Hosts<'_>, record: &Record) -> bool {
+    let name = super::lowercase_fqdn(&record.name);
     hosts.names().any(|(host, address, _)| host == name && Some(address) == record.address.map(IpAddr::V4))
 }
 
-type Structure = Vec<(Vec<String>, Vec<Vec<String>>)>;
+type BlockTokens = Vec<(Vec<String>, Vec<Vec<String>>)>;
 
 /// Returns the tokens of all server blocks, except the excluded ones.
-fn structure(corefile: &Corefile, is_excluded: impl Fn(&Token) -> bool) -> Structure {
+fn block_tokens(corefile: &Corefile, is_excluded: impl Fn(&Token) -> bool) -> BlockTokens {
     let texts = |tokens: &mut dyn Iterator<Item = &Token>| -> Vec<String> {
         tokens.filter(|token| !is_excluded(token)).map(|token| token.text.clone()).collect()
     };

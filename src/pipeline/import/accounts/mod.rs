@@ -17,7 +17,7 @@ use super::warnings::{Warnings, first_word};
 use crate::values::schema::format;
 use crate::yaml::{Value, mapping};
 use permissions::Permissions;
-use rules::Rules;
+use rules::RuleConverter;
 use secrets::Secrets;
 pub(super) use secrets::check_release;
 
@@ -42,10 +42,12 @@ struct Account {
 impl Accounts {
     /// Takes the accounts from the top level of a document.
     pub(super) fn read(&mut self, document: &mut Fields<'_>) {
-        for address in self.list(document, "globalWhiteRemoteAddresses").iter().filter(|item| !item.is_empty()) {
-            document.warnings.add(Reason::GlobalAllowlist, &scalars::address(address));
+        for address in
+            self.take_list_field(document, "globalWhiteRemoteAddresses").iter().filter(|item| !item.is_empty())
+        {
+            document.warnings.add(Reason::GlobalAllowlist, &scalars::printable_ip_pattern(address));
         }
-        for item in self.list(document, "accounts") {
+        for item in self.take_list_field(document, "accounts") {
             let Some(account) = Account::read(item, document.warnings) else { continue };
             let position = *self.positions.entry(account.name.clone()).or_insert(self.definitions.len());
             match self.definitions.get_mut(position) {
@@ -55,31 +57,36 @@ impl Accounts {
         }
     }
 
-    fn list(&mut self, document: &mut Fields<'_>, key: &str) -> Vec<Item> {
+    fn take_list_field(&mut self, document: &mut Fields<'_>, key: &str) -> Vec<Item> {
         let Some(item) = document.take(key) else { return Vec::new() };
         self.is_enabled = true;
         match item.content {
             Content::List(items) => return items,
             Content::Null => {}
-            _ => document.warnings.add_with(Reason::WrongShape, key, &item.location.to_string()),
+            _ => document.warnings.add_with_detail(Reason::WrongShape, key, &item.location.to_string()),
         }
         Vec::new()
     }
 
     /// Returns the section `acl` and its Secrets. `imported` has the names of the imported topics and consumer groups.
-    pub(super) fn values(self, release: &str, imported: [Vec<&str>; 2], warnings: &mut Warnings) -> (Value, String) {
+    pub(super) fn into_values_and_secrets(
+        self,
+        release: &str,
+        imported: [Vec<&str>; 2],
+        warnings: &mut Warnings,
+    ) -> (Value, String) {
         if !self.is_enabled {
             return (Value::Null, String::new());
         }
-        let (mut secrets, mut rules) = (Secrets::new(release), Rules::new(imported));
+        let (mut secrets, mut rules) = (Secrets::new(release), RuleConverter::new(imported));
         let (mut users, mut has_admin) = (Vec::new(), false);
         for definitions in self.definitions {
             let Some(account) = Account::merge(definitions, warnings) else { continue };
             let name = account.name.as_str();
             let is_superuser = account.is_admin && account.permissions.is_unrestricted();
             let is_primary_admin = is_superuser && !has_admin;
-            if !format::USER_NAME.accepts(name) || !is_primary_admin && secrets::is_unmountable(name) {
-                warnings.add_with(Reason::AccountName, &first_word(name), &account.location.to_string());
+            if !format::USER_NAME.accepts(name) || !is_primary_admin && secrets::is_invalid_mount_name(name) {
+                warnings.add_with_detail(Reason::AccountName, &first_word(name), &account.location.to_string());
             } else if !secrets::is_valid_password(&account.password) {
                 warnings.add(Reason::Password, name);
             } else if is_primary_admin {
@@ -98,7 +105,7 @@ impl Accounts {
             warnings.add(Reason::NoAdmin, &secrets.admin_name());
         }
         let admin = secrets.admin_name().into();
-        (mapping([("enabled", true.into()), ("adminSecret", admin), ("users", list_or_null(users))]), secrets.text())
+        (mapping([("enabled", true.into()), ("adminSecret", admin), ("users", list_or_null(users))]), secrets.to_yaml())
     }
 }
 
@@ -124,7 +131,7 @@ impl Account {
             }
         }
         if let Some(address) = fields.take_non_empty("whiteRemoteAddress") {
-            fields.report(Reason::AccountAllowlist, &scalars::address(&address));
+            fields.report(Reason::AccountAllowlist, &scalars::printable_ip_pattern(&address));
         }
         let admin = fields.take_non_empty("admin");
         if let Some(item) = admin.as_ref().filter(|item| item.as_bool().is_none()) {
@@ -146,7 +153,7 @@ impl Account {
                 != (&first.password, first.is_admin, &first.permissions)
         };
         for other in definitions.iter().filter(differs) {
-            warnings.add_with(Reason::DuplicateAccount, &first_word(&first.name), &other.location.to_string());
+            warnings.add_with_detail(Reason::DuplicateAccount, &first_word(&first.name), &other.location.to_string());
         }
         let is_admin = definitions.iter().all(|account| account.is_admin);
         let permissions =

@@ -15,51 +15,51 @@ pub(super) type Actions = u8;
 pub(super) const DENY: Actions = 0;
 pub(super) const PUB: Actions = 1;
 pub(super) const SUB: Actions = 2;
-pub(super) const BOTH: Actions = PUB | SUB;
+pub(super) const PUB_SUB: Actions = PUB | SUB;
 
 /// The permissions for topics, or those for consumer groups.
 #[derive(Default, PartialEq)]
-pub(super) struct Access {
+pub(super) struct ResourcePermissions {
     pub(super) default: Actions,
     pub(super) named: BTreeMap<String, Actions>,
 }
 
 #[derive(Default, PartialEq)]
 pub(super) struct Permissions {
-    pub(super) topics: Access,
-    pub(super) groups: Access,
+    pub(super) topics: ResourcePermissions,
+    pub(super) groups: ResourcePermissions,
 }
 
 impl Permissions {
     pub(super) fn read(fields: &mut Fields<'_>, is_admin: bool) -> Self {
         let mut permissions = Self::default();
-        permissions.topics.default = read_default(fields, "defaultTopicPerm");
-        permissions.groups.default = read_default(fields, "defaultGroupPerm");
+        permissions.topics.default = take_default_permission(fields, "defaultTopicPerm");
+        permissions.groups.default = take_default_permission(fields, "defaultGroupPerm");
         let mut has_rules = false;
         // RocketMQ puts both lists into one map in this order, so the last rule for a resource wins.
         for key in ["groupPerms", "topicPerms"] {
             let Some(list) = fields.take_non_empty(key) else { continue };
             has_rules = true;
             match &list.content {
-                Content::List(rules) => rules.iter().for_each(|rule| permissions.add(key, rule, fields)),
+                Content::List(rules) => rules.iter().for_each(|rule| permissions.add_rule(key, rule, fields)),
                 _ => permissions.report_malformed(key, &list, fields),
             }
         }
         // RocketMQ 4 applies the permissions of an administrator only if it has named rules.
         if is_admin && !has_rules {
-            (permissions.topics.default, permissions.groups.default) = (BOTH, BOTH);
+            (permissions.topics.default, permissions.groups.default) = (PUB_SUB, PUB_SUB);
         }
         permissions
     }
 
-    fn access_mut(&mut self, key: &str) -> &mut Access {
+    fn access_mut(&mut self, key: &str) -> &mut ResourcePermissions {
         if key == "groupPerms" { &mut self.groups } else { &mut self.topics }
     }
 
-    fn add(&mut self, key: &str, rule: &Item, fields: &mut Fields<'_>) {
+    fn add_rule(&mut self, key: &str, rule: &Item, fields: &mut Fields<'_>) {
         let parts: Vec<&str> = rule.text().unwrap_or_default().split('=').filter(|part| !part.is_empty()).collect();
         let [name, permission] = parts[..] else { return self.report_malformed(key, rule, fields) };
-        let name = trim(name);
+        let name = trim_like_java(name);
         let detail = || format!("{key}: {}, {}", first_word(name), rule.location);
         let actions = parse(permission).unwrap_or_else(|| {
             fields.report(Reason::UnknownPermission, &detail());
@@ -91,31 +91,31 @@ impl Permissions {
 
     /// Returns true if the account may use every topic and every consumer group.
     pub(super) fn is_unrestricted(&self) -> bool {
-        self.topics.allowed_everywhere() == BOTH && self.groups.allowed_everywhere() & SUB != 0
+        self.topics.allowed_everywhere() == PUB_SUB && self.groups.allowed_everywhere() & SUB != 0
     }
 
     /// Returns the intersection of the given permissions.
     pub(super) fn intersect(all: &[&Self]) -> Self {
         Self {
-            topics: Access::intersect(all.iter().map(|permissions| &permissions.topics)),
-            groups: Access::intersect(all.iter().map(|permissions| &permissions.groups)),
+            topics: ResourcePermissions::intersect(all.iter().map(|permissions| &permissions.topics)),
+            groups: ResourcePermissions::intersect(all.iter().map(|permissions| &permissions.groups)),
         }
     }
 }
 
-impl Access {
+impl ResourcePermissions {
     /// Returns the actions that are allowed on every resource.
     pub(super) fn allowed_everywhere(&self) -> Actions {
         self.named.values().fold(self.default, |actions, named| actions & named)
     }
 
     fn intersect<'a>(all: impl ExactSizeIterator<Item = &'a Self>) -> Self {
-        let (total, mut default) = (all.len(), BOTH);
+        let (total, mut default) = (all.len(), PUB_SUB);
         let mut named: BTreeMap<&str, (Actions, usize)> = BTreeMap::new();
         for access in all {
             default &= access.default;
             for (name, actions) in &access.named {
-                let (common, count) = named.entry(name).or_insert((BOTH, 0));
+                let (common, count) = named.entry(name).or_insert((PUB_SUB, 0));
                 *common &= actions;
                 *count += 1;
             }
@@ -126,7 +126,7 @@ impl Access {
     }
 }
 
-fn read_default(fields: &mut Fields<'_>, key: &str) -> Actions {
+fn take_default_permission(fields: &mut Fields<'_>, key: &str) -> Actions {
     let Some(item) = fields.take_non_empty(key) else { return DENY };
     item.text().and_then(parse).unwrap_or_else(|| {
         fields.report(Reason::UnknownPermission, &format!("{key}, {}", item.location));
@@ -136,16 +136,16 @@ fn read_default(fields: &mut Fields<'_>, key: &str) -> Actions {
 
 /// Parses a permission. RocketMQ treats every other word as `DENY`, including `ANY` and `pub`.
 fn parse(permission: &str) -> Option<Actions> {
-    match trim(permission) {
+    match trim_like_java(permission) {
         "DENY" => Some(DENY),
         "PUB" => Some(PUB),
         "SUB" => Some(SUB),
-        "PUB|SUB" | "SUB|PUB" => Some(BOTH),
+        "PUB|SUB" | "SUB|PUB" => Some(PUB_SUB),
         _ => None,
     }
 }
 
 /// Trims as Java does, which keeps a no-break space.
-fn trim(text: &str) -> &str {
+fn trim_like_java(text: &str) -> &str {
     text.trim_matches(|ch| ch <= ' ')
 }

@@ -8,7 +8,7 @@ use crate::yaml::{Node, mapping, write};
 
 const MAX_PASSWORD_BYTES: usize = 64;
 /// Leaves room for `-account-`, an account name and a number in the 253 characters of a Secret name.
-const MAX_RELEASE_BYTES: usize = 170;
+const MAX_RELEASE_NAME_BYTES: usize = 170;
 
 pub(super) struct Secrets<'a> {
     release: &'a str,
@@ -57,7 +57,7 @@ impl<'a> Secrets<'a> {
         self.manifests.push(write::document(&Node::generated(mapping(manifest))));
     }
 
-    pub(super) fn text(&self) -> String {
+    pub(super) fn to_yaml(&self) -> String {
         self.manifests.join("---\n")
     }
 }
@@ -70,13 +70,13 @@ pub(super) fn is_valid_password(text: &str) -> bool {
 
 /// Returns true if a broker Pod cannot mount the Secret of a user. It is mounted at `NAME/password`, next to the
 /// administrator's `admin/password`, and Kubernetes rejects paths that start with `..`.
-pub(super) fn is_unmountable(account: &str) -> bool {
+pub(super) fn is_invalid_mount_name(account: &str) -> bool {
     matches!(account, "admin" | ".") || account.starts_with("..")
 }
 
 /// Checks that a release name can start the name of a Secret.
 pub(in crate::pipeline::import) fn check_release(release: &str) -> Result<(), Diagnostics> {
-    if release.len() <= MAX_RELEASE_BYTES && format::SECRET_NAME.accepts(&Secrets::new(release).admin_name()) {
+    if release.len() <= MAX_RELEASE_NAME_BYTES && format::SECRET_NAME.accepts(&Secrets::new(release).admin_name()) {
         return Ok(());
     }
     let error = Diagnostic::error(code::INVALID_NAME, msg!("`{}` cannot start the name of a Secret", release));

@@ -6,12 +6,12 @@ use crate::pipeline::import::item::{Content, FileLine, Item};
 const MAX_DEPTH: usize = 32;
 
 /// Returns the objects in a text, each with its source, or `None` if the text is not a sequence of JSON objects.
-pub(super) fn objects(text: &str, location: FileLine) -> Option<Vec<(Item, &str)>> {
+pub(super) fn parse_objects(text: &str, location: FileLine) -> Option<Vec<(Item, &str)>> {
     let mut reader = Reader { rest: text, location };
     let mut objects = Vec::new();
     while reader.peek() == Some('{') {
         let start = reader.rest;
-        let object = reader.value(0)?;
+        let object = reader.parse_value(0)?;
         objects.push((object, start.get(..start.len() - reader.rest.len())?));
     }
     reader.rest.is_empty().then_some(objects)
@@ -41,49 +41,49 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn skip(&mut self, delimiter: char) -> Option<()> {
+    fn consume_delimiter(&mut self, delimiter: char) -> Option<()> {
         self.peek().filter(|next| *next == delimiter)?;
         self.advance(1).map(drop)
     }
 
-    fn value(&mut self, depth: usize) -> Option<Item> {
+    fn parse_value(&mut self, depth: usize) -> Option<Item> {
         let first = self.peek().filter(|_| depth < MAX_DEPTH)?;
         let location = self.location.clone();
         let content = match first {
-            '{' => Content::Map(self.members('}', |reader| reader.entry(depth + 1))?),
-            '[' => Content::List(self.members(']', |reader| reader.value(depth + 1))?),
-            '"' => Content::Quoted(self.string()?),
-            _ => Content::unquoted(self.bare_token()?),
+            '{' => Content::Map(self.parse_members('}', |reader| reader.parse_entry(depth + 1))?),
+            '[' => Content::List(self.parse_members(']', |reader| reader.parse_value(depth + 1))?),
+            '"' => Content::Quoted(self.parse_string()?),
+            _ => Content::unquoted(self.parse_bare_token()?),
         };
         Some(Item { location, content })
     }
 
-    fn members<T>(&mut self, end: char, member: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
+    fn parse_members<T>(&mut self, end: char, member: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
         self.advance(1)?;
         let mut members = Vec::new();
-        while self.skip(end).is_none() {
+        while self.consume_delimiter(end).is_none() {
             members.push(member(self)?);
             if self.peek()? != end {
-                self.skip(',')?;
+                self.consume_delimiter(',')?;
             }
         }
         Some(members)
     }
 
-    fn entry(&mut self, depth: usize) -> Option<(String, Item)> {
-        let key = if self.peek()? == '"' { self.string()? } else { self.bare_token()?.to_owned() };
+    fn parse_entry(&mut self, depth: usize) -> Option<(String, Item)> {
+        let key = if self.peek()? == '"' { self.parse_string()? } else { self.parse_bare_token()?.to_owned() };
         let location = self.location.clone();
-        self.skip(':')?;
-        Some((key, Item { location, ..self.value(depth)? }))
+        self.consume_delimiter(':')?;
+        Some((key, Item { location, ..self.parse_value(depth)? }))
     }
 
-    fn string(&mut self) -> Option<String> {
+    fn parse_string(&mut self) -> Option<String> {
         let mut strings = serde_json::Deserializer::from_str(self.rest).into_iter::<String>();
         let text = strings.next()?.ok()?;
         self.advance(strings.byte_offset()).map(|_| text)
     }
 
-    fn bare_token(&mut self) -> Option<&'a str> {
+    fn parse_bare_token(&mut self) -> Option<&'a str> {
         let length = self.rest.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"_.+-".contains(byte));
         self.advance(length.count()).filter(|word| !word.is_empty())
     }

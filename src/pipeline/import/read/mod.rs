@@ -9,7 +9,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, msg};
 use crate::k8s::documents;
 
 /// Returns each document of a file, with its text.
-pub(super) fn documents(sources: &Sources, file: SourceId) -> Result<Vec<(Item, &str)>, Diagnostics> {
+pub(super) fn parse_documents(sources: &Sources, file: SourceId) -> Result<Vec<(Item, &str)>, Diagnostics> {
     let text = sources.text(file);
     let name = sources.get(file).map_or("", |source| source.name.as_str());
     let (mut location, mut counted) = (FileLine { file: name.into(), line: 1 }, 0);
@@ -18,13 +18,13 @@ pub(super) fn documents(sources: &Sources, file: SourceId) -> Result<Vec<(Item, 
         let (start, content) = (document.location().span.range().start, document.content());
         location.line += text.get(counted..start).unwrap_or_default().matches('\n').count();
         counted = start;
-        if let Some(objects) = json::objects(content, location.clone()) {
+        if let Some(objects) = json::parse_objects(content, location.clone()) {
             all.extend(objects);
             continue;
         }
         // Run `rmq`'s regular YAML parser first: it explains syntax errors, and limits nesting and aliases.
         document.read().map_err(|errors| without_passwords(&errors, content))?;
-        all.extend(yaml::documents(content, &location).into_iter().map(|item| (item, content)));
+        all.extend(yaml::parse_documents(content, &location).into_iter().map(|item| (item, content)));
     }
     Ok(all)
 }

@@ -12,7 +12,7 @@ use crate::pipeline::import::item::{Content, FileLine, Item};
 /// Reads a document that `crate::yaml` has accepted, so its nesting and aliases are bounded.
 ///
 /// `crate::yaml` stops checking at a `...` line, so any content after that line is returned as an opaque item.
-pub(super) fn documents(text: &str, start: &FileLine) -> Vec<Item> {
+pub(super) fn parse_documents(text: &str, start: &FileLine) -> Vec<Item> {
     let options = granit_parser::options! { emit_comments: false, flow_nesting_limit: 1000, block_nesting_limit: 1000 };
     let mut builder = Builder::default();
     let mut location = start.clone();
@@ -43,12 +43,14 @@ impl Builder {
             Event::Scalar(..) | Event::SequenceStart(..) | Event::MappingStart(..) if self.root.is_some() => {
                 return false;
             }
-            Event::Scalar(text, style, anchor, tag) => self.add(anchor, location, scalar(&text, style, tag.as_deref())),
+            Event::Scalar(text, style, anchor, tag) => {
+                self.add(anchor, location, resolve_scalar(&text, style, tag.as_deref()))
+            }
             Event::SequenceStart(_, anchor, _) | Event::MappingStart(_, anchor, _) => {
                 self.open.push((anchor, location, Vec::new()));
             }
-            Event::SequenceEnd => self.close(Content::List),
-            Event::MappingEnd => self.close(mapping),
+            Event::SequenceEnd => self.close_collection(Content::List),
+            Event::MappingEnd => self.close_collection(build_mapping),
             Event::Alias(anchor) => {
                 let content = self.anchors.get(&anchor).map_or(Content::Opaque, |item| item.content.clone());
                 self.add(0, location, content);
@@ -58,7 +60,7 @@ impl Builder {
         true
     }
 
-    fn close(&mut self, content: fn(Vec<Item>) -> Content) {
+    fn close_collection(&mut self, content: fn(Vec<Item>) -> Content) {
         if let Some((anchor, location, children)) = self.open.pop() {
             self.add(anchor, location, content(children));
         }
@@ -76,7 +78,7 @@ impl Builder {
     }
 }
 
-fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Content {
+fn resolve_scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Content {
     let Some((handle, suffix)) = tag.map(Tag::parts) else {
         return if style == ScalarStyle::Plain { Content::unquoted(text) } else { Content::Quoted(text.to_owned()) };
     };
@@ -89,7 +91,7 @@ fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Content {
 
 /// Builds a mapping from alternating keys and values, and resolves `<<` merge keys.
 /// An explicit key overrides a merged one, and an earlier merge overrides a later one.
-fn mapping(children: Vec<Item>) -> Content {
+fn build_mapping(children: Vec<Item>) -> Content {
     let (mut entries, mut merged) = (Vec::new(), Vec::new());
     let mut children = children.into_iter();
     while let (Some(key), Some(value)) = (children.next(), children.next()) {

@@ -13,7 +13,7 @@ pub const ADDRESS: Format = Format {
 };
 
 /// The `HOST:PORT` address of a RocketMQ server.
-pub(crate) const SERVER: Format = Format {
+pub(crate) const SERVER_ADDRESS: Format = Format {
     expected: "a host and a port",
     help: "write `HOST:PORT`, such as `192.168.1.10:9876`; each server is an item of its own",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?:[0-9]{1,5}$"),
@@ -149,10 +149,10 @@ mod tests {
     #[test]
     fn help_mentions_upper_case_and_url_schemes() {
         for (format, text, want) in [
-            (&SERVER, "Old-NS.example.com:9876", Some("lower case")),
-            (&SERVER, "http://10.0.0.1:9876", Some("without `http://`")),
-            (&SERVER, "https://mq.example.com", Some("without `http://`")),
-            (&SERVER, "old_ns:9876", None),
+            (&SERVER_ADDRESS, "Old-NS.example.com:9876", Some("lower case")),
+            (&SERVER_ADDRESS, "http://10.0.0.1:9876", Some("without `http://`")),
+            (&SERVER_ADDRESS, "https://mq.example.com", Some("without `http://`")),
+            (&SERVER_ADDRESS, "old_ns:9876", None),
             (&ADDRESS, "Node1", Some("lower case")),
             (&DOMAIN, "MQ.example.com", Some("lower case")),
         ] {

@@ -36,7 +36,7 @@ pub const TAG: Format = Format {
     expected: "an image tag or digest",
     help: "write at most 128 letters, digits, `_`, `.` and `-`, or `sha256:` with 64 hexadecimal digits, or both with `@` between them",
     pattern: Some("^([A-Za-z0-9_][A-Za-z0-9_.-]{0,127}|([A-Za-z0-9_][A-Za-z0-9_.-]{0,127}@)?sha256:[a-f0-9]{64})$"),
-    check: |text| require(is_tag(text) || is_sha256(text) || is_pinned_tag(text)),
+    check: |text| require(is_tag(text) || is_sha256(text) || is_tag_with_digest(text)),
 };
 
 /// The components of an image reference, without normalization.
@@ -64,7 +64,7 @@ impl<'a> Reference<'a> {
         // Docker interprets 64 hexadecimal digits as the ID of a local image.
         let is_image_id = text.len() == 64 && text.bytes().all(is_hex);
         let is_valid = registry.is_none_or(is_host_and_port)
-            && is_path(path)
+            && is_repository_path(path)
             && tag.is_none_or(is_tag)
             && digest.is_none_or(is_digest)
             && !is_image_id;
@@ -100,7 +100,9 @@ fn check_registry(text: &str) -> Result<(), FormatError> {
         () if text.contains('@') => {
             "leave the user and the password out: log in with the tool that copies, and give Pods a pull Secret"
         }
-        () if !is_host_and_port(host) || !(path.is_empty() || is_path(path.strip_suffix('/').unwrap_or(path))) => {
+        () if !is_host_and_port(host)
+            || !(path.is_empty() || is_repository_path(path.strip_suffix('/').unwrap_or(path))) =>
+        {
             return Err(FormatError::Plain);
         }
         () if is_registry(host) => return Ok(()),
@@ -120,12 +122,12 @@ fn is_host_and_port(text: &str) -> bool {
     is_dns_name(&host.to_ascii_lowercase()) && (port.is_empty() || port.strip_prefix(':').is_some_and(is_port))
 }
 
-fn is_path(text: &str) -> bool {
-    text.len() <= 255 && text.split('/').all(is_component)
+fn is_repository_path(text: &str) -> bool {
+    text.len() <= 255 && text.split('/').all(is_path_component)
 }
 
 /// Returns true for lower-case letters and digits, separated by one `.`, one or two `_`, or any number of `-`.
-fn is_component(text: &str) -> bool {
+fn is_path_component(text: &str) -> bool {
     let is_inner = |ch: char| ch.is_ascii_lowercase() || ch.is_ascii_digit();
     let is_separator = |part: &str| matches!(part, "." | "_" | "__") || part.bytes().all(|byte| byte == b'-');
     has_alphanumeric_ends(text) && text.split(is_inner).all(is_separator)
@@ -136,7 +138,7 @@ fn is_tag(text: &str) -> bool {
     (1..=128).contains(&text.len()) && text.bytes().all(is_inner) && !text.starts_with(['.', '-'])
 }
 
-fn is_pinned_tag(text: &str) -> bool {
+fn is_tag_with_digest(text: &str) -> bool {
     text.split_once('@').is_some_and(|(tag, digest)| is_tag(tag) && is_sha256(digest))
 }
 

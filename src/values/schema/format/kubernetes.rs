@@ -53,7 +53,7 @@ pub const RESOURCE_NAME: Format = Format {
     expected: "the name of a resource",
     help: "write `cpu`, `memory`, `ephemeral-storage`, `hugepages-SIZE`, or a name with a domain such as `vendor.com/nic`",
     pattern: LABEL_KEY.pattern,
-    check: check_resource,
+    check: check_resource_name,
 };
 
 /// A non-negative quantity.
@@ -122,7 +122,7 @@ fn check_user_label(text: &str) -> Result<(), FormatError> {
     require(is_qualified_name(text))
 }
 
-fn check_resource(text: &str) -> Result<(), FormatError> {
+fn check_resource_name(text: &str) -> Result<(), FormatError> {
     let is_native = matches!(text, "cpu" | "memory" | "ephemeral-storage") || text.starts_with("hugepages-");
     require((is_native || text.contains('/')) && is_qualified_name(text))
 }

@@ -9,7 +9,7 @@ mod patch;
 mod rocketmq;
 mod timezone;
 
-pub(crate) use address::SERVER;
+pub(crate) use address::SERVER_ADDRESS;
 pub use address::{ADDRESS, CIDR, CLUSTER_DOMAIN, DOMAIN};
 pub use image::{IMAGE, REGISTRY, REPOSITORY, Reference, TAG};
 pub use kubernetes::{

@@ -2,7 +2,7 @@
 
 use super::{Format, require};
 
-const OPERATIONS: [&str; 6] = ["add", "remove", "replace", "move", "copy", "test"];
+const JSON_PATCH_OPERATIONS: [&str; 6] = ["add", "remove", "replace", "move", "copy", "test"];
 
 /// The kind of an object.
 pub const KIND: Format = Format {
@@ -20,7 +20,7 @@ pub const PATCH_OPERATION: Format = Format {
     expected: "an operation of a JSON patch",
     help: "write `add`, `remove`, `replace`, `move`, `copy` or `test`",
     pattern: Some("^(add|remove|replace|move|copy|test)$"),
-    check: |text| require(OPERATIONS.contains(&text)),
+    check: |text| require(JSON_PATCH_OPERATIONS.contains(&text)),
 };
 
 /// A JSON pointer to a field.

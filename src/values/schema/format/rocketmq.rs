@@ -123,7 +123,7 @@ fn check_jvm_option(text: &str) -> Result<(), FormatError> {
             "write `=` in place of the space, as in `--add-opens=java.base/java.nio=ALL-UNNAMED`",
         ));
     }
-    let is_single_option = head == text || allows_spaces(head);
+    let is_single_option = head == text || option_allows_spaces(head);
     require(
         is_single_option
             && text.starts_with('-')
@@ -134,7 +134,7 @@ fn check_jvm_option(text: &str) -> Result<(), FormatError> {
 }
 
 /// Returns true if the option has a string value, which may contain spaces. A space in any other option stops the JVM.
-fn allows_spaces(head: &str) -> bool {
+fn option_allows_spaces(head: &str) -> bool {
     match head.strip_prefix("-XX:") {
         Some(flag) => flag.split_once('=').is_some_and(|(_, value)| {
             let number = value.trim_end_matches(['k', 'K', 'm', 'M', 'g', 'G', 't', 'T']);
@@ -154,7 +154,7 @@ pub const PEER: Format = Format {
     expected: "a Raft peer",
     help: "write `ID-HOST:PORT` with an id of one letter and a number, such as `n0-broker-0.example.svc:40911`",
     pattern: Some("^[a-z][0-9]{1,4}-[a-z0-9.-]+:[0-9]{1,5}$"),
-    check: |text| require(is_peer(text)),
+    check: |text| require(is_dledger_peer(text)),
 };
 
 /// A Prometheus duration with a single unit.
@@ -228,7 +228,7 @@ fn is_group_index(text: &str) -> bool {
     is_number(text, 4) && (text == "0" || !text.starts_with('0'))
 }
 
-fn is_peer(text: &str) -> bool {
+fn is_dledger_peer(text: &str) -> bool {
     let Some((id, address)) = text.split_once('-') else { return false };
     let Some((host, port)) = address.split_once(':') else { return false };
     let number = id.strip_prefix(|c: char| c.is_ascii_lowercase()).unwrap_or_default();

@@ -10,10 +10,10 @@ pub const TIMEZONE: Format = Format {
     expected: "a time zone that Java knows",
     help: "write a name of the tz database, such as `UTC` or `Asia/Shanghai`",
     pattern: Some("^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"),
-    check,
+    check: check_timezone,
 };
 
-fn check(text: &str) -> Result<(), FormatError> {
+fn check_timezone(text: &str) -> Result<(), FormatError> {
     if include_str!("timezones.txt").lines().any(|name| name == text) {
         return Ok(());
     }

@@ -13,7 +13,7 @@ use crate::yaml::{Entry, Mapping, Node, Step, Value};
 /// Fails like [`parse`], and with `INVALID_SET` if a path passes through a value of the wrong type.
 pub(crate) fn apply(tree: &mut Mapping, text: &str, source: SourceId, syntax: &ValueSyntax) -> Result<(), Diagnostics> {
     if matches!(syntax, ValueSyntax::Json) && text.trim_start().starts_with('{') {
-        return apply_object(tree, text, source);
+        return merge_json_object(tree, text, source);
     }
     let assignments = parse(text, Some(source), syntax)?;
     let mut root = Node::generated(std::mem::take(tree));
@@ -25,7 +25,7 @@ pub(crate) fn apply(tree: &mut Mapping, text: &str, source: SourceId, syntax: &V
 }
 
 /// Merges the JSON object of `--set-json '{…}'` into the tree.
-fn apply_object(tree: &mut Mapping, text: &str, source: SourceId) -> Result<(), Diagnostics> {
+fn merge_json_object(tree: &mut Mapping, text: &str, source: SourceId) -> Result<(), Diagnostics> {
     let location = Location { source, span: Span::new(0, text.len()) };
     let Ok(mut node) = serde_json::from_str::<Node>(text) else {
         return Err(Diagnostic::error(code::INVALID_SET, "the values are not JSON")

@@ -60,7 +60,7 @@ fn parse(text: &str, source: Option<SourceId>, syntax: &ValueSyntax) -> Result<V
     let mut parser = Parser { scanner: Scanner::new(text), source, syntax };
     let mut assignments = Vec::new();
     while !parser.scanner.is_at_end() {
-        assignments.push(Assignment { path: parser.path()?, value: parser.value()? });
+        assignments.push(Assignment { path: parser.parse_path()?, value: parser.parse_value()? });
     }
     Ok(assignments)
 }
@@ -73,17 +73,17 @@ struct Parser<'a> {
 
 impl Parser<'_> {
     /// Parses a path and consumes the `=` after it.
-    fn path(&mut self) -> Result<Vec<Segment>, Diagnostics> {
+    fn parse_path(&mut self) -> Result<Vec<Segment>, Diagnostics> {
         let mut path = Vec::new();
         loop {
-            let token = self.scanner.until(&['=', '[', ',', '.']);
+            let token = self.scanner.read_until(&['=', '[', ',', '.']);
             let location = self.locate(token.span);
             self.check_key(&token, &path)?;
             path.push((Step::Key(token.text), location));
             let mut stop = token.stop;
             while stop == Some('[') {
-                path.push(self.index()?);
-                stop = self.after_index()?;
+                path.push(self.parse_index()?);
+                stop = self.consume_index_delimiter()?;
             }
             self.check_depth(&path)?;
             if stop == Some('=') {
@@ -115,8 +115,8 @@ impl Parser<'_> {
     }
 
     /// Parses the index after a `[` and consumes the `]`.
-    fn index(&mut self) -> Result<Segment, Diagnostics> {
-        let token = self.scanner.until(&[']']);
+    fn parse_index(&mut self) -> Result<Segment, Diagnostics> {
+        let token = self.scanner.read_until(&[']']);
         let location = self.locate(token.span);
         if token.stop.is_none() {
             return self.error(token.span, "an index has no closing `]`", "write `list[0]=value`");
@@ -134,8 +134,8 @@ impl Parser<'_> {
     }
 
     /// Consumes the delimiter after a `]`, which must be `[`, `.` or `=`.
-    fn after_index(&mut self) -> Result<Option<char>, Diagnostics> {
-        let token = self.scanner.until(&['[', '.', '=']);
+    fn consume_index_delimiter(&mut self) -> Result<Option<char>, Diagnostics> {
+        let token = self.scanner.read_until(&['[', '.', '=']);
         if token.text.is_empty() && token.stop.is_some() {
             return Ok(token.stop);
         }

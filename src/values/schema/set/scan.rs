@@ -53,7 +53,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Reads a token and consumes the first unescaped delimiter in `stops`. A backslash escapes the next character.
-    pub(super) fn until(&mut self, stops: &[char]) -> Token {
+    pub(super) fn read_until(&mut self, stops: &[char]) -> Token {
         let start = self.position;
         let mut text = String::new();
         loop {

@@ -4,7 +4,7 @@ use super::*;
 use crate::diagnostic::source::Sources;
 use crate::yaml::Mapping;
 
-fn set(base: &str, text: &str, syntax: &ValueSyntax) -> Result<String, Diagnostics> {
+fn apply_set_expression(base: &str, text: &str, syntax: &ValueSyntax) -> Result<String, Diagnostics> {
     let base: Node = serde_json::from_str(base).expect("a tree");
     let mut tree = base.as_mapping().expect("a mapping").clone();
     let source = Sources::new().add("--set[0]", text);
@@ -12,16 +12,16 @@ fn set(base: &str, text: &str, syntax: &ValueSyntax) -> Result<String, Diagnosti
     Ok(serde_json::to_string(&tree).expect("JSON"))
 }
 
-fn check(rows: &[(&str, &str, Option<&str>)], syntax: &ValueSyntax) {
+fn assert_set_results(rows: &[(&str, &str, Option<&str>)], syntax: &ValueSyntax) {
     for (base, text, want) in rows {
-        let got = set(base, text, syntax);
+        let got = apply_set_expression(base, text, syntax);
         assert_eq!(got.as_deref().ok(), *want, "{text}: {got:?}");
     }
 }
 
 #[test]
 fn scalars() {
-    check(
+    assert_set_results(
         &[
             ("{}", "", Some("{}")),
             ("{}", "a=1", Some(r#"{"a":1}"#)),
@@ -61,7 +61,7 @@ fn scalars() {
 
 #[test]
 fn escapes() {
-    check(
+    assert_set_results(
         &[
             ("{}", r"a=one\,two,b=three\,four", Some(r#"{"a":"one,two","b":"three,four"}"#)),
             ("{}", r"a=one\=two,b=three\=four", Some(r#"{"a":"one=two","b":"three=four"}"#)),
@@ -82,7 +82,7 @@ fn escapes() {
 
 #[test]
 fn paths() {
-    check(
+    assert_set_results(
         &[
             ("{}", "a.b=c", Some(r#"{"a":{"b":"c"}}"#)),
             ("{}", "a.b.c=d", Some(r#"{"a":{"b":{"c":"d"}}}"#)),
@@ -125,7 +125,7 @@ fn paths() {
 fn invalid_expressions_are_rejected() {
     let deep = format!("{}a=1", "a.".repeat(31));
     let deep_list = format!("a{}=1", "[0]".repeat(31));
-    check(
+    assert_set_results(
         &[
             ("{}", "a", None),
             ("{}", "a,b=", None),
@@ -167,12 +167,12 @@ fn invalid_expressions_are_rejected() {
 #[test]
 fn thirty_levels_are_accepted() {
     let text = format!("{}a=1", "a.".repeat(30));
-    assert!(set("{}", &text, &ValueSyntax::Typed).is_ok());
+    assert!(apply_set_expression("{}", &text, &ValueSyntax::Typed).is_ok());
 }
 
 #[test]
 fn strings() {
-    check(
+    assert_set_results(
         &[
             ("{}", "a=1234567890", Some(r#"{"a":"1234567890"}"#)),
             ("{}", "a=true,b=null,c=0", Some(r#"{"a":"true","b":"null","c":"0"}"#)),
@@ -185,7 +185,7 @@ fn strings() {
 
 #[test]
 fn json() {
-    check(
+    assert_set_results(
         &[
             (
                 r#"{"a":{"b":"x","c":"y"}}"#,
@@ -210,7 +210,7 @@ fn json() {
 #[test]
 fn files() {
     let contents = [("p1".to_owned(), "one\n".to_owned()), ("p2".to_owned(), "two".to_owned())];
-    check(
+    assert_set_results(
         &[
             ("{}", "a=p1", Some(r#"{"a":"one\n"}"#)),
             ("{}", "a.b[0]=p2,c={p1,p2}", Some(r#"{"a":{"b":["two"]},"c":["one\n","two"]}"#)),
@@ -243,7 +243,7 @@ proptest! {
     fn no_expression_panics(text in r#"([ab.=\[\]{},"\\019 -]|\PC){0,40}"#, base in 0..3_usize) {
         let base = [r#"{"a":[{"b":1}]}"#, r#"{"a":{"b":[0]}}"#, r#"{"a":1}"#][base];
         for syntax in [ValueSyntax::Typed, ValueSyntax::Text, ValueSyntax::Json, ValueSyntax::File(&[])] {
-            let _ = set(base, &text, &syntax);
+            let _ = apply_set_expression(base, &text, &syntax);
         }
         let _ = file_paths(&text);
     }

@@ -22,28 +22,28 @@ pub(crate) enum ValueSyntax<'a> {
 
 impl Parser<'_> {
     /// Parses a value and consumes the comma after it.
-    pub(super) fn value(&mut self) -> Result<Node, Diagnostics> {
+    pub(super) fn parse_value(&mut self) -> Result<Node, Diagnostics> {
         if matches!(self.syntax, ValueSyntax::Json) {
-            return self.json();
+            return self.parse_json();
         }
         if self.scanner.rest().starts_with('{') {
-            return self.list();
+            return self.parse_list();
         }
-        let token = self.scanner.until(&[',']);
-        self.scalar(&token)
+        let token = self.scanner.read_until(&[',']);
+        self.parse_scalar(&token)
     }
 
-    fn list(&mut self) -> Result<Node, Diagnostics> {
+    fn parse_list(&mut self) -> Result<Node, Diagnostics> {
         let start = self.scanner.offset();
         self.scanner.skip(1);
         let mut items = Vec::new();
         loop {
-            let token = self.scanner.until(&[',', '}']);
+            let token = self.scanner.read_until(&[',', '}']);
             let span = Span::new(start, self.scanner.offset());
             if token.stop.is_none() {
                 return self.error(span, "a list has no closing `}`", "write `key={a,b}`");
             }
-            items.push(self.scalar(&token)?);
+            items.push(self.parse_scalar(&token)?);
             if token.stop == Some('}') {
                 self.scanner.consume(',');
                 return Ok(Node { value: Value::Sequence(items), location: self.locate(span) });
@@ -51,16 +51,16 @@ impl Parser<'_> {
         }
     }
 
-    fn scalar(&self, token: &Token) -> Result<Node, Diagnostics> {
+    fn parse_scalar(&self, token: &Token) -> Result<Node, Diagnostics> {
         let value = match self.syntax {
             ValueSyntax::Typed => infer_type(&token.text),
             ValueSyntax::Text | ValueSyntax::Json => Value::from(token.text.as_str()),
-            ValueSyntax::File(contents) => self.content(contents, token)?,
+            ValueSyntax::File(contents) => self.lookup_file_content(contents, token)?,
         };
         Ok(Node { value, location: self.locate(token.span) })
     }
 
-    fn content(&self, contents: &[(String, String)], token: &Token) -> Result<Value, Diagnostics> {
+    fn lookup_file_content(&self, contents: &[(String, String)], token: &Token) -> Result<Value, Diagnostics> {
         let content = contents.iter().find(|(path, _)| *path == token.text);
         content.map(|(_, content)| Value::from(content.as_str())).ok_or_else(|| {
             Diagnostic::error(code::UNREADABLE_FILE, "the file of a `--set-file` was not read")
@@ -71,7 +71,7 @@ impl Parser<'_> {
     }
 
     /// Parses one JSON value. An empty value is `null`.
-    fn json(&mut self) -> Result<Node, Diagnostics> {
+    fn parse_json(&mut self) -> Result<Node, Diagnostics> {
         if self.skip_whitespace_and_comma() {
             let location = self.locate(Span::new(self.scanner.offset(), self.scanner.offset()));
             return Ok(Node { value: Value::Null, location });

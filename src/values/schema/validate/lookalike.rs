@@ -15,7 +15,7 @@ impl Validator<'_> {
     /// Warns if a valid string starts or ends with an invisible character.
     pub(super) fn warn_if_invisible_ends(&mut self, target: FieldValue, text: &str) {
         if text.starts_with(is_invisible) || text.ends_with(is_invisible) {
-            let diagnostic = target.locate(Diagnostic::warning(code::INVALID_VALUE, ""));
+            let diagnostic = target.attach_location(Diagnostic::warning(code::INVALID_VALUE, ""));
             self.as_lookalike_diagnostic(&diagnostic).into_iter().for_each(|typo| self.report(typo));
         }
     }

@@ -8,7 +8,7 @@ mod wrong_type;
 
 use super::field::{Field, Fields, Kind, find, iter_fields};
 use super::format::Format;
-use super::path::{item, join};
+use super::path::{join, join_index};
 use super::quoted::coerce;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
@@ -26,7 +26,7 @@ pub(crate) fn validate(root: Fields, tree: &Node, sources: &Sources) -> Diagnost
         return diagnostic.into();
     }
     let mut validator = Validator { root, sources, diagnostics: Diagnostics::new(), remaining: MAX_DIAGNOSTICS };
-    validator.section(root, tree, "");
+    validator.check_section(root, tree, "");
     validator.diagnostics.sort();
     validator.diagnostics
 }
@@ -52,7 +52,7 @@ struct FieldValue<'a> {
 
 impl FieldValue<'_> {
     /// Attaches the value's location and path to a diagnostic.
-    fn locate(self, diagnostic: Diagnostic) -> Diagnostic {
+    fn attach_location(self, diagnostic: Diagnostic) -> Diagnostic {
         diagnostic.at(self.node.location).path(self.path)
     }
 }
@@ -65,26 +65,26 @@ impl Validator<'_> {
         }
     }
 
-    fn section(&mut self, fields: Fields, node: &Node, path: &str) {
+    fn check_section(&mut self, fields: Fields, node: &Node, path: &str) {
         let Value::Mapping(mapping) = &node.value else { return };
         for entry in mapping {
             match find(fields, &entry.key) {
-                Some(field) => self.field(field, entry, path),
-                None => self.unknown(fields, entry, path),
+                Some(field) => self.check_field(field, entry, path),
+                None => self.report_unknown_key(fields, entry, path),
             }
         }
-        self.required(fields, node, path);
+        self.check_required_fields(fields, node, path);
     }
 
-    fn unknown(&mut self, fields: Fields, entry: &Entry, path: &str) {
-        let diagnostic = unknown::diagnostic(self.root, fields, entry, path);
+    fn report_unknown_key(&mut self, fields: Fields, entry: &Entry, path: &str) {
+        let diagnostic = unknown::unknown_key_error(self.root, fields, entry, path);
         self.report_invalid(&entry.key, diagnostic, |key| {
             let key = key.trim_start_matches(['-', ' ']).split(':').next().unwrap_or_default();
             entry.key.starts_with(is_lookalike) || find(fields, key).is_some()
         });
     }
 
-    fn required(&mut self, fields: Fields, node: &Node, path: &str) {
+    fn check_required_fields(&mut self, fields: Fields, node: &Node, path: &str) {
         let is_missing = |field: &&Field| node.get(field.name).is_none_or(|value| value.value == Value::Null);
         for field in iter_fields(fields).filter(|field| field.kind.is_required()).filter(is_missing) {
             let diagnostic = Diagnostic::error(code::INVALID_VALUE, msg!("`{}` has no `{}`", path, field.name));
@@ -93,35 +93,41 @@ impl Validator<'_> {
         }
     }
 
-    fn field(&mut self, field: &Field, entry: &Entry, parent: &str) {
+    fn check_field(&mut self, field: &Field, entry: &Entry, parent: &str) {
         let path = join(parent, &entry.key);
         let target = FieldValue { node: &entry.value, path: &path, is_secret: field.secret };
         match &field.kind {
             _ if target.node.value == Value::Null => {}
-            kind if !kind.matches_type(&target.node.value) => self.wrong_type(target, kind),
-            Kind::Section(fields) => self.section(fields, target.node, target.path),
+            kind if !kind.matches_type(&target.node.value) => self.report_type_mismatch(target, kind),
+            Kind::Section(fields) => self.check_section(fields, target.node, target.path),
             Kind::Switch(_) | Kind::Tree | Kind::Any => {}
-            Kind::Number { min, max, .. } => self.number(target, *min, *max),
-            Kind::Text { default, format } => self.text(target, format, *default),
-            Kind::Amount { format, .. } => self.amount(target, format),
-            Kind::Choice { words, .. } => self.choice(target, words),
-            Kind::Texts(format) => self.items(target, |validator, target| validator.item_text(target, format)),
+            Kind::Number { min, max, .. } => self.check_number_range(target, *min, *max),
+            Kind::Text { default, format } => self.check_string(target, format, *default),
+            Kind::Amount { format, .. } => self.check_quantity(target, format),
+            Kind::Choice { words, .. } => self.check_choice(target, words),
+            Kind::Texts(format) => {
+                self.check_items(target, |validator, target| validator.check_list_string(target, format))
+            }
             Kind::TextMap { key, value } => {
-                self.entries(target, key, |validator, target| validator.map_text(target, value));
+                self.check_entries(target, key, |validator, target| validator.check_string_element(target, value));
             }
             Kind::Amounts { key, value, .. } => {
-                self.entries(target, key, |validator, target| validator.map_amount(target, value));
+                self.check_entries(target, key, |validator, target| validator.check_map_quantity(target, value));
             }
-            Kind::Settings(key) => self.entries(target, key, Self::setting),
-            Kind::Rows(fields) => self.items(target, |validator, target| validator.row(fields, target)),
-            Kind::Table { key, fields } => self.entries(target, key, |validator, target| validator.row(fields, target)),
-            Kind::Object(fragment) => self.fragment(target, *fragment),
-            Kind::Objects(fragment) => self.fragments(target, *fragment),
+            Kind::Settings(key) => self.check_entries(target, key, Self::check_config_value),
+            Kind::Rows(fields) => {
+                self.check_items(target, |validator, target| validator.check_mapping_item(fields, target))
+            }
+            Kind::Table { key, fields } => {
+                self.check_entries(target, key, |validator, target| validator.check_mapping_item(fields, target))
+            }
+            Kind::Object(fragment) => self.check_k8s_schema(target, *fragment),
+            Kind::Objects(fragment) => self.check_k8s_objects(target, *fragment),
         }
     }
 
-    fn wrong_type(&mut self, target: FieldValue, kind: &Kind) {
-        let diagnostic = wrong_type::diagnostic(self.sources, target, kind);
+    fn report_type_mismatch(&mut self, target: FieldValue, kind: &Kind) {
+        let diagnostic = wrong_type::wrong_type_error(self.sources, target, kind);
         let Some(text) = target.node.as_str() else { return self.report(diagnostic) };
         self.report_invalid(text, diagnostic, |text| {
             let is_collection = !matches!(kind, Kind::Number { .. } | Kind::Switch(_));
@@ -129,10 +135,10 @@ impl Validator<'_> {
         });
     }
 
-    fn entries(&mut self, target: FieldValue, key: &Format, visit: impl Fn(&mut Self, FieldValue)) {
+    fn check_entries(&mut self, target: FieldValue, key: &Format, visit: impl Fn(&mut Self, FieldValue)) {
         for entry in target.node.as_mapping().into_iter().flatten() {
             let path = join(target.path, &entry.key);
-            self.key(key, entry, target.path);
+            self.check_map_key(key, entry, target.path);
             if entry.value.value != Value::Null {
                 let is_secret = target.is_secret || crate::diagnostic::redact::is_secret_name(&entry.key);
                 visit(self, FieldValue { node: &entry.value, path: &path, is_secret });
@@ -140,26 +146,26 @@ impl Validator<'_> {
         }
     }
 
-    fn row(&mut self, fields: Fields, target: FieldValue) {
+    fn check_mapping_item(&mut self, fields: Fields, target: FieldValue) {
         match target.node.value {
-            Value::Mapping(_) => self.section(fields, target.node, target.path),
-            _ => self.wrong_type(target, &Kind::Section(fields)),
+            Value::Mapping(_) => self.check_section(fields, target.node, target.path),
+            _ => self.report_type_mismatch(target, &Kind::Section(fields)),
         }
     }
 
-    fn fragments(&mut self, target: FieldValue, fragment: Fragment) {
-        self.items(target, |validator, target| {
+    fn check_k8s_objects(&mut self, target: FieldValue, fragment: Fragment) {
+        self.check_items(target, |validator, target| {
             if target.node.as_mapping().is_none() {
-                validator.wrong_type(target, &Kind::Object(fragment));
+                validator.report_type_mismatch(target, &Kind::Object(fragment));
             }
         });
         let items = target.node.as_sequence().unwrap_or_default();
         if items.iter().all(|item| item.as_mapping().is_some()) {
-            self.fragment(target, fragment);
+            self.check_k8s_schema(target, fragment);
         }
     }
 
-    fn fragment(&mut self, target: FieldValue, fragment: Fragment) {
+    fn check_k8s_schema(&mut self, target: FieldValue, fragment: Fragment) {
         for mut diagnostic in check_fragment(target.node, fragment, target.path).iter().cloned() {
             diagnostic.help.get_or_insert_with(|| "write it as the Kubernetes API describes this field".to_owned());
             self.diagnostics.push(diagnostic);
@@ -167,7 +173,7 @@ impl Validator<'_> {
     }
 
     /// Validates the items of a list. Only the first null item is reported.
-    fn items(&mut self, target: FieldValue, visit: impl Fn(&mut Self, FieldValue)) {
+    fn check_items(&mut self, target: FieldValue, visit: impl Fn(&mut Self, FieldValue)) {
         let mut has_seen_null = false;
         for (index, node) in target.node.as_sequence().unwrap_or_default().iter().enumerate() {
             let is_null = node.value == Value::Null;
@@ -175,7 +181,7 @@ impl Validator<'_> {
                 continue;
             }
             has_seen_null |= is_null;
-            visit(self, FieldValue { node, path: &item(target.path, index), is_secret: target.is_secret });
+            visit(self, FieldValue { node, path: &join_index(target.path, index), is_secret: target.is_secret });
         }
     }
 }

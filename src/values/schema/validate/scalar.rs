@@ -10,7 +10,7 @@ use crate::values::schema::format::{CONFIG_VALUE, Format, FormatError, SECRET_NA
 use crate::yaml::{Entry, Node, Value};
 
 impl Validator<'_> {
-    pub(super) fn number(&mut self, target: FieldValue, min: i64, max: i64) {
+    pub(super) fn check_number_range(&mut self, target: FieldValue, min: i64, max: i64) {
         let number = match target.node.value {
             Value::Int(number) => i128::from(number),
             Value::Uint(number) => i128::from(number),
@@ -21,17 +21,17 @@ impl Validator<'_> {
         }
         let message = msg!("`{}` is {}, but it must lie between {} and {}", target.path, number, min, max);
         let help = msg!("write a whole number from {} to {}", min, max);
-        self.report(target.locate(Diagnostic::error(code::OUT_OF_RANGE, message)).help(help));
+        self.report(target.attach_location(Diagnostic::error(code::OUT_OF_RANGE, message)).help(help));
     }
 
-    pub(super) fn text(&mut self, target: FieldValue, format: &Format, default: Option<&str>) {
+    pub(super) fn check_string(&mut self, target: FieldValue, format: &Format, default: Option<&str>) {
         let Some(text) = target.node.as_str() else { return };
         if !(text.is_empty() && default == Some("")) {
             self.check_format(target, format, text, default);
         }
     }
 
-    pub(super) fn amount(&mut self, target: FieldValue, format: &Format) {
+    pub(super) fn check_quantity(&mut self, target: FieldValue, format: &Format) {
         self.warn_if_octal(target);
         self.check_format(target, format, &scalar_to_string(&target.node.value), None);
     }
@@ -44,43 +44,43 @@ impl Validator<'_> {
         let Some(decimal) = literal.parse::<i128>().ok().map(|number| number.to_string()) else { return };
         if decimal != parsed {
             let message = changed_number_message(target.path, &literal, &parsed);
-            let diagnostic = target.locate(Diagnostic::warning(code::INVALID_VALUE, message));
+            let diagnostic = target.attach_location(Diagnostic::warning(code::INVALID_VALUE, message));
             self.report(diagnostic.help(msg!("write `{}`, or `{}` if that is meant", parsed, decimal)));
         }
     }
 
     /// Validates an item of a list of strings.
-    pub(super) fn item_text(&mut self, target: FieldValue, format: &'static Format) {
-        self.map_text(target, format);
+    pub(super) fn check_list_string(&mut self, target: FieldValue, format: &'static Format) {
+        self.check_string_element(target, format);
         if target.node.as_str().is_some_and(|text| format.accepts(text) && contains_second_option(text)) {
             let message = msg!("`{}` holds a second option, which Java takes for a part of the first", target.path);
-            let diagnostic = target.locate(Diagnostic::warning(code::INVALID_VALUE, message));
+            let diagnostic = target.attach_location(Diagnostic::warning(code::INVALID_VALUE, message));
             self.report(diagnostic.help("write each option as an item of its own"));
         }
     }
 
     /// Validates a string in a map or list.
-    pub(super) fn map_text(&mut self, target: FieldValue, format: &'static Format) {
+    pub(super) fn check_string_element(&mut self, target: FieldValue, format: &'static Format) {
         match target.node.as_str() {
             Some(text) => self.check_format(target, format, text, None),
-            None => self.wrong_type(target, &Kind::Text { default: None, format }),
+            None => self.report_type_mismatch(target, &Kind::Text { default: None, format }),
         }
     }
 
     /// Validates a quantity in a map.
-    pub(super) fn map_amount(&mut self, target: FieldValue, format: &'static Format) {
+    pub(super) fn check_map_quantity(&mut self, target: FieldValue, format: &'static Format) {
         let kind = Kind::Amount { default: "", format };
         if kind.matches_type(&target.node.value) {
-            return self.amount(target, format);
+            return self.check_quantity(target, format);
         }
-        self.wrong_type(target, &kind);
+        self.report_type_mismatch(target, &kind);
     }
 
     /// Validates a value for a properties file.
-    pub(super) fn setting(&mut self, target: FieldValue) {
+    pub(super) fn check_config_value(&mut self, target: FieldValue) {
         match &target.node.value {
             Value::Sequence(_) | Value::Mapping(_) => {
-                self.wrong_type(target, &Kind::Text { default: None, format: &CONFIG_VALUE });
+                self.report_type_mismatch(target, &Kind::Text { default: None, format: &CONFIG_VALUE });
             }
             value => {
                 let text = scalar_to_string(value);
@@ -110,10 +110,10 @@ impl Validator<'_> {
             changed_number_message(target.path, literal, parsed)
         };
         let help = "put it in quotes, or write the number that is meant in plain digits";
-        self.report(target.locate(Diagnostic::error(code::INVALID_VALUE, message)).help(help));
+        self.report(target.attach_location(Diagnostic::error(code::INVALID_VALUE, message)).help(help));
     }
 
-    pub(super) fn key(&mut self, format: &Format, entry: &Entry, path: &str) {
+    pub(super) fn check_map_key(&mut self, format: &Format, entry: &Entry, path: &str) {
         let Err(error) = (format.check)(&entry.key) else { return };
         let message = msg!("`{}` has the key {}, but {} is expected", path, quote(&entry.key), format.expected);
         let diagnostic = Diagnostic::error(code::INVALID_VALUE, message)
@@ -123,7 +123,7 @@ impl Validator<'_> {
         self.report_invalid(&entry.key, diagnostic, |key| format.accepts(key));
     }
 
-    pub(super) fn choice(&mut self, target: FieldValue, choices: &[&str]) {
+    pub(super) fn check_choice(&mut self, target: FieldValue, choices: &[&str]) {
         let Some(text) = target.node.as_str().filter(|text| !choices.contains(text)) else { return };
         let message = msg!("`{}` is {}, but {} is expected", target.path, quote(text), format_alternatives(choices));
         let case_insensitive_match = choices.iter().copied().find(|choice| choice.eq_ignore_ascii_case(text));
@@ -131,7 +131,7 @@ impl Validator<'_> {
             Some(choice) if !choice.is_empty() => msg!("did you mean `{}`?", choice),
             _ => msg!("write {}", format_alternatives(choices)),
         };
-        let diagnostic = target.locate(Diagnostic::error(code::INVALID_VALUE, message)).help(help);
+        let diagnostic = target.attach_location(Diagnostic::error(code::INVALID_VALUE, message)).help(help);
         self.report_invalid(text, diagnostic, |text| choices.contains(&text));
     }
 
@@ -144,7 +144,7 @@ impl Validator<'_> {
             (false, true) => msg!("`{}` is empty, but {} is expected", target.path, format.expected),
             (false, false) => msg!("`{}` is `{}`, but {} is expected", target.path, clip(text), format.expected),
         };
-        let diagnostic = target.locate(Diagnostic::error(code::INVALID_VALUE, message));
+        let diagnostic = target.attach_location(Diagnostic::error(code::INVALID_VALUE, message));
         let help_text =
             default.and_then(|default| suggest_default(default, text)).unwrap_or_else(|| format_help(format, error));
         let diagnostic = Diagnostic { secret: is_content, ..diagnostic.help(help_text) };

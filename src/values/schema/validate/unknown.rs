@@ -7,12 +7,12 @@ use crate::values::schema::{Field, Fields, Kind, find, iter_fields};
 use crate::yaml::{Entry, Node, typo};
 
 /// Returns the diagnostic for an unknown key.
-pub(super) fn diagnostic(root: Fields, fields: Fields, entry: &Entry, parent: &str) -> Diagnostic {
+pub(super) fn unknown_key_error(root: Fields, fields: Fields, entry: &Entry, parent: &str) -> Diagnostic {
     let path = join(parent, &entry.key);
     let suffix = if parent.is_empty() { Message::default() } else { msg!(" in `{}`", parent) };
     Diagnostic::error(code::UNKNOWN_KEY, msg!("unknown key `{}`{}", clip(&entry.key), suffix))
         .at(entry.key_location.or(entry.value.location))
-        .help(help(root, fields, &entry.key))
+        .help(unknown_key_help(root, fields, &entry.key))
         .path(path)
 }
 
@@ -39,10 +39,10 @@ pub(super) fn other_chart_diagnostic(root: Fields, tree: &Node) -> Option<Diagno
 }
 
 /// Keys that other charts use, each with its equivalent in `rmq`.
-const SYNONYMS: [(&str, &str); 4] =
+const OTHER_CHART_KEY_SYNONYMS: [(&str, &str); 4] =
     [("dashboard", "console"), ("nameserver", "namesrv"), ("name-server", "namesrv"), ("auth", "acl")];
 
-fn help(root: Fields, fields: Fields, key: &str) -> Message {
+fn unknown_key_help(root: Fields, fields: Fields, key: &str) -> Message {
     if let Some(missing_space_help) = typo::missing_space_help(key) {
         return missing_space_help.into();
     }
@@ -52,7 +52,7 @@ fn help(root: Fields, fields: Fields, key: &str) -> Message {
     if let Some(suggestion) = nearest(key, iter_fields(fields).map(|field| field.name)) {
         return Message::suggestion(suggestion);
     }
-    let synonym = SYNONYMS.iter().find(|(other, _)| other.eq_ignore_ascii_case(key));
+    let synonym = OTHER_CHART_KEY_SYNONYMS.iter().find(|(other, _)| other.eq_ignore_ascii_case(key));
     if let Some((_, equivalent)) = synonym.filter(|(_, equivalent)| find(fields, equivalent).is_some()) {
         return Message::suggestion(equivalent);
     }

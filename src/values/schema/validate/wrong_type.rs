@@ -27,13 +27,13 @@ impl Kind {
 }
 
 /// Returns the diagnostic for a value of the wrong type.
-pub(super) fn diagnostic(sources: &Sources, target: FieldValue, kind: &Kind) -> Diagnostic {
+pub(super) fn wrong_type_error(sources: &Sources, target: FieldValue, kind: &Kind) -> Diagnostic {
     let actual = target.node.value.type_name();
     let message = msg!("`{}` is {}, but {} is expected", target.path, actual, kind.expected());
-    target.locate(Diagnostic::error(code::WRONG_TYPE, message)).help(help(sources, target, kind))
+    target.attach_location(Diagnostic::error(code::WRONG_TYPE, message)).help(wrong_type_help(sources, target, kind))
 }
 
-fn help(sources: &Sources, target: FieldValue, kind: &Kind) -> Message {
+fn wrong_type_help(sources: &Sources, target: FieldValue, kind: &Kind) -> Message {
     match (&target.node.value, kind) {
         (Value::Null, _) => "give every item of the list a value, from `[0]` on".into(),
         (Value::String(text), Kind::Number { .. }) if !target.is_secret => match extract_number(text) {
@@ -59,7 +59,7 @@ fn extract_number(text: &str) -> Option<u64> {
 fn string_help(sources: &Sources, target: FieldValue, default: Option<&str>, format: &Format) -> Message {
     let key = target.path.rsplit_once('.').map_or(target.path, |(_, key)| key);
     let literal = source_text(sources, target.node);
-    match target.node.location.and_then(|location| source_option(sources, location)) {
+    match target.node.location.and_then(|location| originating_cli_option(sources, location)) {
         _ if target.is_secret => "put it in quotes".into(),
         _ if !format.accepts(&literal) => default
             .and_then(|default| suggest_default(default, &literal))
@@ -70,7 +70,7 @@ fn string_help(sources: &Sources, target: FieldValue, default: Option<&str>, for
 }
 
 /// Returns the command-line option that supplied a value, or `None` if it came from a file.
-fn source_option(sources: &Sources, location: Location) -> Option<&str> {
+fn originating_cli_option(sources: &Sources, location: Location) -> Option<&str> {
     let name = &sources.get(location.source)?.name;
     name.starts_with("--").then(|| name.split_once('[').map_or(name.as_str(), |(option, _)| option))
 }

@@ -43,7 +43,7 @@ impl std::error::Error for ApiError {}
 
 /// A watch event.
 #[derive(Clone, Debug)]
-pub struct Event {
+pub struct WatchEvent {
     /// `ADDED`, `MODIFIED` or `DELETED`.
     pub kind: String,
     /// The object after the change.
@@ -66,12 +66,12 @@ impl Client {
 
     /// Returns true if `/readyz` succeeds.
     pub fn is_ready(&self) -> bool {
-        self.call(&Method::GET, "/readyz", None).is_ok_and(|response| response.status().is_success())
+        self.send_request(&Method::GET, "/readyz", None).is_ok_and(|response| response.status().is_success())
     }
 
     /// Returns the object at an API path, or `None` if it does not exist.
     pub fn find(&self, path: &str) -> Result<Option<Value>> {
-        match self.json(&Method::GET, path, None) {
+        match self.request_json(&Method::GET, path, None) {
             Err(error) if has_status(&error, 404) => Ok(None),
             result => result.map(Some),
         }
@@ -79,66 +79,70 @@ impl Client {
 
     /// Returns the objects of a kind in one namespace, or in all.
     pub fn list(&self, api_version: &str, kind: &str, namespace: Option<&str>) -> Result<Vec<Value>> {
-        let list = self.json(&Method::GET, &kind::collection(api_version, kind, namespace)?, None)?;
+        let list = self.request_json(&Method::GET, &kind::collection_path(api_version, kind, namespace)?, None)?;
         Ok(list["items"].as_array().cloned().unwrap_or_default())
     }
 
     /// Returns an object by name. Fails if it does not exist.
     pub fn get(&self, api_version: &str, kind: &str, namespace: Option<&str>, name: &str) -> Result<Value> {
-        self.json(&Method::GET, &format!("{}/{name}", kind::collection(api_version, kind, namespace)?), None)
+        self.request_json(
+            &Method::GET,
+            &format!("{}/{name}", kind::collection_path(api_version, kind, namespace)?),
+            None,
+        )
     }
 
     /// Returns the live version of an object. Fails if it does not exist.
-    pub fn read(&self, object: &Value) -> Result<Value> {
-        self.json(&Method::GET, &kind::path(object)?, None)
+    pub fn get_live(&self, object: &Value) -> Result<Value> {
+        self.request_json(&Method::GET, &kind::object_path(object)?, None)
     }
 
     /// Creates an object.
     pub fn create(&self, object: &Value) -> Result<Value> {
-        let path = kind::path(object)?;
+        let path = kind::object_path(object)?;
         let (collection, _) = path.rsplit_once('/').context("a path without a slash")?;
-        self.json(&Method::POST, collection, Some(("application/json", object)))
+        self.request_json(&Method::POST, collection, Some(("application/json", object)))
     }
 
     /// Applies an object like `kubectl apply --server-side`, with strict field validation.
     pub fn apply(&self, object: &Value) -> Result<Value> {
-        let path = format!("{}?fieldManager={FIELD_MANAGER}&fieldValidation=Strict", kind::path(object)?);
-        self.json(&Method::PATCH, &path, Some(("application/apply-patch+yaml", object)))
+        let path = format!("{}?fieldManager={FIELD_MANAGER}&fieldValidation=Strict", kind::object_path(object)?);
+        self.request_json(&Method::PATCH, &path, Some(("application/apply-patch+yaml", object)))
     }
 
     /// Sends a JSON merge patch. `subresource` is "" or "/status".
     pub fn patch(&self, object: &Value, subresource: &str, patch: &Value) -> Result<Value> {
-        let target = format!("{}{subresource}", kind::path(object)?);
-        self.json(&Method::PATCH, &target, Some(("application/merge-patch+json", patch)))
+        let target = format!("{}{subresource}", kind::object_path(object)?);
+        self.request_json(&Method::PATCH, &target, Some(("application/merge-patch+json", patch)))
     }
 
     /// Deletes an object. A missing object is not an error.
     pub fn delete(&self, object: &Value, options: &Value) -> Result<()> {
-        match self.json(&Method::DELETE, &kind::path(object)?, Some(("application/json", options))) {
+        match self.request_json(&Method::DELETE, &kind::object_path(object)?, Some(("application/json", options))) {
             Err(error) if has_status(&error, 404) => Ok(()),
             result => result.map(drop),
         }
     }
 
     /// Calls `on_event` for every existing object of a kind and then for every change, until `on_event` returns false.
-    pub fn watch(&self, api_version: &str, kind: &str, on_event: &mut dyn FnMut(Event) -> bool) -> Result<()> {
-        let path = kind::collection(api_version, kind, None)?;
-        let list = self.json(&Method::GET, &path, None)?;
+    pub fn watch(&self, api_version: &str, kind: &str, on_event: &mut dyn FnMut(WatchEvent) -> bool) -> Result<()> {
+        let path = kind::collection_path(api_version, kind, None)?;
+        let list = self.request_json(&Method::GET, &path, None)?;
         let version = list["metadata"]["resourceVersion"].as_str().unwrap_or("0").to_owned();
         for object in list["items"].as_array().cloned().unwrap_or_default() {
-            if !on_event(Event { kind: "ADDED".into(), object }) {
+            if !on_event(WatchEvent { kind: "ADDED".into(), object }) {
                 return Ok(());
             }
         }
         let path = format!("{path}?watch=1&timeoutSeconds=3600&resourceVersion={version}");
-        let response = self.call(&Method::GET, &path, None)?;
+        let response = self.send_request(&Method::GET, &path, None)?;
         for line in BufReader::new(response.into_body().into_reader()).lines() {
             let mut event: Value = serde_json::from_str(&line?).context("an event of a watch is no JSON")?;
             let change = event["type"].as_str().unwrap_or_default().to_owned();
             if change == "ERROR" {
                 bail!("the watch of {kind} ended: {}", event["object"]["message"]);
             }
-            if change != "BOOKMARK" && !on_event(Event { kind: change, object: event["object"].take() }) {
+            if change != "BOOKMARK" && !on_event(WatchEvent { kind: change, object: event["object"].take() }) {
                 return Ok(());
             }
         }
@@ -150,8 +154,8 @@ impl Client {
         self.warnings.lock().map(|mut warnings| std::mem::take(&mut *warnings)).unwrap_or_default()
     }
 
-    fn json(&self, method: &Method, path: &str, body: Option<(&str, &Value)>) -> Result<Value> {
-        let mut response = self.call(method, path, body)?;
+    fn request_json(&self, method: &Method, path: &str, body: Option<(&str, &Value)>) -> Result<Value> {
+        let mut response = self.send_request(method, path, body)?;
         let status = response.status();
         self.collect_warnings(&response);
         // 20 MB is enough for every list in these tests.
@@ -164,7 +168,7 @@ impl Client {
         Err(ApiError { status: status.as_u16(), message }).with_context(|| format!("{method} {path}"))
     }
 
-    fn call(&self, method: &Method, path: &str, body: Option<(&str, &Value)>) -> Result<Response<Body>> {
+    fn send_request(&self, method: &Method, path: &str, body: Option<(&str, &Value)>) -> Result<Response<Body>> {
         let request = Request::builder().method(method).uri(format!("{}{path}", self.base));
         let request = request.header("Authorization", &self.authorization).header("Accept", "application/json");
         let with_body = |bytes: Vec<u8>| request.body(bytes).context("a request that cannot be built");

@@ -9,11 +9,11 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 
-use crate::process::output;
-use crate::sandbox::Scratch;
+use crate::process::capture_stdout;
+use crate::sandbox::ScratchDir;
 
 /// The size of the disk image in bytes. The file is sparse, so only written blocks use memory.
-const SIZE: u64 = 1 << 30;
+const IMAGE_SIZE_BYTES: u64 = 1 << 30;
 
 /// A loop-mounted ext4 file system that can simulate a power failure. It stays mounted until the test run ends.
 #[derive(Debug)]
@@ -24,33 +24,33 @@ pub struct Disk {
 
 impl Disk {
     /// Creates an ext4 file system and mounts it on a directory.
-    pub fn mount_at(dir: &Path, scratch: &Scratch) -> Result<Self> {
+    pub fn mount_at(dir: &Path, scratch: &ScratchDir) -> Result<Self> {
         std::fs::create_dir_all(dir)?;
         let disk = Self { image: scratch.path("disk.img"), recovered: scratch.dir("disk-found")? };
-        File::create(&disk.image)?.set_len(SIZE)?;
-        output(Command::new("mkfs.ext4").args(["-q", "-E", "nodiscard"]).arg(&disk.image))?;
-        mount(&disk.image, dir)?;
+        File::create(&disk.image)?.set_len(IMAGE_SIZE_BYTES)?;
+        capture_stdout(Command::new("mkfs.ext4").args(["-q", "-E", "nodiscard"]).arg(&disk.image))?;
+        mount_image(&disk.image, dir)?;
         Ok(disk)
     }
 
     /// Simulates a power failure: discards the unflushed writes under `dir`. No process may be writing to `dir`.
     pub fn lose_power(&self, dir: &Path) -> Result<()> {
         let image = self.image.with_extension("found");
-        self.copy(&image)?;
-        mount(&image, &self.recovered)?;
+        self.copy_image(&image)?;
+        mount_image(&image, &self.recovered)?;
         let name = dir.file_name().context("a folder without a name")?;
-        output(Command::new("rm").arg("-rf").arg(dir))?;
-        output(Command::new("cp").arg("-a").arg(self.recovered.join(name)).arg(dir))?;
-        output(Command::new("umount").arg(&self.recovered))?;
+        capture_stdout(Command::new("rm").arg("-rf").arg(dir))?;
+        capture_stdout(Command::new("cp").arg("-a").arg(self.recovered.join(name)).arg(dir))?;
+        capture_stdout(Command::new("umount").arg(&self.recovered))?;
         std::fs::remove_file(&image).context("cannot remove the copy of the disk")
     }
 
     /// Copies the disk image to `to`. For a consistent copy, retries if the kernel modified the image meanwhile.
-    fn copy(&self, to: &Path) -> Result<()> {
+    fn copy_image(&self, to: &Path) -> Result<()> {
         let written = || std::fs::metadata(&self.image).and_then(|image| image.modified());
         for _ in 0..20 {
             let before = written()?;
-            output(Command::new("cp").arg("--sparse=always").arg(&self.image).arg(to))?;
+            capture_stdout(Command::new("cp").arg("--sparse=always").arg(&self.image).arg(to))?;
             if written()? == before {
                 return Ok(());
             }
@@ -59,6 +59,6 @@ impl Disk {
     }
 }
 
-fn mount(image: &Path, dir: &Path) -> Result<()> {
-    output(Command::new("mount").args(["-o", "loop"]).arg(image).arg(dir)).map(drop)
+fn mount_image(image: &Path, dir: &Path) -> Result<()> {
+    capture_stdout(Command::new("mount").args(["-o", "loop"]).arg(image).arg(dir)).map(drop)
 }

@@ -33,7 +33,7 @@ const KINDS: [(&str, &str, bool); 23] = [
 /// Returns the collection path of a kind, such as `/apis/apps/v1/namespaces/mq/statefulsets`.
 ///
 /// Without a namespace, the path covers all namespaces.
-pub fn collection(api_version: &str, kind: &str, namespace: Option<&str>) -> Result<String> {
+pub fn collection_path(api_version: &str, kind: &str, namespace: Option<&str>) -> Result<String> {
     let entry = KINDS.iter().find(|entry| entry.0 == kind);
     let (_, plural, namespaced) =
         entry.with_context(|| format!("e2e does not know the kind {kind}: add it to KINDS"))?;
@@ -45,12 +45,12 @@ pub fn collection(api_version: &str, kind: &str, namespace: Option<&str>) -> Res
 }
 
 /// Returns the API path of an object from its `apiVersion`, `kind` and `metadata`.
-pub fn path(object: &Value) -> Result<String> {
+pub fn object_path(object: &Value) -> Result<String> {
     let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str);
     let api_version = text("/apiVersion").context("an object without apiVersion")?;
     let kind = text("/kind").context("an object without kind")?;
     let name = text("/metadata/name").context("an object without a name")?;
-    Ok(format!("{}/{name}", collection(api_version, kind, text("/metadata/namespace"))?))
+    Ok(format!("{}/{name}", collection_path(api_version, kind, text("/metadata/namespace"))?))
 }
 
 #[cfg(test)]
@@ -61,7 +61,7 @@ mod tests {
     fn paths_follow_group_and_namespace() {
         let path = |api_version: &str, kind: &str| {
             let metadata = serde_json::json!({"name": "a", "namespace": "mq"});
-            path(&serde_json::json!({"apiVersion": api_version, "kind": kind, "metadata": metadata}))
+            object_path(&serde_json::json!({"apiVersion": api_version, "kind": kind, "metadata": metadata}))
         };
         assert_eq!(path("v1", "Service").unwrap(), "/api/v1/namespaces/mq/services/a");
         assert_eq!(path("apps/v1", "StatefulSet").unwrap(), "/apis/apps/v1/namespaces/mq/statefulsets/a");

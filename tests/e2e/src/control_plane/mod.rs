@@ -14,21 +14,21 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 
 use crate::network::GATEWAY;
-use crate::node::Nodes;
+use crate::node::NodeMode;
 use crate::process::{self, Daemon, wait_for};
-use crate::sandbox::Scratch;
+use crate::sandbox::ScratchDir;
 use client::Client;
 
 /// The Service CIDR.
 pub const SERVICE_RANGE: &str = "10.96.0.0/16";
 
 /// The bearer token of the cluster administrator.
-pub const TOKEN: &str = "e2e";
+pub const ADMIN_TOKEN: &str = "e2e";
 
 const NODE_KUBECONFIG: &str = "kubeconfig-of-nodes";
 
 /// The controllers to enable in kube-controller-manager. The tests need no others, which would only use CPU.
-const CONTROLLERS: [&str; 17] = [
+const ENABLED_CONTROLLERS: [&str; 17] = [
     "deployment-controller",
     "disruption-controller",
     "endpointslice-controller",
@@ -80,35 +80,35 @@ pub struct ControlPlane {
     /// The path of the administrator's kubeconfig, which `kubectl`, CoreDNS and Helm use.
     pub kubeconfig: PathBuf,
     port: u16,
-    nodes: Nodes,
+    nodes: NodeMode,
     daemons: Mutex<Vec<Daemon>>,
 }
 
 impl ControlPlane {
     /// Starts etcd and the API server, and waits until the API server is ready.
-    pub fn start(kubernetes: &Path, scratch: &Scratch, settings: Settings) -> Result<Self> {
+    pub fn start(kubernetes: &Path, scratch: &ScratchDir, settings: Settings) -> Result<Self> {
         let dir = scratch.dir(settings.name)?;
         write_credentials(&dir, settings.port)?;
-        let etcd = Daemon::start("etcd", &mut etcd(kubernetes, &dir, settings.port), &dir.join("etcd.log"))?;
-        let mut api_server = api_server(kubernetes, &dir, settings);
+        let etcd = Daemon::start("etcd", &mut etcd_command(kubernetes, &dir, settings.port), &dir.join("etcd.log"))?;
+        let mut api_server = api_server_command(kubernetes, &dir, settings);
         let api_server = Daemon::start("kube-apiserver", &mut api_server, &dir.join("apiserver.log"))?;
-        let client = Client::new(&format!("https://127.0.0.1:{}", settings.port), TOKEN);
+        let client = Client::new(&format!("https://127.0.0.1:{}", settings.port), ADMIN_TOKEN);
         let mut daemons = vec![etcd, api_server];
         wait_for("ready API server", Duration::from_secs(90), || {
-            daemons.iter_mut().try_for_each(Daemon::check)?;
+            daemons.iter_mut().try_for_each(Daemon::ensure_running)?;
             Ok(client.is_ready().then_some(()))
         })?;
         Ok(Self {
             client,
             kubeconfig: dir.join("kubeconfig"),
             port: settings.port,
-            nodes: Nodes::Simulated,
+            nodes: NodeMode::Simulated,
             daemons: Mutex::new(daemons),
         })
     }
 
     /// Starts the scheduler and the controllers.
-    pub fn start_controllers(&mut self, kubernetes: &Path, nodes: Nodes) -> Result<()> {
+    pub fn start_controllers(&mut self, kubernetes: &Path, nodes: NodeMode) -> Result<()> {
         self.nodes = nodes;
         let dir = self.kubeconfig.parent().context("a kubeconfig without a folder")?;
         let scheduler = start_scheduler(kubernetes, dir, &self.kubeconfig)?;
@@ -130,10 +130,10 @@ impl ControlPlane {
     /// Installs the CRDs from a directory, and waits until they are established.
     pub fn install_crds(&self, kubernetes: &Path, crds: &Path) -> Result<()> {
         let mut apply = self.kubectl(kubernetes);
-        process::output(apply.args(["apply", "--server-side", "-f"]).arg(crds))?;
+        process::capture_stdout(apply.args(["apply", "--server-side", "-f"]).arg(crds))?;
         let mut wait = self.kubectl(kubernetes);
         wait.args(["wait", "--for=condition=Established", "--timeout=30s", "-f"]);
-        process::output(wait.arg(crds)).map(drop)
+        process::capture_stdout(wait.arg(crds)).map(drop)
     }
 
     /// Returns the host and port at which Pods reach the API server.
@@ -147,13 +147,13 @@ impl ControlPlane {
     }
 
     /// Returns the path of the API server's certificate.
-    pub fn certificate(&self) -> PathBuf {
+    pub fn certificate_path(&self) -> PathBuf {
         self.kubeconfig.with_file_name("certificates").join("apiserver.crt")
     }
 
     /// Fails if a control plane process has exited.
-    pub fn check(&self) -> Result<()> {
-        self.daemons.lock().unwrap_or_else(PoisonError::into_inner).iter_mut().try_for_each(Daemon::check)
+    pub fn ensure_running(&self) -> Result<()> {
+        self.daemons.lock().unwrap_or_else(PoisonError::into_inner).iter_mut().try_for_each(Daemon::ensure_running)
     }
 
     /// Returns a `kubectl` command for this control plane.
@@ -169,9 +169,11 @@ fn write_credentials(dir: &Path, port: u16) -> Result<()> {
     let (private, public) = (dir.join("tokens.key"), dir.join("tokens.pub"));
     let mut generate = Command::new("openssl");
     generate.args(["genpkey", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:2048", "-out"]).arg(&private);
-    process::output(&mut generate)?;
-    process::output(Command::new("openssl").args(["pkey", "-pubout", "-in"]).arg(&private).arg("-out").arg(&public))?;
-    std::fs::write(dir.join("users.csv"), format!("{TOKEN},admin,admin,system:masters\n"))?;
+    process::capture_stdout(&mut generate)?;
+    process::capture_stdout(
+        Command::new("openssl").args(["pkey", "-pubout", "-in"]).arg(&private).arg("-out").arg(&public),
+    )?;
+    std::fs::write(dir.join("users.csv"), format!("{ADMIN_TOKEN},admin,admin,system:masters\n"))?;
     let kubeconfig = serde_json::json!({
         "apiVersion": "v1",
         "kind": "Config",
@@ -179,14 +181,14 @@ fn write_credentials(dir: &Path, port: u16) -> Result<()> {
         "clusters": [{"name": "e2e", "cluster": {
             "server": format!("https://127.0.0.1:{port}"), "insecure-skip-tls-verify": true,
         }}],
-        "users": [{"name": "admin", "user": {"token": TOKEN}}],
+        "users": [{"name": "admin", "user": {"token": ADMIN_TOKEN}}],
         "contexts": [{"name": "e2e", "context": {"cluster": "e2e", "user": "admin"}}],
     });
     std::fs::write(dir.join(NODE_KUBECONFIG), kubeconfig.to_string().replace("127.0.0.1", &GATEWAY.to_string()))?;
     std::fs::write(dir.join("kubeconfig"), kubeconfig.to_string()).context("cannot write the kubeconfig")
 }
 
-fn etcd(kubernetes: &Path, dir: &Path, port: u16) -> Command {
+fn etcd_command(kubernetes: &Path, dir: &Path, port: u16) -> Command {
     let (clients, peers) = (etcd_address(port), format!("http://127.0.0.1:{}", port + 2));
     let mut command = Command::new(kubernetes.join("etcd"));
     command.arg("--data-dir").arg(dir.join("etcd"));
@@ -200,7 +202,7 @@ fn etcd_address(port: u16) -> String {
     format!("http://127.0.0.1:{}", port + 1)
 }
 
-fn api_server(kubernetes: &Path, dir: &Path, settings: Settings) -> Command {
+fn api_server_command(kubernetes: &Path, dir: &Path, settings: Settings) -> Command {
     let mut command = Command::new(kubernetes.join("kube-apiserver"));
     let in_dir = |flag: &str, name: &str| format!("{flag}={}", dir.join(name).display());
     command.args([
@@ -236,13 +238,13 @@ fn start_controllers(
     dir: &Path,
     kubeconfig: &Path,
     behaviour: RolloutBehaviour,
-    nodes: Nodes,
+    nodes: NodeMode,
 ) -> Result<Daemon> {
     let mut command = Command::new(kubernetes.join("kube-controller-manager"));
     command.arg("--kubeconfig").arg(kubeconfig).args(["--leader-elect=false", "--secure-port=0"]);
-    command.arg(format!("--controllers={}", CONTROLLERS.join(",")));
+    command.arg(format!("--controllers={}", ENABLED_CONTROLLERS.join(",")));
     // Only simulated nodes get overrides. With real nodes, the controller manager keeps its default settings.
-    if nodes == Nodes::Simulated {
+    if nodes == NodeMode::Simulated {
         // The time until a node counts as unreachable is 50 s by default, and shorter here to save time.
         command.args(["--node-monitor-period=1s", "--node-monitor-grace-period=12s"]);
         command.arg(format!("--feature-gates=MaxUnavailableStatefulSet={}", behaviour == RolloutBehaviour::Current));

@@ -39,15 +39,15 @@ impl Node {
         });
         let metadata = json!({"name": self.name, "labels": labels});
         client.create(&json!({"apiVersion": "v1", "kind": "Node", "metadata": metadata}))?;
-        self.report(client)
+        self.send_heartbeat(client)
     }
 
-    fn object(&self) -> Value {
+    fn object_reference(&self) -> Value {
         json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}})
     }
 
     /// Updates the node's status and lease, as a healthy kubelet does.
-    fn report(&self, client: &Client) -> Result<()> {
+    fn send_heartbeat(&self, client: &Client) -> Result<()> {
         let now = jiff::Timestamp::now();
         let seconds = now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string();
         let size = json!({"cpu": "16", "memory": "64Gi", "ephemeral-storage": "500Gi", "pods": "110"});
@@ -62,7 +62,7 @@ impl Node {
         let status = json!({
             "capacity": size, "allocatable": size, "conditions": [condition], "addresses": addresses,
         });
-        client.patch(&self.object(), "/status", &json!({"status": status}))?;
+        client.patch(&self.object_reference(), "/status", &json!({"status": status}))?;
         self.renew_lease(client, &now.strftime("%Y-%m-%dT%H:%M:%S%.6fZ").to_string())
     }
 
@@ -85,7 +85,7 @@ impl Heartbeats {
             while !flag.load(Ordering::Relaxed) {
                 for node in nodes.iter().filter(|node| !is_down(&node.name)) {
                     // Ignore errors: the next iteration retries, and a node without heartbeats becomes unreachable.
-                    let _ = node.report(&client);
+                    let _ = node.send_heartbeat(&client);
                 }
                 thread::sleep(Duration::from_secs(2));
             }

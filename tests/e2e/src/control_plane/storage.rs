@@ -12,14 +12,14 @@ use anyhow::Result;
 use serde_json::{Value, json};
 
 use super::client::Client;
-use crate::kubelet::volumes::{bytes, node_path, shared_path};
-use crate::sandbox::Scratch;
+use crate::kubelet::volumes::{node_disk_path, parse_quantity, shared_storage_path};
+use crate::sandbox::ScratchDir;
 
 /// The `StorageClass` of node-local volumes.
-const ON_NODE: &str = "on-node";
+const NODE_LOCAL_CLASS: &str = "on-node";
 
 /// The `StorageClass` of network volumes.
-pub const SHARED: &str = "shared";
+pub const SHARED_CLASS: &str = "shared";
 
 /// The thread that provisions volumes. Dropping this stops it.
 #[derive(Debug)]
@@ -27,9 +27,10 @@ pub struct Provisioner(Arc<AtomicBool>);
 
 impl Provisioner {
     /// Creates the `StorageClasses`, and starts provisioning the PVCs for which the scheduler has selected a node.
-    pub fn start(client: &Client, scratch: &Scratch) -> Result<Self> {
-        for class in [ON_NODE, SHARED] {
-            let is_default = json!({"storageclass.kubernetes.io/is-default-class": (class == ON_NODE).to_string()});
+    pub fn start(client: &Client, scratch: &ScratchDir) -> Result<Self> {
+        for class in [NODE_LOCAL_CLASS, SHARED_CLASS] {
+            let is_default =
+                json!({"storageclass.kubernetes.io/is-default-class": (class == NODE_LOCAL_CLASS).to_string()});
             client.create(&json!({
                 "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass",
                 "metadata": {"name": class, "annotations": is_default},
@@ -55,23 +56,23 @@ impl Drop for Provisioner {
     }
 }
 
-fn provision_all(client: &Client, scratch: &Scratch) -> Result<()> {
+fn provision_all(client: &Client, scratch: &ScratchDir) -> Result<()> {
     for pvc in client.list("v1", "PersistentVolumeClaim", None)? {
         let is_unbound = pvc["spec"]["volumeName"].is_null();
         let node = pvc["metadata"]["annotations"]["volume.kubernetes.io/selected-node"].as_str();
         if let (true, Some(node)) = (is_unbound, node) {
-            provision(client, scratch, &pvc, node)?;
+            provision_volume(client, scratch, &pvc, node)?;
         } else {
-            expand(client, &pvc)?;
+            expand_pvc(client, &pvc)?;
         }
     }
     Ok(())
 }
 
 /// Completes a PVC expansion by updating the PV and PVC capacity. The backing directory has no size limit to raise.
-fn expand(client: &Client, pvc: &Value) -> Result<()> {
+fn expand_pvc(client: &Client, pvc: &Value) -> Result<()> {
     let (requested, capacity) = (&pvc["spec"]["resources"]["requests"], &pvc["status"]["capacity"]);
-    let size = |quantities: &Value| quantities["storage"].as_str().map_or(Ok(0), bytes);
+    let size = |quantities: &Value| quantities["storage"].as_str().map_or(Ok(0), parse_quantity);
     if capacity.is_null() || capacity == requested || size(capacity)? >= size(requested)? {
         return Ok(());
     }
@@ -83,7 +84,7 @@ fn expand(client: &Client, pvc: &Value) -> Result<()> {
     client.patch(&pvc, "/status", &json!({"status": {"capacity": requested}})).map(drop)
 }
 
-fn provision(client: &Client, scratch: &Scratch, pvc: &Value, node: &str) -> Result<()> {
+fn provision_volume(client: &Client, scratch: &ScratchDir, pvc: &Value, node: &str) -> Result<()> {
     let (metadata, spec) = (&pvc["metadata"], &pvc["spec"]);
     let name = format!("pvc-{}", metadata["uid"].as_str().unwrap_or_default());
     let path = format!("/volumes/{name}");
@@ -101,13 +102,13 @@ fn provision(client: &Client, scratch: &Scratch, pvc: &Value, node: &str) -> Res
             },
         },
     });
-    if spec["storageClassName"] == SHARED {
-        std::fs::create_dir_all(shared_path(scratch, &path))?;
+    if spec["storageClassName"] == SHARED_CLASS {
+        std::fs::create_dir_all(shared_storage_path(scratch, &path))?;
         volume["spec"]["nfs"] = json!({"server": "storage.e2e", "path": path});
     } else {
         // Use /var/lib: on a real node, it is bind-mounted from the host directory that serves as the node's disk.
         let path = format!("/var/lib{path}");
-        std::fs::create_dir_all(node_path(scratch, node, &path))?;
+        std::fs::create_dir_all(node_disk_path(scratch, node, &path))?;
         volume["spec"]["local"] = json!({"path": path});
         let on_node = json!({"key": "kubernetes.io/hostname", "operator": "In", "values": [node]});
         volume["spec"]["nodeAffinity"] = json!({"required": {"nodeSelectorTerms": [{"matchExpressions": [on_node]}]}});

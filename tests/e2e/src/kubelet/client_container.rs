@@ -8,11 +8,11 @@ use anyhow::{Result, bail};
 use super::container;
 use super::image::Image;
 use super::runtime::{ContainerConfig, Identity, Mount};
-use crate::sandbox::Scratch;
+use crate::sandbox::ScratchDir;
 use crate::tools::Tools;
 
 /// The UID and GID of the client process.
-pub const USER: u32 = 3000;
+pub const CLIENT_UID: u32 = 3000;
 
 /// The network, mounts and environment of a client container.
 #[derive(Debug)]
@@ -30,14 +30,14 @@ pub struct ClientConfig {
 }
 
 /// Returns a command that starts `java` in a client container. The caller can append arguments.
-pub fn java(tools: &Tools, scratch: &Scratch, name: &str, config: &ClientConfig) -> Result<Command> {
-    program(tools, scratch, name, config, &["java".to_owned()])
+pub fn java_command(tools: &Tools, scratch: &ScratchDir, name: &str, config: &ClientConfig) -> Result<Command> {
+    program_command(tools, scratch, name, config, &["java".to_owned()])
 }
 
 /// Returns a command that starts a program in a client container. The caller can append arguments.
-pub fn program(
+pub fn program_command(
     tools: &Tools,
-    scratch: &Scratch,
+    scratch: &ScratchDir,
     name: &str,
     config: &ClientConfig,
     command_line: &[String],
@@ -56,8 +56,8 @@ pub fn program(
         network_files,
         read_only: false,
         identity: Identity {
-            user: USER,
-            group: USER,
+            user: CLIENT_UID,
+            group: CLIENT_UID,
             groups: Vec::new(),
             no_capabilities: true,
             no_new_privileges: true,
@@ -67,5 +67,5 @@ pub fn program(
         working_dir: "/".into(),
         image,
     };
-    container::command(&config.namespace, &container_config)
+    container::start_command(&config.namespace, &container_config)
 }

@@ -10,12 +10,12 @@ use anyhow::{Context, Result};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
-use super::runtime::{CONTAINER, ContainerConfig, Identity};
-use crate::process::{exit_code, output};
-use crate::sandbox::this_program;
+use super::runtime::{CONTAINER_SUBCOMMAND, ContainerConfig, Identity};
+use crate::process::{capture_stdout, exit_code};
+use crate::sandbox::self_command_line;
 
 /// The exit code after SIGKILL.
-const KILLED: i32 = 137;
+const SIGKILL_EXIT_CODE: i32 = 137;
 
 /// A running container. Dropping it kills the process.
 #[derive(Debug)]
@@ -40,7 +40,7 @@ impl Container {
     /// Starts a container in its Pod's network namespace, and appends its output to `log`.
     pub fn start(namespace: &Path, config: &ContainerConfig, log: &Path) -> Result<Self> {
         let log = File::options().append(true).create(true).open(log)?;
-        let mut command = command(namespace, config)?;
+        let mut command = start_command(namespace, config)?;
         command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
         let child = command.spawn().context("cannot start a container")?;
         let (identity, variables) = (config.identity.clone(), config.variables.clone());
@@ -61,12 +61,12 @@ impl Container {
     pub fn exit_code_if_exited(&mut self) -> Result<Option<i32>> {
         // `unshare` re-raises the signal that killed its child, except for SIGKILL, for which it exits with 1.
         let code = self.child.try_wait()?.map(exit_code);
-        Ok(code.map(|code| if code == 1 && self.is_killed.load(Ordering::Relaxed) { KILLED } else { code }))
+        Ok(code.map(|code| if code == 1 && self.is_killed.load(Ordering::Relaxed) { SIGKILL_EXIT_CODE } else { code }))
     }
 
     /// Sends a signal to the container's main process.
     pub fn signal(&self, signal: Signal) {
-        if let Some(process) = self.exec_handle.process() {
+        if let Some(process) = self.exec_handle.main_pid() {
             self.is_killed.fetch_or(signal == Signal::SIGKILL, Ordering::Relaxed);
             // Ignore errors: the process may have exited already.
             let _ = kill(process, signal);
@@ -75,25 +75,25 @@ impl Container {
 
     /// Returns the peak RSS of the main process in KiB.
     pub fn peak_memory(&self) -> Option<u64> {
-        peak_memory(self.exec_handle.process()?)
+        peak_memory(self.exec_handle.main_pid()?)
     }
 
     /// Runs a lifecycle hook in the container and returns its stdout.
     pub fn run_hook(&self, command_line: &[String]) -> Result<Vec<u8>> {
-        output(&mut self.exec_handle.exec(command_line).context("the container has ended")?)
+        capture_stdout(&mut self.exec_handle.exec(command_line).context("the container has ended")?)
     }
 }
 
 impl ExecHandle {
     /// Returns the main process's PID outside the container, or `None` if it is not running.
-    pub fn process(&self) -> Option<Pid> {
-        child_of(self.parent)
+    pub fn main_pid(&self) -> Option<Pid> {
+        first_child_pid(self.parent)
     }
 
     /// Returns a command that runs in the container, like `kubectl exec`.
     pub fn exec(&self, command_line: &[String]) -> Option<Command> {
         let mut command = Command::new("nsenter");
-        command.arg(format!("--target={}", self.process()?)).args(["--all", "--root", "--wd", "--"]);
+        command.arg(format!("--target={}", self.main_pid()?)).args(["--all", "--root", "--wd", "--"]);
         let inner = self.identity.command(command_line);
         command.arg(inner.get_program()).args(inner.get_args());
         command.env_clear().envs(self.variables.iter().cloned()).stdin(Stdio::null());
@@ -117,20 +117,20 @@ pub fn peak_memory(process: Pid) -> Option<u64> {
 }
 
 /// Returns the first child of a process.
-pub fn child_of(parent: u32) -> Option<Pid> {
+pub fn first_child_pid(parent: u32) -> Option<Pid> {
     let children = std::fs::read_to_string(format!("/proc/{parent}/task/{parent}/children")).ok()?;
     children.split_whitespace().next()?.parse().ok().map(Pid::from_raw)
 }
 
 /// Returns a command that starts a container. Appended arguments go to the container's command.
-pub fn command(namespace: &Path, config: &ContainerConfig) -> Result<Command> {
+pub fn start_command(namespace: &Path, config: &ContainerConfig) -> Result<Command> {
     std::fs::create_dir_all(&config.folder)?;
     let description = config.folder.with_extension("json");
     std::fs::write(&description, serde_json::to_string(config)?)?;
     let mut command = Command::new("nsenter");
     command.arg(format!("--net={}", namespace.display())).args(["unshare", "--mount", "--uts", "--ipc", "--pid"]);
     command.args(["--fork", "--kill-child=KILL", "--propagation", "private"]);
-    command.args(this_program(CONTAINER)).arg(&description);
+    command.args(self_command_line(CONTAINER_SUBCOMMAND)).arg(&description);
     Ok(command)
 }
 

@@ -11,14 +11,14 @@ use super::container::Container;
 use super::environment::{self, RuntimeFields};
 use super::image::Image;
 use super::pod_sandbox::PodSandbox;
-use super::probe::Target;
+use super::probe::ProbeTarget;
 use super::runtime::{ContainerConfig, Identity, Mount};
 use super::spec::{self, Pod, PodSecurityContext, VolumeMount};
 use super::volumes::KeySource;
 use crate::tools::Tools;
 
 /// The UID of the RocketMQ images, used if the manifest sets no `runAsUser`.
-const IMAGE_USER: u32 = 3000;
+const IMAGE_UID: u32 = 3000;
 
 /// Returns the runtime configuration of a container. `name` is the directory name of its root file system.
 pub fn container_config(
@@ -35,7 +35,7 @@ pub fn container_config(
     };
     let running =
         RuntimeFields { pod_address: sandbox.address().to_string(), node_address: sandbox.node_address().to_owned() };
-    let variables = environment::variables(image.environment(), container, pod, &running, keys)?;
+    let variables = environment::resolve_variables(image.environment(), container, pod, &running, keys)?;
     let variables_by_name = variables.iter().cloned().collect();
     let mounts = container.volume_mounts.iter().map(|mount| resolve_mount(mount, volumes, &variables_by_name));
     let mounts = mounts.chain([mount_termination_log(container, sandbox)]).collect::<Result<_>>()?;
@@ -45,7 +45,7 @@ pub fn container_config(
         mounts,
         network_files: sandbox.dir().to_owned(),
         read_only: container.security_context.read_only_root_filesystem,
-        identity: identity(&pod.spec.security_context, &container.security_context)?,
+        identity: resolve_identity(&pod.spec.security_context, &container.security_context)?,
         command_line: environment::command_line(container, &variables)?,
         working_dir: container.working_dir.clone().map_or_else(|| image.home.join("bin"), PathBuf::from),
         variables,
@@ -54,12 +54,12 @@ pub fn container_config(
 }
 
 /// Returns the host file that is mounted at a container's `terminationMessagePath`.
-pub fn termination_log(container: &spec::Container, sandbox: &PodSandbox) -> PathBuf {
+pub fn termination_log_path(container: &spec::Container, sandbox: &PodSandbox) -> PathBuf {
     sandbox.dir().join(format!("{}.termination-log", container.name))
 }
 
 fn mount_termination_log(container: &spec::Container, sandbox: &PodSandbox) -> Result<Mount> {
-    let source = termination_log(container, sandbox);
+    let source = termination_log_path(container, sandbox);
     fs::write(&source, "")?;
     fs::set_permissions(&source, fs::Permissions::from_mode(0o666))?;
     Ok(Mount { source, target: PathBuf::from(&container.termination_message_path), read_only: false })
@@ -71,7 +71,7 @@ fn resolve_mount(
     variables: &BTreeMap<String, String>,
 ) -> Result<Mount> {
     let volume = volumes.get(&mount.name).with_context(|| format!("no volume {}", mount.name))?;
-    let sub_path = mount.sub_path.clone() + &environment::expand(&mount.sub_path_expr, variables);
+    let sub_path = mount.sub_path.clone() + &environment::expand_variables(&mount.sub_path_expr, variables);
     let source = volume.join(&sub_path);
     if !source.exists() {
         // Like the real kubelet, create a missing `subPath`. This fails in a read-only volume.
@@ -80,8 +80,8 @@ fn resolve_mount(
     Ok(Mount { source, target: PathBuf::from(&mount.mount_path), read_only: mount.read_only })
 }
 
-fn identity(pod: &PodSecurityContext, container: &spec::SecurityContext) -> Result<Identity> {
-    let user = container.run_as_user.or(pod.run_as_user).unwrap_or(IMAGE_USER);
+fn resolve_identity(pod: &PodSecurityContext, container: &spec::SecurityContext) -> Result<Identity> {
+    let user = container.run_as_user.or(pod.run_as_user).unwrap_or(IMAGE_UID);
     if user == 0 && container.run_as_non_root.or(pod.run_as_non_root) == Some(true) {
         bail!("container's runAsUser breaks non-root policy");
     }
@@ -96,9 +96,9 @@ fn identity(pod: &PodSecurityContext, container: &spec::SecurityContext) -> Resu
 }
 
 /// Returns the network namespace, address and exec handle that a container's probes use.
-pub fn probe_target(container: &Container, sandbox: &PodSandbox) -> Target {
-    Target {
-        namespace: sandbox.namespace(),
+pub fn probe_target(container: &Container, sandbox: &PodSandbox) -> ProbeTarget {
+    ProbeTarget {
+        namespace: sandbox.netns_path(),
         address: sandbox.address().into(),
         exec_handle: container.exec_handle().clone(),
     }

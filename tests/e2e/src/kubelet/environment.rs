@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result, bail};
 
 use super::spec::{Container, EnvSource, KeyRef, Pod};
-use super::volumes::{Data, KeySource};
+use super::volumes::{DataByKey, KeySource};
 
 /// The downward API fields that are known only at run time.
 #[derive(Clone, Debug)]
@@ -15,7 +15,7 @@ pub struct RuntimeFields {
 }
 
 /// Returns a container's environment variables. A variable in the manifest overrides the image's variable.
-pub fn variables(
+pub fn resolve_variables(
     image: Vec<(String, String)>,
     container: &Container,
     pod: &Pod,
@@ -26,10 +26,10 @@ pub fn variables(
     variables.insert("HOSTNAME".into(), pod.spec.hostname.clone().unwrap_or_else(|| pod.metadata.name.clone()));
     for variable in &container.env {
         let value = match &variable.value_from {
-            None => Some(expand(&variable.value, &variables)),
-            Some(EnvSource::Field { field_path, .. }) => Some(field(field_path, pod, runtime)?),
-            Some(EnvSource::ConfigMapKey(key)) => key_value(keys.config_map(&key.name)?, key)?,
-            Some(EnvSource::SecretKey(key)) => key_value(keys.secret(&key.name)?, key)?,
+            None => Some(expand_variables(&variable.value, &variables)),
+            Some(EnvSource::Field { field_path, .. }) => Some(resolve_field_ref(field_path, pod, runtime)?),
+            Some(EnvSource::ConfigMapKey(key)) => resolve_key_ref(keys.config_map(&key.name)?, key)?,
+            Some(EnvSource::SecretKey(key)) => resolve_key_ref(keys.secret(&key.name)?, key)?,
         };
         if let Some(value) = value {
             variables.insert(variable.name.clone(), value);
@@ -44,17 +44,17 @@ pub fn command_line(container: &Container, variables: &[(String, String)]) -> Re
         bail!("container {} relies on the image's entrypoint, which no judge knows", container.name);
     }
     let defined: BTreeMap<String, String> = variables.iter().cloned().collect();
-    Ok(container.command.iter().chain(&container.args).map(|arg| expand(arg, &defined)).collect())
+    Ok(container.command.iter().chain(&container.args).map(|arg| expand_variables(arg, &defined)).collect())
 }
 
-fn key_value(data: Option<Data>, key: &KeyRef) -> Result<Option<String>> {
+fn resolve_key_ref(data: Option<DataByKey>, key: &KeyRef) -> Result<Option<String>> {
     match data.and_then(|data| data.get(&key.key).cloned()).map(String::from_utf8).transpose()? {
         None if key.optional => Ok(None),
         value => value.map(Some).with_context(|| format!("couldn't find key {} in {}", key.key, key.name)),
     }
 }
 
-fn field(path: &str, pod: &Pod, runtime: &RuntimeFields) -> Result<String> {
+fn resolve_field_ref(path: &str, pod: &Pod, runtime: &RuntimeFields) -> Result<String> {
     let metadata = &pod.metadata;
     let in_map = |prefix: &str, map: &BTreeMap<String, String>| {
         let key = path.strip_prefix(prefix)?.strip_prefix("['")?.strip_suffix("']")?;
@@ -77,7 +77,7 @@ fn field(path: &str, pod: &Pod, runtime: &RuntimeFields) -> Result<String> {
 }
 
 /// Expands variables as Kubernetes does: `$(NAME)` if it is defined, and `$$` as `$`. Other text is unchanged.
-pub fn expand(text: &str, defined: &BTreeMap<String, String>) -> String {
+pub fn expand_variables(text: &str, defined: &BTreeMap<String, String>) -> String {
     let mut out = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('$') {
@@ -112,7 +112,7 @@ mod tests {
             ("$(POD", "$(POD"),
             ("$(POD)$(POD)", "b-0b-0"),
         ] {
-            assert_eq!(expand(text, &defined), want, "{text}");
+            assert_eq!(expand_variables(text, &defined), want, "{text}");
         }
     }
 }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::tools::Tools;
 
 /// Images that cannot be simulated, because their jars are not published. Their Pods stay Pending and are reported.
-const NOT_RUNNABLE: [&str; 3] = ["rocketmq-dashboard", "rocketmq-console", "rocketmq-exporter"];
+const UNRUNNABLE_IMAGES: [&str; 3] = ["rocketmq-dashboard", "rocketmq-console", "rocketmq-exporter"];
 
 /// A simulated image.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ impl Image {
             _ => (name, ""),
         };
         let last = repository.rsplit('/').next().unwrap_or_default();
-        if NOT_RUNNABLE.contains(&last) {
+        if UNRUNNABLE_IMAGES.contains(&last) {
             return Ok(Self::NotRunnable);
         }
         let Some(jars) = tools.rocketmq.get(tag).filter(|_| last == "rocketmq") else {

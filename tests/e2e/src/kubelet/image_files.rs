@@ -10,18 +10,18 @@ use std::path::Path;
 use anyhow::{Context, Result};
 
 /// The start script and main class of each server.
-const SERVERS: [(&str, &str); 2] = [
+const SERVER_MAIN_CLASSES: [(&str, &str); 2] = [
     ("mqnamesrv", "org.apache.rocketmq.namesrv.NamesrvStartup"),
     ("mqbroker", "org.apache.rocketmq.broker.BrokerStartup"),
 ];
 
-const RUN_SERVER: &str = r#"#!/bin/sh
+const RUN_SERVER_SCRIPT: &str = r#"#!/bin/sh
 "$JAVA_HOME/bin/java" -server ${JAVA_OPT} ${JAVA_OPT_EXT} -cp "$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*" "$@"
 exit $?
 "#;
 
 /// The substitute `mqadmin` script. It sets `user.home`, so that Java does not depend on /etc/passwd.
-const MQADMIN: &str = r#"#!/bin/sh
+const MQADMIN_SCRIPT: &str = r#"#!/bin/sh
 exec java -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -cp "$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*" \
   org.apache.rocketmq.tools.command.MQAdminStartup "$@"
 "#;
@@ -30,10 +30,10 @@ exec java -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -cp "$ROCKETMQ_HO
 pub fn write(home: &Path) -> Result<()> {
     let (bin, conf) = (home.join("bin"), home.join("conf"));
     fs::create_dir_all(&bin).and_then(|()| fs::create_dir_all(&conf)).context("cannot make the folders of an image")?;
-    script(&bin.join("runserver.sh"), RUN_SERVER)?;
-    script(&bin.join("mqadmin"), MQADMIN)?;
-    for (name, class) in SERVERS {
-        script(
+    write_executable(&bin.join("runserver.sh"), RUN_SERVER_SCRIPT)?;
+    write_executable(&bin.join("mqadmin"), MQADMIN_SCRIPT)?;
+    for (name, class) in SERVER_MAIN_CLASSES {
+        write_executable(
             &bin.join(name),
             &format!("#!/bin/sh\nsh \"$ROCKETMQ_HOME/bin/runserver.sh\" {class} \"$@\"\nexit $?\n"),
         )?;
@@ -41,18 +41,18 @@ pub fn write(home: &Path) -> Result<()> {
     // Without a logback config, `mqadmin` and the 4.9 servers exit at startup. RocketMQ 5 uses other file names.
     for name in ["broker", "namesrv", "tools"] {
         for file in [format!("logback_{name}.xml"), format!("rmq.{name}.logback.xml")] {
-            fs::write(conf.join(file), LOGBACK.replace("{name}", name))?;
+            fs::write(conf.join(file), LOGBACK_TEMPLATE.replace("{name}", name))?;
         }
     }
     Ok(())
 }
 
-fn script(path: &Path, text: &str) -> Result<()> {
+fn write_executable(path: &Path, text: &str) -> Result<()> {
     fs::write(path, text)?;
     fs::set_permissions(path, fs::Permissions::from_mode(0o755)).context("cannot make a script executable")
 }
 
-const LOGBACK: &str = r#"<configuration>
+const LOGBACK_TEMPLATE: &str = r#"<configuration>
   <appender name="file" class="ch.qos.logback.core.FileAppender">
     <file>${user.home}/logs/rocketmqlogs/{name}.log</file>
     <encoder><pattern>%d %p %t - %m%n</pattern></encoder>

@@ -34,30 +34,30 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-use crate::control_plane::client::{Client, Event};
+use crate::control_plane::client::{Client, WatchEvent};
 use crate::network::Network;
-use crate::node::Nodes;
-use crate::sandbox::Scratch;
+use crate::node::NodeMode;
+use crate::sandbox::ScratchDir;
 use crate::tools::Tools;
 use image::Image;
 use pods::{PodHandle, Termination};
-use worker::Worker;
+use worker::PodWorker;
 
 /// The name of the broker's sidecar container.
-const COORDINATOR: &str = "coordinator";
+const COORDINATOR_CONTAINER: &str = "coordinator";
 
 /// The simulated kubelet. One instance serves all nodes of a test run.
 #[derive(Debug)]
 pub struct Kubelet {
-    shared: Arc<Shared>,
+    shared: Arc<SharedState>,
 }
 
 /// The kubelet state that all per-Pod worker threads share.
 #[derive(Debug)]
-pub struct Shared {
+pub struct SharedState {
     client: Client,
     tools: Tools,
-    scratch: Scratch,
+    scratch: ScratchDir,
     network: Arc<Network>,
     logs: PathBuf,
     state: Mutex<State>,
@@ -83,12 +83,12 @@ impl Kubelet {
     pub fn start(
         client: &Client,
         tools: &Tools,
-        scratch: &Scratch,
+        scratch: &ScratchDir,
         network: &Arc<Network>,
         logs: PathBuf,
     ) -> Result<Self> {
         std::fs::create_dir_all(&logs).with_context(|| format!("cannot make {}", logs.display()))?;
-        let shared = Arc::new(Shared {
+        let shared = Arc::new(SharedState {
             client: client.clone(),
             tools: tools.clone(),
             scratch: scratch.clone(),
@@ -98,7 +98,7 @@ impl Kubelet {
             shutdown: AtomicBool::default(),
         });
         let watching = Arc::clone(&shared);
-        thread::spawn(move || watching.watch());
+        thread::spawn(move || watching.watch_pods());
         Ok(Self { shared })
     }
 
@@ -154,11 +154,11 @@ impl Kubelet {
     }
 
     /// Returns and clears the history of terminated containers.
-    pub fn take_history(&self) -> Vec<Termination> {
+    pub fn take_terminations(&self) -> Vec<Termination> {
         std::mem::take(&mut self.shared.state().history)
     }
 
-    /// Returns the latest container termination of a Pod since the last call of [`Self::take_history`].
+    /// Returns the latest container termination of a Pod since the last call of [`Self::take_terminations`].
     pub fn last_termination(&self, uid: &str) -> Option<Termination> {
         self.shared.state().history.iter().rfind(|termination| termination.uid == uid).cloned()
     }
@@ -169,17 +169,17 @@ impl Kubelet {
     }
 
     /// Returns the images that Pods requested and that the tests cannot run.
-    pub fn not_runnable(&self) -> Vec<String> {
+    pub fn unrunnable_images(&self) -> Vec<String> {
         self.shared.state().not_runnable.iter().cloned().collect()
     }
 
     /// Returns the directory of the container logs.
-    pub fn logs(&self) -> PathBuf {
+    pub fn log_dir(&self) -> PathBuf {
         self.shared.logs.clone()
     }
 
     /// Fails if the simulated kubelet could not run a Pod, for example because of an unsupported field.
-    pub fn check(&self) -> Result<()> {
+    pub fn ensure_no_failures(&self) -> Result<()> {
         match self.shared.state().failures.first() {
             None => Ok(()),
             Some(failure) => bail!("kubelet: {failure}"),
@@ -193,12 +193,12 @@ impl Drop for Kubelet {
     }
 }
 
-impl Shared {
+impl SharedState {
     fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn is_down(&self, node: &str) -> bool {
+    fn is_powered_off(&self, node: &str) -> bool {
         self.state().down.contains(node)
     }
 
@@ -215,24 +215,24 @@ impl Shared {
         self.state().nodes.get(node).cloned().with_context(|| format!("no node {node}"))
     }
 
-    fn fail(&self, failure: String) {
+    fn record_failure(&self, failure: String) {
         self.state().failures.push(failure);
     }
 
-    fn note(&self, note: &str) {
+    fn record_note(&self, note: &str) {
         self.state().notes.push(note.to_owned());
     }
 
     /// Records a container termination, except for the coordinator sidecar.
     fn record_termination(&self, termination: Termination) {
-        if termination.container != COORDINATOR {
+        if termination.container != COORDINATOR_CONTAINER {
             self.state().history.push(termination);
         }
     }
 
     fn report_status(&self, handle: &PodHandle, status: &Value) -> Result<()> {
         let patch = json!({"metadata": {"uid": handle.uid}, "status": status});
-        match self.client.patch(&handle.object(), "/status", &patch) {
+        match self.client.patch(&handle.object_reference(), "/status", &patch) {
             // The Pod was deleted, or replaced by one with the same name.
             Err(error) if [404, 409].iter().any(|status| crate::control_plane::client::has_status(&error, *status)) => {
                 Ok(())
@@ -242,22 +242,22 @@ impl Shared {
     }
 
     /// Watches Pods until the run ends, and restarts the watch when it breaks.
-    fn watch(self: Arc<Self>) {
+    fn watch_pods(self: Arc<Self>) {
         while !self.shutdown.load(Ordering::Relaxed) {
-            self.forget_deleted();
+            self.forget_deleted_pods();
             let result = self.client.clone().watch("v1", "Pod", &mut |event| {
-                self.observe(&event);
+                self.handle_pod_event(&event);
                 !self.shutdown.load(Ordering::Relaxed)
             });
             if let Err(error) = result {
-                self.note(&format!("the watch of Pods: {error:#}"));
+                self.record_note(&format!("the watch of Pods: {error:#}"));
             }
             thread::sleep(Duration::from_millis(200));
         }
     }
 
     /// Removes Pods that were deleted while the watch was restarting, because no watch event reports those deletions.
-    fn forget_deleted(&self) {
+    fn forget_deleted_pods(&self) {
         let Ok(pods) = self.client.list("v1", "Pod", None) else { return };
         let exists = |uid: &String| pods.iter().any(|pod| pod["metadata"]["uid"] == **uid);
         self.state().pods.retain(|uid, handle| {
@@ -266,13 +266,13 @@ impl Shared {
         });
     }
 
-    fn observe(self: &Arc<Self>, event: &Event) {
+    fn handle_pod_event(self: &Arc<Self>, event: &WatchEvent) {
         let Some(fresh) = PodHandle::from_object(&event.object) else { return };
         let existing = self.state().pods.get(&fresh.uid).cloned();
         let handle = existing.clone().unwrap_or_else(|| Arc::new(fresh));
-        handle.observe(&event.object);
-        if self.tools.nodes() == Nodes::Real {
-            observer::update(self, &handle, &event.object);
+        handle.update_from_object(&event.object);
+        if self.tools.node_mode() == NodeMode::Real {
+            observer::update_from_status(self, &handle, &event.object);
         }
         if event.kind == "DELETED" {
             handle.gone.store(true, Ordering::Relaxed);
@@ -280,19 +280,19 @@ impl Shared {
         } else if existing.is_none() {
             self.state().pods.insert(handle.uid.clone(), Arc::clone(&handle));
             let (shared, object) = (Arc::clone(self), event.object.clone());
-            thread::spawn(move || shared.run(&handle, &object));
+            thread::spawn(move || shared.run_pod(&handle, &object));
         }
     }
 
-    fn run(self: Arc<Self>, handle: &Arc<PodHandle>, object: &Value) {
+    fn run_pod(self: Arc<Self>, handle: &Arc<PodHandle>, object: &Value) {
         let result = match self.unavailable_image(object) {
-            _ if self.tools.nodes() == Nodes::Real => observer::follow(&self, handle),
-            Ok(None) => Worker::new(Arc::clone(&self), Arc::clone(handle), object).and_then(Worker::run),
+            _ if self.tools.node_mode() == NodeMode::Real => observer::relay_signals_and_logs(&self, handle),
+            Ok(None) => PodWorker::new(Arc::clone(&self), Arc::clone(handle), object).and_then(PodWorker::run),
             Ok(Some(image)) => self.keep_pending(handle, object, &image),
             Err(error) => Err(error),
         };
         if let Err(error) = result {
-            self.fail(format!("{}/{}: {error:#}", handle.namespace, handle.name));
+            self.record_failure(format!("{}/{}: {error:#}", handle.namespace, handle.name));
         }
     }
 
@@ -317,7 +317,7 @@ impl Shared {
         while !handle.gone.load(Ordering::Relaxed) && !self.shutdown.load(Ordering::Relaxed) {
             if handle.is_deleted() {
                 let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": handle.uid}});
-                return self.client.delete(&handle.object(), &options);
+                return self.client.delete(&handle.object_reference(), &options);
             }
             thread::sleep(Duration::from_millis(100));
         }

@@ -13,15 +13,15 @@ use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use serde_json::Value;
 
-use super::Shared;
+use super::SharedState;
 use super::container::log_path;
 use super::pods::{PodHandle, PodSnapshot, Termination};
-use super::volumes::node_path;
+use super::volumes::node_disk_path;
 
-const TICK: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Updates a Pod's handle from the Pod status that the real kubelet has reported.
-pub(super) fn update(shared: &Shared, handle: &PodHandle, pod: &Value) {
+pub(super) fn update_from_status(shared: &SharedState, handle: &PodHandle, pod: &Value) {
     let (status, before) = (&pod["status"], handle.snapshot());
     let containers = status["containerStatuses"].as_array().map_or(&[][..], Vec::as_slice);
     let all_containers = |test: fn(&Value) -> bool| !containers.is_empty() && containers.iter().all(test);
@@ -33,11 +33,11 @@ pub(super) fn update(shared: &Shared, handle: &PodHandle, pod: &Value) {
         is_ready: all_containers(|container| container["ready"] == true),
         restarts: u32::try_from(restarts).unwrap_or(u32::MAX),
         waiting: waiting.map(Value::to_string),
-        volumes: if before.volumes.is_empty() { volumes(shared, handle, pod) } else { before.volumes },
+        volumes: if before.volumes.is_empty() { volume_directories(shared, handle, pod) } else { before.volumes },
         exec_handle: None,
     };
     let id = |container: &Value| Some(container["containerID"].as_str()?.rsplit('/').next()?.to_owned());
-    handle.publish_snapshot(snapshot, containers.iter().filter_map(id).collect());
+    handle.set_snapshot(snapshot, containers.iter().filter_map(id).collect());
     for container in containers.iter().filter(|_| handle.is_deleted() && !shared.has_terminated(&handle.uid)) {
         let code = container["state"]["terminated"]["exitCode"].as_i64().and_then(|code| i32::try_from(code).ok());
         if let (Some(name), Some(code)) = (container["name"].as_str(), code) {
@@ -47,7 +47,7 @@ pub(super) fn update(shared: &Shared, handle: &PodHandle, pod: &Value) {
 }
 
 /// Returns the directories of the Pod's emptyDir and local volumes.
-fn volumes(shared: &Shared, handle: &PodHandle, pod: &Value) -> BTreeMap<String, PathBuf> {
+fn volume_directories(shared: &SharedState, handle: &PodHandle, pod: &Value) -> BTreeMap<String, PathBuf> {
     let directory = |volume: &Value| {
         let name = volume["name"].as_str()?;
         let path = if let Some(pvc) = volume["persistentVolumeClaim"]["claimName"].as_str() {
@@ -58,13 +58,13 @@ fn volumes(shared: &Shared, handle: &PodHandle, pod: &Value) -> BTreeMap<String,
             volume.get("emptyDir")?;
             format!("/var/lib/kubelet/pods/{}/volumes/kubernetes.io~empty-dir/{name}", handle.uid)
         };
-        Some((name.to_owned(), node_path(&shared.scratch, &handle.node, &path)))
+        Some((name.to_owned(), node_disk_path(&shared.scratch, &handle.node, &path)))
     };
     pod["spec"]["volumes"].as_array().into_iter().flatten().filter_map(directory).collect()
 }
 
 /// Until the Pod is deleted, sends its containers the signals that a scenario requests, and copies their logs.
-pub(super) fn follow(shared: &Shared, handle: &PodHandle) -> Result<()> {
+pub(super) fn relay_signals_and_logs(shared: &SharedState, handle: &PodHandle) -> Result<()> {
     let mut copied = BTreeMap::new();
     while !handle.gone.load(Ordering::Relaxed) && !shared.shutdown.load(Ordering::Relaxed) {
         ensure!(
@@ -75,7 +75,7 @@ pub(super) fn follow(shared: &Shared, handle: &PodHandle) -> Result<()> {
         for signal in
             handle.take_kill_request().then_some(Signal::SIGKILL).into_iter().chain(handle.take_pause_request())
         {
-            let processes = processes(&handle.container_ids());
+            let processes = container_pids(&handle.container_ids());
             ensure!(!processes.is_empty(), "no process to send {signal} to");
             for process in processes {
                 // Ignore errors: the process may have exited already.
@@ -83,13 +83,13 @@ pub(super) fn follow(shared: &Shared, handle: &PodHandle) -> Result<()> {
             }
         }
         copy_logs(shared, handle, &mut copied)?;
-        thread::sleep(TICK);
+        thread::sleep(POLL_INTERVAL);
     }
     Ok(())
 }
 
 /// Returns the PIDs in the containers with these IDs. `/proc` lists only this test run's PID namespace.
-pub fn processes(containers: &[String]) -> Vec<Pid> {
+pub fn container_pids(containers: &[String]) -> Vec<Pid> {
     let process = |entry: fs::DirEntry| {
         let pid = entry.file_name().to_str()?.parse().ok()?;
         let cgroups = fs::read_to_string(entry.path().join("cgroup")).ok()?;
@@ -99,10 +99,10 @@ pub fn processes(containers: &[String]) -> Vec<Pid> {
 }
 
 /// Appends new lines of a Pod's CRI logs to the test's log directory, because the kubelet deletes them with the Pod.
-fn copy_logs(shared: &Shared, handle: &PodHandle, copied: &mut BTreeMap<PathBuf, u64>) -> Result<()> {
+fn copy_logs(shared: &SharedState, handle: &PodHandle, copied: &mut BTreeMap<PathBuf, u64>) -> Result<()> {
     let PodHandle { namespace, name, uid, node, .. } = handle;
     let list = |directory: PathBuf| fs::read_dir(directory).into_iter().flatten().flatten();
-    for container in list(node_path(&shared.scratch, node, &format!("/var/log/pods/{namespace}_{name}_{uid}"))) {
+    for container in list(node_disk_path(&shared.scratch, node, &format!("/var/log/pods/{namespace}_{name}_{uid}"))) {
         for path in list(container.path()).map(|file| file.path()) {
             let Ok(mut file) = File::open(&path) else { continue };
             let (offset, mut bytes) = (copied.entry(path).or_default(), Vec::new());
@@ -111,7 +111,7 @@ fn copy_logs(shared: &Shared, handle: &PodHandle, copied: &mut BTreeMap<PathBuf,
             let Some(end) = bytes.iter().rposition(|byte| *byte == b'\n') else { continue };
             *offset += end as u64 + 1;
             let target = log_path(&shared.logs, namespace, name, &container.file_name().to_string_lossy());
-            let text = messages(&String::from_utf8_lossy(&bytes[..end]));
+            let text = strip_cri_prefixes(&String::from_utf8_lossy(&bytes[..end]));
             File::options().append(true).create(true).open(target)?.write_all(text.as_bytes())?;
         }
     }
@@ -119,7 +119,7 @@ fn copy_logs(shared: &Shared, handle: &PodHandle, copied: &mut BTreeMap<PathBuf,
 }
 
 /// Removes time, stream and tag from each line of a CRI log. The tag `P` marks a partial line.
-fn messages(log: &str) -> String {
+fn strip_cri_prefixes(log: &str) -> String {
     let records = log.lines().filter_map(|line| line.splitn(3, ' ').nth(2)?.split_once(' '));
     records.flat_map(|(tag, text)| [text, if tag == "P" { "" } else { "\n" }]).collect()
 }
@@ -128,6 +128,6 @@ fn messages(log: &str) -> String {
 mod tests {
     #[test]
     fn a_cri_log_gives_the_lines_that_were_printed() {
-        assert_eq!(super::messages("t stdout P SEND_\nt stdout F OK 1\nt stderr F "), "SEND_OK 1\n\n");
+        assert_eq!(super::strip_cri_prefixes("t stdout P SEND_\nt stdout F OK 1\nt stderr F "), "SEND_OK 1\n\n");
     }
 }

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use anyhow::Result;
 
-use super::Shared;
+use super::SharedState;
 use super::pods::PodHandle;
 use super::spec::Pod;
 use crate::network::Host;
@@ -25,18 +25,18 @@ pub struct PodSandbox {
 
 impl PodSandbox {
     /// Creates a Pod's network namespace, `hosts` and `resolv.conf`.
-    pub fn new(shared: &Shared, handle: &PodHandle, pod: &Pod, dir: &Path) -> Result<Self> {
+    pub fn new(shared: &SharedState, handle: &PodHandle, pod: &Pod, dir: &Path) -> Result<Self> {
         let node_address = shared.node_address(&handle.node)?;
         let (host, address) = if pod.spec.host_network {
             (shared.network.host_network(&handle.node)?, node_address.parse()?)
         } else {
-            let host = shared.network.add_pod(&network_name(&handle.uid))?;
+            let host = shared.network.add_pod(&unique_netns_name(&handle.uid))?;
             let address = host.address();
             (Arc::new(host), address)
         };
-        handle.publish_host(&host);
+        handle.set_host(&host);
         let hostname = pod.spec.hostname.clone().unwrap_or_else(|| handle.name.clone());
-        std::fs::write(dir.join("hosts"), hosts(pod, &hostname, address))?;
+        std::fs::write(dir.join("hosts"), hosts_file(pod, &hostname, address))?;
         std::fs::write(dir.join("resolv.conf"), resolv_conf(&handle.namespace))?;
         Ok(Self { host, address, dir: dir.to_owned(), hostname, node_address })
     }
@@ -50,8 +50,8 @@ impl PodSandbox {
     }
 
     /// Returns the path of the Pod's network namespace.
-    pub fn namespace(&self) -> PathBuf {
-        self.host.namespace().into()
+    pub fn netns_path(&self) -> PathBuf {
+        self.host.netns_path().into()
     }
 
     /// Returns the directory of the Pod's files.
@@ -65,13 +65,13 @@ impl PodSandbox {
 }
 
 /// Returns a unique name, so that a Pod gets a new network namespace when its node restarts.
-fn network_name(uid: &str) -> String {
+fn unique_netns_name(uid: &str) -> String {
     static NEXT: AtomicU32 = AtomicU32::new(0);
     format!("{uid}-{}", NEXT.fetch_add(1, Ordering::Relaxed))
 }
 
 /// Returns the /etc/hosts that a kubelet writes.
-fn hosts(pod: &Pod, hostname: &str, address: Ipv4Addr) -> String {
+fn hosts_file(pod: &Pod, hostname: &str, address: Ipv4Addr) -> String {
     let namespace = &pod.metadata.namespace;
     let full = |subdomain: &String| format!("{hostname}.{subdomain}.{namespace}.svc.{DOMAIN}\t");
     let full = pod.spec.subdomain.as_ref().map(full).unwrap_or_default();

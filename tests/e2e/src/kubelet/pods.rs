@@ -95,7 +95,7 @@ impl PodHandle {
     }
 
     /// Updates readiness and deletion state from the API server's object.
-    pub fn observe(&self, object: &Value) {
+    pub fn update_from_object(&self, object: &Value) {
         self.marked_unready.store(is_unready(&object["status"]), Ordering::Relaxed);
         if object["metadata"]["deletionTimestamp"].is_string() {
             let grace = object["metadata"]["deletionGracePeriodSeconds"].as_u64().unwrap_or_default();
@@ -110,11 +110,11 @@ impl PodHandle {
 
     /// Returns true if the Pod has a deletion timestamp.
     pub fn is_deleted(&self) -> bool {
-        self.grace().is_some()
+        self.deletion_grace_seconds().is_some()
     }
 
     /// Returns the deletion grace period in seconds, if the Pod is being deleted.
-    pub fn grace(&self) -> Option<u64> {
+    pub fn deletion_grace_seconds(&self) -> Option<u64> {
         *self.deletion.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -134,7 +134,7 @@ impl PodHandle {
     }
 
     /// Requests SIGSTOP or SIGCONT for all containers.
-    pub fn freeze(&self, is_frozen: bool) {
+    pub fn set_frozen(&self, is_frozen: bool) {
         self.pending_signal.store(if is_frozen { Signal::SIGSTOP } else { Signal::SIGCONT } as i32, Ordering::Relaxed);
     }
 
@@ -156,7 +156,7 @@ impl PodHandle {
         host.with_context(|| format!("Pod {} has no network", self.name))
     }
 
-    pub(super) fn publish_host(&self, host: &Arc<Host>) {
+    pub(super) fn set_host(&self, host: &Arc<Host>) {
         *self.host.lock().unwrap_or_else(PoisonError::into_inner) = Arc::downgrade(host);
     }
 
@@ -169,7 +169,7 @@ impl PodHandle {
         self.peak_memory.fetch_max(peak, Ordering::Relaxed);
     }
 
-    pub(super) fn publish(&self, address: Option<Ipv4Addr>, containers: &[ContainerState]) {
+    pub(super) fn record_container_states(&self, address: Option<Ipv4Addr>, containers: &[ContainerState]) {
         let mut snapshot = self.snapshot.lock().unwrap_or_else(PoisonError::into_inner);
         snapshot.address = address;
         snapshot.is_running = containers.iter().all(|state| state.running.is_some());
@@ -179,7 +179,7 @@ impl PodHandle {
             containers.iter().find_map(|state| state.waiting.as_ref().map(|(why, text)| format!("{why}: {text}")));
     }
 
-    pub(super) fn publish_snapshot(&self, snapshot: PodSnapshot, container_ids: Vec<String>) {
+    pub(super) fn set_snapshot(&self, snapshot: PodSnapshot, container_ids: Vec<String>) {
         *self.container_ids.lock().unwrap_or_else(PoisonError::into_inner) = container_ids;
         *self.snapshot.lock().unwrap_or_else(PoisonError::into_inner) = snapshot;
     }
@@ -188,14 +188,14 @@ impl PodHandle {
         self.container_ids.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    pub(super) fn publish_container(&self, volumes: BTreeMap<String, PathBuf>, exec_handle: &ExecHandle) {
+    pub(super) fn record_running_container(&self, volumes: BTreeMap<String, PathBuf>, exec_handle: &ExecHandle) {
         let mut snapshot = self.snapshot.lock().unwrap_or_else(PoisonError::into_inner);
         snapshot.volumes = volumes;
         snapshot.exec_handle = Some(exec_handle.clone());
     }
 
     /// Returns a minimal object that identifies the Pod in API requests.
-    pub fn object(&self) -> Value {
+    pub fn object_reference(&self) -> Value {
         let metadata = json!({"name": self.name, "namespace": self.namespace});
         json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata})
     }

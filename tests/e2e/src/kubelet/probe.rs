@@ -16,11 +16,11 @@ use anyhow::{Context, Result, bail};
 use nix::sched::{CloneFlags, setns};
 use nix::sys::signal::{Signal, kill};
 
-use super::container::{ExecHandle, child_of};
+use super::container::{ExecHandle, first_child_pid};
 use super::spec;
 
 /// The factor by which initial delays and TCP probe periods are shortened.
-pub const SCALE: u32 = 10;
+pub const PROBE_SPEEDUP: u32 = 10;
 
 /// The probe results of one container, shared with the probing thread.
 #[derive(Debug, Default)]
@@ -40,7 +40,7 @@ pub struct Prober(Arc<ProbeResults>);
 
 /// The container to probe.
 #[derive(Debug)]
-pub struct Target {
+pub struct ProbeTarget {
     /// The Pod's network namespace. Probes run inside it, so that a network partition does not fail them: a real
     /// kubelet is on the same node.
     pub namespace: PathBuf,
@@ -52,7 +52,7 @@ pub struct Target {
 
 impl Prober {
     /// Starts probing a container.
-    pub fn start(container: &spec::Container, target: Target) -> Result<Self> {
+    pub fn start(container: &spec::Container, target: ProbeTarget) -> Result<Self> {
         let results = Arc::new(ProbeResults::default());
         let probes = Probes {
             startup: ProbeRunner::new(container.startup_probe.as_ref(), container)?
@@ -97,29 +97,31 @@ impl ProbeRunner {
         let Some(probe) = probe.cloned() else { return Ok(None) };
         let port = match &probe.tcp_socket {
             None => None,
-            Some(socket) => Some(container.port(&socket.port).context("a probe names a port that is not there")?),
+            Some(socket) => {
+                Some(container.resolve_port(&socket.port).context("a probe names a port that is not there")?)
+            }
         };
         if port.is_none() && probe.exec.is_none() {
             bail!("container {} has a probe that is neither tcpSocket nor exec", container.name);
         }
-        let next = Instant::now() + scaled(probe.initial_delay_seconds);
+        let next = Instant::now() + shortened_delay(probe.initial_delay_seconds);
         Ok(Some(Self { probe, port, next, successes: 0, failures: 0 }))
     }
 
     fn with_unscaled_timeout(mut self) -> Self {
-        self.probe.failure_threshold = self.probe.failure_threshold.saturating_mul(SCALE);
+        self.probe.failure_threshold = self.probe.failure_threshold.saturating_mul(PROBE_SPEEDUP);
         self
     }
 
     /// Runs the probe if it is due. Returns whether it passed, once its success or failure threshold is reached.
-    fn run_if_due(&mut self, target: &Target) -> Option<bool> {
+    fn run_if_due(&mut self, target: &ProbeTarget) -> Option<bool> {
         if Instant::now() < self.next {
             return None;
         }
         let healthy = self.is_healthy(target);
         // Exec probes keep the manifest's period, because their commands may have side effects.
         let period = Duration::from_secs(self.probe.period_seconds.into());
-        self.next = Instant::now() + if self.port.is_some() { period / SCALE } else { period };
+        self.next = Instant::now() + if self.port.is_some() { period / PROBE_SPEEDUP } else { period };
         (self.successes, self.failures) = if healthy { (self.successes + 1, 0) } else { (0, self.failures + 1) };
         if healthy {
             (self.successes >= self.probe.success_threshold).then_some(true)
@@ -128,7 +130,7 @@ impl ProbeRunner {
         }
     }
 
-    fn is_healthy(&self, target: &Target) -> bool {
+    fn is_healthy(&self, target: &ProbeTarget) -> bool {
         let timeout = Duration::from_secs(self.probe.timeout_seconds.into());
         if let Some(port) = self.port {
             return TcpStream::connect_timeout(&SocketAddr::new(target.address, port), timeout).is_ok();
@@ -151,7 +153,7 @@ fn succeeds_within(command: &mut Command, timeout: Duration) -> bool {
         }
     }
     // Kill the probe itself: `nsenter` forwards no signals, and an orphaned probe would block Pod termination.
-    match child_of(child.id()) {
+    match first_child_pid(child.id()) {
         Some(probe_process) => drop(kill(probe_process, Signal::SIGKILL)),
         None => drop(child.kill()),
     }
@@ -160,7 +162,7 @@ fn succeeds_within(command: &mut Command, timeout: Duration) -> bool {
 }
 
 impl Probes {
-    fn run_until_shutdown(mut self, target: &Target, results: &ProbeResults) {
+    fn run_until_shutdown(mut self, target: &ProbeTarget, results: &ProbeResults) {
         let entered = File::open(&target.namespace).is_ok_and(|file| setns(file, CloneFlags::CLONE_NEWNET).is_ok());
         results.failed.store(!entered, Ordering::Relaxed);
         while entered && !results.shutdown.load(Ordering::Relaxed) {
@@ -169,11 +171,11 @@ impl Probes {
         }
     }
 
-    fn run_once(&mut self, target: &Target, results: &ProbeResults) {
+    fn run_once(&mut self, target: &ProbeTarget, results: &ProbeResults) {
         if !results.started.load(Ordering::Relaxed) {
             match self.startup.as_mut().map_or(Some(true), |startup| startup.run_if_due(target)) {
                 None => return,
-                Some(verdict) => record(&results.started, &results.failed, verdict),
+                Some(verdict) => record_startup_result(&results.started, &results.failed, verdict),
             }
             if !results.started.load(Ordering::Relaxed) {
                 return;
@@ -188,11 +190,11 @@ impl Probes {
     }
 }
 
-fn record(started: &AtomicBool, failed: &AtomicBool, verdict: bool) {
+fn record_startup_result(started: &AtomicBool, failed: &AtomicBool, verdict: bool) {
     let reached = if verdict { started } else { failed };
     reached.store(true, Ordering::Relaxed);
 }
 
-fn scaled(seconds: u32) -> Duration {
-    Duration::from_secs(seconds.into()) / SCALE
+fn shortened_delay(seconds: u32) -> Duration {
+    Duration::from_secs(seconds.into()) / PROBE_SPEEDUP
 }

@@ -17,13 +17,13 @@ use serde::{Deserialize, Serialize};
 
 use super::image::ImageContent;
 use super::image_files;
-use crate::sandbox::tmpfs;
+use crate::sandbox::mount_tmpfs;
 
 /// The subcommand that reads a [`ContainerConfig`] and execs its command.
-pub const CONTAINER: &str = "container";
+pub const CONTAINER_SUBCOMMAND: &str = "container";
 
 /// The UID of the RocketMQ images.
-const IMAGE_USER: u32 = 3000;
+const IMAGE_UID: u32 = 3000;
 
 /// The runtime configuration of a container.
 #[derive(Debug, Deserialize, Serialize)]
@@ -96,23 +96,23 @@ pub fn exec_container(file: &Path, more: &[String]) -> Result<()> {
     let mut config: ContainerConfig = serde_json::from_str(&text).context("no description of a container")?;
     config.command_line.extend_from_slice(more);
     sethostname(&config.hostname)?;
-    build(&config)?;
-    enter(&config)?;
+    build_root_filesystem(&config)?;
+    pivot_to_root(&config)?;
     let mut command = config.identity.command(&config.command_line);
     chdir(&config.working_dir).with_context(|| format!("no folder {}", config.working_dir.display()))?;
     let error = command.env_clear().envs(config.variables).exec();
     bail!("cannot become the command of the container: {error}")
 }
 
-fn build(config: &ContainerConfig) -> Result<()> {
+fn build_root_filesystem(config: &ContainerConfig) -> Result<()> {
     let dir = &config.folder;
-    tmpfs(dir, "mode=755")?;
+    mount_tmpfs(dir, "mode=755")?;
     for name in ["bin", "lib", "lib64", "sbin"] {
         share_system_directory(dir, name)?;
     }
-    bind(Path::new("/usr"), &dir.join("usr"), true)?;
+    bind_mount(Path::new("/usr"), &dir.join("usr"), true)?;
     if !config.image.java_home.starts_with("/usr") {
-        bind(&config.image.java_home, &host_path(dir, &config.image.java_home), true)?;
+        bind_mount(&config.image.java_home, &host_path(dir, &config.image.java_home), true)?;
     }
     build_etc(dir, &config.network_files)?;
     build_dev(&dir.join("dev"))?;
@@ -120,9 +120,9 @@ fn build(config: &ContainerConfig) -> Result<()> {
     mount(Some("proc"), &proc, Some("proc"), MsFlags::empty(), None::<&str>).context("cannot mount /proc")?;
     let tmp = create_directory(&dir.join("tmp"))?;
     fs::set_permissions(&tmp, fs::Permissions::from_mode(0o1777))?;
-    build_image(dir, &config.image)?;
+    install_image_content(dir, &config.image)?;
     for volume in &config.mounts {
-        bind(&volume.source, &host_path(dir, &volume.target), volume.read_only)?;
+        bind_mount(&volume.source, &host_path(dir, &volume.target), volume.read_only)?;
     }
     Ok(())
 }
@@ -138,7 +138,7 @@ fn share_system_directory(dir: &Path, name: &str) -> Result<()> {
     if let Ok(target) = fs::read_link(&host_directory) {
         return symlink(target, dir.join(name)).context("cannot link");
     }
-    if host_directory.is_dir() { bind(&host_directory, &dir.join(name), true) } else { Ok(()) }
+    if host_directory.is_dir() { bind_mount(&host_directory, &dir.join(name), true) } else { Ok(()) }
 }
 
 fn build_etc(dir: &Path, network_files: &Path) -> Result<()> {
@@ -147,7 +147,7 @@ fn build_etc(dir: &Path, network_files: &Path) -> Result<()> {
     fs::write(etc.join("group"), "root:x:0:\nrocketmq:x:3000:\n")?;
     fs::write(etc.join("nsswitch.conf"), "passwd: files\ngroup: files\nhosts: files dns\n")?;
     for name in ["hosts", "resolv.conf"] {
-        bind(&network_files.join(name), &etc.join(name), true)?;
+        bind_mount(&network_files.join(name), &etc.join(name), true)?;
     }
     // Debian's JDK has symlinks into /etc, and programs such as `awk` resolve through /etc/alternatives.
     let entries = fs::read_dir("/etc").context("cannot list /etc")?;
@@ -155,7 +155,7 @@ fn build_etc(dir: &Path, network_files: &Path) -> Result<()> {
         let name = entry?.file_name();
         let text = name.to_string_lossy();
         if text == "alternatives" || text.starts_with("java-") {
-            bind(&Path::new("/etc").join(&name), &etc.join(&name), true)?;
+            bind_mount(&Path::new("/etc").join(&name), &etc.join(&name), true)?;
         }
     }
     Ok(())
@@ -170,20 +170,20 @@ fn build_dev(dev: &Path) -> Result<()> {
         symlink(target, dev.join(name))?;
     }
     let shared = create_directory(&dev.join("shm"))?;
-    tmpfs(&shared, "mode=1777,size=64m")
+    mount_tmpfs(&shared, "mode=1777,size=64m")
 }
 
 /// Adds the image's content: the RocketMQ jars, the start scripts and the logging configuration.
-fn build_image(dir: &Path, image: &ImageContent) -> Result<()> {
+fn install_image_content(dir: &Path, image: &ImageContent) -> Result<()> {
     let home = host_path(dir, &image.home);
-    bind(&image.jars, &home.join("lib"), true)?;
+    bind_mount(&image.jars, &home.join("lib"), true)?;
     image_files::write(&home)?;
     let user_home = dir.join("home/rocketmq");
-    chown(&user_home, Some(IMAGE_USER), Some(IMAGE_USER)).context("cannot give /home/rocketmq to its user")
+    chown(&user_home, Some(IMAGE_UID), Some(IMAGE_UID)).context("cannot give /home/rocketmq to its user")
 }
 
 /// Makes the container's file system the root with `pivot_root`, and unmounts the host's root.
-fn enter(config: &ContainerConfig) -> Result<()> {
+fn pivot_to_root(config: &ContainerConfig) -> Result<()> {
     let old = create_directory(&config.folder.join(".machine"))?;
     chdir(&config.folder)?;
     pivot_root(".", &old).context("cannot change the root")?;
@@ -203,7 +203,7 @@ fn create_directory(path: &Path) -> Result<PathBuf> {
 }
 
 /// Bind-mounts a file or directory, and creates the mount point.
-fn bind(source: &Path, target: &Path, read_only: bool) -> Result<()> {
+fn bind_mount(source: &Path, target: &Path, read_only: bool) -> Result<()> {
     bind_writable(source, target)?;
     if read_only {
         let flags = MsFlags::MS_REMOUNT | MsFlags::MS_BIND | MsFlags::MS_RDONLY;

@@ -375,7 +375,7 @@ pub struct HostPath {
 
 impl Container {
     /// Resolves a probe's port reference to a port number.
-    pub fn port(&self, reference: &PortReference) -> Option<u16> {
+    pub fn resolve_port(&self, reference: &PortReference) -> Option<u16> {
         match reference {
             PortReference::Number(number) => Some(*number),
             PortReference::Name(name) => {

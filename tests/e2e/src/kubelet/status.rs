@@ -50,7 +50,7 @@ impl ContainerState {
         }
     }
 
-    fn status(&self, is_finished: bool) -> Value {
+    fn status_json(&self, is_finished: bool) -> Value {
         let started = self.running.as_ref().is_some_and(|(_, prober)| prober.results().started.load(Ordering::Relaxed));
         let last = self.terminated.as_ref().map(|(code, at)| {
             let reason = if *code == 0 { "Completed" } else { "Error" };
@@ -132,13 +132,13 @@ impl StatusInputs<'_> {
         if self.containers.iter().all(was_started) { Phase::Running } else { Phase::Pending }
     }
 
-    pub fn status(&self) -> Value {
+    pub fn pod_status_json(&self) -> Value {
         let phase = self.phase();
         let initialized = self.init.iter().all(|state| state.is_done(RestartPolicy::OnFailure));
         let ready = phase == Phase::Running && !self.stopped && self.containers.iter().all(ContainerState::is_ready);
         let statuses = |states: &[ContainerState]| -> Vec<Value> {
             let is_finished = |state: &ContainerState| state.is_done(self.policy) || self.stopped;
-            states.iter().map(|state| state.status(is_finished(state))).collect()
+            states.iter().map(|state| state.status_json(is_finished(state))).collect()
         };
         let conditions =
             [("PodScheduled", true), ("Initialized", initialized), ("ContainersReady", ready), ("Ready", ready)];

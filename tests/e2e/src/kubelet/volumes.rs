@@ -11,17 +11,17 @@ use serde_json::Value;
 
 use super::spec::{ConfigMapVolume, EmptyDir, Item, Pod, ProjectedVolume, Volume, VolumeSource};
 use crate::control_plane::client::Client;
-use crate::sandbox::{Scratch, tmpfs};
+use crate::sandbox::{ScratchDir, mount_tmpfs};
 
 /// The content of a ConfigMap or a Secret, by key.
-pub type Data = BTreeMap<String, Vec<u8>>;
+pub type DataByKey = BTreeMap<String, Vec<u8>>;
 
 /// Reads ConfigMaps and Secrets. Both methods return `None` if the object does not exist.
 pub trait KeySource {
     /// Returns the `data` and the decoded `binaryData` of a ConfigMap.
-    fn config_map(&self, name: &str) -> Result<Option<Data>>;
+    fn config_map(&self, name: &str) -> Result<Option<DataByKey>>;
     /// Returns the decoded data of a Secret.
-    fn secret(&self, name: &str) -> Result<Option<Data>>;
+    fn secret(&self, name: &str) -> Result<Option<DataByKey>>;
 }
 
 /// Prepares volumes from the objects of one namespace and the disk of one node.
@@ -30,47 +30,47 @@ pub struct VolumeBuilder {
     pub client: Client,
     pub namespace: String,
     pub node: String,
-    pub scratch: Scratch,
+    pub scratch: ScratchDir,
 }
 
 /// Maps a path on a node's disk to its host path.
-pub fn node_path(scratch: &Scratch, node: &str, path: &str) -> PathBuf {
+pub fn node_disk_path(scratch: &ScratchDir, node: &str, path: &str) -> PathBuf {
     scratch.path("nodes").join(node).join(path.trim_start_matches('/'))
 }
 
 /// Maps a path on the simulated network storage to its host path.
-pub fn shared_path(scratch: &Scratch, path: &str) -> PathBuf {
+pub fn shared_storage_path(scratch: &ScratchDir, path: &str) -> PathBuf {
     scratch.path("shared").join(path.trim_start_matches('/'))
 }
 
 impl KeySource for VolumeBuilder {
-    fn config_map(&self, name: &str) -> Result<Option<Data>> {
+    fn config_map(&self, name: &str) -> Result<Option<DataByKey>> {
         let config_object = self.client.find(&format!("/api/v1/namespaces/{}/configmaps/{name}", self.namespace))?;
         config_object.as_ref().map(config_map_data).transpose()
     }
 
-    fn secret(&self, name: &str) -> Result<Option<Data>> {
+    fn secret(&self, name: &str) -> Result<Option<DataByKey>> {
         let config_object = self.client.find(&format!("/api/v1/namespaces/{}/secrets/{name}", self.namespace))?;
-        config_object.map(|object| decode(&object["data"])).transpose()
+        config_object.map(|object| decode_base64_values(&object["data"])).transpose()
     }
 }
 
-fn config_map_data(object: &Value) -> Result<Data> {
-    let mut data = decode(&object["binaryData"])?;
-    data.extend(entries(&object["data"]).map(|(key, text)| (key, text.into())));
+fn config_map_data(object: &Value) -> Result<DataByKey> {
+    let mut data = decode_base64_values(&object["binaryData"])?;
+    data.extend(string_entries(&object["data"]).map(|(key, text)| (key, text.into())));
     Ok(data)
 }
 
-fn entries(map: &Value) -> impl Iterator<Item = (String, &str)> {
+fn string_entries(map: &Value) -> impl Iterator<Item = (String, &str)> {
     map.as_object().into_iter().flatten().map(|(key, value)| (key.clone(), value.as_str().unwrap_or_default()))
 }
 
-fn decode(map: &Value) -> Result<Data> {
+fn decode_base64_values(map: &Value) -> Result<DataByKey> {
     let decoded = |(key, text): (String, &str)| {
         let bytes = BASE64_STANDARD.decode(text).with_context(|| format!("key {key} is not valid base64"))?;
         Ok((key, bytes))
     };
-    entries(map).map(decoded).collect()
+    string_entries(map).map(decoded).collect()
 }
 
 impl VolumeBuilder {
@@ -96,10 +96,10 @@ impl VolumeBuilder {
             }
             VolumeSource::PersistentVolumeClaim(source) => return self.pvc_directory(&source.claim_name, group),
             VolumeSource::HostPath(source) => {
-                let path = node_path(&self.scratch, &self.node, &source.path);
+                let path = node_disk_path(&self.scratch, &self.node, &source.path);
                 return match source.kind.as_str() {
                     "DirectoryOrCreate" => create_directory(&path).map(Ok),
-                    "" | "Directory" => Ok(existing(path)),
+                    "" | "Directory" => Ok(require_directory(path)),
                     other => bail!("the kubelet of these tests knows no hostPath of type {other}"),
                 };
             }
@@ -112,12 +112,12 @@ impl VolumeBuilder {
             // A kubelet keeps a mounted volume's files after its ConfigMap is deleted, also across container restarts.
             return Ok(if dir.is_dir() { Ok(()) } else { Err(format!("configmap \"{}\" not found", source.name)) });
         };
-        write_keys(dir, &data, &source.items, source.default_mode)
+        write_keys_as_files(dir, &data, &source.items, source.default_mode)
     }
 
     fn write_secret(&self, name: &str, (items, mode): (&[Item], u32), dir: &Path) -> Result<Result<(), String>> {
         let Some(data) = self.secret(name)? else { return Ok(Err(format!("secret \"{name}\" not found"))) };
-        write_keys(dir, &data, items, mode)
+        write_keys_as_files(dir, &data, items, mode)
     }
 
     fn write_projected(&self, source: &ProjectedVolume, dir: &Path) -> Result<Result<(), String>> {
@@ -137,11 +137,11 @@ impl VolumeBuilder {
         let volume = self.client.get("v1", "PersistentVolume", None, name)?;
         let text = |pointer: &str| volume.pointer(pointer).and_then(Value::as_str);
         let path = match (text("/spec/local/path"), text("/spec/nfs/path")) {
-            (Some(path), _) => node_path(&self.scratch, &self.node, path),
-            (_, Some(path)) => shared_path(&self.scratch, path),
+            (Some(path), _) => node_disk_path(&self.scratch, &self.node, path),
+            (_, Some(path)) => shared_storage_path(&self.scratch, path),
             _ => bail!("the kubelet of these tests knows local and NFS volumes; {name} is neither"),
         };
-        if let Err(reason) = existing(path.clone()) {
+        if let Err(reason) = require_directory(path.clone()) {
             return Ok(Err(reason));
         }
         if let Some(group) = group {
@@ -156,7 +156,7 @@ fn create_directory(path: &Path) -> Result<PathBuf> {
     Ok(path.to_owned())
 }
 
-fn existing(path: PathBuf) -> Result<PathBuf, String> {
+fn require_directory(path: PathBuf) -> Result<PathBuf, String> {
     if path.is_dir() { Ok(path) } else { Err(format!("path {} does not exist", path.display())) }
 }
 
@@ -168,14 +168,14 @@ fn create_empty_dir(dir: &Path, source: &EmptyDir, group: Option<u32>) -> Result
     }
     create_directory(dir)?;
     if let Some(limit) = &source.size_limit {
-        tmpfs(dir, &format!("size={}", bytes(limit)?))?;
+        mount_tmpfs(dir, &format!("size={}", parse_quantity(limit)?))?;
     }
     fs::set_permissions(dir, fs::Permissions::from_mode(0o777))?;
     group.map_or(Ok(()), |group| apply_fs_group(dir, group))
 }
 
 /// Parses a quantity such as `64Mi` into bytes.
-pub fn bytes(quantity: &str) -> Result<u64> {
+pub fn parse_quantity(quantity: &str) -> Result<u64> {
     let digits = quantity.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let unit: u64 = match &quantity[digits.len()..] {
         "" => 1,
@@ -189,7 +189,7 @@ pub fn bytes(quantity: &str) -> Result<u64> {
     Ok(digits.parse::<u64>().with_context(|| format!("{quantity} is no whole number"))? * unit)
 }
 
-fn write_keys(dir: &Path, data: &Data, items: &[Item], default_mode: u32) -> Result<Result<(), String>> {
+fn write_keys_as_files(dir: &Path, data: &DataByKey, items: &[Item], default_mode: u32) -> Result<Result<(), String>> {
     create_directory(dir)?;
     let files: Vec<(&str, &str, u32)> = match items {
         [] => data.keys().map(|key| (key.as_str(), key.as_str(), default_mode)).collect(),
@@ -234,15 +234,15 @@ mod tests {
 
     #[test]
     fn reads_quantities() {
-        assert_eq!(bytes("64Mi").unwrap(), 64 << 20);
-        assert_eq!(bytes("2Gi").unwrap(), 2 << 30);
-        assert!(bytes("2Ti").is_err());
+        assert_eq!(parse_quantity("64Mi").unwrap(), 64 << 20);
+        assert_eq!(parse_quantity("2Gi").unwrap(), 2 << 30);
+        assert!(parse_quantity("2Ti").is_err());
     }
 
     #[test]
     fn a_config_map_has_text_and_binary_keys() {
         let object = serde_json::json!({"data": {"run.sh": "exec"}, "binaryData": {"a.jar": "UEv/AA=="}});
-        let expected = Data::from([("a.jar".into(), b"PK\xff\0".into()), ("run.sh".into(), b"exec".into())]);
+        let expected = DataByKey::from([("a.jar".into(), b"PK\xff\0".into()), ("run.sh".into(), b"exec".into())]);
         assert_eq!(config_map_data(&object).unwrap(), expected);
         assert!(config_map_data(&serde_json::json!({"binaryData": {"a.jar": "a*b"}})).is_err());
     }

@@ -16,8 +16,8 @@ use super::pods::{PodHandle, Termination};
 use super::probe::Prober;
 use super::spec::{Pod, RestartPolicy};
 use super::status::{ContainerState, StatusInputs, is_unready};
-use super::volumes::{VolumeBuilder, bytes};
-use super::{Shared, create};
+use super::volumes::{VolumeBuilder, parse_quantity};
+use super::{SharedState, create};
 use crate::control_plane::client::is_unavailable;
 
 /// The initial restart back-off, which doubles with each restart. A real kubelet starts at 10 s.
@@ -26,8 +26,8 @@ const MAX_BACK_OFF: Duration = Duration::from_secs(30);
 /// The back-off is reset after a container has run for this long.
 const BACK_OFF_RESET: Duration = Duration::from_mins(1);
 
-pub(super) struct Worker {
-    shared: Arc<Shared>,
+pub(super) struct PodWorker {
+    shared: Arc<SharedState>,
     handle: Arc<PodHandle>,
     pod: Pod,
     dir: PathBuf,
@@ -42,8 +42,8 @@ pub(super) struct Worker {
     stopped: bool,
 }
 
-impl Worker {
-    pub(super) fn new(shared: Arc<Shared>, handle: Arc<PodHandle>, object: &Value) -> Result<Self> {
+impl PodWorker {
+    pub(super) fn new(shared: Arc<SharedState>, handle: Arc<PodHandle>, object: &Value) -> Result<Self> {
         let pod = serde_json::from_value::<Pod>(object.clone())
             .with_context(|| format!("the kubelet of these tests cannot honour every field of Pod {}", handle.name))?;
         let volumes = VolumeBuilder {
@@ -60,7 +60,7 @@ impl Worker {
             containers: states(&pod.spec.containers),
             not_before: Instant::now(),
             back_off: INITIAL_BACK_OFF,
-            started_at: now(),
+            started_at: now_rfc3339(),
             reported: json!({"conditions": pod.status.conditions}),
             sandbox: None,
             stopped: false,
@@ -77,38 +77,38 @@ impl Worker {
             if self.handle.gone.load(Ordering::Relaxed) {
                 return Ok(());
             }
-            if self.shared.is_down(&self.handle.node) {
+            if self.shared.is_powered_off(&self.handle.node) {
                 self.lose_power();
             } else if self.handle.is_deleted() {
-                return self.stop();
+                return self.terminate_pod();
             } else {
-                self.tick()?;
+                self.sync_once()?;
             }
             // Poll slowly: each iteration takes CPU from the servers under test.
             thread::sleep(Duration::from_millis(200));
         }
     }
 
-    fn tick(&mut self) -> Result<()> {
-        self.reap()?;
+    fn sync_once(&mut self) -> Result<()> {
+        self.reap_containers()?;
         if self.handle.take_kill_request() {
             for (container, _) in self.containers.iter().filter_map(|state| state.running.as_ref()) {
                 container.signal(Signal::SIGKILL);
             }
         }
         if let Some(signal) = self.handle.take_pause_request() {
-            self.signal(signal, |_| true);
+            self.signal_containers(signal, |_| true);
         }
         if !self.handle.restart_blocked.load(Ordering::Relaxed) && Instant::now() >= self.not_before {
             self.start_due_containers()?;
         }
-        self.publish();
+        self.update_handle();
         if self.shared.is_unreachable(&self.handle.node) {
             // Other components may change the Pod status while the node is unreachable, so resend it afterwards.
             self.reported = Value::Null;
             return Ok(());
         }
-        self.report()
+        self.report_status()
     }
 
     /// Simulates a power failure: kills the containers without reporting to the API server.
@@ -116,21 +116,21 @@ impl Worker {
         for state in self.init.iter_mut().chain(&mut self.containers) {
             if let Some((container, _)) = state.running.take() {
                 drop(container);
-                state.terminated = Some((137, now()));
+                state.terminated = Some((137, now_rfc3339()));
                 state.restarts += 1;
             }
         }
         self.sandbox = None;
         self.reported = Value::Null;
-        self.publish();
+        self.update_handle();
     }
 
     /// Records terminated containers, and stops those that have failed a probe.
-    fn reap(&mut self) -> Result<()> {
+    fn reap_containers(&mut self) -> Result<()> {
         for state in self.init.iter_mut().chain(&mut self.containers) {
             let Some((container, prober)) = &mut state.running else { continue };
             if prober.results().failed.swap(false, Ordering::Relaxed) {
-                self.shared.note(&format!("{}: a probe of {} has failed", self.handle.name, state.spec.name));
+                self.shared.record_note(&format!("{}: a probe of {} has failed", self.handle.name, state.spec.name));
                 container.signal(Signal::SIGTERM);
                 let grace = state.spec.liveness_probe.as_ref().and_then(|probe| probe.termination_grace_period_seconds);
                 let grace = Duration::from_secs(grace.unwrap_or(self.pod.spec.termination_grace_period_seconds));
@@ -149,8 +149,8 @@ impl Worker {
             self.not_before = Instant::now() + self.back_off;
             self.back_off = (self.back_off * 2).min(MAX_BACK_OFF);
             state.running = None;
-            state.terminated = Some((code, now()));
-            let log = self.sandbox.as_ref().map(|sandbox| create::termination_log(&state.spec, sandbox));
+            state.terminated = Some((code, now_rfc3339()));
+            let log = self.sandbox.as_ref().map(|sandbox| create::termination_log_path(&state.spec, sandbox));
             state.message = log.and_then(|log| std::fs::read_to_string(log).ok()).unwrap_or_default();
         }
         Ok(())
@@ -168,17 +168,17 @@ impl Worker {
             {
                 continue;
             }
-            return if self.init[index].running.is_some() { Ok(()) } else { self.start(index, true) };
+            return if self.init[index].running.is_some() { Ok(()) } else { self.start_container(index, true) };
         }
         for index in 0..self.containers.len() {
             if self.containers[index].running.is_none() && !self.containers[index].is_done(policy) {
-                self.start(index, false)?;
+                self.start_container(index, false)?;
             }
         }
         Ok(())
     }
 
-    fn start(&mut self, index: usize, init: bool) -> Result<()> {
+    fn start_container(&mut self, index: usize, init: bool) -> Result<()> {
         let dirs = self.volumes.prepare(&self.pod, &self.dir.join("volumes"))?;
         let sandbox = self.sandbox.as_ref().context("a container without its Pod")?;
         let states = if init { &mut self.init } else { &mut self.containers };
@@ -203,43 +203,45 @@ impl Worker {
             }
         };
         let log = log_path(&self.shared.logs, &self.handle.namespace, &self.handle.name, &state.spec.name);
-        let container = Container::start(&sandbox.namespace(), &config, &log)?;
+        let container = Container::start(&sandbox.netns_path(), &config, &log)?;
         let prober = Prober::start(&state.spec, create::probe_target(&container, sandbox))?;
         state.restarts += u32::from(state.terminated.is_some());
-        state.started_at = now();
+        state.started_at = now_rfc3339();
         state.waiting = None;
         state.kill_at = None;
-        if state.spec.name != super::COORDINATOR {
-            self.handle.publish_container(dirs, container.exec_handle());
+        if state.spec.name != super::COORDINATOR_CONTAINER {
+            self.handle.record_running_container(dirs, container.exec_handle());
         }
         state.running = Some((container, prober));
         Ok(())
     }
 
     /// Terminates the Pod gracefully: preStop hook, SIGTERM, grace period, SIGKILL. Then deletes the object.
-    fn stop(mut self) -> Result<()> {
-        let grace = Duration::from_secs(self.handle.grace().unwrap_or(self.pod.spec.termination_grace_period_seconds));
+    fn terminate_pod(mut self) -> Result<()> {
+        let grace = Duration::from_secs(
+            self.handle.deletion_grace_seconds().unwrap_or(self.pod.spec.termination_grace_period_seconds),
+        );
         let deadline = Instant::now() + grace;
         // Containers stop independently: one without a preStop hook gets SIGTERM before other containers' hooks run.
         let has_hook = |state: &ContainerState| state.spec.lifecycle.pre_stop.is_some();
-        self.signal(Signal::SIGTERM, |state| !has_hook(state));
+        self.signal_containers(Signal::SIGTERM, |state| !has_hook(state));
         self.run_pre_stop();
-        self.signal(Signal::SIGTERM, has_hook);
+        self.signal_containers(Signal::SIGTERM, has_hook);
         while Instant::now() < deadline && self.is_running() && !self.handle.gone.load(Ordering::Relaxed) {
-            self.reap()?;
+            self.reap_containers()?;
             self.stopped = true;
-            self.report()?;
+            self.report_status()?;
             thread::sleep(Duration::from_millis(50));
         }
-        self.signal(Signal::SIGKILL, |_| true);
+        self.signal_containers(Signal::SIGKILL, |_| true);
         while self.is_running() {
-            self.reap()?;
+            self.reap_containers()?;
             thread::sleep(Duration::from_millis(20));
         }
         self.stopped = true;
-        self.report()?;
+        self.report_status()?;
         let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": self.handle.uid}});
-        match self.shared.client.delete(&self.handle.object(), &options) {
+        match self.shared.client.delete(&self.handle.object_reference(), &options) {
             Err(error) if crate::control_plane::client::has_status(&error, 409) => Ok(()),
             result => result,
         }
@@ -250,12 +252,12 @@ impl Worker {
             let (Some(hook), Some((container, _))) = (&state.spec.lifecycle.pre_stop, &state.running) else { continue };
             // A failed hook does not prevent termination.
             if let Err(error) = container.run_hook(&hook.exec.command) {
-                self.shared.note(&format!("{}: preStop: {error:#}", self.handle.name));
+                self.shared.record_note(&format!("{}: preStop: {error:#}", self.handle.name));
             }
         }
     }
 
-    fn signal(&self, signal: Signal, is_target: impl Fn(&ContainerState) -> bool) {
+    fn signal_containers(&self, signal: Signal, is_target: impl Fn(&ContainerState) -> bool) {
         let targets = self.init.iter().chain(&self.containers).filter(|state| is_target(state));
         let running = targets.filter_map(|state| state.running.as_ref());
         running.for_each(|(container, _)| container.signal(signal));
@@ -265,12 +267,12 @@ impl Worker {
         self.init.iter().chain(&self.containers).any(|state| state.running.is_some())
     }
 
-    fn publish(&self) {
-        self.handle.publish(self.sandbox.as_ref().map(PodSandbox::address), &self.containers);
+    fn update_handle(&self) {
+        self.handle.record_container_states(self.sandbox.as_ref().map(PodSandbox::address), &self.containers);
     }
 
-    fn report(&mut self) -> Result<()> {
-        let now = now();
+    fn report_status(&mut self) -> Result<()> {
+        let now = now_rfc3339();
         let node_address = self.shared.node_address(&self.handle.node)?;
         let report = StatusInputs {
             policy: self.pod.spec.restart_policy,
@@ -283,7 +285,7 @@ impl Worker {
             now: &now,
             stopped: self.stopped,
         };
-        let status = report.status();
+        let status = report.pod_status_json();
         // If a node lease is renewed late, the node controller marks the node's Pods unready. They are removed from
         // Service endpoints until the kubelet reports their status again.
         let is_wrongly_unready = self.handle.is_marked_unready() && !is_unready(&status);
@@ -304,11 +306,15 @@ impl Worker {
 /// Fails if a container has exceeded its memory limit. On a real node it would be `OOMKilled`.
 fn check_memory_limit(container: &super::spec::Container, peak: u64) -> Result<()> {
     let Some(limit) = container.resources.limits.get("memory") else { return Ok(()) };
-    ensure!(peak * 1024 <= bytes(limit)?, "{} has used {peak} KiB of memory, its limit is {limit}", container.name);
+    ensure!(
+        peak * 1024 <= parse_quantity(limit)?,
+        "{} has used {peak} KiB of memory, its limit is {limit}",
+        container.name
+    );
     Ok(())
 }
 
 /// Returns the current time in the timestamp format of Kubernetes.
-pub(super) fn now() -> String {
+pub(super) fn now_rfc3339() -> String {
     jiff::Timestamp::now().strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
 }

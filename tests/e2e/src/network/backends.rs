@@ -6,7 +6,7 @@ use std::net::Ipv4Addr;
 use anyhow::Result;
 use serde_json::Value;
 
-use super::objects::{Conditions, Service, Slice};
+use super::objects::{Conditions, EndpointSlice, Service};
 
 /// One port of one Service.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,18 +32,18 @@ pub struct Endpoint {
     pub address: Ipv4Addr,
     pub port: u16,
     node: Option<String>,
-    state: State,
+    state: EndpointState,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum State {
+enum EndpointState {
     Ready,
     /// Terminating, but still serving.
     Terminating,
     Unusable,
 }
 
-impl From<Conditions> for State {
+impl From<Conditions> for EndpointState {
     /// Applies kube-proxy's defaults: a missing condition is true, except for `terminating`.
     fn from(conditions: Conditions) -> Self {
         let Conditions { ready, serving, terminating } = conditions;
@@ -58,43 +58,43 @@ impl From<Conditions> for State {
 impl ServicePort {
     /// Returns the usable endpoints on all nodes.
     pub fn cluster_endpoints(&self) -> Vec<&Endpoint> {
-        usable(&self.endpoints.iter().collect::<Vec<_>>())
+        usable_endpoints(&self.endpoints.iter().collect::<Vec<_>>())
     }
 
     /// Returns the usable endpoints on one node.
     pub fn node_endpoints(&self, node: &str) -> Vec<&Endpoint> {
         let is_here = |endpoint: &&Endpoint| endpoint.node.as_deref() == Some(node);
-        usable(&self.endpoints.iter().filter(is_here).collect::<Vec<_>>())
+        usable_endpoints(&self.endpoints.iter().filter(is_here).collect::<Vec<_>>())
     }
 }
 
 /// Returns the ready endpoints or, if there are none, those that are terminating but still serving.
-fn usable<'a>(endpoints: &[&'a Endpoint]) -> Vec<&'a Endpoint> {
+fn usable_endpoints<'a>(endpoints: &[&'a Endpoint]) -> Vec<&'a Endpoint> {
     let in_state = |state| endpoints.iter().copied().filter(|endpoint| endpoint.state == state).collect::<Vec<_>>();
-    let ready = in_state(State::Ready);
-    if ready.is_empty() { in_state(State::Terminating) } else { ready }
+    let ready = in_state(EndpointState::Ready);
+    if ready.is_empty() { in_state(EndpointState::Terminating) } else { ready }
 }
 
 /// Joins Services with their `EndpointSlices`.
-pub fn ports(services: &[Value], slices: &[Value]) -> Result<Vec<ServicePort>> {
+pub fn service_ports(services: &[Value], slices: &[Value]) -> Result<Vec<ServicePort>> {
     let mut by_service: BTreeMap<String, Vec<&Value>> = BTreeMap::new();
     for slice in slices {
-        if let Some(service) = Slice::service(slice) {
+        if let Some(service) = EndpointSlice::owning_service(slice) {
             by_service.entry(service).or_default().push(slice);
         }
     }
     let mut ports = Vec::new();
     for object in services {
-        let Some(service) = Service::read(object)? else { continue };
+        let Some(service) = Service::parse(object)? else { continue };
         let slices = by_service.remove(&service.key).unwrap_or_default();
-        let slices: Vec<Slice> = slices.into_iter().map(Slice::read).collect::<Result<_>>()?;
-        ports.extend(ports_of(service, &slices));
+        let slices: Vec<EndpointSlice> = slices.into_iter().map(EndpointSlice::parse).collect::<Result<_>>()?;
+        ports.extend(ports_with_endpoints(service, &slices));
     }
     ports.sort_by(|left, right| left.name.cmp(&right.name));
     Ok(ports)
 }
 
-fn ports_of(service: Service, slices: &[Slice]) -> impl Iterator<Item = ServicePort> {
+fn ports_with_endpoints(service: Service, slices: &[EndpointSlice]) -> impl Iterator<Item = ServicePort> {
     let Service { key, address, is_local_policy, affinity, ports, balancers, source_ranges } = service;
     ports.into_iter().map(move |port| {
         let endpoints = slices.iter().flat_map(|slice| slice.endpoints(&port.name));
@@ -125,26 +125,26 @@ mod tests {
 
     use super::*;
 
-    const CONDITIONS: [(&str, State); 6] = [
-        (r#"{"ready": true, "serving": true, "terminating": false}"#, State::Ready),
+    const CONDITION_CASES: [(&str, EndpointState); 6] = [
+        (r#"{"ready": true, "serving": true, "terminating": false}"#, EndpointState::Ready),
         // A terminating, unready Pod that is selected by a Service with `publishNotReadyAddresses`.
-        (r#"{"ready": true, "serving": false, "terminating": true}"#, State::Ready),
-        (r#"{"ready": false, "serving": true, "terminating": true}"#, State::Terminating),
-        (r#"{"ready": false, "serving": false, "terminating": true}"#, State::Unusable),
-        (r#"{"ready": false, "serving": false, "terminating": false}"#, State::Unusable),
-        ("{}", State::Ready),
+        (r#"{"ready": true, "serving": false, "terminating": true}"#, EndpointState::Ready),
+        (r#"{"ready": false, "serving": true, "terminating": true}"#, EndpointState::Terminating),
+        (r#"{"ready": false, "serving": false, "terminating": true}"#, EndpointState::Unusable),
+        (r#"{"ready": false, "serving": false, "terminating": false}"#, EndpointState::Unusable),
+        ("{}", EndpointState::Ready),
     ];
 
     #[test]
     fn conditions_are_read_as_kube_proxy_does() {
-        for (text, want) in CONDITIONS {
+        for (text, want) in CONDITION_CASES {
             let conditions: Conditions = serde_json::from_str(text).unwrap();
-            assert_eq!(State::from(conditions), want, "{text}");
+            assert_eq!(EndpointState::from(conditions), want, "{text}");
         }
     }
 
     /// Returns an `EndpointSlice` of Service `mq/a` with port `p` at 80. Each endpoint is (address, node, conditions).
-    fn slice(endpoints: &[(&str, &str, &str)]) -> Value {
+    fn endpoint_slice(endpoints: &[(&str, &str, &str)]) -> Value {
         let endpoint = |(address, node, conditions): &(&str, &str, &str)| {
             let conditions: Value = serde_json::from_str(conditions).unwrap();
             json!({"addresses": [address], "nodeName": node, "conditions": conditions})
@@ -157,36 +157,39 @@ mod tests {
         })
     }
 
-    fn port(slices: &[Value]) -> ServicePort {
+    fn first_service_port(slices: &[Value]) -> ServicePort {
         let ports = json!([{"name": "p", "port": 8080, "targetPort": "http", "protocol": "TCP"}]);
         let spec = json!({"type": "ClusterIP", "clusterIP": "10.96.1.1", "ports": ports});
         let service = json!({"metadata": {"namespace": "mq", "name": "a"}, "spec": spec});
-        ports_only(&service, slices).unwrap().remove(0)
+        ports_of_service(&service, slices).unwrap().remove(0)
     }
 
-    fn ports_only(service: &Value, slices: &[Value]) -> Result<Vec<ServicePort>> {
-        super::ports(std::slice::from_ref(service), slices)
+    fn ports_of_service(service: &Value, slices: &[Value]) -> Result<Vec<ServicePort>> {
+        super::service_ports(std::slice::from_ref(service), slices)
     }
 
     fn addresses(endpoints: &[&Endpoint]) -> Vec<String> {
         endpoints.iter().map(|endpoint| format!("{}:{}", endpoint.address, endpoint.port)).collect()
     }
 
-    const READY: &str = CONDITIONS[0].0;
-    const TERMINATING: &str = CONDITIONS[2].0;
-    const UNUSABLE: &str = CONDITIONS[3].0;
+    const READY: &str = CONDITION_CASES[0].0;
+    const TERMINATING: &str = CONDITION_CASES[2].0;
+    const UNUSABLE: &str = CONDITION_CASES[3].0;
 
     #[test]
     fn all_slices_count_and_only_the_named_port() {
-        let slices = [slice(&[("10.244.1.1", "n1", READY)]), slice(&[("10.244.1.2", "n2", READY)])];
-        assert_eq!(addresses(&port(&slices).cluster_endpoints()), ["10.244.1.1:80", "10.244.1.2:80"]);
+        let slices = [endpoint_slice(&[("10.244.1.1", "n1", READY)]), endpoint_slice(&[("10.244.1.2", "n2", READY)])];
+        assert_eq!(addresses(&first_service_port(&slices).cluster_endpoints()), ["10.244.1.1:80", "10.244.1.2:80"]);
     }
 
     #[test]
     fn terminating_endpoints_are_used_if_none_is_ready() {
-        let mixed =
-            slice(&[("10.244.1.1", "n1", READY), ("10.244.1.2", "n2", TERMINATING), ("10.244.1.3", "n3", UNUSABLE)]);
-        let port = port(&[mixed]);
+        let mixed = endpoint_slice(&[
+            ("10.244.1.1", "n1", READY),
+            ("10.244.1.2", "n2", TERMINATING),
+            ("10.244.1.3", "n3", UNUSABLE),
+        ]);
+        let port = first_service_port(&[mixed]);
         assert_eq!(addresses(&port.cluster_endpoints()), ["10.244.1.1:80"]);
         assert_eq!(addresses(&port.node_endpoints("n2")), ["10.244.1.2:80"], "nothing else is ready on that node");
         assert_eq!(addresses(&port.node_endpoints("n3")), [""; 0]);
@@ -194,9 +197,9 @@ mod tests {
 
     #[test]
     fn a_service_without_slices_has_no_endpoints() {
-        let mut foreign = slice(&[("10.244.1.1", "n1", READY)]);
+        let mut foreign = endpoint_slice(&[("10.244.1.1", "n1", READY)]);
         foreign["metadata"]["labels"]["kubernetes.io/service-name"] = json!("b");
-        assert_eq!(addresses(&port(&[foreign]).cluster_endpoints()), [""; 0]);
+        assert_eq!(addresses(&first_service_port(&[foreign]).cluster_endpoints()), [""; 0]);
     }
 
     #[test]
@@ -214,7 +217,7 @@ mod tests {
             let mut spec = json!({"type": "ClusterIP", "clusterIP": "10.96.1.1", "ports": []});
             spec.as_object_mut().unwrap().extend(change.as_object().unwrap().clone());
             let service = json!({"metadata": {"namespace": "mq", "name": "a"}, "spec": spec});
-            let error = format!("{:#}", ports_only(&service, &[]).unwrap_err());
+            let error = format!("{:#}", ports_of_service(&service, &[]).unwrap_err());
             assert!(error.contains(want), "{change}: {error}");
         }
     }
@@ -225,7 +228,7 @@ mod tests {
             let ports = json!([{"port": 53, "protocol": "UDP"}]);
             let spec = json!({"type": "ClusterIP", "clusterIP": address, "ports": ports});
             let service = json!({"metadata": {"namespace": "mq", "name": "a"}, "spec": spec});
-            assert_eq!(ports_only(&service, &[]).unwrap(), []);
+            assert_eq!(ports_of_service(&service, &[]).unwrap(), []);
         }
     }
 }

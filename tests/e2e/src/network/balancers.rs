@@ -23,9 +23,9 @@ const POOL_SIZE: u8 = 50;
 
 /// The thread that assigns load balancer addresses. Dropping this stops it.
 #[derive(Debug)]
-pub struct Balancers(Arc<AtomicBool>);
+pub struct LoadBalancerController(Arc<AtomicBool>);
 
-impl Balancers {
+impl LoadBalancerController {
     /// Starts assigning an address to every `LoadBalancer` Service that has none.
     pub fn start(client: &Client, network: &Arc<Network>) -> Self {
         let shutdown = Arc::new(AtomicBool::default());
@@ -34,7 +34,7 @@ impl Balancers {
             let mut assigned = BTreeMap::new();
             while !flag.load(Ordering::Relaxed) {
                 // A failed assignment is retried in the next iteration.
-                let _ = assign_all(&client, &network, &mut assigned);
+                let _ = assign_pending_addresses(&client, &network, &mut assigned);
                 thread::sleep(Duration::from_millis(500));
             }
         });
@@ -42,28 +42,32 @@ impl Balancers {
     }
 }
 
-impl Drop for Balancers {
+impl Drop for LoadBalancerController {
     fn drop(&mut self) {
         self.0.store(true, Ordering::Relaxed);
     }
 }
 
-fn assign_all(client: &Client, network: &Network, assigned: &mut BTreeMap<Ipv4Addr, String>) -> Result<()> {
+fn assign_pending_addresses(
+    client: &Client,
+    network: &Network,
+    assigned: &mut BTreeMap<Ipv4Addr, String>,
+) -> Result<()> {
     let services = client.list("v1", "Service", None)?;
     let is_pending = |service: &&Value| {
         service["spec"]["type"] == "LoadBalancer" && service["status"]["loadBalancer"]["ingress"].is_null()
     };
     let pending: Vec<&Value> = services.iter().filter(is_pending).collect();
-    let existing: Vec<String> = services.iter().map(objects::key).collect();
+    let existing: Vec<String> = services.iter().map(objects::namespaced_name).collect();
     assigned.retain(|_, owner| existing.contains(owner));
     for service in pending {
         let requested = service["spec"]["loadBalancerIP"].as_str().and_then(|address| address.parse().ok());
         let name = service["metadata"]["name"].as_str().unwrap_or_default();
         let address: Ipv4Addr = requested
-            .or_else(|| addresses(name).find(|address| !assigned.contains_key(address)))
+            .or_else(|| candidate_addresses(name).find(|address| !assigned.contains_key(address)))
             .context("all addresses of load balancers are taken")?;
-        network.add_balancer(address)?;
-        assigned.insert(address, objects::key(service));
+        network.add_load_balancer_address(address)?;
+        assigned.insert(address, objects::namespaced_name(service));
         let status = json!({"status": {"loadBalancer": {"ingress": [{"ip": address}]}}});
         let target = json!({"apiVersion": "v1", "kind": "Service", "metadata": service["metadata"]});
         client.patch(&target, "/status", &status)?;
@@ -72,7 +76,7 @@ fn assign_all(client: &Client, network: &Network, assigned: &mut BTreeMap<Ipv4Ad
 }
 
 /// Returns all load balancer addresses, in an order fixed by the Service name, so that examples can hard-code them.
-fn addresses(name: &str) -> impl Iterator<Item = Ipv4Addr> {
+fn candidate_addresses(name: &str) -> impl Iterator<Item = Ipv4Addr> {
     let start = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(POOL_SIZE));
     (FIRST_OCTET..FIRST_OCTET + POOL_SIZE)
         .cycle()

@@ -6,13 +6,13 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use anyhow::{Context, Result};
 
-use super::{Fabric, Host, Pool};
+use super::{Fabric, Host, PodIpPool};
 
 /// The simulated network of the test cluster: its router, its node addresses and its Pod IP allocator.
 #[derive(Debug)]
 pub struct Network {
     fabric: Fabric,
-    pool: Pool,
+    pool: PodIpPool,
     nodes: BTreeMap<String, Ipv4Addr>,
     /// For each node, the network namespace that its `hostNetwork` Pods share.
     host_networks: Mutex<BTreeMap<String, Arc<Host>>>,
@@ -25,12 +25,12 @@ impl Network {
         let nodes: BTreeMap<String, Ipv4Addr> = nodes.iter().map(address).collect::<Result<_>>()?;
         let fabric = Fabric::new()?;
         nodes.values().try_for_each(|address| fabric.add_node_address(*address))?;
-        Ok(Self { fabric, pool: Pool::new(), nodes, host_networks: Mutex::default() })
+        Ok(Self { fabric, pool: PodIpPool::new(), nodes, host_networks: Mutex::default() })
     }
 
     /// Creates a Pod's network namespace with a new Pod IP. `name` must not have been used before.
     pub fn add_pod(&self, name: &str) -> Result<Host> {
-        self.fabric.add_host(name, self.pool.allocate()?)
+        self.fabric.attach_pod(name, self.pool.allocate()?)
     }
 
     /// Returns the network namespace of a node's `hostNetwork` Pods.
@@ -40,32 +40,32 @@ impl Network {
             return Ok(Arc::clone(host));
         }
         let host = Arc::new(self.add_pod(&format!("on-{node}"))?);
-        Fabric::forward_node_to(self.node(node)?, host.address())?;
+        Fabric::forward_node_to(self.node_address(node)?, host.address())?;
         hosts.insert(node.to_owned(), Arc::clone(&host));
         Ok(host)
     }
 
     /// Adds the address of a load balancer.
-    pub fn add_balancer(&self, address: Ipv4Addr) -> Result<()> {
+    pub fn add_load_balancer_address(&self, address: Ipv4Addr) -> Result<()> {
         self.fabric.add_node_address(address)
     }
 
     /// Returns the network namespace of the client outside the cluster.
-    pub fn outside(&self) -> &Host {
-        self.fabric.outside()
+    pub fn external_client(&self) -> &Host {
+        self.fabric.external_client()
     }
 
     /// Removes a node's address from the network.
     pub fn remove_node_address(&self, node: &str) -> Result<()> {
-        self.fabric.remove_node_address(self.node(node)?)
+        self.fabric.remove_node_address(self.node_address(node)?)
     }
 
     /// Restores a node's address.
     pub fn restore_node_address(&self, node: &str) -> Result<()> {
-        self.fabric.add_node_address(self.node(node)?)
+        self.fabric.add_node_address(self.node_address(node)?)
     }
 
-    fn node(&self, name: &str) -> Result<Ipv4Addr> {
+    fn node_address(&self, name: &str) -> Result<Ipv4Addr> {
         self.nodes.get(name).copied().with_context(|| format!("no node {name}"))
     }
 }

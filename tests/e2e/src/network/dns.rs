@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use super::DNS;
-use super::kernel::ip;
+use super::CLUSTER_DNS_IP;
+use super::kernel::run_ip;
 use crate::process::{self, Daemon, wait_for};
 
 /// The cluster domain.
@@ -16,7 +16,7 @@ pub const DOMAIN: &str = "cluster.local";
 
 /// Additions to the default Corefile.
 #[derive(Clone, Debug, Default)]
-pub struct Additions {
+pub struct CorefileAdditions {
     /// Names with their addresses, for the `hosts` plugin.
     pub hosts: Vec<(String, Ipv4Addr)>,
     /// Lines for the cluster's server block.
@@ -36,15 +36,15 @@ pub struct ClusterDns {
 
 impl ClusterDns {
     /// Starts CoreDNS for the API server of a kubeconfig, and waits until it responds.
-    pub fn start(kubernetes: &Path, dir: &Path, kubeconfig: &Path, additions: &Additions) -> Result<Self> {
-        ip(None, &[format!("addr replace {DNS}/32 dev lo")])?;
+    pub fn start(kubernetes: &Path, dir: &Path, kubeconfig: &Path, additions: &CorefileAdditions) -> Result<Self> {
+        run_ip(None, &[format!("addr replace {CLUSTER_DNS_IP}/32 dev lo")])?;
         let (corefile_path, log) = (dir.join("Corefile"), dir.join("coredns.log"));
-        write(&corefile_path, &corefile(kubeconfig, additions))?;
+        write_corefile(&corefile_path, &render_corefile(kubeconfig, additions))?;
         let mut command = Command::new(kubernetes.join("coredns"));
         let daemon = Daemon::start("coredns", command.arg("-conf").arg(&corefile_path), &log)?;
         let mut server = Self { daemon, corefile: corefile_path, kubeconfig: kubeconfig.to_owned(), log };
         wait_for("answer of CoreDNS", Duration::from_secs(30), || {
-            server.daemon.check()?;
+            server.daemon.ensure_running()?;
             // The `kubernetes` Service always exists, so its record shows that CoreDNS has synced with the API server.
             let records = query(&format!("kubernetes.default.svc.{DOMAIN}"), "A").unwrap_or_default();
             Ok((!records.is_empty()).then_some(()))
@@ -53,8 +53,8 @@ impl ClusterDns {
     }
 
     /// Regenerates the Corefile with `additions` and waits for the reload. Fails with CoreDNS's error if it fails.
-    pub fn change(&mut self, additions: &Additions) -> Result<()> {
-        self.replace(&corefile(&self.kubeconfig, additions))
+    pub fn set_additions(&mut self, additions: &CorefileAdditions) -> Result<()> {
+        self.replace_corefile(&render_corefile(&self.kubeconfig, additions))
     }
 
     /// Returns the current Corefile.
@@ -63,25 +63,25 @@ impl ClusterDns {
     }
 
     /// Replaces the Corefile and waits for the reload. Fails with CoreDNS's error if the reload fails.
-    pub fn replace(&mut self, corefile: &str) -> Result<()> {
-        let before = self.log_lines("Reloading complete");
-        let failed_reloads = self.log_lines("Corefile changed but reload failed");
-        write(&self.corefile, corefile)?;
+    pub fn replace_corefile(&mut self, corefile: &str) -> Result<()> {
+        let before = self.count_log_lines("Reloading complete");
+        let failed_reloads = self.count_log_lines("Corefile changed but reload failed");
+        write_corefile(&self.corefile, corefile)?;
         wait_for("reload of CoreDNS", Duration::from_secs(15), || {
-            self.daemon.check()?;
-            if self.log_lines("Corefile changed but reload failed") > failed_reloads {
+            self.daemon.ensure_running()?;
+            if self.count_log_lines("Corefile changed but reload failed") > failed_reloads {
                 bail!("CoreDNS refuses the Corefile:\n{}", process::tail(&self.log, 3));
             }
-            Ok((self.log_lines("Reloading complete") > before).then_some(()))
+            Ok((self.count_log_lines("Reloading complete") > before).then_some(()))
         })
     }
 
     /// Fails if CoreDNS has exited.
-    pub fn check(&mut self) -> Result<()> {
-        self.daemon.check()
+    pub fn ensure_running(&mut self) -> Result<()> {
+        self.daemon.ensure_running()
     }
 
-    fn log_lines(&self, text: &str) -> usize {
+    fn count_log_lines(&self, text: &str) -> usize {
         process::tail(&self.log, usize::MAX).lines().filter(|line| line.contains(text)).count()
     }
 }
@@ -89,18 +89,18 @@ impl ClusterDns {
 /// Queries the cluster DNS with `dig`, and returns the records of type `kind`. The result may be empty.
 pub fn query(name: &str, kind: &str) -> Result<Vec<String>> {
     let mut dig = Command::new("dig");
-    dig.arg(format!("@{DNS}")).args(["+short", "+time=1", "+tries=1", "-t", kind, name]);
-    let records = process::output(&mut dig).context("dig of bind9-dnsutils")?;
+    dig.arg(format!("@{CLUSTER_DNS_IP}")).args(["+short", "+time=1", "+tries=1", "-t", kind, name]);
+    let records = process::capture_stdout(&mut dig).context("dig of bind9-dnsutils")?;
     Ok(String::from_utf8_lossy(&records).lines().map(str::to_owned).collect())
 }
 
 /// Returns the resolv.conf that the kubelet writes for a Pod.
 pub fn resolv_conf(namespace: &str) -> String {
-    format!("search {namespace}.svc.{DOMAIN} svc.{DOMAIN} {DOMAIN}\nnameserver {DNS}\noptions ndots:5\n")
+    format!("search {namespace}.svc.{DOMAIN} svc.{DOMAIN} {DOMAIN}\nnameserver {CLUSTER_DNS_IP}\noptions ndots:5\n")
 }
 
 /// Writes the Corefile atomically, because CoreDNS may read it at any time.
-fn write(path: &Path, corefile: &str) -> Result<()> {
+fn write_corefile(path: &Path, corefile: &str) -> Result<()> {
     let new = path.with_extension("new");
     std::fs::write(&new, corefile)?;
     std::fs::rename(&new, path).with_context(|| format!("cannot write {}", path.display()))
@@ -110,8 +110,8 @@ fn write(path: &Path, corefile: &str) -> Result<()> {
 ///
 /// It differs in three ways: it binds one address, TTL and cache are 5 s instead of 30 s, and every external name is
 /// NXDOMAIN.
-fn corefile(kubeconfig: &Path, additions: &Additions) -> String {
-    let Additions { hosts, server_lines, extra_blocks } = additions;
+fn render_corefile(kubeconfig: &Path, additions: &CorefileAdditions) -> String {
+    let CorefileAdditions { hosts, server_lines, extra_blocks } = additions;
     let lines: Vec<String> = hosts.iter().map(|(name, address)| format!("        {address} {name}\n")).collect();
     let hosts = match lines.concat() {
         none if none.is_empty() => none,
@@ -120,7 +120,7 @@ fn corefile(kubeconfig: &Path, additions: &Additions) -> String {
     format!(
         "\
 .:53 {{
-    bind {DNS}
+    bind {CLUSTER_DNS_IP}
     errors
     kubernetes {DOMAIN} in-addr.arpa ip6.arpa {{
         kubeconfig {} e2e
@@ -152,12 +152,12 @@ mod tests {
 
     #[test]
     fn additions_go_into_the_right_blocks() {
-        let additions = Additions {
+        let additions = CorefileAdditions {
             hosts: vec![("broker-0".into(), Ipv4Addr::new(192, 168, 1, 176))],
             server_lines: "    rewrite name exact a b\n".into(),
             extra_blocks: "example.com:53 {\n}".into(),
         };
-        let text = corefile(Path::new("kubeconfig"), &additions);
+        let text = render_corefile(Path::new("kubeconfig"), &additions);
         let (cluster, rest) = text.split_once("\n}\n").unwrap();
         assert!(
             cluster.contains("    hosts {\n        192.168.1.176 broker-0\n        fallthrough\n    }\n"),
@@ -165,6 +165,6 @@ mod tests {
         );
         assert!(cluster.contains("    rewrite name exact a b\n"), "{text}");
         assert!(rest.contains("\nexample.com:53 {\n}\n"), "{text}");
-        assert!(!corefile(Path::new("kubeconfig"), &Additions::default()).contains("hosts {"));
+        assert!(!render_corefile(Path::new("kubeconfig"), &CorefileAdditions::default()).contains("hosts {"));
     }
 }

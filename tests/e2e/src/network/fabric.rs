@@ -6,12 +6,12 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use anyhow::Result;
 
 use super::host::Host;
-use super::kernel::{ip, nft, set_sysctl};
-use super::{GATEWAY, LAN_RANGE, OUTSIDE, POD_RANGE};
+use super::kernel::{run_ip, run_nft, set_sysctl};
+use super::{EXTERNAL_CLIENT_IP, GATEWAY, NODE_CIDR, POD_RANGE};
 use crate::control_plane::SERVICE_RANGE;
 
 /// The router's end of the veth pair to the external client. This interface holds the node addresses.
-const LAN: &str = "lan";
+const LAN_INTERFACE: &str = "lan";
 
 /// The sysctls to set in the router's network namespace.
 const SYSCTLS: [(&str, &str); 8] = [
@@ -41,73 +41,79 @@ impl Fabric {
         for (name, value) in SYSCTLS {
             set_sysctl(name, value)?;
         }
-        let outside = Host::outside(LAN.to_owned())?;
-        ip(
+        let outside = Host::new_external_client(LAN_INTERFACE.to_owned())?;
+        run_ip(
             None,
             &[
                 "link set lo up".into(),
                 format!("addr add {GATEWAY}/32 dev lo"),
                 // No packet uses this route: nftables translates, rejects or drops it first. But without a route the
                 // kernel skips the nftables rules, and with a route over `lo` rejected packets would be dropped.
-                format!("route add {SERVICE_RANGE} dev {LAN} src {GATEWAY}"),
+                format!("route add {SERVICE_RANGE} dev {LAN_INTERFACE} src {GATEWAY}"),
             ],
         )?;
-        nft(&rules())?;
+        run_nft(&router_nft_rules())?;
         Ok(Self { outside, links: AtomicU32::new(0) })
     }
 
     /// Returns the network namespace of the client outside the cluster, which can reach only node addresses.
-    pub fn outside(&self) -> &Host {
+    pub fn external_client(&self) -> &Host {
         &self.outside
     }
 
     /// Creates a Pod's network namespace and connects it to the router. `name` must not have been used before.
-    pub fn add_host(&self, name: &str, address: Ipv4Addr) -> Result<Host> {
+    pub fn attach_pod(&self, name: &str, address: Ipv4Addr) -> Result<Host> {
         // Number the interface: its name is limited to 15 characters, but a Pod name can have 63.
-        Host::pod(name, address, format!("pod{}", self.links.fetch_add(1, Ordering::Relaxed)))
+        Host::new_pod(name, address, format!("pod{}", self.links.fetch_add(1, Ordering::Relaxed)))
     }
 
     /// Attaches a real node, which has its own network namespace, and routes its Pod range to it.
-    pub fn add_machine(name: &str, address: Ipv4Addr, pod_range: &str) -> Result<Host> {
-        let host = Host::pod(name, address, name.to_owned())?;
-        ip(None, &[format!("route add {pod_range} via {address} dev {name} src {GATEWAY}")])?;
-        nft(&format!("add element ip fabric nodes {{ {address} }}\nadd element ip fabric machines {{ \"{name}\" }}"))?;
+    pub fn attach_real_node(name: &str, address: Ipv4Addr, pod_range: &str) -> Result<Host> {
+        let host = Host::new_pod(name, address, name.to_owned())?;
+        run_ip(None, &[format!("route add {pod_range} via {address} dev {name} src {GATEWAY}")])?;
+        run_nft(&format!(
+            "add element ip fabric nodes {{ {address} }}\nadd element ip fabric machines {{ \"{name}\" }}"
+        ))?;
         Ok(host)
     }
 
     /// Routes the connections of test clients to Services through the kube-proxy of a real node.
-    pub fn route_services(node: &Host) -> Result<()> {
-        ip(None, &[format!("route replace {SERVICE_RANGE} via {} dev {} src {GATEWAY}", node.address(), node.link())])
+    pub fn route_services_via(node: &Host) -> Result<()> {
+        run_ip(
+            None,
+            &[format!("route replace {SERVICE_RANGE} via {} dev {} src {GATEWAY}", node.address(), node.veth_name())],
+        )
     }
 
     /// Adds or restores a node's address.
     pub fn add_node_address(&self, address: Ipv4Addr) -> Result<()> {
-        ip(None, &[format!("addr replace {address}/32 dev {}", self.outside.link())])?;
-        nft(&format!("add element ip fabric nodes {{ {address} }}"))
+        run_ip(None, &[format!("addr replace {address}/32 dev {}", self.outside.veth_name())])?;
+        run_nft(&format!("add element ip fabric nodes {{ {address} }}"))
     }
 
     /// Forwards traffic for a node's address to `host`, unless a Service rule matches it.
     ///
     /// Simulated nodes share the router's network namespace, so their `hostNetwork` Pods need a separate one, `host`.
     pub fn forward_node_to(node: Ipv4Addr, host: Ipv4Addr) -> Result<()> {
-        nft(&format!(
+        run_nft(&format!(
             "add element ip fabric behind {{ {node} : {host} }}\nadd element ip fabric before {{ {host} : {node} }}"
         ))
     }
 
     /// Removes a node's address, as a power failure does. New and established connections to it get no response.
     pub fn remove_node_address(&self, address: Ipv4Addr) -> Result<()> {
-        nft(&format!("delete element ip fabric nodes {{ {address} }}"))?;
-        ip(None, &[format!("addr del {address}/32 dev {}", self.outside.link())])
+        run_nft(&format!("delete element ip fabric nodes {{ {address} }}"))?;
+        run_ip(None, &[format!("addr del {address}/32 dev {}", self.outside.veth_name())])
     }
 }
 
 /// Returns the router's nftables rules, which decide which hosts can reach each other.
 ///
 /// The chains `arriving` and `leaving` see packets as they are on the wire, before and after NAT.
-fn rules() -> String {
-    let unknown =
-        |field: &str| format!("ip {field} {LAN_RANGE} ip {field} != @nodes ip {field} != {OUTSIDE} counter drop");
+fn router_nft_rules() -> String {
+    let unknown = |field: &str| {
+        format!("ip {field} {NODE_CIDR} ip {field} != @nodes ip {field} != {EXTERNAL_CLIENT_IP} counter drop")
+    };
     let (unknown_destination, unknown_source) = (unknown("daddr"), unknown("saddr"));
     format!(
         r#"table ip fabric {{
@@ -133,7 +139,7 @@ fn rules() -> String {
         type filter hook prerouting priority raw; policy accept;
         iifname @cut counter drop
         ip saddr . ip daddr @apart counter drop
-        iifname "{LAN}" ip daddr != @nodes counter drop
+        iifname "{LAN_INTERFACE}" ip daddr != @nodes counter drop
         {unknown_destination}
     }}
     chain passing {{
@@ -148,7 +154,7 @@ fn rules() -> String {
     chain leaving {{
         type filter hook postrouting priority 300; policy accept;
         oifname @cut counter drop
-        oifname "{LAN}" ip saddr != @nodes counter drop
+        oifname "{LAN_INTERFACE}" ip saddr != @nodes counter drop
         {unknown_source}
     }}
 }}"#

@@ -8,8 +8,8 @@ use std::thread;
 use anyhow::{Context, Result, anyhow};
 use nix::sched::{CloneFlags, setns};
 
-use super::kernel::{ip, nft};
-use super::{GATEWAY, OUTSIDE};
+use super::kernel::{run_ip, run_nft};
+use super::{EXTERNAL_CLIENT_IP, GATEWAY};
 
 /// A network namespace with an address. Dropping it deletes the namespace.
 #[derive(Debug)]
@@ -22,10 +22,10 @@ pub struct Host {
 
 impl Host {
     /// Creates a Pod's network namespace. Its only link leads to the router (`Fabric`), which is its default gateway.
-    pub(super) fn pod(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
+    pub(super) fn new_pod(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
         let host = Self::create(name, address, link)?;
         let link = &host.link;
-        ip(
+        run_ip(
             None,
             &[
                 format!("addr add {GATEWAY}/32 dev {link}"),
@@ -33,7 +33,7 @@ impl Host {
                 format!("route add {address}/32 dev {link} src {GATEWAY}"),
             ],
         )?;
-        ip(
+        run_ip(
             Some(name),
             &[
                 format!("addr add {address}/32 dev eth0"),
@@ -46,19 +46,22 @@ impl Host {
     }
 
     /// Creates the external client's network namespace. It is on the node network and has no other route.
-    pub(super) fn outside(link: String) -> Result<Self> {
-        let host = Self::create("outside", OUTSIDE, link)?;
-        ip(None, &[format!("link set {0} up", host.link), format!("route add {OUTSIDE}/32 dev {}", host.link)])?;
-        ip(Some("outside"), &[format!("addr add {OUTSIDE}/24 dev eth0"), "link set eth0 up".into()])?;
+    pub(super) fn new_external_client(link: String) -> Result<Self> {
+        let host = Self::create("outside", EXTERNAL_CLIENT_IP, link)?;
+        run_ip(
+            None,
+            &[format!("link set {0} up", host.link), format!("route add {EXTERNAL_CLIENT_IP}/32 dev {}", host.link)],
+        )?;
+        run_ip(Some("outside"), &[format!("addr add {EXTERNAL_CLIENT_IP}/24 dev eth0"), "link set eth0 up".into()])?;
         Ok(host)
     }
 
     /// Creates the network namespace and the veth pair.
     fn create(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
-        ip(None, &[format!("netns add {name}")])?;
+        run_ip(None, &[format!("netns add {name}")])?;
         let host = Self { name: name.to_owned(), address, link };
-        ip(None, &[format!("link add {} type veth peer name eth0 netns {name}", host.link)])?;
-        ip(Some(name), &["link set lo up".into()])?;
+        run_ip(None, &[format!("link add {} type veth peer name eth0 netns {name}", host.link)])?;
+        run_ip(Some(name), &["link set lo up".into()])?;
         Ok(host)
     }
 
@@ -72,14 +75,14 @@ impl Host {
     }
 
     /// Returns the name of the router's end of this host's veth pair.
-    pub(super) fn link(&self) -> &str {
+    pub(super) fn veth_name(&self) -> &str {
         &self.link
     }
 
     /// Returns a command that runs in this network namespace. Other namespaces are inherited.
     pub fn command(&self, program: &str) -> Command {
         let mut command = Command::new("nsenter");
-        command.arg(format!("--net={}", self.namespace())).args(["--", program]);
+        command.arg(format!("--net={}", self.netns_path())).args(["--", program]);
         command
     }
 
@@ -87,7 +90,7 @@ impl Host {
     pub fn in_namespace<T: Send>(&self, work: impl FnOnce() -> T + Send) -> Result<T> {
         // `setns` affects one thread, so a new thread leaves the caller's namespace unchanged.
         let enter = || -> Result<T> {
-            let path = self.namespace();
+            let path = self.netns_path();
             let file = std::fs::File::open(&path).with_context(|| format!("host {} is removed", self.name))?;
             setns(file, CloneFlags::CLONE_NEWNET).with_context(|| format!("cannot enter {path}"))?;
             Ok(work())
@@ -99,13 +102,13 @@ impl Host {
     ///
     /// Setting the link down would instead make connection attempts fail immediately.
     pub fn disconnect(&self) -> Result<()> {
-        nft(&format!("add element ip fabric cut {{ \"{}\" }}", self.link))
+        run_nft(&format!("add element ip fabric cut {{ \"{}\" }}", self.link))
     }
 
     /// Undoes [`Self::disconnect`]. It has no effect on a connected host.
     pub fn reconnect(&self) -> Result<()> {
         let Self { link, .. } = self;
-        nft(&format!("add element ip fabric cut {{ \"{link}\" }}\ndelete element ip fabric cut {{ \"{link}\" }}"))
+        run_nft(&format!("add element ip fabric cut {{ \"{link}\" }}\ndelete element ip fabric cut {{ \"{link}\" }}"))
     }
 
     /// Silently drops all packets between this host and `others`. Other traffic is unaffected.
@@ -114,18 +117,18 @@ impl Host {
     }
 
     /// Undoes [`Self::partition_from`].
-    pub fn rejoin(&self, others: &[Arc<Self>]) -> Result<()> {
+    pub fn heal_partition(&self, others: &[Arc<Self>]) -> Result<()> {
         self.update_partition("delete", others)
     }
 
     fn update_partition(&self, verb: &str, others: &[Arc<Self>]) -> Result<()> {
         let address = self.address;
         let pairs = others.iter().map(|other| format!("{address} . {0}, {0} . {address}", other.address));
-        nft(&format!("{verb} element ip fabric apart {{ {} }}", pairs.collect::<Vec<_>>().join(", ")))
+        run_nft(&format!("{verb} element ip fabric apart {{ {} }}", pairs.collect::<Vec<_>>().join(", ")))
     }
 
     /// Returns the path of the network namespace.
-    pub fn namespace(&self) -> String {
+    pub fn netns_path(&self) -> String {
         format!("/run/netns/{}", self.name)
     }
 }
@@ -133,7 +136,7 @@ impl Host {
 impl Drop for Host {
     fn drop(&mut self) {
         // Delete the veth pair first: a surviving process keeps the namespace alive, and must become unreachable.
-        let _ = ip(None, &[format!("link del {}", self.link)]);
-        let _ = ip(None, &[format!("netns del {}", self.name)]);
+        let _ = run_ip(None, &[format!("link del {}", self.link)]);
+        let _ = run_ip(None, &[format!("netns del {}", self.name)]);
     }
 }

@@ -10,7 +10,7 @@ use anyhow::{Context, Result, bail};
 static NFT_LOCK: Mutex<()> = Mutex::new(());
 
 /// Runs a batch of `ip` commands in the named network namespace, or else in the current one. Stops at a failure.
-pub fn ip(namespace: Option<&str>, lines: &[String]) -> Result<()> {
+pub fn run_ip(namespace: Option<&str>, lines: &[String]) -> Result<()> {
     let mut command = Command::new("ip");
     if let Some(namespace) = namespace {
         command.args(["-n", namespace]);
@@ -19,7 +19,7 @@ pub fn ip(namespace: Option<&str>, lines: &[String]) -> Result<()> {
 }
 
 /// Applies an `nft` script as one atomic transaction.
-pub fn nft(ruleset: &str) -> Result<()> {
+pub fn run_nft(ruleset: &str) -> Result<()> {
     let _guard = NFT_LOCK.lock();
     run_with_stdin(Command::new("nft").args(["-f", "-"]), ruleset)
 }

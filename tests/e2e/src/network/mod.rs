@@ -19,11 +19,11 @@ mod pool;
 mod proxy;
 mod ruleset;
 
-pub use balancers::Balancers;
+pub use balancers::LoadBalancerController;
 pub use cluster::Network;
 pub use fabric::Fabric;
 pub use host::Host;
-pub use pool::Pool;
+pub use pool::PodIpPool;
 pub use proxy::{ProxyHandle, ServiceProxy};
 
 use std::net::Ipv4Addr;
@@ -32,13 +32,13 @@ use std::net::Ipv4Addr;
 pub const POD_RANGE: &str = "10.244.0.0/16";
 
 /// The CIDR of the nodes and the external client.
-pub const LAN_RANGE: &str = "192.168.1.0/24";
+pub const NODE_CIDR: &str = "192.168.1.0/24";
 
 /// The router's address in the Pod CIDR: the Pods' default gateway, and the source of probes and masqueraded traffic.
 pub const GATEWAY: Ipv4Addr = Ipv4Addr::new(10, 244, 0, 1);
 
 /// The address of the external client.
-pub const OUTSIDE: Ipv4Addr = Ipv4Addr::new(192, 168, 1, 10);
+pub const EXTERNAL_CLIENT_IP: Ipv4Addr = Ipv4Addr::new(192, 168, 1, 10);
 
 /// The address of the cluster DNS.
-pub const DNS: Ipv4Addr = Ipv4Addr::new(10, 96, 0, 10);
+pub const CLUSTER_DNS_IP: Ipv4Addr = Ipv4Addr::new(10, 96, 0, 10);

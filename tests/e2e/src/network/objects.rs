@@ -10,7 +10,7 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
 
 /// Returns the `namespace/name` of a Kubernetes object.
-pub fn key(object: &Value) -> String {
+pub fn namespaced_name(object: &Value) -> String {
     let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
     format!("{}/{}", text("/metadata/namespace"), text("/metadata/name"))
 }
@@ -80,15 +80,15 @@ struct ServiceSpec {
 
 impl Service {
     /// Parses a Service. Returns `None` for a headless Service and for the DNS Service, which need no nftables rules.
-    pub fn read(object: &Value) -> Result<Option<Self>> {
-        let key = key(object);
+    pub fn parse(object: &Value) -> Result<Option<Self>> {
+        let key = namespaced_name(object);
         let balancers = object["status"]["loadBalancer"]["ingress"].as_array().into_iter().flatten();
         let balancers = balancers.filter_map(|ingress| ingress["ip"].as_str()?.parse().ok()).collect();
-        let checked = || Self::read_spec(&key, read(&object["spec"])?, balancers);
+        let checked = || Self::from_spec(&key, deserialize_object(&object["spec"])?, balancers);
         checked().with_context(|| format!("the network of e2e: Service {key}"))
     }
 
-    fn read_spec(key: &str, spec: ServiceSpec, balancers: Vec<Ipv4Addr>) -> Result<Option<Self>> {
+    fn from_spec(key: &str, spec: ServiceSpec, balancers: Vec<Ipv4Addr>) -> Result<Option<Self>> {
         ensure_supported("spec.type", Some(&spec.r#type), &["ClusterIP", "NodePort", "LoadBalancer"])?;
         ensure_supported("spec.internalTrafficPolicy", spec.internal_traffic_policy.as_ref(), &["Cluster"])?;
         ensure_supported("spec.externalTrafficPolicy", spec.external_traffic_policy.as_ref(), &["Cluster", "Local"])?;
@@ -100,7 +100,7 @@ impl Service {
             ensure_supported("spec.ipFamilies", Some(family), &["IPv4"])?;
         }
         let address = spec.cluster_ip.parse().context("spec.clusterIP is no IPv4 address")?;
-        if address == super::DNS {
+        if address == super::CLUSTER_DNS_IP {
             return Ok(None);
         }
         for port in &spec.ports {
@@ -123,7 +123,7 @@ impl Service {
 /// An `EndpointSlice`.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Slice {
+pub struct EndpointSlice {
     address_type: String,
     endpoints: Option<Vec<Endpoint>>,
     ports: Option<Vec<SlicePort>>,
@@ -162,18 +162,18 @@ pub struct SlicePort {
     _app_protocol: Option<IgnoredAny>,
 }
 
-impl Slice {
+impl EndpointSlice {
     /// Returns the `namespace/name` of the Service to which a slice belongs.
-    pub fn service(object: &Value) -> Option<String> {
+    pub fn owning_service(object: &Value) -> Option<String> {
         let name = object.pointer("/metadata/labels/kubernetes.io~1service-name")?.as_str()?;
         let namespace = object.pointer("/metadata/namespace")?.as_str()?;
         Some(format!("{namespace}/{name}"))
     }
 
     /// Parses an `EndpointSlice`.
-    pub fn read(object: &Value) -> Result<Self> {
+    pub fn parse(object: &Value) -> Result<Self> {
         let checked = || {
-            let slice: Self = read(object)?;
+            let slice: Self = deserialize_object(object)?;
             ensure_supported("addressType", Some(&slice.address_type), &["IPv4"])?;
             for port in slice.ports.iter().flatten() {
                 ensure_supported("ports[].protocol", Some(&port.protocol), &["TCP"])?;
@@ -183,7 +183,7 @@ impl Slice {
             }
             Ok(slice)
         };
-        checked().with_context(|| format!("the network of e2e: EndpointSlice {}", key(object)))
+        checked().with_context(|| format!("the network of e2e: EndpointSlice {}", namespaced_name(object)))
     }
 
     /// Returns the endpoints of a Service port, matched by port name.
@@ -205,7 +205,7 @@ pub struct Node {
 
 impl Node {
     /// Parses a Node. Returns `None` if it has no `InternalIP`.
-    pub fn read(object: &Value) -> Result<Option<Self>> {
+    pub fn parse(object: &Value) -> Result<Option<Self>> {
         let name = object["metadata"]["name"].as_str().context("a Node without a name")?.to_owned();
         let addresses = object["status"]["addresses"].as_array().into_iter().flatten();
         let Some(address) =
@@ -218,7 +218,7 @@ impl Node {
     }
 }
 
-fn read<T: DeserializeOwned>(object: &Value) -> Result<T> {
+fn deserialize_object<T: DeserializeOwned>(object: &Value) -> Result<T> {
     T::deserialize(object).context("a field is not what is expected, or not supported here")
 }
 

@@ -11,15 +11,15 @@ use serde_json::Value;
 use super::{GATEWAY, POD_RANGE, objects};
 
 /// Returns the nftables rule that allows kubelet probes. Masqueraded traffic has the same source, but has a mark.
-fn kubelet_rule() -> String {
+fn allow_probes_rule() -> String {
     format!("ip saddr {GATEWAY} meta mark and 0x4000 == 0 accept")
 }
 
 /// Returns the nftables chains for NetworkPolicies: an entry chain, and one chain for each Pod that a policy selects.
-pub fn chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String, Vec<String>>> {
-    let mut chains = BTreeMap::from([("policies".to_owned(), vec![kubelet_rule()])]);
+pub fn nft_chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String, Vec<String>>> {
+    let mut chains = BTreeMap::from([("policies".to_owned(), vec![allow_probes_rule()])]);
     for pod in pods {
-        let Some(address) = address(pod) else { continue };
+        let Some(address) = pod_ip(pod) else { continue };
         let selects = |policy: &&Value| {
             policy["metadata"]["namespace"] == pod["metadata"]["namespace"]
                 && selects_pod(&policy["spec"]["podSelector"], pod)
@@ -28,12 +28,14 @@ pub fn chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String, Vec
         if applicable.is_empty() {
             continue;
         }
-        let name = format!("policy/{}", objects::key(pod));
+        let name = format!("policy/{}", objects::namespaced_name(pod));
         let mut rules = Vec::new();
         for policy in applicable {
-            let checked = rules_of(policy, pods);
+            let checked = policy_nft_rules(policy, pods);
             rules.extend(
-                checked.with_context(|| format!("the network of e2e: NetworkPolicy {}", objects::key(policy)))?,
+                checked.with_context(|| {
+                    format!("the network of e2e: NetworkPolicy {}", objects::namespaced_name(policy))
+                })?,
             );
         }
         rules.push("counter drop".to_owned());
@@ -43,7 +45,7 @@ pub fn chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String, Vec
     Ok(chains)
 }
 
-fn rules_of(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
+fn policy_nft_rules(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
     ensure!(policy["spec"]["policyTypes"] == serde_json::json!(["Ingress"]), "only `Ingress` is supported");
     let mut rules = Vec::new();
     for ingress in policy["spec"]["ingress"].as_array().into_iter().flatten() {
@@ -54,7 +56,7 @@ fn rules_of(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
             None => rules.push(format!("{ports} accept")),
             Some(peers) => {
                 for peer in peers {
-                    let sources = sources(policy, peer, pods)?;
+                    let sources = peer_addresses(policy, peer, pods)?;
                     rules.extend(sources.map(|sources| format!("ip saddr {sources} {ports} accept")));
                 }
             }
@@ -64,7 +66,7 @@ fn rules_of(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
 }
 
 /// Returns the source addresses of a policy peer, or `None` if it selects no Pod.
-fn sources(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option<String>> {
+fn peer_addresses(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option<String>> {
     if peer["namespaceSelector"] == serde_json::json!({}) {
         return Ok(Some(POD_RANGE.to_owned()));
     }
@@ -73,7 +75,7 @@ fn sources(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option<String
     }
     let in_namespace = |pod: &&Value| pod["metadata"]["namespace"] == policy["metadata"]["namespace"];
     let selected = pods.iter().filter(in_namespace).filter(|pod| selects_pod(&peer["podSelector"], pod));
-    let addresses: Vec<String> = selected.filter_map(address).map(|address| address.to_string()).collect();
+    let addresses: Vec<String> = selected.filter_map(pod_ip).map(|address| address.to_string()).collect();
     Ok((!addresses.is_empty()).then(|| format!("{{ {} }}", addresses.join(", "))))
 }
 
@@ -83,7 +85,7 @@ fn selects_pod(selector: &Value, pod: &Value) -> bool {
 }
 
 /// Returns the Pod IP, or `None` if the Pod has no IP yet or uses `hostNetwork`.
-fn address(pod: &Value) -> Option<Ipv4Addr> {
+fn pod_ip(pod: &Value) -> Option<Ipv4Addr> {
     let has_pod_ip = pod["spec"]["hostNetwork"] != true;
     pod["status"]["podIP"].as_str().filter(|_| has_pod_ip)?.parse().ok()
 }

@@ -10,9 +10,9 @@ const FIRST_ADDRESS: u16 = 0x0100;
 
 /// The Pod IP allocator. It never reuses an address, so that a packet for a deleted Pod cannot reach another Pod.
 #[derive(Debug)]
-pub struct Pool(AtomicU16);
+pub struct PodIpPool(AtomicU16);
 
-impl Pool {
+impl PodIpPool {
     pub const fn new() -> Self {
         Self(AtomicU16::new(FIRST_ADDRESS))
     }
@@ -37,7 +37,7 @@ mod tests {
 
     #[test]
     fn addresses_are_unique_and_skip_0_and_255() {
-        let pool = Pool::new();
+        let pool = PodIpPool::new();
         let taken: Vec<Ipv4Addr> = (0..255).map(|_| pool.allocate().unwrap()).collect();
         assert_eq!(taken[0], Ipv4Addr::new(10, 244, 1, 1));
         assert_eq!(taken[253], Ipv4Addr::new(10, 244, 1, 254));

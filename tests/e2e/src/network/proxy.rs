@@ -9,14 +9,14 @@ use anyhow::{Context, Result, bail};
 use serde_json::Value;
 
 use super::backends;
-use super::kernel::nft;
+use super::kernel::run_nft;
 use super::objects::{self, Node};
 use super::policies;
 use super::ruleset::Ruleset;
-use crate::control_plane::client::{Client, Event};
+use crate::control_plane::client::{Client, WatchEvent};
 
 /// The API versions and kinds to watch.
-const KINDS: [(&str, &str); 5] = [
+const WATCHED_KINDS: [(&str, &str); 5] = [
     ("v1", "Service"),
     ("discovery.k8s.io/v1", "EndpointSlice"),
     ("v1", "Node"),
@@ -33,13 +33,14 @@ pub struct ServiceProxy {
 impl ServiceProxy {
     /// Updates the nftables rules from these Kubernetes objects. Returns true if the rules changed.
     pub fn sync(&mut self, [services, slices, nodes, policies, pods]: &[Vec<Value>; 5]) -> Result<bool> {
-        let nodes = nodes.iter().filter_map(|node| Node::read(node).transpose()).collect::<Result<Vec<_>>>()?;
-        let ports = backends::ports(services, slices)?;
-        let desired = Ruleset::new(&ports, &nodes).with(policies::chains(policies, pods)?);
+        let nodes = nodes.iter().filter_map(|node| Node::parse(node).transpose()).collect::<Result<Vec<_>>>()?;
+        let ports = backends::service_ports(services, slices)?;
+        let desired = Ruleset::new(&ports, &nodes).with_chains(policies::nft_chains(policies, pods)?);
         if self.applied.as_ref() == Some(&desired) {
             return Ok(false);
         }
-        nft(&desired.transaction(self.applied.as_ref())).context("nft does not take the rules for Services")?;
+        run_nft(&desired.to_nft_transaction(self.applied.as_ref()))
+            .context("nft does not take the rules for Services")?;
         self.applied = Some(desired);
         Ok(true)
     }
@@ -48,23 +49,23 @@ impl ServiceProxy {
     pub fn start(self, client: &Client) -> ProxyHandle {
         let handle = ProxyHandle::default();
         let (sender, receiver) = channel();
-        for kind in KINDS {
+        for kind in WATCHED_KINDS {
             let (client, sender, failure) = (client.clone(), sender.clone(), handle.clone());
             thread::spawn(move || failure.record_failure(watch(&client, kind, &sender)));
         }
         let failure = handle.clone();
-        thread::spawn(move || failure.record_failure(self.apply(&receiver)));
+        thread::spawn(move || failure.record_failure(self.process_updates(&receiver)));
         handle
     }
 
-    fn apply(mut self, updates: &Receiver<KindUpdate>) -> Result<()> {
+    fn process_updates(mut self, updates: &Receiver<KindUpdate>) -> Result<()> {
         let mut cache: BTreeMap<&'static str, BTreeMap<String, Value>> = BTreeMap::new();
         while let Ok(first) = updates.recv() {
             // Batch all pending updates into one transaction.
             for (kind, updates) in std::iter::once(first).chain(updates.try_iter()) {
                 apply_update(cache.entry(kind).or_default(), updates);
             }
-            self.sync(&KINDS.map(|(_, kind)| {
+            self.sync(&WATCHED_KINDS.map(|(_, kind)| {
                 cache.get(kind).map(|objects| objects.values().cloned().collect::<Vec<_>>()).unwrap_or_default()
             }))?;
         }
@@ -79,17 +80,19 @@ enum Update {
     /// The complete list of objects.
     All(Vec<Value>),
     /// A watch event for one object.
-    One(Event),
+    One(WatchEvent),
 }
 
 fn apply_update(objects: &mut BTreeMap<String, Value>, update: Update) {
     match update {
-        Update::All(list) => *objects = list.into_iter().map(|object| (objects::key(&object), object)).collect(),
-        Update::One(Event { kind, object }) if kind == "DELETED" => {
-            objects.remove(&objects::key(&object));
+        Update::All(list) => {
+            *objects = list.into_iter().map(|object| (objects::namespaced_name(&object), object)).collect()
         }
-        Update::One(Event { object, .. }) => {
-            objects.insert(objects::key(&object), object);
+        Update::One(WatchEvent { kind, object }) if kind == "DELETED" => {
+            objects.remove(&objects::namespaced_name(&object));
+        }
+        Update::One(WatchEvent { object, .. }) => {
+            objects.insert(objects::namespaced_name(&object), object);
         }
     }
 }
@@ -116,7 +119,7 @@ pub struct ProxyHandle {
 
 impl ProxyHandle {
     /// Fails with the reason if the proxy has stopped syncing the rules.
-    pub fn check(&self) -> Result<()> {
+    pub fn ensure_running(&self) -> Result<()> {
         match self.failure.lock().ok().and_then(|failure| failure.clone()) {
             Some(failure) => bail!("{failure}"),
             None => Ok(()),

@@ -6,16 +6,16 @@ use std::net::Ipv4Addr;
 
 use super::backends::{Endpoint, ServicePort};
 use super::objects::Node;
-use super::{DNS, POD_RANGE};
+use super::{CLUSTER_DNS_IP, POD_RANGE};
 use crate::control_plane::SERVICE_RANGE;
 
 /// The nftables statement that marks a connection for SNAT to the router's address.
-const MASQUERADE: &str = "meta mark set meta mark or 0x4000";
+const MASQUERADE_MARK: &str = "meta mark set meta mark or 0x4000";
 
 /// The nftables base chains, each as (name, hook, rule).
 ///
 /// Service traffic that got no DNAT is rejected here, just before the rules in fabric.rs would drop it.
-const HOOKS: [(&str, &str, &str); 7] = [
+const BASE_CHAINS: [(&str, &str, &str); 7] = [
     ("prerouting", "nat hook prerouting priority dstnat", "jump services"),
     ("output", "nat hook output priority -100", "jump services"),
     ("postrouting", "nat hook postrouting priority srcnat", "meta mark and 0x4000 != 0 masquerade fully-random"),
@@ -42,82 +42,88 @@ impl Ruleset {
         rules.chains.insert("refused".into(), Vec::new());
         rules.chains.insert("policies".into(), Vec::new());
         for port in ports {
-            rules.add(port, nodes);
+            rules.add_service_port(port, nodes);
         }
         let addresses: BTreeSet<Ipv4Addr> = ports.iter().map(|port| port.address).collect();
         if !addresses.is_empty() {
-            rules.push("refused", format!("ip daddr {} counter reject", set(addresses)));
+            rules.push_rule("refused", format!("ip daddr {} counter reject", nft_set(addresses)));
         }
         // As in a real cluster, packets to an unassigned cluster IP are dropped.
-        rules.push("refused", format!("ip daddr {SERVICE_RANGE} ip daddr != {DNS} counter drop"));
+        rules.push_rule("refused", format!("ip daddr {SERVICE_RANGE} ip daddr != {CLUSTER_DNS_IP} counter drop"));
         rules
     }
 
     /// Adds more nftables chains, such as the chains for NetworkPolicies.
-    pub fn with(mut self, more: BTreeMap<String, Vec<String>>) -> Self {
+    pub fn with_chains(mut self, more: BTreeMap<String, Vec<String>>) -> Self {
         self.chains.extend(more);
         self
     }
 
-    fn add(&mut self, port: &ServicePort, nodes: &[Node]) {
+    fn add_service_port(&mut self, port: &ServicePort, nodes: &[Node]) {
         let cluster_ip = format!("ip daddr {} tcp dport {}", port.address, port.port);
         let endpoints = port.cluster_endpoints();
         if !endpoints.is_empty() {
-            let chain = self.balance(&format!("service/{}", port.name), port, &endpoints);
-            self.push("services", format!("{cluster_ip} ip saddr != {POD_RANGE} {MASQUERADE}"));
-            self.push("services", format!("{cluster_ip} goto {chain}"));
+            let chain = self.add_balancing_chain(&format!("service/{}", port.name), port, &endpoints);
+            self.push_rule("services", format!("{cluster_ip} ip saddr != {POD_RANGE} {MASQUERADE_MARK}"));
+            self.push_rule("services", format!("{cluster_ip} goto {chain}"));
         }
-        self.add_balancers(port, endpoints.is_empty());
+        self.add_load_balancer_rules(port, endpoints.is_empty());
         let Some(number) = port.node_port.filter(|_| !nodes.is_empty()) else { return };
-        let all_nodes = format!("ip daddr {} tcp dport {number}", set(nodes.iter().map(|node| node.address)));
+        let all_nodes = format!("ip daddr {} tcp dport {number}", nft_set(nodes.iter().map(|node| node.address)));
         if endpoints.is_empty() {
-            self.push("refused", format!("{all_nodes} counter reject"));
+            self.push_rule("refused", format!("{all_nodes} counter reject"));
         } else if !port.is_local_policy {
-            self.push("services", format!("{all_nodes} {MASQUERADE} goto service/{}", port.name));
+            self.push_rule("services", format!("{all_nodes} {MASQUERADE_MARK} goto service/{}", port.name));
         } else {
             // Traffic from Pods and nodes is internal, and is routed like traffic to the cluster IP.
-            self.push("services", format!("{all_nodes} ip saddr {POD_RANGE} goto service/{}", port.name));
-            self.push("services", format!("{all_nodes} fib saddr type local {MASQUERADE} goto service/{}", port.name));
+            self.push_rule("services", format!("{all_nodes} ip saddr {POD_RANGE} goto service/{}", port.name));
+            self.push_rule(
+                "services",
+                format!("{all_nodes} fib saddr type local {MASQUERADE_MARK} goto service/{}", port.name),
+            );
             for node in nodes {
-                self.add_on_node(port, number, node);
+                self.add_local_node_port(port, number, node);
             }
         }
     }
 
     /// Adds the rules for load balancer addresses. As with kube-proxy, they also apply to traffic from Pods.
-    fn add_balancers(&mut self, port: &ServicePort, is_refused: bool) {
+    fn add_load_balancer_rules(&mut self, port: &ServicePort, is_refused: bool) {
         for address in &port.balancers {
             let destination = format!("ip daddr {address} tcp dport {}", port.port);
             if !port.source_ranges.is_empty() {
-                self.push("services", format!("{destination} ip saddr != {} counter drop", set(&port.source_ranges)));
+                self.push_rule(
+                    "services",
+                    format!("{destination} ip saddr != {} counter drop", nft_set(&port.source_ranges)),
+                );
             }
             if is_refused {
-                self.push("refused", format!("{destination} counter reject"));
+                self.push_rule("refused", format!("{destination} counter reject"));
             } else {
-                let masquerade = if port.is_local_policy { "" } else { MASQUERADE };
-                self.push("services", format!("{destination} {masquerade} goto service/{}", port.name));
+                let masquerade = if port.is_local_policy { "" } else { MASQUERADE_MARK };
+                self.push_rule("services", format!("{destination} {masquerade} goto service/{}", port.name));
             }
         }
     }
 
     /// Adds the rules for external connections to one node under `externalTrafficPolicy: Local`.
-    fn add_on_node(&mut self, port: &ServicePort, number: u16, node: &Node) {
+    fn add_local_node_port(&mut self, port: &ServicePort, number: u16, node: &Node) {
         let destination = format!("ip daddr {} tcp dport {number}", node.address);
         let endpoints = port.node_endpoints(&node.name);
         if endpoints.is_empty() {
-            self.push("refused", format!("{destination} counter drop"));
+            self.push_rule("refused", format!("{destination} counter drop"));
         } else {
-            let chain = self.balance(&format!("node/{}/{}", node.name, port.name), port, &endpoints);
-            self.push("services", format!("{destination} goto {chain}"));
+            let chain = self.add_balancing_chain(&format!("node/{}/{}", node.name, port.name), port, &endpoints);
+            self.push_rule("services", format!("{destination} goto {chain}"));
         }
     }
 
     /// Adds an nftables chain that load-balances across `endpoints`, and returns the chain's name.
-    fn balance(&mut self, name: &str, port: &ServicePort, endpoints: &[&Endpoint]) -> String {
-        let chains: Vec<String> = endpoints.iter().map(|endpoint| self.endpoint(port, endpoint)).collect();
+    fn add_balancing_chain(&mut self, name: &str, port: &ServicePort, endpoints: &[&Endpoint]) -> String {
+        let chains: Vec<String> = endpoints.iter().map(|endpoint| self.add_endpoint_chain(port, endpoint)).collect();
         if let Some(seconds) = port.affinity {
             for chain in &chains {
-                self.push(name, format!("ip saddr @{} goto {chain}", affinity(chain, seconds)));
+                self.push_rule(name, format!("ip saddr @{} goto {chain}", affinity_set_name(chain, seconds)));
             }
         }
         let mut choices = String::new();
@@ -125,29 +131,29 @@ impl Ruleset {
             let comma = if index == 0 { "" } else { ", " };
             let _ = write!(choices, "{comma}{index} : goto {chain}");
         }
-        self.push(name, format!("numgen random mod {} vmap {{ {choices} }}", chains.len()));
+        self.push_rule(name, format!("numgen random mod {} vmap {{ {choices} }}", chains.len()));
         name.to_owned()
     }
 
     /// Adds the DNAT chain of one endpoint if it is missing, and returns its name.
-    fn endpoint(&mut self, port: &ServicePort, endpoint: &Endpoint) -> String {
+    fn add_endpoint_chain(&mut self, port: &ServicePort, endpoint: &Endpoint) -> String {
         let Endpoint { address, port: number, .. } = endpoint;
         let chain = format!("endpoint/{}/{address}/{number}", port.name);
         if self.chains.contains_key(&chain) {
             return chain;
         }
         // Masquerade hairpin traffic, so that a Pod does not see its own address as the peer.
-        self.push(&chain, format!("ip saddr {address} {MASQUERADE}"));
+        self.push_rule(&chain, format!("ip saddr {address} {MASQUERADE_MARK}"));
         if let Some(seconds) = port.affinity {
-            let name = affinity(&chain, seconds);
-            self.push(&chain, format!("update @{name} {{ ip saddr }}"));
+            let name = affinity_set_name(&chain, seconds);
+            self.push_rule(&chain, format!("update @{name} {{ ip saddr }}"));
             self.affinities.insert(name, seconds);
         }
-        self.push(&chain, format!("meta l4proto tcp dnat to {address}:{number}"));
+        self.push_rule(&chain, format!("meta l4proto tcp dnat to {address}:{number}"));
         chain
     }
 
-    fn push(&mut self, chain: &str, rule: String) {
+    fn push_rule(&mut self, chain: &str, rule: String) {
         self.chains.entry(chain.to_owned()).or_default().push(rule);
     }
 
@@ -155,7 +161,7 @@ impl Ruleset {
     ///
     /// Affinity sets that are still needed are kept, so that clients keep their endpoints. Without previous rules, the
     /// transaction deletes any `services` table that an earlier `ServiceProxy` left.
-    pub fn transaction(&self, previous: Option<&Self>) -> String {
+    pub fn to_nft_transaction(&self, previous: Option<&Self>) -> String {
         let clear = if previous.is_some() { "flush" } else { "delete" };
         let mut text = format!("add table ip services\n{clear} table ip services\nadd table ip services\n");
         let mut line = |args: std::fmt::Arguments| {
@@ -169,7 +175,7 @@ impl Ruleset {
         for name in self.chains.keys() {
             line(format_args!("add chain ip services {name}"));
         }
-        for (name, hook, rule) in HOOKS {
+        for (name, hook, rule) in BASE_CHAINS {
             line(format_args!("add chain ip services {name} {{ type {hook}; policy accept; }}"));
             line(format_args!("add rule ip services {name} {rule}"));
         }
@@ -190,11 +196,11 @@ impl Ruleset {
 }
 
 /// Returns the name of a session affinity set. It includes the timeout, because a set's timeout is immutable.
-fn affinity(endpoint_chain: &str, seconds: u32) -> String {
+fn affinity_set_name(endpoint_chain: &str, seconds: u32) -> String {
     format!("clients/{seconds}/{endpoint_chain}")
 }
 
-fn set(items: impl IntoIterator<Item: ToString>) -> String {
+fn nft_set(items: impl IntoIterator<Item: ToString>) -> String {
     let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     format!("{{ {} }}", items.join(", "))
 }
@@ -207,7 +213,7 @@ mod tests {
     use crate::network::backends;
 
     /// Returns the rules for Service `mq/a` at 10.96.1.1:80 with these `spec` fields, and endpoints on nodes n1, n2, ….
-    fn rules(fields: &Value, endpoints: &[&str]) -> Ruleset {
+    fn sample_ruleset(fields: &Value, endpoints: &[&str]) -> Ruleset {
         let mut spec = json!({"type": "NodePort", "clusterIP": "10.96.1.1"});
         spec["ports"] = json!([{"port": 80, "nodePort": 30080, "protocol": "TCP"}]);
         spec.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
@@ -220,19 +226,19 @@ mod tests {
             "endpoints": endpoints.iter().enumerate().map(endpoint).collect::<Vec<_>>(),
         });
         let node = |index: u8| Node { name: format!("n{index}"), address: Ipv4Addr::new(192, 168, 1, index) };
-        Ruleset::new(&backends::ports(&[service], &[slice]).unwrap(), &[node(1), node(2)])
+        Ruleset::new(&backends::service_ports(&[service], &[slice]).unwrap(), &[node(1), node(2)])
     }
 
-    fn chain<'a>(rules: &'a Ruleset, name: &str) -> Vec<&'a str> {
+    fn chain_rules<'a>(rules: &'a Ruleset, name: &str) -> Vec<&'a str> {
         rules.chains.get(name).map(|rules| rules.iter().map(String::as_str).collect()).unwrap_or_default()
     }
 
     #[test]
     fn a_connection_gets_one_of_the_endpoints() {
-        let rules = rules(&json!({}), &["10.244.1.1", "10.244.1.2"]);
+        let rules = sample_ruleset(&json!({}), &["10.244.1.1", "10.244.1.2"]);
         let masquerade = "meta mark set meta mark or 0x4000";
         assert_eq!(
-            chain(&rules, "services"),
+            chain_rules(&rules, "services"),
             [
                 format!("ip daddr 10.96.1.1 tcp dport 80 ip saddr != 10.244.0.0/16 {masquerade}"),
                 "ip daddr 10.96.1.1 tcp dport 80 goto service/mq/a/80".into(),
@@ -240,22 +246,22 @@ mod tests {
             ]
         );
         assert_eq!(
-            chain(&rules, "service/mq/a/80"),
+            chain_rules(&rules, "service/mq/a/80"),
             ["numgen random mod 2 vmap { 0 : goto endpoint/mq/a/80/10.244.1.1/8080, \
               1 : goto endpoint/mq/a/80/10.244.1.2/8080 }"]
         );
         assert_eq!(
-            chain(&rules, "endpoint/mq/a/80/10.244.1.2/8080"),
+            chain_rules(&rules, "endpoint/mq/a/80/10.244.1.2/8080"),
             [format!("ip saddr 10.244.1.2 {masquerade}"), "meta l4proto tcp dnat to 10.244.1.2:8080".into()]
         );
     }
 
     #[test]
     fn a_service_without_endpoints_rejects_connections() {
-        let rules = rules(&json!({}), &[]);
-        assert_eq!(chain(&rules, "services"), [""; 0]);
+        let rules = sample_ruleset(&json!({}), &[]);
+        assert_eq!(chain_rules(&rules, "services"), [""; 0]);
         assert_eq!(
-            chain(&rules, "refused"),
+            chain_rules(&rules, "refused"),
             [
                 "ip daddr { 192.168.1.1, 192.168.1.2 } tcp dport 30080 counter reject",
                 "ip daddr { 10.96.1.1 } counter reject",
@@ -266,29 +272,30 @@ mod tests {
 
     #[test]
     fn local_policy_drops_traffic_on_nodes_without_endpoints() {
-        let rules = rules(&json!({"externalTrafficPolicy": "Local"}), &["10.244.1.1"]);
+        let rules = sample_ruleset(&json!({"externalTrafficPolicy": "Local"}), &["10.244.1.1"]);
         assert_eq!(
-            chain(&rules, "services").last(),
+            chain_rules(&rules, "services").last(),
             Some(&"ip daddr 192.168.1.1 tcp dport 30080 goto node/n1/mq/a/80")
         );
         assert_eq!(
-            chain(&rules, "node/n1/mq/a/80"),
+            chain_rules(&rules, "node/n1/mq/a/80"),
             ["numgen random mod 1 vmap { 0 : goto endpoint/mq/a/80/10.244.1.1/8080 }"]
         );
-        assert_eq!(chain(&rules, "refused")[0], "ip daddr 192.168.1.2 tcp dport 30080 counter drop");
+        assert_eq!(chain_rules(&rules, "refused")[0], "ip daddr 192.168.1.2 tcp dport 30080 counter drop");
     }
 
     #[test]
     fn session_affinity_survives_a_rule_update() {
         let fields = json!({"sessionAffinity": "ClientIP",
             "sessionAffinityConfig": {"clientIP": {"timeoutSeconds": 60}}});
-        let (before, after) = (rules(&fields, &["10.244.1.1", "10.244.1.2"]), rules(&fields, &["10.244.1.1"]));
+        let (before, after) =
+            (sample_ruleset(&fields, &["10.244.1.1", "10.244.1.2"]), sample_ruleset(&fields, &["10.244.1.1"]));
         let kept = "clients/60/endpoint/mq/a/80/10.244.1.1/8080";
         assert_eq!(
-            chain(&after, "service/mq/a/80")[0],
+            chain_rules(&after, "service/mq/a/80")[0],
             format!("ip saddr @{kept} goto endpoint/mq/a/80/10.244.1.1/8080")
         );
-        let text = after.transaction(Some(&before));
+        let text = after.to_nft_transaction(Some(&before));
         assert!(!text.contains(&format!("delete set ip services {kept}")), "{text}");
         let deleted: Vec<&str> = text.lines().filter(|line| line.starts_with("delete")).collect();
         assert_eq!(

@@ -15,64 +15,69 @@ use nix::sched::{CloneFlags, unshare};
 use nix::unistd::Pid;
 use serde::{Deserialize, Serialize};
 
-use crate::sandbox::tmpfs;
+use crate::sandbox::mount_tmpfs;
 
-const MOUNTS: &str = "/sys/fs/cgroup";
+const CGROUP_ROOT: &str = "/sys/fs/cgroup";
 
 /// The name of a run's cgroup is this prefix and the PID of its outermost process.
-const PREFIX: &str = "rmq-e2e-";
+const RUN_CGROUP_PREFIX: &str = "rmq-e2e-";
 
 /// The environment variable that holds the PID of the run's outermost process.
-pub const RUN: &str = "RMQ_E2E_RUN";
+pub const RUN_PID_ENV_VAR: &str = "RMQ_E2E_RUN";
 
 /// The v2 controllers that the kubelet requires.
-const REQUIRED: [&str; 4] = ["cpu", "cpuset", "memory", "pids"];
+const REQUIRED_CONTROLLERS: [&str; 4] = ["cpu", "cpuset", "memory", "pids"];
 
 /// A cgroup in one hierarchy.
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq, Serialize)]
-pub struct Group {
+pub struct Cgroup {
     /// The controllers of a v1 hierarchy as /proc/self/cgroup names them; empty for v2.
     controllers: String,
     path: PathBuf,
 }
 
 /// Returns the parent cgroup for a test run in each hierarchy under `mounts`. `membership` is /proc/self/cgroup.
-fn parents(membership: &str, mounts: &Path) -> Result<Vec<Group>> {
+fn parent_cgroups(membership: &str, mounts: &Path) -> Result<Vec<Cgroup>> {
     let entries = membership.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
     let below = |hierarchy: &Path, path: &str| hierarchy.join(path.trim_start_matches('/'));
     if mounts.join("cgroup.controllers").is_file() {
         let (_, path) = entries.clone().find(|(controllers, _)| controllers.is_empty()).context("no v2 cgroup")?;
         let delegates = |group: &&Path| {
             let enabled = fs::read_to_string(group.join("cgroup.subtree_control")).unwrap_or_default();
-            REQUIRED.iter().all(|required| enabled.split_whitespace().any(|controller| controller == *required))
+            REQUIRED_CONTROLLERS
+                .iter()
+                .all(|required| enabled.split_whitespace().any(|controller| controller == *required))
         };
         let membership = below(mounts, path);
         let parent = membership.ancestors().take_while(|group| group.starts_with(mounts)).find(delegates);
-        let parent =
-            parent.with_context(|| format!("no cgroup above this process delegates {}", REQUIRED.join(", ")))?;
-        return Ok(vec![Group { controllers: String::new(), path: parent.to_owned() }]);
+        let parent = parent
+            .with_context(|| format!("no cgroup above this process delegates {}", REQUIRED_CONTROLLERS.join(", ")))?;
+        return Ok(vec![Cgroup { controllers: String::new(), path: parent.to_owned() }]);
     }
-    let groups = entries.filter(|(controllers, _)| !controllers.is_empty()).map(|(controllers, path)| Group {
+    let groups = entries.filter(|(controllers, _)| !controllers.is_empty()).map(|(controllers, path)| Cgroup {
         controllers: controllers.to_owned(),
         path: below(&mounts.join(controllers.trim_start_matches("name=")), path),
     });
-    let groups: Vec<Group> = groups.filter(|group| group.path.is_dir()).collect();
+    let groups: Vec<Cgroup> = groups.filter(|group| group.path.is_dir()).collect();
     ensure!(!groups.is_empty(), "no cgroup hierarchy is mounted at {}", mounts.display());
     Ok(groups)
 }
 
-fn current_parents() -> Result<Vec<Group>> {
-    parents(&fs::read_to_string("/proc/self/cgroup")?, Path::new(MOUNTS))
+fn current_parent_cgroups() -> Result<Vec<Cgroup>> {
+    parent_cgroups(&fs::read_to_string("/proc/self/cgroup")?, Path::new(CGROUP_ROOT))
 }
 
 /// Creates the cgroups of a node.
-pub fn create(node: &str) -> Result<Vec<Group>> {
-    let run = format!("{PREFIX}{}", std::env::var(RUN).context(RUN)?);
-    current_parents()?.iter().map(|parent| parent.child(&run)?.delegating()?.child(node)).collect()
+pub fn create(node: &str) -> Result<Vec<Cgroup>> {
+    let run = format!("{RUN_CGROUP_PREFIX}{}", std::env::var(RUN_PID_ENV_VAR).context(RUN_PID_ENV_VAR)?);
+    current_parent_cgroups()?
+        .iter()
+        .map(|parent| parent.create_child(&run)?.delegate_controllers()?.create_child(node))
+        .collect()
 }
 
-impl Group {
-    fn child(&self, name: &str) -> Result<Self> {
+impl Cgroup {
+    fn create_child(&self, name: &str) -> Result<Self> {
         let path = self.path.join(name);
         if !path.is_dir() {
             fs::create_dir(&path).with_context(|| format!("cannot create the cgroup {}", path.display()))?;
@@ -85,7 +90,7 @@ impl Group {
     }
 
     /// With cgroup v2, enables every available controller for this cgroup's children.
-    fn delegating(self) -> Result<Self> {
+    fn delegate_controllers(self) -> Result<Self> {
         if self.controllers.is_empty() {
             let available = fs::read_to_string(self.path.join("cgroup.controllers"))?;
             let enabled: Vec<String> =
@@ -102,23 +107,23 @@ impl Group {
 
 /// Moves this process into the cgroups of a node, and mounts them as the roots of their hierarchies in a read-only
 /// `/sys`.
-pub fn enter(groups: &[Group]) -> Result<()> {
-    groups.iter().try_for_each(Group::join)?;
+pub fn enter(groups: &[Cgroup]) -> Result<()> {
+    groups.iter().try_for_each(Cgroup::join)?;
     unshare(CloneFlags::CLONE_NEWCGROUP).context("cannot create a cgroup namespace")?;
     let mounted = |kind: &str, target: &Path, flags: MsFlags, options: &str| {
         mount(Some(kind), target, Some(kind), flags, Some(options))
             .with_context(|| format!("cannot mount {kind} at {}", target.display()))
     };
     mounted("sysfs", Path::new("/sys"), MsFlags::MS_RDONLY, "")?;
-    let mounts = Path::new(MOUNTS);
+    let mounts = Path::new(CGROUP_ROOT);
     if groups.iter().all(|group| group.controllers.is_empty()) {
         mounted("cgroup2", mounts, MsFlags::empty(), "")?;
-        let root = Group { controllers: String::new(), path: mounts.to_owned() };
-        root.child("init")?.join()?;
-        return root.delegating().map(drop);
+        let root = Cgroup { controllers: String::new(), path: mounts.to_owned() };
+        root.create_child("init")?.join()?;
+        return root.delegate_controllers().map(drop);
     }
-    tmpfs(mounts, "mode=755")?;
-    for Group { controllers, .. } in groups {
+    mount_tmpfs(mounts, "mode=755")?;
+    for Cgroup { controllers, .. } in groups {
         let name = controllers.trim_start_matches("name=");
         fs::create_dir(mounts.join(name))?;
         let options = if name == controllers { name.to_owned() } else { format!("none,{controllers}") };
@@ -131,9 +136,9 @@ pub fn enter(groups: &[Group]) -> Result<()> {
 }
 
 /// The CPU controller of one container on a real node.
-pub struct Cpu(PathBuf);
+pub struct CpuCgroup(PathBuf);
 
-impl Cpu {
+impl CpuCgroup {
     /// Returns the CPU cgroup of a process. Fails unless the process runs on a real node of a test run.
     pub fn from_process(process: Pid) -> Result<Self> {
         let groups = fs::read_to_string(format!("/proc/{process}/cgroup"))?;
@@ -141,12 +146,12 @@ impl Cpu {
         let v1 = entries.clone().find(|(controllers, _)| controllers.split(',').any(|controller| controller == "cpu"));
         let (hierarchy, path) =
             v1.or_else(|| entries.find(|(controllers, _)| controllers.is_empty())).context("no cgroup")?;
-        ensure!(path.contains(PREFIX), "process {process} is in the foreign cgroup {path}");
-        Ok(Self(Path::new(MOUNTS).join(hierarchy).join(path.trim_start_matches('/'))))
+        ensure!(path.contains(RUN_CGROUP_PREFIX), "process {process} is in the foreign cgroup {path}");
+        Ok(Self(Path::new(CGROUP_ROOT).join(hierarchy).join(path.trim_start_matches('/'))))
     }
 
     /// Limits the container to this many millicores, enforced once a second; `None` removes the limit.
-    pub fn limit(&self, millicores: Option<u32>) -> Result<()> {
+    pub fn set_limit(&self, millicores: Option<u32>) -> Result<()> {
         let quota =
             |unlimited: &str| millicores.map_or_else(|| unlimited.to_owned(), |limit| (limit * 1000).to_string());
         let written = if self.0.join("cpu.max").exists() {
@@ -168,18 +173,18 @@ impl Cpu {
 /// Removes the cgroups of this test run and of interrupted runs. A cgroup that still has a process cannot be removed.
 pub fn clean_up() {
     let is_finished = |run: &str| run == std::process::id().to_string() || !Path::new("/proc").join(run).exists();
-    for parent in current_parents().unwrap_or_default() {
+    for parent in current_parent_cgroups().unwrap_or_default() {
         for entry in fs::read_dir(parent.path).into_iter().flatten().flatten() {
-            if entry.file_name().to_string_lossy().strip_prefix(PREFIX).is_some_and(is_finished) {
-                remove(&entry.path());
+            if entry.file_name().to_string_lossy().strip_prefix(RUN_CGROUP_PREFIX).is_some_and(is_finished) {
+                remove_recursively(&entry.path());
             }
         }
     }
 }
 
-fn remove(group: &Path) {
+fn remove_recursively(group: &Path) {
     let children = fs::read_dir(group).into_iter().flatten().flatten().map(|entry| entry.path());
-    children.filter(|child| child.is_dir()).for_each(|child| remove(&child));
+    children.filter(|child| child.is_dir()).for_each(|child| remove_recursively(&child));
     // Ignore errors: the next test run tries to remove the cgroup again.
     let _ = fs::remove_dir(group);
 }
@@ -189,16 +194,16 @@ mod tests {
     use super::*;
 
     /// Returns the parent cgroups found in a mock /sys/fs/cgroup with these files, each as `controllers:path`.
-    fn parents_in(name: &str, membership: &str, files: &[(&str, &str)]) -> Result<Vec<String>> {
+    fn parents_in_mock_root(name: &str, membership: &str, files: &[(&str, &str)]) -> Result<Vec<String>> {
         let mounts = std::env::temp_dir().join(format!("rmq-cgroup-{}-{name}", std::process::id()));
         for (file, text) in files {
             fs::create_dir_all(mounts.join(file).parent().unwrap()).unwrap();
             fs::write(mounts.join(file), text).unwrap();
         }
-        let groups = parents(membership, &mounts);
+        let groups = parent_cgroups(membership, &mounts);
         fs::remove_dir_all(&mounts).unwrap();
         let text =
-            |group: &Group| format!("{}:{}", group.controllers, group.path.strip_prefix(&mounts).unwrap().display());
+            |group: &Cgroup| format!("{}:{}", group.controllers, group.path.strip_prefix(&mounts).unwrap().display());
         Ok(groups?.iter().map(text).collect())
     }
 
@@ -206,14 +211,22 @@ mod tests {
     fn v1_uses_the_own_cgroup_of_each_mounted_hierarchy() {
         let own = "4:name=systemd:/\n3:rdma:/\n2:cpu,cpuacct:/a\n0::/\n";
         let files = [("systemd/tasks", ""), ("cpu,cpuacct/a/tasks", "")];
-        assert_eq!(parents_in("v1", own, &files).unwrap(), ["name=systemd:systemd", "cpu,cpuacct:cpu,cpuacct/a"]);
+        assert_eq!(
+            parents_in_mock_root("v1", own, &files).unwrap(),
+            ["name=systemd:systemd", "cpu,cpuacct:cpu,cpuacct/a"]
+        );
     }
 
     #[test]
     fn v2_uses_the_nearest_cgroup_that_delegates_every_controller() {
         let mut files = vec![("cgroup.controllers", ""), ("a/b/cgroup.subtree_control", "cpu memory pids\n")];
-        assert!(parents_in("none", "0::/a/b/c\n", &files).unwrap_err().to_string().contains("delegates cpu, cpuset"));
+        assert!(
+            parents_in_mock_root("none", "0::/a/b/c\n", &files)
+                .unwrap_err()
+                .to_string()
+                .contains("delegates cpu, cpuset")
+        );
         files.push(("a/cgroup.subtree_control", "cpuset cpu io memory pids\n"));
-        assert_eq!(parents_in("v2", "0::/a/b/c\n", &files).unwrap(), [":a"]);
+        assert_eq!(parents_in_mock_root("v2", "0::/a/b/c\n", &files).unwrap(), [":a"]);
     }
 }

@@ -13,15 +13,15 @@ use nix::unistd::sethostname;
 use serde::{Deserialize, Serialize};
 
 use super::{cgroup, config};
-use crate::process::{output, tail, wait_for};
-use crate::sandbox::tmpfs;
+use crate::process::{capture_stdout, tail, wait_for};
+use crate::sandbox::mount_tmpfs;
 use crate::tools::NodeTools;
 
 /// The subcommand of this program that runs a node.
 pub const SUBCOMMAND: &str = "node";
 
 /// The host-wide sysctl values that the kubelet requires. They are faked by bind-mounting files over /proc/sys.
-const KERNEL_DEFAULTS: [(&str, &str); 6] = [
+const KUBELET_SYSCTLS: [(&str, &str); 6] = [
     ("vm/overcommit_memory", "1"),
     ("vm/panic_on_oom", "0"),
     ("kernel/panic", "10"),
@@ -40,7 +40,7 @@ pub struct Spec {
     pub(super) root: PathBuf,
     pub(super) logs: PathBuf,
     pub(super) kubeconfig: PathBuf,
-    pub(super) cgroups: Vec<cgroup::Group>,
+    pub(super) cgroups: Vec<cgroup::Cgroup>,
     pub(super) tools: NodeTools,
 }
 
@@ -48,7 +48,7 @@ pub struct Spec {
 pub fn run(file: &Path) -> Result<()> {
     ensure!(std::process::id() == 1, "`e2e {SUBCOMMAND}` is not for the shell: run `cargo xtask e2e --real`");
     let spec: Spec = serde_json::from_slice(&fs::read(file)?)?;
-    isolate(&spec)?;
+    isolate_from_host(&spec)?;
     let path = spec.tools.programs.iter().cloned().chain(["/usr/sbin", "/usr/bin", "/sbin", "/bin"].map(PathBuf::from));
     let path = std::env::join_paths(path)?;
     // Keep the caller's proxy settings and credentials out of the node.
@@ -64,16 +64,16 @@ pub fn run(file: &Path) -> Result<()> {
     let ctr = |args: &[&str]| {
         let mut command = Command::new("ctr");
         prepare(&mut command);
-        output(command.args(["--namespace", "k8s.io"]).args(args))
+        capture_stdout(command.args(["--namespace", "k8s.io"]).args(args))
     };
     // Check runc early: if it cannot start, the only other symptom is that Pods stay Pending.
     let mut runc = Command::new("runc");
     prepare(&mut runc);
-    output(runc.arg("--version"))?;
-    let containerd = start(config::containerd(&spec)?)?;
+    capture_stdout(runc.arg("--version"))?;
+    let containerd = start(config::configure_containerd(&spec)?)?;
     wait_for("answer of containerd", Duration::from_secs(30), || Ok(ctr(&["version"]).ok()))?;
     ctr(&["images", "import", &spec.tools.images.to_string_lossy()])?;
-    let programs = [containerd, start(config::kubelet(&spec)?)?, start(config::kube_proxy(&spec))?];
+    let programs = [containerd, start(config::configure_kubelet(&spec)?)?, start(config::kube_proxy_command(&spec))?];
     loop {
         let status = wait()?;
         let pid = status.pid().and_then(|pid| u32::try_from(pid.as_raw()).ok());
@@ -83,7 +83,7 @@ pub fn run(file: &Path) -> Result<()> {
     }
 }
 
-fn isolate(spec: &Spec) -> Result<()> {
+fn isolate_from_host(spec: &Spec) -> Result<()> {
     sethostname(&spec.name)?;
     cgroup::enter(&spec.cgroups)?;
     for (name, value) in [("ip_forward", "1"), ("conf/all/send_redirects", "0"), ("conf/eth0/send_redirects", "0")] {
@@ -91,33 +91,33 @@ fn isolate(spec: &Spec) -> Result<()> {
     }
     // Only the sysctls of the node's network namespace stay writable.
     let sysctls = Path::new("/proc/sys");
-    bind(&sysctls.join("net"), &sysctls.join("net"))?;
-    bind(sysctls, sysctls)?;
-    set_flags(sysctls, MsFlags::MS_REMOUNT | MsFlags::MS_BIND | MsFlags::MS_RDONLY)?;
-    for (name, value) in KERNEL_DEFAULTS {
+    bind_mount(&sysctls.join("net"), &sysctls.join("net"))?;
+    bind_mount(sysctls, sysctls)?;
+    set_mount_flags(sysctls, MsFlags::MS_REMOUNT | MsFlags::MS_BIND | MsFlags::MS_RDONLY)?;
+    for (name, value) in KUBELET_SYSCTLS {
         let file = spec.root.join(name.replace('/', "."));
         fs::write(&file, format!("{value}\n"))?;
-        bind(&file, &sysctls.join(name))?;
+        bind_mount(&file, &sysctls.join(name))?;
     }
     // All nodes share `/run`, which holds the scratch directory. Only these subdirectories are private to the node.
     for directory in ["/run/containerd", "/run/netns"] {
         fs::create_dir_all(directory)?;
-        tmpfs(Path::new(directory), "mode=755")?;
+        mount_tmpfs(Path::new(directory), "mode=755")?;
     }
     for directory in ["var/lib", "var/log"] {
         fs::create_dir_all(spec.root.join(directory))?;
-        bind(&spec.root.join(directory), &Path::new("/").join(directory))?;
+        bind_mount(&spec.root.join(directory), &Path::new("/").join(directory))?;
     }
     // The kubelet needs shared mount propagation. `unshare` made all mounts private, so none reaches the host.
-    set_flags(Path::new("/"), MsFlags::MS_SHARED | MsFlags::MS_REC)
+    set_mount_flags(Path::new("/"), MsFlags::MS_SHARED | MsFlags::MS_REC)
 }
 
-fn bind(source: &Path, target: &Path) -> Result<()> {
+fn bind_mount(source: &Path, target: &Path) -> Result<()> {
     mount(Some(source), target, None::<&str>, MsFlags::MS_BIND | MsFlags::MS_REC, None::<&str>)
         .with_context(|| format!("cannot bind {} to {}", source.display(), target.display()))
 }
 
-fn set_flags(target: &Path, flags: MsFlags) -> Result<()> {
+fn set_mount_flags(target: &Path, flags: MsFlags) -> Result<()> {
     mount(None::<&str>, target, None::<&str>, flags, None::<&str>)
         .with_context(|| format!("cannot set {flags:?} on {}", target.display()))
 }

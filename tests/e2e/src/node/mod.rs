@@ -18,16 +18,16 @@ use serde_json::{Value, json};
 
 use crate::control_plane::ControlPlane;
 use crate::control_plane::client::Client;
-use crate::kubelet::volumes::node_path;
-use crate::network::{DNS, Fabric, GATEWAY, Host};
+use crate::kubelet::volumes::node_disk_path;
+use crate::network::{CLUSTER_DNS_IP, Fabric, GATEWAY, Host};
 use crate::process::{Daemon, wait_for};
-use crate::sandbox::{Scratch, this_program};
+use crate::sandbox::{ScratchDir, self_command_line};
 use crate::tools::NodeTools;
 use init::Spec;
 
 /// Whether the nodes of a run are real or simulated.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Nodes {
+pub enum NodeMode {
     /// Nodes simulated by [`crate::kubelet`]. They start in a second, and can lose power or block container restarts.
     #[default]
     Simulated,
@@ -43,10 +43,10 @@ pub struct RealNodes {
 }
 
 /// The settings that all nodes of a run share.
-pub struct Launch<'a> {
+pub struct NodeLauncher<'a> {
     /// The executables and container images that a real node needs.
     pub tools: &'a NodeTools,
-    pub scratch: &'a Scratch,
+    pub scratch: &'a ScratchDir,
     pub control_plane: &'a ControlPlane,
     /// The directory for the logs of the node's programs.
     pub logs: &'a Path,
@@ -54,20 +54,20 @@ pub struct Launch<'a> {
 
 impl RealNodes {
     /// Starts the nodes and waits until the scheduler can use all of them.
-    pub fn start(launch: &Launch<'_>, machines: &[(&str, &str)]) -> Result<Self> {
+    pub fn start(launch: &NodeLauncher<'_>, machines: &[(&str, &str)]) -> Result<Self> {
         let client = &launch.control_plane.client;
-        publish_dns(client)?;
+        create_dns_service(client)?;
         let (mut daemons, mut hosts) = (Vec::new(), Vec::new());
         for (index, (name, address)) in (0..).zip(machines) {
             let pod_range = config::pod_range(index);
-            let host = Fabric::add_machine(name, address.parse()?, &pod_range)?;
-            daemons.push(launch.node(&host, pod_range)?);
+            let host = Fabric::attach_real_node(name, address.parse()?, &pod_range)?;
+            daemons.push(launch.start_node(&host, pod_range)?);
             hosts.push(host);
         }
-        Fabric::route_services(hosts.last().context("no nodes")?)?;
+        Fabric::route_services_via(hosts.last().context("no nodes")?)?;
         let nodes = Self { daemons: Mutex::new(daemons), _hosts: hosts };
         wait_for("ready nodes", Duration::from_mins(2), || {
-            nodes.check()?;
+            nodes.ensure_running()?;
             let schedulable = client.list("v1", "Node", None)?.iter().filter(|node| is_schedulable(node)).count();
             Ok((schedulable == machines.len()).then_some(()))
         })?;
@@ -75,19 +75,19 @@ impl RealNodes {
     }
 
     /// Fails if a program of a node has exited.
-    pub fn check(&self) -> Result<()> {
-        self.daemons.lock().unwrap_or_else(PoisonError::into_inner).iter_mut().try_for_each(Daemon::check)
+    pub fn ensure_running(&self) -> Result<()> {
+        self.daemons.lock().unwrap_or_else(PoisonError::into_inner).iter_mut().try_for_each(Daemon::ensure_running)
     }
 }
 
-impl Launch<'_> {
-    fn node(&self, host: &Host, pod_range: String) -> Result<Daemon> {
+impl NodeLauncher<'_> {
+    fn start_node(&self, host: &Host, pod_range: String) -> Result<Daemon> {
         let name = host.name();
         let spec = Spec {
             name: name.to_owned(),
             address: host.address(),
             pod_range,
-            root: node_path(self.scratch, name, "/"),
+            root: node_disk_path(self.scratch, name, "/"),
             logs: self.logs.to_owned(),
             kubeconfig: self.control_plane.node_kubeconfig(),
             cgroups: cgroup::create(name)?,
@@ -98,7 +98,7 @@ impl Launch<'_> {
         std::fs::write(&file, serde_json::to_string(&spec)?)?;
         let mut command: Command = host.command("unshare");
         command.args(["--mount", "--uts", "--ipc", "--pid", "--fork", "--kill-child=KILL", "--mount-proc"]);
-        command.args(["--propagation", "private"]).args(this_program(init::SUBCOMMAND)).arg(file);
+        command.args(["--propagation", "private"]).args(self_command_line(init::SUBCOMMAND)).arg(file);
         Daemon::start(name, &mut command, &self.logs.join(format!("{name}.log")))
     }
 }
@@ -111,11 +111,11 @@ fn is_schedulable(node: &Value) -> bool {
 }
 
 /// Creates the `kube-dns` Service through which Pods reach CoreDNS, which listens on the gateway address.
-fn publish_dns(client: &Client) -> Result<()> {
+fn create_dns_service(client: &Client) -> Result<()> {
     let ports = json!([{"name": "udp", "port": 53, "protocol": "UDP"}, {"name": "tcp", "port": 53, "protocol": "TCP"}]);
     let metadata =
         json!({"name": "kube-dns", "namespace": "kube-system", "labels": {"kubernetes.io/service-name": "kube-dns"}});
-    let spec = json!({"clusterIP": DNS, "ports": ports});
+    let spec = json!({"clusterIP": CLUSTER_DNS_IP, "ports": ports});
     client.create(&json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}))?;
     let slice = json!({
         "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": metadata, "addressType": "IPv4",

@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 use crate::control_plane::client::Client;
 
 /// Returns a target for each port of each container in a namespace, for `http_sd_configs`.
-pub fn targets(client: &Client, namespace: &str) -> Result<Value> {
+pub fn scrape_targets(client: &Client, namespace: &str) -> Result<Value> {
     let pods = client.list("v1", "Pod", Some(namespace))?;
     Ok(pods.iter().filter(|pod| pod["status"]["podIP"].is_string()).flat_map(pod_targets).collect())
 }
@@ -24,7 +24,7 @@ fn pod_targets(pod: &Value) -> Vec<Value> {
     label("pod_phase", &status["phase"]);
     label("pod_ready", &json!(ready.unwrap_or("unknown").to_lowercase()));
     for (name, value) in metadata["labels"].as_object().into_iter().flatten() {
-        let name = sanitized(name);
+        let name = sanitize_label_name(name);
         label(&format!("pod_label_{name}"), value);
         label(&format!("pod_labelpresent_{name}"), &json!("true"));
     }
@@ -44,6 +44,6 @@ fn pod_targets(pod: &Value) -> Vec<Value> {
 }
 
 /// Converts a Kubernetes label name into a valid Prometheus label name.
-pub fn sanitized(label: &str) -> String {
+pub fn sanitize_label_name(label: &str) -> String {
     label.chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '_' }).collect()
 }

@@ -18,10 +18,10 @@ use crate::process::{self, Daemon, wait_for};
 use crate::release::Release;
 use server::Server;
 
-const ADDRESS: &str = "127.0.0.1:9090";
+const LISTEN_ADDRESS: &str = "127.0.0.1:9090";
 
 /// The factor by which the `for` duration of every alert is shortened.
-pub const SPEEDUP: u32 = 10;
+pub const ALERT_SPEEDUP: u32 = 10;
 
 /// A running Prometheus. Dropping it kills the process.
 pub struct Prometheus {
@@ -46,16 +46,16 @@ impl Prometheus {
         let programs =
             testbed.tools.prometheus.as_ref().context("the scenario does not say that it needs Prometheus")?;
         let dir = testbed.scratch.dir("prometheus")?;
-        let rules = rules(&release.objects)?;
-        check(programs, &dir, &rules)?;
+        let rules = extract_rule_file(&release.objects)?;
+        validate_rules(programs, &dir, &rules)?;
         let rules = shorten_durations(rules)?;
         std::fs::write(dir.join("rules.json"), rules.to_string())?;
         let (client, scratch) = (testbed.client().clone(), testbed.scratch.clone());
         let server = Server::start(move |path| match path.strip_prefix("/pods/") {
-            Some(namespace) => Ok(("application/json", discovery::targets(&client, namespace)?.to_string())),
+            Some(namespace) => Ok(("application/json", discovery::scrape_targets(&client, namespace)?.to_string())),
             None => Ok(("text/plain; version=0.0.4", volume_stats::metrics(&client, &scratch)?)),
         })?;
-        let mut jobs = scrape::jobs(&release.objects, server.address)?;
+        let mut jobs = scrape::scrape_configs(&release.objects, server.address)?;
         let kubelet = json!([{"targets": [server.address.to_string()]}]);
         jobs.push(json!({"job_name": "kubelet", "honor_labels": true, "static_configs": kubelet}));
         let config = json!({
@@ -66,12 +66,12 @@ impl Prometheus {
         std::fs::write(dir.join("prometheus.json"), config.to_string())?;
         let mut command = Command::new(programs.join("prometheus"));
         command.current_dir(&dir).args(["--config.file=prometheus.json", "--log.level=warn"]);
-        command.arg("--storage.tsdb.path=data").arg(format!("--web.listen-address={ADDRESS}"));
+        command.arg("--storage.tsdb.path=data").arg(format!("--web.listen-address={LISTEN_ADDRESS}"));
         let mut daemon = Daemon::start("prometheus", &mut command, &dir.join("log"))?;
         let agent: Agent = Agent::config_builder().http_status_as_error(false).build().into();
         wait_for("ready Prometheus", Duration::from_secs(30), || {
-            daemon.check()?;
-            let response = agent.get(format!("http://{ADDRESS}/-/ready")).call();
+            daemon.ensure_running()?;
+            let response = agent.get(format!("http://{LISTEN_ADDRESS}/-/ready")).call();
             Ok(response.is_ok_and(|response| response.status().is_success()).then_some(()))
         })?;
         Ok(Self { agent, _daemon: daemon, _server: server })
@@ -79,14 +79,14 @@ impl Prometheus {
 
     /// Runs an instant query, and returns each series with its value.
     pub fn query(&self, query: &str) -> Result<Vec<Value>> {
-        let request = self.agent.get(format!("http://{ADDRESS}/api/v1/query")).query("query", query);
+        let request = self.agent.get(format!("http://{LISTEN_ADDRESS}/api/v1/query")).query("query", query);
         let data = response_data(request.call()?).with_context(|| query.to_owned())?;
         Ok(data["result"].as_array().cloned().unwrap_or_default())
     }
 
     /// Returns the firing alerts.
-    pub fn firing(&self) -> Result<BTreeSet<Alert>> {
-        let data = response_data(self.agent.get(format!("http://{ADDRESS}/api/v1/alerts")).call()?)?;
+    pub fn firing_alerts(&self) -> Result<BTreeSet<Alert>> {
+        let data = response_data(self.agent.get(format!("http://{LISTEN_ADDRESS}/api/v1/alerts")).call()?)?;
         let alerts = data["alerts"].as_array().context("no list of alerts")?;
         let text = |alert: &Value, pointer: &str| {
             alert.pointer(pointer).and_then(Value::as_str).map(str::to_owned).with_context(|| format!("no {pointer}"))
@@ -109,16 +109,16 @@ fn response_data(mut response: ureq::http::Response<ureq::Body>) -> Result<Value
 }
 
 /// Returns the rendered `PrometheusRule` in the format of a Prometheus rule file.
-pub fn rules(objects: &[Value]) -> Result<Value> {
+pub fn extract_rule_file(objects: &[Value]) -> Result<Value> {
     let rules = objects.iter().find(|object| object["kind"] == "PrometheusRule");
     Ok(rules.context("no PrometheusRule was rendered")?["spec"].clone())
 }
 
 /// Validates the rules with `promtool`.
-fn check(programs: &Path, dir: &Path, rules: &Value) -> Result<()> {
+fn validate_rules(programs: &Path, dir: &Path, rules: &Value) -> Result<()> {
     let file: PathBuf = dir.join("rendered.json");
     std::fs::write(&file, rules.to_string())?;
-    process::output(Command::new(programs.join("promtool")).args(["check", "rules"]).arg(&file)).map(drop)
+    process::capture_stdout(Command::new(programs.join("promtool")).args(["check", "rules"]).arg(&file)).map(drop)
 }
 
 fn shorten_durations(mut rules: Value) -> Result<Value> {
@@ -127,7 +127,7 @@ fn shorten_durations(mut rules: Value) -> Result<Value> {
             let duration = rule["for"].as_str().context("a rule without patience")?;
             let (number, unit) = duration.split_at(duration.len() - 1);
             let seconds = number.parse::<u32>()? * if unit == "m" { 60 } else { 1 };
-            rule["for"] = json!(format!("{}s", seconds / SPEEDUP));
+            rule["for"] = json!(format!("{}s", seconds / ALERT_SPEEDUP));
         }
     }
     Ok(rules)

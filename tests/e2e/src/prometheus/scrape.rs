@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::discovery::sanitized;
+use super::discovery::sanitize_label_name;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
@@ -45,7 +45,7 @@ struct Relabeling {
 }
 
 /// Returns the scrape configs of every `PodMonitor` in `objects`. `server` is the HTTP service discovery endpoint.
-pub fn jobs(objects: &[Value], server: SocketAddr) -> Result<Vec<Value>> {
+pub fn scrape_configs(objects: &[Value], server: SocketAddr) -> Result<Vec<Value>> {
     let mut jobs = Vec::new();
     for object in objects.iter().filter(|object| object["kind"] == "PodMonitor") {
         let monitor = PodMonitor::deserialize(&object["spec"]).context("a PodMonitor that nobody translates")?;
@@ -53,27 +53,27 @@ pub fn jobs(objects: &[Value], server: SocketAddr) -> Result<Vec<Value>> {
             |name: &str| object["metadata"][name].as_str().with_context(|| format!("a PodMonitor without {name}"));
         let (namespace, name) = (text("namespace")?, text("name")?);
         for (number, endpoint) in monitor.pod_metrics_endpoints.iter().enumerate() {
-            let relabelings = relabelings(&monitor.selector, endpoint, &format!("{namespace}/{name}"));
+            let relabelings = relabel_configs(&monitor.selector, endpoint, &format!("{namespace}/{name}"));
             jobs.push(json!({
                 "job_name": format!("podMonitor/{namespace}/{name}/{number}"),
                 "http_sd_configs": [{"url": format!("http://{server}/pods/{namespace}"), "refresh_interval": "1s"}],
                 "scrape_interval": endpoint.interval,
                 "relabel_configs": relabelings,
-                "metric_relabel_configs": endpoint.metric_relabelings.iter().map(to_prometheus).collect::<Vec<_>>(),
+                "metric_relabel_configs": endpoint.metric_relabelings.iter().map(to_relabel_config).collect::<Vec<_>>(),
             }));
         }
     }
     Ok(jobs)
 }
 
-fn relabelings(selector: &Selector, endpoint: &Endpoint, job: &str) -> Vec<Value> {
+fn relabel_configs(selector: &Selector, endpoint: &Endpoint, job: &str) -> Vec<Value> {
     let keep = |labels: &[String], regex: &str| json!({"action": "keep", "source_labels": labels, "regex": regex});
     let copy = |from: &str, to: &str| json!({"source_labels": [from], "target_label": to});
     let phase =
         json!({"action": "drop", "source_labels": ["__meta_kubernetes_pod_phase"], "regex": "(Failed|Succeeded)"});
     let mut configs = vec![phase];
     configs.extend(selector.match_labels.iter().map(|(key, value)| {
-        let key = sanitized(key);
+        let key = sanitize_label_name(key);
         let labels = ["label", "labelpresent"].map(|kind| format!("__meta_kubernetes_pod_{kind}_{key}"));
         keep(&labels, &format!("({value});true"))
     }));
@@ -85,12 +85,12 @@ fn relabelings(selector: &Selector, endpoint: &Endpoint, job: &str) -> Vec<Value
         json!({"target_label": "job", "replacement": job}),
         json!({"target_label": "endpoint", "replacement": endpoint.port}),
     ]);
-    configs.extend(endpoint.relabelings.iter().map(to_prometheus));
+    configs.extend(endpoint.relabelings.iter().map(to_relabel_config));
     configs
 }
 
 /// Converts a relabeling to Prometheus's snake-case field names.
-fn to_prometheus(relabeling: &Relabeling) -> Value {
+fn to_relabel_config(relabeling: &Relabeling) -> Value {
     let mut config = serde_json::Map::new();
     let Relabeling { source_labels, target_label, action, regex } = relabeling;
     config.extend(source_labels.iter().map(|labels| ("source_labels".to_owned(), json!(labels))));

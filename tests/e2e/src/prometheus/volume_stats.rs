@@ -7,18 +7,18 @@ use nix::sys::statvfs::statvfs;
 use serde_json::Value;
 
 use crate::control_plane::client::Client;
-use crate::kubelet::volumes::{node_path, shared_path};
-use crate::sandbox::Scratch;
+use crate::kubelet::volumes::{node_disk_path, shared_storage_path};
+use crate::sandbox::ScratchDir;
 
 /// Returns the `kubelet_volume_stats_*` metrics of every PVC.
-pub fn metrics(client: &Client, scratch: &Scratch) -> Result<String> {
+pub fn metrics(client: &Client, scratch: &ScratchDir) -> Result<String> {
     let mut text = String::new();
     for volume in client.list("v1", "PersistentVolume", None)? {
         let field = |pointer: &str| volume.pointer(pointer).and_then(Value::as_str);
         let node = field("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0");
         let path = match (node.zip(field("/spec/local/path")), field("/spec/nfs/path")) {
-            (Some((node, path)), _) => node_path(scratch, node, path),
-            (_, Some(path)) => shared_path(scratch, path),
+            (Some((node, path)), _) => node_disk_path(scratch, node, path),
+            (_, Some(path)) => shared_storage_path(scratch, path),
             _ => continue,
         };
         let (Some(namespace), Some(pvc)) = (field("/spec/claimRef/namespace"), field("/spec/claimRef/name")) else {

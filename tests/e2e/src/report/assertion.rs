@@ -109,14 +109,14 @@ assertions! {
 impl Assertion {
     /// Fails with this assertion unless `holds` is true.
     pub fn check(self, holds: bool, detail: impl FnOnce() -> String) -> Result<()> {
-        if holds { Ok(()) } else { Err(Failed { assertion: self, detail: detail() }.into()) }
+        if holds { Ok(()) } else { Err(AssertionFailure { assertion: self, detail: detail() }.into()) }
     }
 
     /// Converts an error into a failure of this assertion, unless it is already the failure of an assertion.
-    pub fn attribute<T>(self, result: Result<T>) -> Result<T> {
-        result.map_err(|error| match Failed::assertion_of(&error) {
+    pub fn attribute_error<T>(self, result: Result<T>) -> Result<T> {
+        result.map_err(|error| match AssertionFailure::assertion_of(&error) {
             Some(_) => error,
-            None => Failed { assertion: self, detail: format!("{error:#}") }.into(),
+            None => AssertionFailure { assertion: self, detail: format!("{error:#}") }.into(),
         })
     }
 }
@@ -137,7 +137,7 @@ impl std::str::FromStr for Assertion {
 }
 
 /// Combines independent check results: returns the first failure, with the other failures added as context.
-pub fn all(checks: impl IntoIterator<Item = Result<()>>) -> Result<()> {
+pub fn combine_checks(checks: impl IntoIterator<Item = Result<()>>) -> Result<()> {
     let failures = checks.into_iter().filter_map(Result::err);
     let combined = failures.reduce(|first, other| first.context(format!("also failed: {other:#}; first failure")));
     combined.map_or(Ok(()), Err)
@@ -145,23 +145,23 @@ pub fn all(checks: impl IntoIterator<Item = Result<()>>) -> Result<()> {
 
 /// The error of a failed assertion.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Failed {
+pub struct AssertionFailure {
     pub assertion: Assertion,
     /// What the scenario observed instead of the asserted property.
     pub detail: String,
 }
 
-impl Failed {
+impl AssertionFailure {
     /// Returns the failed assertion that caused an error, even if context was added to the error.
     pub fn assertion_of(error: &Error) -> Option<Assertion> {
         error.downcast_ref::<Self>().map(|failed| failed.assertion)
     }
 }
 
-impl fmt::Display for Failed {
+impl fmt::Display for AssertionFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.assertion, self.detail)
     }
 }
 
-impl std::error::Error for Failed {}
+impl std::error::Error for AssertionFailure {}

@@ -49,7 +49,7 @@ pub struct Measurements {
     pub faults: Vec<FaultImpact>,
     /// The processes that were stopped.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub stops: Vec<Stop>,
+    pub stops: Vec<ContainerStop>,
     /// The peak RSS of each container in MiB.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub memory: BTreeMap<String, u64>,
@@ -95,7 +95,7 @@ pub struct FaultImpact {
 /// The termination of one container.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Stop {
+pub struct ContainerStop {
     /// The Pod and its container.
     pub container: String,
     pub signal: String,

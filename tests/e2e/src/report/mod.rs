@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result};
 use serde::Serialize;
 
-use assertion::{Assertion, Failed};
+use assertion::{Assertion, AssertionFailure};
 use measured::{Measurements, Seconds};
 
 /// The outcome of a scenario.
@@ -35,7 +35,9 @@ impl Outcome {
     pub fn from_result(result: &Result<()>) -> Self {
         match result {
             Ok(()) => Self::Passed,
-            Err(error) => Self::Failed { assertion: Failed::assertion_of(error), detail: format!("{error:#}") },
+            Err(error) => {
+                Self::Failed { assertion: AssertionFailure::assertion_of(error), detail: format!("{error:#}") }
+            }
         }
     }
 }
@@ -43,7 +45,7 @@ impl Outcome {
 /// The result of one scenario.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Scenario {
+pub struct ScenarioResult {
     pub name: String,
     #[serde(flatten)]
     pub outcome: Outcome,
@@ -58,17 +60,17 @@ pub struct Scenario {
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Report {
     /// The scenario results, in the order in which the scenarios ran.
-    pub scenarios: Vec<Scenario>,
+    pub scenarios: Vec<ScenarioResult>,
 }
 
 impl Report {
     /// Runs a scenario and records its outcome and measurements. Returns whether it passed.
-    pub fn run(&mut self, name: &str, scenario: impl FnOnce(&mut Measurements) -> Result<()>) -> bool {
+    pub fn run_and_record(&mut self, name: &str, scenario: impl FnOnce(&mut Measurements) -> Result<()>) -> bool {
         let begin = Instant::now();
         let mut measured = Measurements::default();
         let outcome = Outcome::from_result(&scenario(&mut measured));
         let is_passed = outcome == Outcome::Passed;
-        self.scenarios.push(Scenario {
+        self.scenarios.push(ScenarioResult {
             name: name.to_owned(),
             outcome,
             took: Some(Seconds::from(begin.elapsed())),
@@ -91,7 +93,7 @@ impl Report {
 
 impl std::fmt::Display for Report {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&table::text(self))
+        f.write_str(&table::format_report(self))
     }
 }
 

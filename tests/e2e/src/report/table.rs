@@ -3,7 +3,7 @@
 use std::fmt::{Display, Write};
 
 use super::measured::{Measurements, Seconds};
-use super::{Outcome, Report, Scenario};
+use super::{Outcome, Report, ScenarioResult};
 
 const HEADER: [&str; 11] =
     ["scenario", "outcome", "boot", "leader", "msg/s", "acked", "read", "lost", "twice", "gap", "took"];
@@ -12,35 +12,35 @@ const HEADER: [&str; 11] =
 const FIRST_NUMERIC_COLUMN: usize = 2;
 
 /// Returns a table with one row per scenario, followed by each scenario's details.
-pub(super) fn text(report: &Report) -> String {
+pub(super) fn format_report(report: &Report) -> String {
     let mut rows = vec![HEADER.map(str::to_owned)];
-    rows.extend(report.scenarios.iter().map(row));
-    let mut text = aligned(&rows);
+    rows.extend(report.scenarios.iter().map(scenario_row));
+    let mut text = align_columns(&rows);
     for scenario in &report.scenarios {
-        text.push_str(&details(scenario));
+        text.push_str(&format_details(scenario));
     }
     text
 }
 
-fn row(scenario: &Scenario) -> [String; 11] {
+fn scenario_row(scenario: &ScenarioResult) -> [String; 11] {
     let Measurements { boot, one_leader, rate, acknowledged, read, lost, positions_twice, longest_gap, .. } =
         &scenario.measured;
     [
         scenario.name.clone(),
-        outcome(&scenario.outcome),
-        cell(*boot),
-        cell(*one_leader),
-        cell(rate.map(|rate| format!("{rate:.0}"))),
-        cell(*acknowledged),
-        cell(*read),
-        cell(*lost),
-        cell(*positions_twice),
-        cell(*longest_gap),
-        cell(scenario.took),
+        outcome_label(&scenario.outcome),
+        format_cell(*boot),
+        format_cell(*one_leader),
+        format_cell(rate.map(|rate| format!("{rate:.0}"))),
+        format_cell(*acknowledged),
+        format_cell(*read),
+        format_cell(*lost),
+        format_cell(*positions_twice),
+        format_cell(*longest_gap),
+        format_cell(scenario.took),
     ]
 }
 
-fn outcome(outcome: &Outcome) -> String {
+fn outcome_label(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Passed => "passed".to_owned(),
         Outcome::Failed { assertion: Some(assertion), .. } => format!("FAILED {assertion}"),
@@ -48,7 +48,7 @@ fn outcome(outcome: &Outcome) -> String {
     }
 }
 
-fn cell(value: Option<impl Display>) -> String {
+fn format_cell(value: Option<impl Display>) -> String {
     value.map_or_else(|| "-".to_owned(), |value| value.to_string())
 }
 
@@ -58,7 +58,7 @@ impl Display for Seconds {
     }
 }
 
-fn aligned(rows: &[[String; 11]]) -> String {
+fn align_columns(rows: &[[String; 11]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let widths: Vec<usize> = (0..HEADER.len()).map(width).collect();
     let line = |row: &[String; 11]| {
@@ -72,15 +72,15 @@ fn aligned(rows: &[[String; 11]]) -> String {
 }
 
 /// Returns a scenario's error, faults, container stops, memory use and notes, or an empty string if it has none.
-fn details(scenario: &Scenario) -> String {
+fn format_details(scenario: &ScenarioResult) -> String {
     let mut text = String::new();
     match &scenario.outcome {
         Outcome::Passed => {}
-        Outcome::Failed { detail, .. } => line(&mut text, "failed", detail),
+        Outcome::Failed { detail, .. } => push_detail_line(&mut text, "failed", detail),
     }
     let measured = &scenario.measured;
     for fault in &measured.faults {
-        line(&mut text, "fault", &format!("{}: nothing acknowledged for {}", fault.name, fault.gap));
+        push_detail_line(&mut text, "fault", &format!("{}: nothing acknowledged for {}", fault.name, fault.gap));
     }
     for stop in &measured.stops {
         let abort = match stop.has_abort_file {
@@ -89,19 +89,23 @@ fn details(scenario: &Scenario) -> String {
             None => "",
         };
         let (container, signal, code) = (&stop.container, &stop.signal, stop.exit_code);
-        line(&mut text, "stop", &format!("{container}: {signal}, exit code {code} after {}{abort}", stop.took));
+        push_detail_line(
+            &mut text,
+            "stop",
+            &format!("{container}: {signal}, exit code {code} after {}{abort}", stop.took),
+        );
     }
     let memory: Vec<String> = measured.memory.iter().map(|(name, peak)| format!("{name} {peak} MiB")).collect();
     if !memory.is_empty() {
-        line(&mut text, "memory", &memory.join(", "));
+        push_detail_line(&mut text, "memory", &memory.join(", "));
     }
     for note in &measured.notes {
-        line(&mut text, "note", note);
+        push_detail_line(&mut text, "note", note);
     }
     if text.is_empty() { text } else { format!("\n{}\n{text}", scenario.name) }
 }
 
-fn line(text: &mut String, what: &str, detail: &str) {
+fn push_detail_line(text: &mut String, what: &str, detail: &str) {
     let detail = detail.trim_end().replace('\n', "\n             ");
     // Writing to a `String` cannot fail.
     let _ = writeln!(text, "  {what:<8}   {detail}");

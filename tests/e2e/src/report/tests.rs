@@ -2,7 +2,7 @@
 
 use anyhow::bail;
 
-use super::measured::{FaultImpact, Stop};
+use super::measured::{ContainerStop, FaultImpact};
 use super::*;
 
 #[test]
@@ -20,23 +20,23 @@ fn assertion_names_round_trip() {
 fn a_failure_keeps_its_name_under_any_context() {
     let lost = Assertion::NothingLost.check(false, || "3 of 5".to_owned());
     let error = lost.context("after the second kill").unwrap_err();
-    assert_eq!(Failed::assertion_of(&error), Some(Assertion::NothingLost));
-    let wrapped = Assertion::Gap.attribute::<()>(Err(error)).unwrap_err();
-    assert_eq!(Failed::assertion_of(&wrapped), Some(Assertion::NothingLost));
+    assert_eq!(AssertionFailure::assertion_of(&error), Some(Assertion::NothingLost));
+    let wrapped = Assertion::Gap.attribute_error::<()>(Err(error)).unwrap_err();
+    assert_eq!(AssertionFailure::assertion_of(&wrapped), Some(Assertion::NothingLost));
     assert_eq!(format!("{wrapped:#}"), "after the second kill: nothing-lost: 3 of 5");
 }
 
 #[test]
 fn a_plain_error_is_attributed_to_the_assertion() {
     let result: Result<()> = Err(anyhow::anyhow!("refused").context("the leader"));
-    let error = Assertion::OneLeader.attribute(result).unwrap_err();
-    assert_eq!(Failed::assertion_of(&error), Some(Assertion::OneLeader));
+    let error = Assertion::OneLeader.attribute_error(result).unwrap_err();
+    assert_eq!(AssertionFailure::assertion_of(&error), Some(Assertion::OneLeader));
     assert_eq!(error.to_string(), "one-leader: the leader: refused");
 }
 
-fn report() -> Report {
+fn sample_report() -> Report {
     let mut report = Report::default();
-    report.run("failover", |measured| {
+    report.run_and_record("failover", |measured| {
         measured.boot = Some(Seconds(12.345));
         measured.acknowledged = Some(1000);
         measured.lost = Some(0);
@@ -45,9 +45,9 @@ fn report() -> Report {
         measured.record_memory("broker-0", 180);
         Ok(())
     });
-    report.run("stop", |measured| {
+    report.run_and_record("stop", |measured| {
         let (container, signal) = ("broker-0/broker".to_owned(), "SIGTERM".to_owned());
-        measured.stops.push(Stop {
+        measured.stops.push(ContainerStop {
             container,
             signal,
             exit_code: 137,
@@ -56,7 +56,7 @@ fn report() -> Report {
         });
         Assertion::CleanStop.check(false, || "it did not end\nby itself".to_owned())
     });
-    report.run("broken", |_| bail!("no such file"));
+    report.run_and_record("broken", |_| bail!("no such file"));
     for scenario in &mut report.scenarios {
         scenario.took = scenario.took.map(|_| Seconds(90.0));
     }
@@ -83,13 +83,13 @@ stop
 broken
   failed     no such file
 ";
-    assert_eq!(report().to_string(), want);
-    assert!(!report().all_passed());
+    assert_eq!(sample_report().to_string(), want);
+    assert!(!sample_report().all_passed());
 }
 
 #[test]
 fn json_report_omits_unmeasured_values() {
-    let json = serde_json::to_value(report()).unwrap();
+    let json = serde_json::to_value(sample_report()).unwrap();
     let scenarios = &json["scenarios"];
     assert_eq!(scenarios[0]["outcome"], "passed");
     assert_eq!(scenarios[0]["measured"]["boot"], 12.345);

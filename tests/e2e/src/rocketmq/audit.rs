@@ -8,16 +8,16 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 
 use super::driver::Driver;
-use super::driver::replies::Drained;
+use super::driver::replies::TopicContents;
 use super::ledger::reconciliation::Reconciliation;
-use super::ledger::{self, Acknowledged};
+use super::ledger::{self, AckedMessage};
 use crate::deadline::Deadline;
 
 /// How long one read of the whole topic keeps retrying a failing broker.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The result of reading a topic back and comparing it with the acknowledged messages.
-pub struct Audit {
+pub struct DeliveryAudit {
     pub reconciliation: Reconciliation,
     /// The number of messages whose body differs from the one that was sent.
     pub damaged: u64,
@@ -27,9 +27,9 @@ pub struct Audit {
 ///
 /// A new master may still be rebuilding its consume queues, and a restarted name server has no routes yet. So the topic
 /// is read again while messages are missing, until `timeout`.
-pub fn audit(reader: &Driver, topic: &str, journals: &[PathBuf], timeout: Duration) -> Result<Audit> {
-    let acknowledged: Vec<Vec<Acknowledged>> =
-        journals.iter().map(|journal| ledger::acknowledged(journal)).collect::<Result<_>>()?;
+pub fn audit_topic(reader: &Driver, topic: &str, journals: &[PathBuf], timeout: Duration) -> Result<DeliveryAudit> {
+    let acknowledged: Vec<Vec<AckedMessage>> =
+        journals.iter().map(|journal| ledger::parse_acked_messages(journal)).collect::<Result<_>>()?;
     let acknowledged = acknowledged.concat();
     let mut deadline = Deadline::new(timeout);
     loop {
@@ -42,13 +42,20 @@ pub fn audit(reader: &Driver, topic: &str, journals: &[PathBuf], timeout: Durati
     }
 }
 
-fn audit_once(reader: &Driver, topic: &str, acknowledged: &[Acknowledged], timeout: Duration) -> Result<Audit> {
-    let drained = reader.drain(topic, timeout).with_context(|| format!("draining {topic}"))?;
-    Ok(Audit { reconciliation: reconciliation(acknowledged, &drained, &drained.file)?, damaged: drained.damaged })
+fn audit_once(reader: &Driver, topic: &str, acknowledged: &[AckedMessage], timeout: Duration) -> Result<DeliveryAudit> {
+    let drained = reader.read_whole_topic(topic, timeout).with_context(|| format!("draining {topic}"))?;
+    Ok(DeliveryAudit {
+        reconciliation: compare_with_acknowledged(acknowledged, &drained, &drained.file)?,
+        damaged: drained.damaged,
+    })
 }
 
-fn reconciliation(acknowledged: &[Acknowledged], drained: &Drained, file: &Path) -> Result<Reconciliation> {
+fn compare_with_acknowledged(
+    acknowledged: &[AckedMessage],
+    drained: &TopicContents,
+    file: &Path,
+) -> Result<Reconciliation> {
     let min_offsets: BTreeMap<(String, u32), u64> =
         drained.queues.iter().map(|queue| ((queue.broker.clone(), queue.number), queue.min)).collect();
-    Ok(Reconciliation::new(acknowledged, &ledger::drained(file)?, &min_offsets))
+    Ok(Reconciliation::new(acknowledged, &ledger::parse_read_messages(file)?, &min_offsets))
 }

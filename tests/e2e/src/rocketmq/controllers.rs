@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 use anyhow::{Context, Result};
 use serde::Deserialize;
 
-use super::remoting::{Code, Request};
+use super::remoting::{Request, RequestCode};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 
@@ -24,7 +24,7 @@ pub struct ReplicaState {
 
 impl ReplicaState {
     /// Returns the address of each replica by its controller-assigned broker ID.
-    pub fn members(&self) -> BTreeMap<u64, String> {
+    pub fn addresses_by_id(&self) -> BTreeMap<u64, String> {
         let replicas = self.in_sync_replicas.iter().chain(&self.not_in_sync_replicas);
         replicas.map(|replica| (replica.broker_id, replica.broker_address.clone())).collect()
     }
@@ -46,22 +46,22 @@ pub fn replica_state(controller: SocketAddr, group: &str) -> Result<ReplicaState
     struct Body {
         replicas_info_table: BTreeMap<String, ReplicaState>,
     }
-    let request = Request::new(Code::SyncState).with_body(serde_json::to_vec(&[group])?);
+    let request = Request::new(RequestCode::SyncState).with_body(serde_json::to_vec(&[group])?);
     let mut body: Body = request.send(controller, REQUEST_TIMEOUT)?.body()?;
     Ok(body.replicas_info_table.remove(group).unwrap_or_default())
 }
 
 /// Elects the broker that advertises `address` as master. It must be in the `SyncStateSet`.
-pub fn elect(controller: SocketAddr, cluster: &str, group: &str, address: &str) -> Result<()> {
+pub fn elect_master(controller: SocketAddr, cluster: &str, group: &str, address: &str) -> Result<()> {
     let state = replica_state(controller, group)?;
     let replica = state.in_sync_replicas.iter().find(|replica| replica.broker_address == address);
     let replica = replica.with_context(|| format!("{address} is not in sync: {state:?}"))?;
     let now = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.as_millis();
-    let request = Request::new(Code::ElectMaster)
-        .with("clusterName", cluster)
-        .with("brokerName", group)
-        .with("brokerId", replica.broker_id)
-        .with("designateElect", true)
-        .with("invokeTime", now);
+    let request = Request::new(RequestCode::ElectMaster)
+        .with_field("clusterName", cluster)
+        .with_field("brokerName", group)
+        .with_field("brokerId", replica.broker_id)
+        .with_field("designateElect", true)
+        .with_field("invokeTime", now);
     request.send(controller, REQUEST_TIMEOUT).map(drop)
 }

@@ -8,17 +8,17 @@ use serde::de::DeserializeOwned;
 /// Parses JSON in which keys may be unquoted numbers.
 pub fn read<T: DeserializeOwned>(text: &[u8]) -> Result<T> {
     let text = std::str::from_utf8(text).context("an answer is not UTF-8")?;
-    let quoted = quote_keys(text);
+    let quoted = quote_numeric_keys(text);
     serde_json::from_str(&quoted).with_context(|| format!("cannot read the answer {text}"))
 }
 
 /// Quotes each number that is followed by a colon.
-fn quote_keys(text: &str) -> String {
+fn quote_numeric_keys(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 16);
     let mut rest = text;
     while let Some(first) = rest.chars().next() {
         let length = match first {
-            '"' => string_length(rest),
+            '"' => string_literal_length(rest),
             '-' | '0'..='9' => number_length(rest),
             _ => first.len_utf8(),
         };
@@ -35,7 +35,7 @@ fn quote_keys(text: &str) -> String {
 }
 
 /// Returns the length of a string literal with its quotes, or of the whole text if the literal is unterminated.
-fn string_length(text: &str) -> usize {
+fn string_literal_length(text: &str) -> usize {
     let mut is_escaped = false;
     for (at, character) in text.char_indices().skip(1) {
         match character {
@@ -69,7 +69,7 @@ mod tests {
             ("", ""),
         ];
         for (text, want) in cases {
-            assert_eq!(quote_keys(text), want);
+            assert_eq!(quote_numeric_keys(text), want);
         }
     }
 

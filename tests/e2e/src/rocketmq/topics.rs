@@ -15,35 +15,35 @@ use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::cluster::{Cluster, Group};
-use super::remoting::{Code, Request};
+use super::cluster::{BrokerGroup, Cluster};
+use super::remoting::{Request, RequestCode};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The `perm` value of a topic that is readable and writable.
-const PERMISSION: u32 = 6;
+const READ_WRITE_PERMISSION: u32 = 6;
 
 /// A topic, consumer group or consumer offset that is written to the master and synced by its replicas.
 #[derive(Clone, Debug)]
-pub struct Metadata {
+pub struct MetadataEntry {
     name: String,
     request: Request,
-    list: Code,
+    list: RequestCode,
 }
 
-impl Metadata {
+impl MetadataEntry {
     /// Describes a topic with `queues` queues per broker group.
     pub fn topic(name: &str, queues: u32) -> Self {
-        let request = Request::new(Code::UpdateTopic)
-            .with("topic", name)
-            .with("defaultTopic", "TBW102")
-            .with("readQueueNums", queues)
-            .with("writeQueueNums", queues)
-            .with("perm", PERMISSION)
-            .with("topicFilterType", "SINGLE_TAG")
-            .with("topicSysFlag", 0)
-            .with("order", false);
-        Self { name: name.to_owned(), request, list: Code::AllTopics }
+        let request = Request::new(RequestCode::UpdateTopic)
+            .with_field("topic", name)
+            .with_field("defaultTopic", "TBW102")
+            .with_field("readQueueNums", queues)
+            .with_field("writeQueueNums", queues)
+            .with_field("perm", READ_WRITE_PERMISSION)
+            .with_field("topicFilterType", "SINGLE_TAG")
+            .with_field("topicSysFlag", 0)
+            .with_field("order", false);
+        Self { name: name.to_owned(), request, list: RequestCode::AllTopics }
     }
 
     /// Describes a consumer group to create.
@@ -59,18 +59,18 @@ impl Metadata {
             "whichBrokerWhenConsumeSlowly": 1,
             "notifyConsumerIdsChangedEnable": true,
         });
-        let request = Request::new(Code::UpdateConsumerGroup).with_body(config.to_string().into_bytes());
-        Self { name: name.to_owned(), request, list: Code::AllConsumerGroups }
+        let request = Request::new(RequestCode::UpdateConsumerGroup).with_body(config.to_string().into_bytes());
+        Self { name: name.to_owned(), request, list: RequestCode::AllConsumerGroups }
     }
 
     /// Describes a consumer offset in the first queue of a topic. The topic and the consumer group must exist.
     pub fn consumer_offset(topic: &str, consumers: &str) -> Self {
-        let request = Request::new(Code::UpdateConsumerOffset)
-            .with("topic", topic)
-            .with("consumerGroup", consumers)
-            .with("queueId", 0)
-            .with("commitOffset", 1);
-        Self { name: format!("{topic}@{consumers}"), request, list: Code::AllConsumerOffsets }
+        let request = Request::new(RequestCode::UpdateConsumerOffset)
+            .with_field("topic", topic)
+            .with_field("consumerGroup", consumers)
+            .with_field("queueId", 0)
+            .with_field("commitOffset", 1);
+        Self { name: format!("{topic}@{consumers}"), request, list: RequestCode::AllConsumerOffsets }
     }
 
     /// Writes this topic, consumer group or offset to one broker, without waiting for replication.
@@ -81,7 +81,7 @@ impl Metadata {
     /// Returns true if the master of a broker group has this topic, consumer group or offset.
     pub fn exists(&self, cluster: &Cluster, group: &str) -> Result<bool> {
         let (_, leader) = group_and_leader(cluster, group)?;
-        Ok(self.table(cluster, &leader)?.names.contains_key(&self.name))
+        Ok(self.fetch_table(cluster, &leader)?.names.contains_key(&self.name))
     }
 }
 
@@ -89,7 +89,12 @@ impl Metadata {
 /// every name server has the topic routes.
 ///
 /// Wait for the brokers to register first: unregistered brokers are not checked.
-pub fn create(cluster: &Cluster, group: &str, entries: &[Metadata], timeout: Duration) -> Result<()> {
+pub fn create_and_await_sync(
+    cluster: &Cluster,
+    group: &str,
+    entries: &[MetadataEntry],
+    timeout: Duration,
+) -> Result<()> {
     let begin = Instant::now();
     loop {
         // Write all entries before waiting, so that one sync replicates all of them.
@@ -106,60 +111,60 @@ pub fn create(cluster: &Cluster, group: &str, entries: &[Metadata], timeout: Dur
 }
 
 /// Returns a topic's number of write queues on each broker of a group.
-pub fn queues(cluster: &Cluster, group: &str, topic: &str) -> Result<Vec<u64>> {
+pub fn write_queue_counts(cluster: &Cluster, group: &str, topic: &str) -> Result<Vec<u64>> {
     let (members, _) = group_and_leader(cluster, group)?;
     let write_queues = |address: &String| {
-        let table: Table = cluster.request(address, &Request::new(Code::AllTopics))?.body()?;
+        let table: MetadataTable = cluster.request(address, &Request::new(RequestCode::AllTopics))?.body()?;
         table.names.get(topic).and_then(|topic| topic["writeQueueNums"].as_u64()).context("a broker without the topic")
     };
     members.members.values().map(write_queues).collect()
 }
 
-impl Metadata {
+impl MetadataEntry {
     /// Succeeds if every broker has synced this topic, consumer group or offset from the master.
     ///
     /// Writes the entry to the master if it is missing there, which can also happen after a failover.
     fn ensure_replicated(&self, cluster: &Cluster, group: &str) -> Result<()> {
         let (members, leader) = group_and_leader(cluster, group)?;
-        let mut table = self.table(cluster, &leader)?;
+        let mut table = self.fetch_table(cluster, &leader)?;
         if !table.names.contains_key(&self.name) {
             cluster.request(&leader, &self.request)?;
-            table = self.table(cluster, &leader)?;
+            table = self.fetch_table(cluster, &leader)?;
         }
         for address in members.members.values() {
-            let replica = self.table(cluster, address)?;
+            let replica = self.fetch_table(cluster, address)?;
             // Do not compare versions for consumer offsets: their data version changes with every consumed message.
-            let is_latest = self.list == Code::AllConsumerOffsets || replica.version == table.version;
+            let is_latest = self.list == RequestCode::AllConsumerOffsets || replica.version == table.version;
             let is_replicated = replica.names.contains_key(&self.name) && is_latest;
             ensure!(is_replicated, "{address} has version {} of the leader's {}", replica.version, table.version);
         }
-        if self.list == Code::AllTopics { self.is_routed(cluster, group) } else { Ok(()) }
+        if self.list == RequestCode::AllTopics { self.ensure_routed(cluster, group) } else { Ok(()) }
     }
 
-    fn is_routed(&self, cluster: &Cluster, group: &str) -> Result<()> {
+    fn ensure_routed(&self, cluster: &Cluster, group: &str) -> Result<()> {
         for server in cluster.name_servers() {
-            let groups = Cluster::route(*server, &self.name)?;
+            let groups = Cluster::topic_route(*server, &self.name)?;
             ensure!(groups.iter().any(|routed| routed == group), "{server} has no route to {} on {group}", self.name);
         }
         Ok(())
     }
 
-    fn table(&self, cluster: &Cluster, address: &str) -> Result<Table> {
+    fn fetch_table(&self, cluster: &Cluster, address: &str) -> Result<MetadataTable> {
         cluster.request(address, &Request::new(self.list))?.body()
     }
 }
 
 /// Returns a group and its master's address, according to the first name server.
-fn group_and_leader(cluster: &Cluster, group: &str) -> Result<(Group, String)> {
+fn group_and_leader(cluster: &Cluster, group: &str) -> Result<(BrokerGroup, String)> {
     let server = *cluster.name_servers().first().context("there is no name server")?;
-    let members = Cluster::view(server)?.group(group);
+    let members = Cluster::query_name_server(server)?.group(group);
     let leader = members.leader().with_context(|| format!("{group} has no leader"))?.to_owned();
     Ok((members, leader))
 }
 
 /// A broker's table of topics, consumer groups or consumer offsets.
 #[derive(Debug, Deserialize)]
-struct Table {
+struct MetadataTable {
     /// The table's data version. It is null for consumer offsets in RocketMQ 4.9.
     #[serde(rename = "dataVersion", default)]
     version: Value,

@@ -6,26 +6,26 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Map, Value, json};
 
-use super::authority::{self, Authority};
-use super::clients::{Location, SampleRun};
-use super::harness::{GROUP, Harness, boot, smoke_test_passes};
-use super::{Extent, ROCKETMQ_5, Scenario, faults, store_emptied, topics};
+use super::authority::{self, CertificateAuthority};
+use super::clients::{Location, SampleClientRun};
+use super::harness::{GROUP, Harness, await_cluster_ready, check_smoke_test};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults, store_emptied, topics};
 use crate::kubelet::pods::PodSnapshot;
 use crate::parallel;
-use crate::process::{output, wait_for};
+use crate::process::{capture_stdout, wait_for};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::loose_json;
-use crate::rocketmq::remoting::{Code, Request};
+use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "accounts",
     about: "ACL over TLS: a valid user produces and consumes; a wrong password, a topic without a rule, anonymous \
             access and plaintext are rejected; a certificate is renewed",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
     run: |harness, measured| {
         let (release, _) = install_and_check_access(harness, measured)?;
@@ -33,14 +33,14 @@ pub const SCENARIO: Scenario = Scenario {
     },
 };
 
-pub const CHANGED: Scenario = Scenario {
+pub const ACL_CHANGED: Scenario = Scenario {
     name: "accounts-changed",
     about: "`accounts`, then on a master whose store was emptied, and after the ACL changes of docs/accounts.md",
-    extent: Extent::All,
+    tier: RunTier::All,
     run: |harness, measured| {
         let (release, authority) = install_and_check_access(harness, measured)?;
-        smoke_test_passes(&release)?;
-        check_empty_store(&release, &authority)?;
+        check_smoke_test(&release)?;
+        check_acl_after_wipe(&release, &authority)?;
         check_acl_changes(&release, &authority)?;
         harness.delete_release(&release)
     },
@@ -49,30 +49,30 @@ pub const CHANGED: Scenario = Scenario {
 
 /// The topic that has an ACL rule in examples/accounts.yaml.
 pub(super) const TOPIC: &str = "orders";
-pub(super) const CERTIFICATE: &str = "rocketmq-tls";
-const TIMEOUT: Duration = Duration::from_mins(1);
+pub(super) const TLS_SECRET_NAME: &str = "rocketmq-tls";
+const WAIT_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The name and password in the Secret `rocketmq-admin`.
-pub(super) const ADMIN: [&str; 2] = ["admin", "R00t-of:all%evil"];
+pub(super) const ADMIN_CREDENTIALS: [&str; 2] = ["admin", "R00t-of:all%evil"];
 
 /// Boots a cluster with the Secrets that examples/accounts.yaml needs: passwords and a certificate.
 pub(super) fn install(
     harness: &mut Harness,
     arguments: &[&str],
     measured: &mut Measurements,
-) -> Result<(Release, Authority)> {
+) -> Result<(Release, CertificateAuthority)> {
     harness.delete_shared_cluster()?;
     let release = Release::prepare(&harness.testbed, "mq", arguments, |_| Ok(()))?;
-    let authority = Authority::new(&harness.testbed.scratch, "company")?;
+    let authority = CertificateAuthority::new(&harness.testbed.scratch, "company")?;
     for (name, data) in [
-        ("rocketmq-admin", json!({"username": ADMIN[0], "password": ADMIN[1]})),
+        ("rocketmq-admin", json!({"username": ADMIN_CREDENTIALS[0], "password": ADMIN_CREDENTIALS[1]})),
         ("orders-account", json!({"password": "0rders"})),
-        (CERTIFICATE, authority.sign(&certificate(&release)?)?),
+        (TLS_SECRET_NAME, authority.sign(&render_certificate(&release)?)?),
     ] {
         release.add_secret(name, &data)?;
     }
-    Assertion::ApiServer.attribute(release.apply(&release.objects))?;
-    boot(&release, measured)?;
+    Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
+    await_cluster_ready(&release, measured)?;
     Ok((release, authority))
 }
 
@@ -80,30 +80,33 @@ pub(super) fn install(
 pub(super) fn install_and_check_access(
     harness: &mut Harness,
     measured: &mut Measurements,
-) -> Result<(Release, Authority)> {
+) -> Result<(Release, CertificateAuthority)> {
     let (release, authority) = install(harness, &["-f", "examples/accounts.yaml"], measured)?;
-    let certificate = certificate(&release)?;
+    let certificate = render_certificate(&release)?;
     topics::await_created(&release)?;
     run_clients(&release, &authority, "orders-first", "0rders")?;
-    let samples = |secret_key| SampleRun { run: "orders-refused", ..samples(&release, &authority, "", secret_key) };
-    let rejected =
-        samples("0rder").is_rejected("java", TOPIC).and_then(|()| samples("0rders").is_rejected("java", "payments"));
-    Assertion::Accounts.attribute(rejected.and_then(|()| samples("0rder").is_rejected("java-grpc", TOPIC)))?;
-    Assertion::Accounts.attribute(anonymous_is_rejected(&release))?;
-    Assertion::NetworkPolicy.attribute(only_client_ports_are_open(&release))?;
-    let other_ca = Authority::new(&harness.testbed.scratch, "foreign")?;
-    let wrong_ca = SampleRun { run: "fooled", authority: Some(&other_ca), ..samples("0rders") };
-    let rejected = parallel::try_map(["java", "python"], |language| wrong_ca.is_rejected(language, TOPIC));
-    Assertion::Tls.attribute(rejected.map(drop))?;
-    Assertion::Tls.attribute(check_renewal(&release, &authority.sign(&certificate)?))?;
+    let samples =
+        |secret_key| SampleClientRun { run: "orders-refused", ..new_sample_run(&release, &authority, "", secret_key) };
+    let rejected = samples("0rder")
+        .expect_rejection("java", TOPIC)
+        .and_then(|()| samples("0rders").expect_rejection("java", "payments"));
+    Assertion::Accounts
+        .attribute_error(rejected.and_then(|()| samples("0rder").expect_rejection("java-grpc", TOPIC)))?;
+    Assertion::Accounts.attribute_error(check_anonymous_rejected(&release))?;
+    Assertion::NetworkPolicy.attribute_error(check_exposed_ports(&release))?;
+    let other_ca = CertificateAuthority::new(&harness.testbed.scratch, "foreign")?;
+    let wrong_ca = SampleClientRun { run: "fooled", authority: Some(&other_ca), ..samples("0rders") };
+    let rejected = parallel::try_map(["java", "python"], |language| wrong_ca.expect_rejection(language, TOPIC));
+    Assertion::Tls.attribute_error(rejected.map(drop))?;
+    Assertion::Tls.attribute_error(check_certificate_renewal(&release, &authority.sign(&certificate)?))?;
     run_clients(&release, &authority, "orders-renewed", "0rders")?;
-    Assertion::PositionsKept.attribute(await_offset_replication(&release))?;
+    Assertion::PositionsKept.attribute_error(await_offset_replication(&release))?;
     Ok((release, authority))
 }
 
 /// Waits until every broker has persisted the same consumer offsets for the topic.
 fn await_offset_replication(release: &Release) -> Result<()> {
-    wait_for("the same positions on every broker", TIMEOUT, || {
+    wait_for("the same positions on every broker", WAIT_TIMEOUT, || {
         let tables = release.pods("broker").into_iter().map(|pod| consumer_offsets(&pod.snapshot()));
         let tables = tables.collect::<Result<Vec<_>>>()?;
         let first = tables.first().filter(|table| !table.is_empty());
@@ -122,39 +125,45 @@ fn consumer_offsets(broker: &PodSnapshot) -> Result<Map<String, Value>> {
 }
 
 /// Returns the `Certificate` that `rmq` renders for cert-manager.
-pub(super) fn certificate(release: &Release) -> Result<Value> {
+pub(super) fn render_certificate(release: &Release) -> Result<Value> {
     let objects = release.render(&["--set", "tls.enabled=true,tls.issuer=company"])?;
     objects.into_iter().find(|object| object["kind"] == "Certificate").context("no Certificate")
 }
 
-pub(super) fn samples<'a>(
+pub(super) fn new_sample_run<'a>(
     release: &'a Release,
-    authority: &'a Authority,
+    authority: &'a CertificateAuthority,
     run: &'static str,
     secret_key: &'static str,
-) -> SampleRun<'a> {
+) -> SampleClientRun<'a> {
     let account = Some(("orders", secret_key));
-    SampleRun { release, example: "accounts", hosts: String::new(), run, account, authority: Some(authority) }
+    SampleClientRun { release, example: "accounts", hosts: String::new(), run, account, authority: Some(authority) }
 }
 
-fn run_clients(release: &Release, authority: &Authority, run: &'static str, secret_key: &'static str) -> Result<()> {
+fn run_clients(
+    release: &Release,
+    authority: &CertificateAuthority,
+    run: &'static str,
+    secret_key: &'static str,
+) -> Result<()> {
     let languages = ["java", "java-grpc", "python"];
-    let samples = samples(release, authority, run, secret_key);
-    let results = parallel::try_map(languages, |language| samples.succeeds(language, Location::OtherNamespace, TOPIC));
-    Assertion::InsideSends.attribute(results.map(drop))
+    let samples = new_sample_run(release, authority, run, secret_key);
+    let results =
+        parallel::try_map(languages, |language| samples.expect_success(language, Location::OtherNamespace, TOPIC));
+    Assertion::InsideSends.attribute_error(results.map(drop))
 }
 
 /// Checks that the master rejects the harness's own unauthenticated request.
-fn anonymous_is_rejected(release: &Release) -> Result<()> {
-    let (leader, _) = faults::leader(release, GROUP)?;
-    match release.cluster(|cluster| cluster.runtime(&leader)) {
+fn check_anonymous_rejected(release: &Release) -> Result<()> {
+    let (leader, _) = faults::await_master(release, GROUP)?;
+    match release.with_admin_client(|cluster| cluster.broker_runtime_stats(&leader)) {
         Ok(_) => bail!("{leader} answers who has no account"),
         Err(_) => Ok(()),
     }
 }
 
 /// Checks that NetworkPolicies expose only client ports. Name servers, controllers and replication have no ACL.
-fn only_client_ports_are_open(release: &Release) -> Result<()> {
+fn check_exposed_ports(release: &Release) -> Result<()> {
     let outsider = release.testbed.network.add_pod("stranger")?;
     for (component, port, is_open) in
         [("broker", 10911, true), ("broker", 10912, false), ("controller", 9878, false), ("namesrv", 9876, true)]
@@ -168,7 +177,7 @@ fn only_client_ports_are_open(release: &Release) -> Result<()> {
 }
 
 /// The components and ports to which clients connect.
-const SERVERS: [(&str, u16); 4] = [("broker", 10911), ("namesrv", 9876), ("proxy", 8081), ("proxy", 30080)];
+const TLS_SERVER_PORTS: [(&str, u16); 4] = [("broker", 10911), ("namesrv", 9876), ("proxy", 8081), ("proxy", 30080)];
 
 /// Writes a new certificate into the Secret volumes, as the kubelet would.
 pub(super) fn install_certificate(release: &Release, data: &Value) -> Result<()> {
@@ -182,22 +191,22 @@ pub(super) fn install_certificate(release: &Release, data: &Value) -> Result<()>
 }
 
 /// Checks that plaintext is rejected, installs a new certificate, and waits until every server presents it.
-fn check_renewal(release: &Release, data: &Value) -> Result<()> {
+fn check_certificate_renewal(release: &Release, data: &Value) -> Result<()> {
     let client = release.testbed.network.add_pod("renewal")?;
-    let addresses = SERVERS.map(|(component, port)| {
+    let addresses = TLS_SERVER_PORTS.map(|(component, port)| {
         let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
         Ok(SocketAddr::new(pod.snapshot().address.context("a Pod without an address")?.into(), port))
     });
     let addresses = addresses.into_iter().collect::<Result<Vec<_>>>()?;
     for address in &addresses {
-        let response =
-            client.in_namespace(|| Request::new(Code::ClusterInfo).send_plaintext(*address, Duration::from_secs(3)))?;
+        let response = client
+            .in_namespace(|| Request::new(RequestCode::ClusterInfo).send_plaintext(*address, Duration::from_secs(3)))?;
         ensure!(matches!(response, Ok(None)), "{address} does not hang up on who comes without TLS: {response:?}");
     }
     install_certificate(release, data)?;
     let expected = data["tls.crt"].as_str().unwrap_or_default();
     for address in addresses {
-        wait_for(&format!("renewed certificate at {address}"), TIMEOUT, || {
+        wait_for(&format!("renewed certificate at {address}"), WAIT_TIMEOUT, || {
             let presented = client.in_namespace(|| authority::presented_certificate(address))?;
             Ok(presented.is_ok_and(|presented| presented == expected).then_some(()))
         })?;
@@ -207,17 +216,17 @@ fn check_renewal(release: &Release, data: &Value) -> Result<()> {
 
 /// Runs a command in the toolbox Pod, and retries until it reports success.
 fn run_in_toolbox(release: &Release, command: &str) -> Result<String> {
-    wait_for("toolbox in which mqadmin works", TIMEOUT, || {
+    wait_for("toolbox in which mqadmin works", WAIT_TIMEOUT, || {
         let handle = release.pods("toolbox").first().and_then(|pod| pod.snapshot().exec_handle);
         let line: Vec<String> = command.split(' ').map(str::to_owned).collect();
         let Some(mut command) = handle.and_then(|handle| handle.exec(&line)) else { return Ok(None) };
-        let printed = String::from_utf8_lossy(&output(&mut command)?).into_owned();
+        let printed = String::from_utf8_lossy(&capture_stdout(&mut command)?).into_owned();
         Ok(printed.contains("success").then_some(printed))
     })
 }
 
 /// ACL users are not replicated, so a broker with an empty store must create them itself.
-fn check_empty_store(release: &Release, authority: &Authority) -> Result<()> {
+fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> Result<()> {
     let pod = faults::kill_leader(release, GROUP)?;
     let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
     store_emptied::empty_directory(&store)?;
@@ -227,7 +236,7 @@ fn check_empty_store(release: &Release, authority: &Authority) -> Result<()> {
     // Replicas sync topics every ten seconds, separately from messages. A broker elected before that has no topics.
     std::thread::sleep(Duration::from_secs(25));
     let mut others = Vec::new();
-    while faults::leader(release, GROUP)?.1.name != pod.name {
+    while faults::await_master(release, GROUP)?.1.name != pod.name {
         ensure!(others.len() < 2, "{} is not elected", pod.name);
         others.push(faults::kill_leader(release, GROUP)?);
         if others.len() == 1 {
@@ -243,7 +252,7 @@ fn check_empty_store(release: &Release, authority: &Authority) -> Result<()> {
 }
 
 /// Runs the commands from docs/accounts.md that change rules and passwords.
-fn check_acl_changes(release: &Release, authority: &Authority) -> Result<()> {
+fn check_acl_changes(release: &Release, authority: &CertificateAuthority) -> Result<()> {
     let page = std::fs::read_to_string(release.testbed.tools.project.join("docs/accounts.md"))?;
     let (_, block) =
         page.split_once("<!-- runs: rules -->\n```sh\n").context("no such commands in docs/accounts.md")?;
@@ -251,8 +260,8 @@ fn check_acl_changes(release: &Release, authority: &Authority) -> Result<()> {
     for line in block.lines() {
         run_in_toolbox(release, line.split_once(" -- ").with_context(|| format!("not for the toolbox: {line}"))?.1)?;
     }
-    let rejected =
-        SampleRun { run: "orders-old", ..samples(release, authority, "", "0rders") }.is_rejected("java", TOPIC);
-    Assertion::Accounts.attribute(rejected)?;
+    let rejected = SampleClientRun { run: "orders-old", ..new_sample_run(release, authority, "", "0rders") }
+        .expect_rejection("java", TOPIC);
+    Assertion::Accounts.attribute_error(rejected)?;
     run_clients(release, authority, "orders-third", "NEW-PASSWORD")
 }

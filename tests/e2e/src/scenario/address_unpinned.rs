@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use super::harness::{GROUP, Harness, boot};
+use super::harness::{GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario, faults, outside};
+use super::{RunTier, Scenario, faults, outside};
 use crate::control_plane::storage;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -19,24 +19,24 @@ pub const SCENARIO: Scenario = Scenario {
     name: "address-unpinned",
     about: "the node that a healthy master advertises fails: external clients cannot send, in-cluster clients can \
             (RMQ501)",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
 
-const OUTAGE: Duration = Duration::from_secs(30);
+const OUTAGE_TIME: Duration = Duration::from_secs(30);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let release = install_unpinned(harness)?;
-    boot(&release, measured)?;
-    let outside = Traffic::start(&release, GROUP, &outside::names())?;
+    let release = install_misplaced_brokers(harness)?;
+    await_cluster_ready(&release, measured)?;
+    let outside = Traffic::start(&release, GROUP, &outside::client_with_hosts_file())?;
     let inside = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     outside.await_progress()?;
-    let advertised = elect_unpinned_leader(&release)?;
+    let advertised = elect_misplaced_master(&release)?;
     release.testbed.power_off_node(advertised)?;
     inside.await_progress()?;
-    let sent = outside.acknowledged_during(OUTAGE)?;
+    let sent = outside.acknowledged_during(OUTAGE_TIME)?;
     Assertion::OutsideSends.check(sent == 0, || format!("{sent} messages came through: RMQ501 warns of nothing"))?;
     release.testbed.power_on_node(advertised)?;
     faults::await_healthy(&release, GROUP, 3)?;
@@ -46,10 +46,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Installs a cluster and uncordons the nodes one by one, so that no broker runs on the node that it advertises.
-fn install_unpinned(harness: &Harness) -> Result<Release> {
+fn install_misplaced_brokers(harness: &Harness) -> Result<Release> {
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
-    let class = format!("broker.persistence.storageClass={}", storage::SHARED);
+    let class = format!("broker.persistence.storageClass={}", storage::SHARED_CLASS);
     let release = Release::install(testbed, "unpinned", &["-f", "examples/three-nodes.yaml", "--set", &class])?;
     for index in [1, 2, 0] {
         let (node, _) = NODES[index];
@@ -62,9 +62,9 @@ fn install_unpinned(harness: &Harness) -> Result<Release> {
 }
 
 /// Kills masters until the master runs on a node other than the one it advertises. Returns the advertised node.
-fn elect_unpinned_leader(release: &Release) -> Result<&'static str> {
+fn elect_misplaced_master(release: &Release) -> Result<&'static str> {
     for _ in 0..4 {
-        let (address, pod) = faults::leader(release, GROUP)?;
+        let (address, pod) = faults::await_master(release, GROUP)?;
         let member: usize = pod.name.rsplit('-').next().and_then(|number| number.parse().ok()).context("no ordinal")?;
         let (node, _) = NODES[member];
         if node != pod.node {

@@ -5,15 +5,15 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::faults;
-use super::harness::{GROUP, Harness, smoke_test_passes};
+use super::harness::{GROUP, Harness, check_smoke_test};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario};
+use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::measured::Measurements;
 
 /// The wait for a committed consumer offset to reach the disk. Brokers persist consumer offsets every 5 s.
-const OFFSET_FLUSH: Duration = Duration::from_secs(6);
+const OFFSET_FLUSH_TIME: Duration = Duration::from_secs(6);
 
 /// How often all servers are killed. A partially written message must not block later messages, and not every kill
 /// interrupts a write.
@@ -22,7 +22,7 @@ const ROUNDS: usize = 2;
 pub const SCENARIO: Scenario = Scenario {
     name: "all-killed",
     about: "kill -9 of all brokers and name servers at once: they recover without losing a message",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -34,25 +34,25 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
 
 /// Kills all servers of a newly installed cluster. Such a cluster is in its first master epoch, so no earlier epoch
 /// gives the master and its replicas a common offset to which they can truncate their logs.
-pub const NEW: Scenario = Scenario {
+pub const NEW_CLUSTER: Scenario = Scenario {
     name: "new-killed",
     about: "controller mode on 5.5.0: kill -9 of all servers of a new cluster; the master returns and replication \
             resumes",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
-    run: new,
+    run: run_on_new_cluster,
 };
 
-fn new(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let release = harness.install_dedicated("new", &[], measured)?;
-    smoke_test_passes(&release)?;
-    kill_everything(&release);
+fn run_on_new_cluster(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.install_dedicated_cluster("new", &[], measured)?;
+    check_smoke_test(&release)?;
+    kill_all_servers(&release);
     faults::await_healthy(&release, GROUP, 3)?;
-    smoke_test_passes(&release)?;
+    check_smoke_test(&release)?;
     harness.delete_release(&release)
 }
 
-fn kill_everything(release: &Release) {
+fn kill_all_servers(release: &Release) {
     log_progress("kill -9 of everything");
     for component in ["broker", "namesrv", "controller"] {
         release.pods(component).iter().for_each(|pod| pod.kill());
@@ -63,11 +63,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
-    std::thread::sleep(OFFSET_FLUSH);
+    traffic.commit_idle_consumer_offset(GROUP)?;
+    std::thread::sleep(OFFSET_FLUSH_TIME);
     for _ in 0..ROUNDS {
         traffic.record_fault("kill -9 of everything")?;
-        kill_everything(release);
+        kill_all_servers(release);
         traffic.await_progress()?;
         faults::await_healthy(release, GROUP, 3)?;
     }

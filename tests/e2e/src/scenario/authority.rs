@@ -8,23 +8,23 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use crate::process::{output, output_with_stdin};
-use crate::sandbox::Scratch;
+use crate::process::{capture_stdout, output_with_stdin};
+use crate::sandbox::ScratchDir;
 
 /// A test certificate authority (CA). The path is the directory that holds its key and certificate.
-pub struct Authority(PathBuf);
+pub struct CertificateAuthority(PathBuf);
 
-impl Authority {
+impl CertificateAuthority {
     /// Creates a self-signed CA.
-    pub fn new(scratch: &Scratch, name: &str) -> Result<Self> {
+    pub fn new(scratch: &ScratchDir, name: &str) -> Result<Self> {
         let dir = scratch.dir(&format!("authorities/{name}"))?;
         let authority = Self(dir);
-        authority.request("authority", &["-subj", &format!("/CN={name}")])?;
+        authority.generate_certificate("authority", &["-subj", &format!("/CN={name}")])?;
         Ok(authority)
     }
 
     /// Returns the CA certificate in PEM format.
-    pub fn text(&self) -> Result<String> {
+    pub fn certificate_pem(&self) -> Result<String> {
         Ok(fs::read_to_string(self.0.join("authority.crt"))?)
     }
 
@@ -40,16 +40,16 @@ impl Authority {
         let file = |name: &str| self.0.join(name).display().to_string();
         let signer = ["-CA", &file("authority.crt"), "-CAkey", &file("authority.key")];
         let leaf = ["-subj", "/CN=rocketmq", "-config", &file("settings"), "-extensions", "leaf"];
-        self.request("server", &[signer.as_slice(), &leaf].concat())?;
+        self.generate_certificate("server", &[signer.as_slice(), &leaf].concat())?;
         let read = |name: &str| fs::read_to_string(self.0.join(name)).context("openssl wrote nothing");
         Ok(json!({"tls.crt": read("server.crt")?, "tls.key": read("server.key")?}))
     }
 
-    fn request(&self, name: &str, more: &[&str]) -> Result<()> {
+    fn generate_certificate(&self, name: &str, more: &[&str]) -> Result<()> {
         let mut openssl = Command::new("openssl");
         openssl.current_dir(&self.0).args(["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2"]);
         openssl.args(["-keyout", &format!("{name}.key"), "-out", &format!("{name}.crt")]).args(more);
-        output(&mut openssl).map(drop)
+        capture_stdout(&mut openssl).map(drop)
     }
 }
 

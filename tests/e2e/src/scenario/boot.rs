@@ -4,38 +4,38 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::harness::{GROUP, Harness, smoke_test_passes};
+use super::harness::{GROUP, Harness, check_smoke_test};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario, placement, topics};
+use super::{RunTier, Scenario, placement, topics};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::rocketmq::audit::audit;
+use crate::rocketmq::audit::audit_topic;
 
-const MESSAGES: u32 = 1_000;
+const MESSAGE_COUNT: u32 = 1_000;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "boot",
     about: "three-nodes.yaml starts, elects one master, accepts 1,000 messages, creates its topics and passes the \
             smoke test",
-    extent: Extent::Always,
+    tier: RunTier::Always,
     tools: &[],
     run,
 };
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    placement::check_pinning(release)?;
+    placement::check_broker_node_pinning(release)?;
     // RocketMQ 4 brokers do not support topic types. The declared topics replicate while the messages are sent.
     let with_topics = release.upgrade(&["--set-json", r#"topics=[{"name":"orders"}],groups=[{"name":"workers"}]"#])?;
     let traffic = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
-    let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;
+    let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
-    Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGES), || {
-        format!("{} of {MESSAGES} were acknowledged; met: {}", sent.acknowledged, sent.summary())
+    Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || {
+        format!("{} of {MESSAGE_COUNT} were acknowledged; met: {}", sent.acknowledged, sent.summary())
     })?;
-    let audit = audit(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(30))?;
+    let audit = audit_topic(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(30))?;
     measured.record_reconciliation(&audit.reconciliation);
     Assertion::NothingLost.check(audit.reconciliation.lost.is_empty(), || audit.reconciliation.describe_lost())?;
     topics::await_created(&with_topics)?;
-    smoke_test_passes(release)
+    check_smoke_test(release)
 }

@@ -3,15 +3,15 @@
 use anyhow::Result;
 
 use super::faults;
-use super::harness::{GROUP, Harness, smoke_test_passes};
-use super::{Extent, Scenario};
+use super::harness::{GROUP, Harness, check_smoke_test};
+use super::{RunTier, Scenario};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "brokers-gone",
     about: "the smoke test fails while no broker runs, and succeeds after the brokers restart",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -23,7 +23,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         pod.block_restart();
         pod.kill();
     }
-    let (succeeded, log) = release.smoke_test(&["--set", "smokeTest.timeout=20"])?;
+    let (succeeded, log) = release.run_smoke_test(&["--set", "smokeTest.timeout=20"])?;
     for pod in &brokers {
         pod.allow_restart();
     }
@@ -31,5 +31,5 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::SmokeTest
         .check(log.contains("FAILED: no message was taken"), || format!("it does not say why: {log}"))?;
     faults::await_healthy(release, GROUP, 3)?;
-    smoke_test_passes(release)
+    check_smoke_test(release)
 }

@@ -7,16 +7,16 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::json;
 
-use super::authority::Authority;
+use super::authority::CertificateAuthority;
 use super::faults;
-use super::harness::{GROUP, Harness, THREE_NODES, await_groups, smoke_test_passes};
+use super::harness::{GROUP, Harness, THREE_NODES_ARGS, await_groups, check_smoke_test};
 use super::traffic::create_topic;
-use super::{Extent, ROCKETMQ_5, Scenario};
+use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::kubelet::client_container::{self, ClientConfig};
 use crate::manifest;
 use crate::network::dns::resolv_conf;
 use crate::parallel;
-use crate::process::output;
+use crate::process::capture_stdout;
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
@@ -27,37 +27,37 @@ pub const BY_NAME: Scenario = Scenario {
     name: "clients",
     about: "the Java, Spring and Go sample clients work externally with hosts entries, and in another namespace with a \
             merged Corefile",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[Tool::Clients],
-    run: by_name,
+    run: run_with_host_names,
 };
 
 pub const BY_ADDRESS: Scenario = Scenario {
     name: "clients-by-address",
     about: "the sample clients work with node addresses, without hosts entries or CoreDNS changes",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
-    run: by_address,
+    run: run_with_node_addresses,
 };
 
-pub const TOUR: Scenario = Scenario {
+pub const EACH_MODE: Scenario = Scenario {
     name: "tour",
     about: "each mode on 5.5.0: the smoke test, the toolbox, and the sample clients with hosts entries and a merged \
             Corefile",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
-    run: tour,
+    run: run_in_each_mode,
 };
 
 /// Each RocketMQ 5 mode with its number of brokers per group.
-const MODES: [(&str, usize); 3] = [("controller", 3), ("replicated", 3), ("standalone", 1)];
+const BROKERS_PER_MODE: [(&str, usize); 3] = [("controller", 3), ("replicated", 3), ("standalone", 1)];
 
 const LANGUAGES: [&str; 3] = ["java", "spring", "go"];
-pub(super) const LOCATIONS: [Location; 2] = [Location::OtherNamespace, Location::Outside];
+pub(super) const CLIENT_LOCATIONS: [Location; 2] = [Location::OtherNamespace, Location::Outside];
 pub(super) const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
 /// The time limit of a sample client in seconds. A client that is expected to fail has a shorter limit.
 const TIME_LIMIT_SECONDS: u32 = 90;
-const FAILURE_LIMIT_SECONDS: u32 = 8;
+const EXPECTED_FAILURE_TIMEOUT_SECONDS: u32 = 8;
 /// The number of attempts for a client that must succeed. On a busy machine, a first request can exceed the 3 s timeout
 /// of RocketMQ's client. A wrong address fails on every attempt.
 const MAX_ATTEMPTS: usize = 5;
@@ -81,7 +81,7 @@ impl Location {
 }
 
 /// The settings for one run of the sample programs that `rmq client` generates for an example values file.
-pub(super) struct SampleRun<'a> {
+pub(super) struct SampleClientRun<'a> {
     pub(super) release: &'a Release,
     pub(super) example: &'a str,
     /// The /etc/hosts lines of external clients.
@@ -91,12 +91,12 @@ pub(super) struct SampleRun<'a> {
     /// The ACL user name and password.
     pub(super) account: Option<(&'static str, &'static str)>,
     /// The CA that the clients trust, if TLS is enabled.
-    pub(super) authority: Option<&'a Authority>,
+    pub(super) authority: Option<&'a CertificateAuthority>,
 }
 
-fn by_name(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let samples = |hosts: &str, run| SampleRun {
+    let samples = |hosts: &str, run| SampleClientRun {
         release,
         example: "three-nodes",
         hosts: hosts.to_owned(),
@@ -104,15 +104,15 @@ fn by_name(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         account: None,
         authority: None,
     };
-    Assertion::OutsideSends.attribute(check_diagram(release, "works once 3 names resolve"))?;
+    Assertion::OutsideSends.attribute_error(check_address_diagram(release, "works once 3 names resolve"))?;
     let bare = samples("", "bare");
-    let failed = parallel::try_map(LOCATIONS, |location| bare.fails("go", location));
-    Assertion::DnsName.attribute(failed)?;
+    let failed = parallel::try_map(CLIENT_LOCATIONS, |location| bare.expect_failure("go", location));
+    Assertion::DnsName.attribute_error(failed)?;
     let hosts = run_rmq(release, "hosts", &[], "")?;
     let before = release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).corefile()?;
-    merge(release, &before, &["--strategy", "hosts"])?;
+    merge_and_load_corefile(release, &before, &["--strategy", "hosts"])?;
     run_all_clients(&samples(&hosts, "first"))?;
-    let (leader, pod) = faults::leader(release, GROUP)?;
+    let (leader, pod) = faults::await_master(release, GROUP)?;
     log_progress(&format!("kill -9 {}", pod.name));
     pod.block_restart();
     pod.kill();
@@ -120,16 +120,16 @@ fn by_name(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     run_all_clients(&samples(&hosts, "second"))?;
     pod.allow_restart();
     faults::await_healthy(release, GROUP, 3)?;
-    wrong_port(&samples(&hosts, "wrong-port"))?;
+    check_wrong_port_fails(&samples(&hosts, "wrong-port"))?;
     let merged = release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).corefile()?;
-    let after = merge(release, &merged, &["--remove"])?;
+    let after = merge_and_load_corefile(release, &merged, &["--remove"])?;
     Assertion::Unchanged.check(after == before, || "the Corefile is not what it was".to_owned())
 }
 
-fn by_address(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // This example uses the same node ports as the shared cluster.
-    let release = harness.install_dedicated("mq", &["-f", "examples/by-address.yaml"], measured)?;
-    let samples = |run| SampleRun {
+    let release = harness.install_dedicated_cluster("mq", &["-f", "examples/by-address.yaml"], measured)?;
+    let samples = |run| SampleClientRun {
         release: &release,
         example: "by-address",
         hosts: String::new(),
@@ -137,7 +137,7 @@ fn by_address(harness: &mut Harness, measured: &mut Measurements) -> Result<()> 
         account: None,
         authority: None,
     };
-    Assertion::OutsideSends.attribute(check_diagram(&release, "works;"))?;
+    Assertion::OutsideSends.attribute_error(check_address_diagram(&release, "works;"))?;
     run_all_clients(&samples("first"))?;
     let pod = faults::kill_leader(&release, GROUP)?;
     run_all_clients(&samples("second"))?;
@@ -145,21 +145,21 @@ fn by_address(harness: &mut Harness, measured: &mut Measurements) -> Result<()> 
     harness.delete_release(&release)
 }
 
-fn tour(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_in_each_mode(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    for (mode, members) in MODES {
+    for (mode, members) in BROKERS_PER_MODE {
         let setting = format!("mode={mode},version=5.5.0,metrics.exporter=null");
-        let arguments = [THREE_NODES, &["--set", &setting]].concat();
-        let release = Assertion::ApiServer.attribute(Release::install(&harness.testbed, "mq", &arguments))?;
+        let arguments = [THREE_NODES_ARGS, &["--set", &setting]].concat();
+        let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "mq", &arguments))?;
         await_groups(&release, &[GROUP], members, measured)?;
-        smoke_test_passes(&release)?;
+        check_smoke_test(&release)?;
         let toolbox = release.pods("toolbox");
         Assertion::Ready
             .check(toolbox.iter().any(|pod| pod.snapshot().is_ready), || "no toolbox is ready".to_owned())?;
         let hosts = run_rmq(&release, "hosts", &[], "")?;
         let before = release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).corefile()?;
-        let merged = merge(&release, &before, &["--strategy", "hosts"])?;
-        run_all_clients(&SampleRun {
+        let merged = merge_and_load_corefile(&release, &before, &["--strategy", "hosts"])?;
+        run_all_clients(&SampleClientRun {
             release: &release,
             example: &format!("three-nodes-{mode}"),
             hosts,
@@ -167,7 +167,7 @@ fn tour(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             account: None,
             authority: None,
         })?;
-        merge(&release, &merged, &["--remove"])?;
+        merge_and_load_corefile(&release, &merged, &["--remove"])?;
         log_progress(&format!("{mode}: everything leads into it"));
         harness.delete_release(&release)?;
     }
@@ -175,7 +175,7 @@ fn tour(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Fails unless the SVG diagram of `rmq addresses` shows `verdict` for external clients and for other namespaces.
-fn check_diagram(release: &Release, verdict: &str) -> Result<()> {
+fn check_address_diagram(release: &Release, verdict: &str) -> Result<()> {
     let map = run_rmq(release, "addresses", &["-o", "svg"], "")?;
     for location in ["Outside Kubernetes", "In other namespaces"] {
         // The SVG's description separates the verdicts with semicolons, but the last verdict ends at `</desc>`.
@@ -188,35 +188,36 @@ fn check_diagram(release: &Release, verdict: &str) -> Result<()> {
 /// Runs an `rmq` command with the release's values, and returns its stdout.
 fn run_rmq(release: &Release, command: &str, more: &[&str], stdin: &str) -> Result<String> {
     let args = command.split(' ').chain(["-n", &release.namespace]);
-    let values = release.arguments().iter().map(String::as_str);
+    let values = release.render_arguments().iter().map(String::as_str);
     let args: Vec<&str> = args.chain(values).chain(more.iter().copied()).collect();
     manifest::run_rmq(&release.testbed.tools, &args, stdin)
 }
 
 /// Runs `rmq coredns merge` on a Corefile, loads the result into the running CoreDNS, and returns it.
-fn merge(release: &Release, corefile: &str, more: &[&str]) -> Result<String> {
+fn merge_and_load_corefile(release: &Release, corefile: &str, more: &[&str]) -> Result<String> {
     let more: Vec<&str> = more.iter().copied().chain(["-"]).collect();
     let merged = run_rmq(release, "coredns merge", &more, corefile)?;
-    Assertion::DnsName
-        .attribute(release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).replace(&merged))?;
+    Assertion::DnsName.attribute_error(
+        release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).replace_corefile(&merged),
+    )?;
     Ok(merged)
 }
 
 /// Runs every sample client, externally and in another namespace. Each client must consume the messages it produced.
-fn run_all_clients(samples: &SampleRun) -> Result<()> {
+fn run_all_clients(samples: &SampleClientRun) -> Result<()> {
     let topic = create_topic(samples.release, GROUP, TOPIC_TIMEOUT)?;
-    let runs = LOCATIONS.into_iter().flat_map(|location| LANGUAGES.map(|language| (language, location)));
+    let runs = CLIENT_LOCATIONS.into_iter().flat_map(|location| LANGUAGES.map(|language| (language, location)));
     let results = parallel::try_map(runs, |(language, location)| {
         let sends = if location == Location::Outside { Assertion::OutsideSends } else { Assertion::InsideSends };
-        sends.attribute(samples.succeeds(language, location, &topic))
+        sends.attribute_error(samples.expect_success(language, location, &topic))
     });
     results.map(drop)
 }
 
 /// Checks that external clients fail if the master's node port differs from the port that it advertises.
-fn wrong_port(samples: &SampleRun) -> Result<()> {
+fn check_wrong_port_fails(samples: &SampleClientRun) -> Result<()> {
     let release = samples.release;
-    let (_, leader) = faults::leader(release, GROUP)?;
+    let (_, leader) = faults::await_master(release, GROUP)?;
     let client = release.testbed.client();
     let service = client.get("v1", "Service", Some(&release.namespace), &leader.name)?;
     let ports = |offset: i64| -> Result<serde_json::Value> {
@@ -229,9 +230,9 @@ fn wrong_port(samples: &SampleRun) -> Result<()> {
         Ok(json!({"spec": {"ports": moved.collect::<Vec<_>>()}}))
     };
     client.patch(&service, "", &ports(1000)?)?;
-    let failed = samples.fails("go", Location::Outside);
+    let failed = samples.expect_failure("go", Location::Outside);
     client.patch(&service, "", &ports(0)?)?;
-    Assertion::OutsideSends.attribute(failed)
+    Assertion::OutsideSends.attribute_error(failed)
 }
 
 /// Returns true if the client exited with code 1, as opposed to being missing or killed.
@@ -239,9 +240,9 @@ fn is_client_error(error: &anyhow::Error) -> bool {
     format!("{error:#}").contains("exit status: 1\n")
 }
 
-impl SampleRun<'_> {
+impl SampleClientRun<'_> {
     /// Runs a sample client, which must consume the messages that it produced.
-    pub(super) fn succeeds(&self, language: &str, location: Location, topic: &str) -> Result<()> {
+    pub(super) fn expect_success(&self, language: &str, location: Location, topic: &str) -> Result<()> {
         let mut number = 1;
         let printed = loop {
             match self.run(&format!("{}{number}", self.run), language, location, topic, TIME_LIMIT_SECONDS) {
@@ -258,18 +259,18 @@ impl SampleRun<'_> {
     }
 
     /// Runs a sample client on a new topic. It must exit with an error.
-    fn fails(&self, language: &str, location: Location) -> Result<()> {
+    fn expect_failure(&self, language: &str, location: Location) -> Result<()> {
         let topic = create_topic(self.release, GROUP, TOPIC_TIMEOUT)?;
-        self.is_rejected_from(language, location, &topic)
+        self.expect_rejection_from(language, location, &topic)
     }
 
     /// Runs a sample client in another namespace. It must exit with an error.
-    pub(super) fn is_rejected(&self, language: &str, topic: &str) -> Result<()> {
-        self.is_rejected_from(language, Location::OtherNamespace, topic)
+    pub(super) fn expect_rejection(&self, language: &str, topic: &str) -> Result<()> {
+        self.expect_rejection_from(language, Location::OtherNamespace, topic)
     }
 
-    pub(super) fn is_rejected_from(&self, language: &str, location: Location, topic: &str) -> Result<()> {
-        match self.run(self.run, language, location, topic, FAILURE_LIMIT_SECONDS) {
+    pub(super) fn expect_rejection_from(&self, language: &str, location: Location, topic: &str) -> Result<()> {
+        match self.run(self.run, language, location, topic, EXPECTED_FAILURE_TIMEOUT_SECONDS) {
             Ok(printed) => bail!("the {language} client {} must fail, and printed:\n{printed}", location.as_str()),
             Err(error) if is_client_error(&error) => Ok(()),
             Err(error) => Err(error.context("the client must fail by itself")),
@@ -277,7 +278,7 @@ impl SampleRun<'_> {
     }
 
     /// Fails unless the built client's source equals what `rmq client` prints for this release.
-    fn check_source(&self, language: &str, location: Location, program: &SampleClient) -> Result<()> {
+    fn check_source_matches_rmq(&self, language: &str, location: Location, program: &SampleClient) -> Result<()> {
         let dir = program.folders.first().context("a program without a folder")?;
         let file = match language {
             "java" | "java-grpc" => "Client.java",
@@ -297,19 +298,19 @@ impl SampleRun<'_> {
         let testbed = &self.release.testbed;
         let key = format!("{}/{}/{language}", self.example, location.as_str());
         let program = testbed.tools.clients.get(&key).with_context(|| format!("no client {key}"))?;
-        self.check_source(language, location, program)?;
+        self.check_source_matches_rmq(language, location, program)?;
         let name = format!("{run}-{language}-{}", if location == Location::Outside { "out" } else { "in" });
         let home = testbed.scratch.dir(&format!("clients/{name}"))?;
-        chown(&home, Some(client_container::USER), Some(client_container::USER))?;
+        chown(&home, Some(client_container::CLIENT_UID), Some(client_container::CLIENT_UID))?;
         let authority = home.join("authority.crt").display().to_string();
         if let Some(ca) = self.authority {
-            std::fs::write(&authority, ca.text()?)?;
+            std::fs::write(&authority, ca.certificate_pem()?)?;
         }
         let (namespace, host) = match location {
-            Location::Outside => (testbed.network.outside().namespace(), None),
+            Location::Outside => (testbed.network.external_client().netns_path(), None),
             Location::OtherNamespace => {
                 let host = testbed.network.add_pod(&name)?;
-                (host.namespace(), Some(host))
+                (host.netns_path(), Some(host))
             }
         };
         let variable = |name: &str, value: &str| (name.to_owned(), value.to_owned());
@@ -331,7 +332,7 @@ impl SampleRun<'_> {
             ],
         };
         let mut command =
-            client_container::program(&testbed.tools, &testbed.scratch, &name, &config, &program.command_line)?;
-        Ok(String::from_utf8_lossy(&output(&mut command)?).into_owned())
+            client_container::program_command(&testbed.tools, &testbed.scratch, &name, &config, &program.command_line)?;
+        Ok(String::from_utf8_lossy(&capture_stdout(&mut command)?).into_owned())
     }
 }

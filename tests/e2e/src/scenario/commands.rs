@@ -8,8 +8,8 @@ use anyhow::{Context, Result, bail, ensure};
 use serde::Deserialize;
 
 use super::harness::Harness;
-use super::shell::{Shell, link};
-use super::{Extent, Scenario};
+use super::shell::{Shell, create_symlink};
+use super::{RunTier, Scenario};
 use crate::manifest;
 use crate::process::wait_for;
 use crate::report::assertion::Assertion;
@@ -21,7 +21,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "commands",
     about: "the commands of the web UI's Install tab create the cluster's objects, for kubectl, Helm 3, Helm 4 and \
             Argo CD",
-    extent: Extent::Named,
+    tier: RunTier::Named,
     tools: &[Tool::Helm],
     run,
 };
@@ -29,13 +29,13 @@ pub const SCENARIO: Scenario = Scenario {
 /// The time within which objects must stop changing after the last command.
 const SETTLE_TIMEOUT: Duration = Duration::from_mins(1);
 /// The input file with the web UI's instructions.
-const INSTRUCTIONS: &str = "commands.json";
+const INSTRUCTIONS_FILE: &str = "commands.json";
 /// The input file with Argo CD's `Application` CRD.
-const ARGO_CD: &str = "application-crd.yaml";
+const APPLICATION_CRD_FILE: &str = "application-crd.yaml";
 
 /// The web UI's instructions, as tests/page/commands.test.mjs writes them.
 #[derive(Debug, Deserialize)]
-struct Instructions {
+struct InstallInstructions {
     name: String,
     values: String,
     ways: Vec<InstallMethod>,
@@ -52,15 +52,15 @@ struct InstallMethod {
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let dir = harness.inputs.commands.clone().context("no folder; give one by --commands DIR")?;
-    let instructions =
-        std::fs::read(dir.join(INSTRUCTIONS)).with_context(|| format!("no {INSTRUCTIONS} in {}", dir.display()))?;
-    let instructions: Instructions = serde_json::from_slice(&instructions)?;
+    let instructions = std::fs::read(dir.join(INSTRUCTIONS_FILE))
+        .with_context(|| format!("no {INSTRUCTIONS_FILE} in {}", dir.display()))?;
+    let instructions: InstallInstructions = serde_json::from_slice(&instructions)?;
     ensure!(!instructions.ways.is_empty(), "the page names no tool");
     harness.delete_shared_cluster()?;
     for method in &instructions.ways {
         let start = Instant::now();
         let test = InstallTest::new(&harness.testbed, &dir, &instructions, method)?;
-        Assertion::Commands.attribute(test.run().context(method.word.clone()))?;
+        Assertion::Commands.attribute_error(test.run().context(method.word.clone()))?;
         harness.testbed.drain_namespace(&method.namespace)?;
         measured.notes.push(format!(
             "{}: {} steps, {:.0} s",
@@ -74,7 +74,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// The test of one install method, such as Helm. Its shell's working directory holds the files that the commands need.
 struct InstallTest<'a> {
-    instructions: &'a Instructions,
+    instructions: &'a InstallInstructions,
     method: &'a InstallMethod,
     shell: Shell<'a>,
 }
@@ -83,7 +83,7 @@ impl<'a> InstallTest<'a> {
     fn new(
         testbed: &'a Testbed,
         inputs: &Path,
-        instructions: &'a Instructions,
+        instructions: &'a InstallInstructions,
         method: &'a InstallMethod,
     ) -> Result<Self> {
         let helm = testbed.tools.helm()?;
@@ -94,7 +94,7 @@ impl<'a> InstallTest<'a> {
         }
         for entry in std::fs::read_dir(inputs)? {
             let entry = entry?;
-            link(&entry.path().canonicalize()?, &shell.dir.join(entry.file_name()))?;
+            create_symlink(&entry.path().canonicalize()?, &shell.dir.join(entry.file_name()))?;
         }
         if method.word == "helm4" {
             // Unpack the plugin where `cargo xtask install` puts it.
@@ -107,15 +107,15 @@ impl<'a> InstallTest<'a> {
     /// Runs all steps, and checks that the objects exist.
     fn run(&self) -> Result<()> {
         match self.method.word.as_str() {
-            "kubectl" => self.kubectl()?,
-            "helm3" | "helm4" => self.helm()?,
-            "argocd" => self.argo_cd()?,
+            "kubectl" => self.run_kubectl_steps()?,
+            "helm3" | "helm4" => self.run_helm_steps()?,
+            "argocd" => self.run_argo_cd_steps()?,
             other => bail!("nobody has tried `{other}`"),
         }
         self.check_objects_exist()
     }
 
-    fn kubectl(&self) -> Result<()> {
+    fn run_kubectl_steps(&self) -> Result<()> {
         let diffs: Vec<&String> = self.method.steps.iter().filter(|step| step.contains("kubectl diff")).collect();
         ensure!(diffs.len() == 1, "{} steps show what changes", diffs.len());
         for step in &self.method.steps {
@@ -136,7 +136,7 @@ impl<'a> InstallTest<'a> {
         settled.or_else(|_| self.shell.run(diffs[0], 0).map(drop))
     }
 
-    fn helm(&self) -> Result<()> {
+    fn run_helm_steps(&self) -> Result<()> {
         for step in &self.method.steps {
             let printed = self.shell.run(step, 0)?;
             if step.starts_with("helm test") {
@@ -148,7 +148,7 @@ impl<'a> InstallTest<'a> {
 
     /// Tests the Argo CD steps without Argo CD: the API server validates the `Application`, and `kubectl` applies the
     /// manifests in the Git repository.
-    fn argo_cd(&self) -> Result<()> {
+    fn run_argo_cd_steps(&self) -> Result<()> {
         let [repository, application] = self.method.steps.as_slice() else {
             bail!("{} steps", self.method.steps.len())
         };
@@ -159,7 +159,7 @@ impl<'a> InstallTest<'a> {
         ensure!(staged.lines().any(|file| file == "manifests/manifests.yaml"), "staged is\n{staged}");
 
         std::fs::write(self.shell.dir.join("application.yaml"), application)?;
-        self.shell.run(&format!("kubectl apply --server-side -f {ARGO_CD}"), 0)?;
+        self.shell.run(&format!("kubectl apply --server-side -f {APPLICATION_CRD_FILE}"), 0)?;
         self.shell.run("kubectl wait --for condition=established --timeout=60s crd/applications.argoproj.io", 0)?;
         self.shell.run("kubectl create namespace argocd", 0)?;
         // Negative control: the API server must reject a misspelt field, which proves that it validates the resource.
@@ -184,7 +184,7 @@ impl<'a> InstallTest<'a> {
         )?;
         ensure!(objects.len() > 10, "{} objects", objects.len());
         for object in &objects {
-            self.shell.testbed.client().read(object).with_context(|| format!("{}", object["metadata"]["name"]))?;
+            self.shell.testbed.client().get_live(object).with_context(|| format!("{}", object["metadata"]["name"]))?;
         }
         Ok(())
     }

@@ -12,34 +12,34 @@ use super::faults;
 use super::harness::{GROUP, Harness};
 use super::store_emptied::empty_directory;
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario};
+use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::rocketmq::controllers::{ReplicaState, elect, replica_state};
+use crate::rocketmq::controllers::{ReplicaState, elect_master, replica_state};
 
-pub const EMPTIED: Scenario = Scenario {
+pub const STORE_EMPTIED: Scenario = Scenario {
     name: "controller-emptied",
     about: "controller mode on 5.5.0: a controller restarts with an empty store, and is needed to elect the next \
             master",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-pub const MISCOUNTED: Scenario = Scenario {
+pub const EPOCH_BEHIND: Scenario = Scenario {
     name: "masters-miscounted",
     about: "controller mode on 5.5.0: the controllers' epoch is behind the brokers', and the group recovers unaided",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
-    run: epoch_behind,
+    run: run_with_stale_epoch,
 };
 
-const PORT: u16 = 9878;
-const CLUSTER: &str = "DefaultCluster";
+const CONTROLLER_PORT: u16 = 9878;
+const CLUSTER_NAME: &str = "DefaultCluster";
 
 /// The time to wait for a leader controller. An election takes at most 10 s, but a two-core machine needs more.
 const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
@@ -56,11 +56,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     empty_directory(emptied.snapshot().volumes.get("store").context("a controller without a store")?)?;
     emptied.allow_restart();
     let ready = wait_for("the emptied controller", ELECTION_TIMEOUT, || Ok(emptied.snapshot().is_ready.then_some(())));
-    Assertion::Ready.attribute(ready)?;
+    Assertion::Ready.attribute_error(ready)?;
     traffic.await_progress()?;
     // Kill the leader controller too, so that the controller with the emptied store is needed for the quorum.
     let (_, next) = leader_controller(release)?;
-    let (leader, master) = faults::leader(release, GROUP)?;
+    let (leader, master) = faults::await_master(release, GROUP)?;
     traffic.record_fault(&format!("kill -9 {} and {}", next.name, master.name))?;
     for pod in [&next, &master] {
         pod.block_restart();
@@ -76,13 +76,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// How far the test advances the brokers' master epoch beyond the controllers' epoch. The timeout below is long,
 /// because each broker restart increases the kubelet's back-off.
-const EPOCH_LEAD: u32 = 8;
+const BROKER_EPOCH_LEAD: u32 = 8;
 const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(6);
 
 /// Within this time, a failing liveness probe would have restarted the controller.
 const LIVENESS_WINDOW: Duration = Duration::from_secs(12);
 
-fn epoch_behind(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
@@ -98,7 +98,7 @@ fn epoch_behind(harness: &mut Harness, measured: &mut Measurements) -> Result<()
         advance_epoch(&store.join("epochFileCheckpoint"))?;
         pod.allow_restart();
     }
-    wait_for("a master", CATCH_UP_TIMEOUT, || Ok(faults::leader(release, GROUP).ok()))?;
+    wait_for("a master", CATCH_UP_TIMEOUT, || Ok(faults::await_master(release, GROUP).ok()))?;
     let (_, controller) = leader_controller(release)?;
     let tmp = controller.snapshot().volumes.get("tmp").cloned().context("a controller without a tmp")?;
     let restarts = controller.snapshot().restarts;
@@ -125,7 +125,7 @@ fn advance_epoch(file: &Path) -> Result<()> {
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
     let (epoch, start_offset) =
         lines.last().and_then(|last| last.split_once('-')).context("a broker that knows no master")?;
-    let last = format!("{}-{start_offset}", epoch.parse::<u32>()? + EPOCH_LEAD);
+    let last = format!("{}-{start_offset}", epoch.parse::<u32>()? + BROKER_EPOCH_LEAD);
     lines.pop();
     lines.push(last);
     "0".clone_into(lines.get_mut(1).context("no checksum")?);
@@ -137,10 +137,11 @@ fn advance_epoch(file: &Path) -> Result<()> {
 pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle>)> {
     let outcome = wait_for("leading controller", ELECTION_TIMEOUT, || {
         let running = release.pods("controller").into_iter().filter(|pod| pod.snapshot().is_running);
-        let addressed = running.filter_map(|pod| Some((SocketAddr::new(pod.snapshot().address?.into(), PORT), pod)));
+        let addressed =
+            running.filter_map(|pod| Some((SocketAddr::new(pod.snapshot().address?.into(), CONTROLLER_PORT), pod)));
         Ok(addressed.into_iter().find(|(address, _)| replica_state(*address, GROUP).is_ok()))
     });
-    Assertion::OneLeader.attribute(outcome)
+    Assertion::OneLeader.attribute_error(outcome)
 }
 
 /// Returns a broker group's replica state from the leader controller.
@@ -156,19 +157,19 @@ pub fn ensure_no_election(release: &Release, epoch: u64, when: &str) -> Result<(
 
 /// Returns the addresses of the group's brokers by broker ID, according to the controllers.
 pub fn broker_ids(release: &Release) -> Result<BTreeMap<u64, String>> {
-    Ok(group_state(release, GROUP)?.members())
+    Ok(group_state(release, GROUP)?.addresses_by_id())
 }
 
 /// Moves the master to the leader controller's node, which makes that node's failure the worst case.
 ///
 /// No producer may be running: the old master would acknowledge messages that the new master does not have.
-pub fn colocate_master(release: &Release) -> Result<()> {
+pub fn colocate_master_with_controller(release: &Release) -> Result<()> {
     let (address, controller) = leader_controller(release)?;
-    let (leader, master) = faults::leader(release, GROUP)?;
+    let (leader, master) = faults::await_master(release, GROUP)?;
     if master.node != controller.node {
         let colocated = release.pods("broker").into_iter().find(|pod| pod.node == controller.node);
         let colocated = colocated.context("no broker beside the leading controller")?;
-        elect(address, CLUSTER, GROUP, &release.advertised(&colocated)?)?;
+        elect_master(address, CLUSTER_NAME, GROUP, &release.advertised_address(&colocated)?)?;
         faults::await_failover(release, GROUP, &leader)?;
         faults::await_healthy(release, GROUP, 3)?;
     }

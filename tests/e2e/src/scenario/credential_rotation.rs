@@ -7,12 +7,12 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use super::accounts::{certificate, install_certificate};
-use super::authority::Authority;
-use super::guide::{Guide, NAMESPACE};
-use super::harness::{Harness, boot};
+use super::accounts::{install_certificate, render_certificate};
+use super::authority::CertificateAuthority;
+use super::guide::{GuideSession, NAMESPACE};
+use super::harness::{Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, topics};
+use super::{ROCKETMQ_5, RunTier, Scenario, topics};
 use crate::manifest;
 use crate::process::wait_for;
 use crate::release::Release;
@@ -25,33 +25,34 @@ pub const SCENARIO: Scenario = Scenario {
     name: "renewed",
     about: "docs/guides/renew.md under load: the certificate, the CA, an ACL user and the administrator are rotated \
             without an outage",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
 /// The ACL user name and password, as in the guide.
-const OLD: [&str; 2] = ["orders", "0rders"];
-const NEW: [&str; 2] = ["orders-2", "NEW-PASSWORD"];
+const OLD_CREDENTIALS: [&str; 2] = ["orders", "0rders"];
+const NEW_CREDENTIALS: [&str; 2] = ["orders-2", "NEW-PASSWORD"];
 const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
-    let guide = Guide::open(testbed, "docs/guides/renew.md")?;
-    let [company, successor] = ["company", "successor"].map(|name| Authority::new(&testbed.scratch, name));
-    let guide_user = GuideUser { testbed, guide, small: fs::read_to_string(manifest::small_values(&testbed.tools))? };
+    let guide = GuideSession::open(testbed, "docs/guides/renew.md")?;
+    let [company, successor] = ["company", "successor"].map(|name| CertificateAuthority::new(&testbed.scratch, name));
+    let guide_user =
+        GuideRunner { testbed, guide, small: fs::read_to_string(manifest::small_values_path(&testbed.tools))? };
     let (company, successor) = (company?, successor?);
-    guide_user.write("old-ca.crt", &company.text()?)?;
-    guide_user.write("new-ca.crt", &successor.text()?)?;
+    guide_user.write_file("old-ca.crt", &company.certificate_pem()?)?;
+    guide_user.write_file("new-ca.crt", &successor.certificate_pem()?)?;
     let release = guide_user.install(&company, measured)?;
     guide_user.guide.run_steps(&["authorities"])?;
     let authorities = fs::read_to_string(guide_user.guide.shell.dir.join("ca.crt"))?;
     let client = |topic, account| {
-        Traffic::join(&release, topic, &ClientKind::Secured { account, authorities: authorities.clone() })
+        Traffic::connect_to_topic(&release, topic, &ClientKind::Secured { account, authorities: authorities.clone() })
     };
 
-    let mut old = start_traffic(client("orders", OLD)?)?;
+    let mut old = start_traffic(client("orders", OLD_CREDENTIALS)?)?;
     old.await_progress()?;
     old.record_fault("a certificate of another authority")?;
     guide_user.renew_certificate(&release, &successor)?;
@@ -60,9 +61,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     guide_user.guide.run_steps(&["account"])?;
     let printed = guide_user.guide.step_output("administrator")?;
     Assertion::Accounts.check(printed.matches("success").count() == 3, || printed)?;
-    guide_user.accounts("rocketmq-admin-2", &["orders", "orders-2"])?;
+    guide_user.write_acl_values("rocketmq-admin-2", &["orders", "orders-2"])?;
     guide_user.guide.run_steps(&["apply"])?;
-    let mut new = start_traffic(client("payments", NEW)?)?;
+    let mut new = start_traffic(client("payments", NEW_CREDENTIALS)?)?;
     new.await_progress()?;
     old.await_progress()?;
     let mut old_measurements = Measurements::default();
@@ -75,11 +76,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     new.record_fault("the old account and the old administrator go")?;
     guide_user.guide.run_steps(&["old-account", "old-administrator"])?;
     new.await_progress()?;
-    let late_client = client("orders", OLD)?;
+    let late_client = client("orders", OLD_CREDENTIALS)?;
     let rejected = wait_for("refusal of the old account", TIMEOUT, || {
         Ok(send_one(&late_client)?.summary().contains("User:orders is not found").then_some(()))
     });
-    Assertion::Accounts.attribute(rejected)?;
+    Assertion::Accounts.attribute_error(rejected)?;
     new.verify(measured)?;
     harness.delete_release(&release)
 }
@@ -94,54 +95,54 @@ fn start_traffic(client: Traffic) -> Result<Traffic> {
 }
 
 /// Performs the manual steps of the credential rotation guide, in a directory with values files and certificates.
-struct GuideUser<'a> {
+struct GuideRunner<'a> {
     testbed: &'a Arc<Testbed>,
-    guide: Guide<'a>,
+    guide: GuideSession<'a>,
     small: String,
 }
 
-impl GuideUser<'_> {
-    fn write(&self, name: &str, text: &str) -> Result<()> {
+impl GuideRunner<'_> {
+    fn write_file(&self, name: &str, text: &str) -> Result<()> {
         fs::write(self.guide.shell.dir.join(name), text).with_context(|| format!("cannot write {name}"))
     }
 
     /// Writes a values file with these ACL users.
-    fn accounts(&self, administrator: &str, users: &[&str]) -> Result<()> {
+    fn write_acl_values(&self, administrator: &str, users: &[&str]) -> Result<()> {
         let rules = json!([{"topic": "*"}, {"group": "*", "allow": "sub"}]);
         let user = |name: &&str| json!({"name": name, "secret": format!("{name}-account"), "rules": rules});
         let users: Vec<Value> = users.iter().map(user).collect();
         let acl = json!({"enabled": true, "adminSecret": administrator, "users": users});
         let rest = "topics: [{name: orders}, {name: payments}]\ntls: {enabled: true, secret: rocketmq-tls}\n";
-        self.write("values.yaml", &format!("{}\n{rest}acl: {acl}\n", self.small))
+        self.write_file("values.yaml", &format!("{}\n{rest}acl: {acl}\n", self.small))
     }
 
-    fn sign(&self, release: &Release, authority: &Authority) -> Result<Value> {
-        let data = authority.sign(&certificate(release)?)?;
+    fn issue_certificate(&self, release: &Release, authority: &CertificateAuthority) -> Result<Value> {
+        let data = authority.sign(&render_certificate(release)?)?;
         for name in ["tls.crt", "tls.key"] {
-            self.write(name, data[name].as_str().unwrap_or_default())?;
+            self.write_file(name, data[name].as_str().unwrap_or_default())?;
         }
         Ok(data)
     }
 
-    fn install(&self, authority: &Authority, measured: &mut Measurements) -> Result<Release> {
-        self.accounts("rocketmq-admin", &["orders"])?;
+    fn install(&self, authority: &CertificateAuthority, measured: &mut Measurements) -> Result<Release> {
+        self.write_acl_values("rocketmq-admin", &["orders"])?;
         let values = self.guide.shell.dir.join("values.yaml").display().to_string();
         let release = Release::prepare(self.testbed, NAMESPACE, &["-f", &values], |_| Ok(()))?;
-        self.sign(&release, authority)?;
+        self.issue_certificate(&release, authority)?;
         self.guide.shell.run("kubectl -n mq create secret tls rocketmq-tls --cert=tls.crt --key=tls.key", 0)?;
         release.add_secret("rocketmq-admin", &json!({"username": "admin", "password": "admin-12345"}))?;
-        release.add_secret("orders-account", &json!({"password": OLD[1]}))?;
-        Assertion::ApiServer.attribute(release.apply(&release.objects))?;
-        boot(&release, measured)?;
+        release.add_secret("orders-account", &json!({"password": OLD_CREDENTIALS[1]}))?;
+        Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
+        await_cluster_ready(&release, measured)?;
         topics::await_created(&release)?;
         Ok(release)
     }
 
-    fn renew_certificate(&self, release: &Release, authority: &Authority) -> Result<()> {
-        let data = self.sign(release, authority)?;
+    fn renew_certificate(&self, release: &Release, authority: &CertificateAuthority) -> Result<()> {
+        let data = self.issue_certificate(release, authority)?;
         self.guide.run_steps(&["certificate"])?;
         install_certificate(release, &data)?;
         let is_shown = || Ok(self.guide.step_output("dates")?.contains("Issuer: CN=successor").then_some(()));
-        Assertion::Tls.attribute(wait_for("renewed certificate", TIMEOUT, is_shown))
+        Assertion::Tls.attribute_error(wait_for("renewed certificate", TIMEOUT, is_shown))
     }
 }

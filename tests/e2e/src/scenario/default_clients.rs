@@ -1,4 +1,4 @@
-//! Measures how long Java and Go producers with default settings pause after each master failure of [`super::gaps`].
+//! Measures how long Java and Go producers with default settings pause after each master failure of [`super::longest_gap_per_fault`].
 
 use std::path::{Path, PathBuf};
 use std::slice;
@@ -8,26 +8,26 @@ use std::time::{Duration, Instant, SystemTime};
 use anyhow::{Context, Result};
 use serde_json::json;
 
-use super::gaps::{DNS_CACHE_TTL, MASTER_FAULTS, UNTUNED_GAP, note_gaps};
+use super::gaps::{DNS_CACHE_TTL, MASTER_FAULTS, MAX_UNTUNED_SEND_GAP, report_median_gap};
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic, unix_millis};
-use super::{Extent, ROCKETMQ_5, Scenario, faults, proxies, topics};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults, proxies, topics};
 use crate::go_producer::GoProducer;
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::{NAME_SERVER_PORT, Release};
 use crate::report::assertion::{self, Assertion};
 use crate::report::measured::Measurements;
-use crate::rocketmq::audit::audit;
+use crate::rocketmq::audit::audit_topic;
 use crate::rocketmq::ledger;
-use crate::rocketmq::ledger::gaps::{Fault, gaps};
+use crate::rocketmq::ledger::gaps::{Fault, longest_gap_per_fault};
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "gaps-default-clients",
     about: "the faults of `gaps`, three times each, for Java and Go producers with default settings, directly and \
             through proxies",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::GoProducers],
     run,
 };
@@ -36,16 +36,16 @@ pub const SCENARIO: Scenario = Scenario {
 const TOPICS: [&str; 4] = ["java-direct", "java-proxy", "go-direct", "go-proxy"];
 
 /// The pause between two sends, as in the Go producers.
-const PAUSE: Duration = Duration::from_millis(20);
+const SEND_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Clients refresh their routes every 30 s, so the pause in sending depends on when in that period a fault occurs.
 /// Each fault is therefore injected at three evenly spaced times of the period.
-const REFRESH_SECONDS: u64 = 30;
-const PHASES: [u64; 3] = [5, 15, 25];
+const ROUTE_REFRESH_SECONDS: u64 = 30;
+const FAULT_OFFSETS_SECONDS: [u64; 3] = [5, 15, 25];
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let declared = format!("topics={}", json!(TOPICS.map(|name| json!({"name": name}))));
-    let release = harness.install_dedicated(
+    let release = harness.install_dedicated_cluster(
         "default-clients",
         &["--set", "proxy.enabled=true", "--set-json", &declared],
         measured,
@@ -53,10 +53,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     topics::await_created(&release)?;
     proxies::await_ready(&release)?;
 
-    let direct = Traffic::join(&release, TOPICS[0], &ClientKind::with_defaults(&release))?;
+    let direct = Traffic::connect_to_topic(&release, TOPICS[0], &ClientKind::with_defaults(&release))?;
     let proxy = ClientKind::Existing { name_servers: "rocketmq-proxy:8080".to_owned(), account: ["", ""] };
-    let proxied = Traffic::join(&release, TOPICS[1], &proxy)?;
-    let produce = |client: &Traffic| client.driver().produce(client.topic(), PAUSE, None).map(|sent| sent.file);
+    let proxied = Traffic::connect_to_topic(&release, TOPICS[1], &proxy)?;
+    let produce =
+        |client: &Traffic| client.driver().start_producing(client.topic(), SEND_INTERVAL, None).map(|sent| sent.file);
     let go = [
         GoProducer::start(&release, "remoting", TOPICS[2], &name_server_addresses(&release))?,
         GoProducer::start(&release, "grpc", TOPICS[3], &["rocketmq-proxy:8081".to_owned()])?,
@@ -68,16 +69,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     drop((go, proxied));
     direct.driver().stop_producing(direct.topic())?;
     for (topic, journal) in TOPICS.iter().zip(&journals) {
-        let times: Vec<u64> = ledger::acknowledged(journal)?.iter().map(|message| message.at).collect();
+        let times: Vec<u64> = ledger::parse_acked_messages(journal)?.iter().map(|message| message.at).collect();
         let seconds: Vec<f64> =
-            gaps(&times, 0, stopped, &faults).iter().map(|gap| gap.length().as_secs_f64()).collect();
-        for ((name, _), rounds) in MASTER_FAULTS.iter().zip(seconds.chunks(PHASES.len())) {
-            note_gaps(measured, &format!("{topic}, {name}"), rounds.to_vec());
+            longest_gap_per_fault(&times, 0, stopped, &faults).iter().map(|gap| gap.length().as_secs_f64()).collect();
+        for ((name, _), rounds) in MASTER_FAULTS.iter().zip(seconds.chunks(FAULT_OFFSETS_SECONDS.len())) {
+            report_median_gap(measured, &format!("{topic}, {name}"), rounds.to_vec());
         }
     }
-    assertion::all(TOPICS.iter().zip(&journals).map(|(topic, journal)| {
+    assertion::combine_checks(TOPICS.iter().zip(&journals).map(|(topic, journal)| {
         let reconciliation =
-            audit(direct.driver(), topic, slice::from_ref(journal), Duration::from_mins(1))?.reconciliation;
+            audit_topic(direct.driver(), topic, slice::from_ref(journal), Duration::from_mins(1))?.reconciliation;
         Assertion::NothingLost
             .check(reconciliation.lost.is_empty(), || format!("{topic}: {}", reconciliation.describe_lost()))
     }))?;
@@ -92,12 +93,17 @@ fn name_server_addresses(release: &Release) -> Vec<String> {
 
 fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measurements) -> Result<Vec<Fault>> {
     let (begin, mut injected) = (Instant::now(), Vec::new());
-    let all_send = || TOPICS.iter().zip(journals).try_for_each(|(topic, journal)| sends(journal).context(*topic));
+    let all_send = || {
+        TOPICS
+            .iter()
+            .zip(journals)
+            .try_for_each(|(topic, journal)| await_more_acknowledgements(journal).context(*topic))
+    };
     all_send()?;
     for (name, inject) in MASTER_FAULTS {
-        for phase in PHASES {
-            let now = begin.elapsed().as_secs() % REFRESH_SECONDS;
-            sleep(Duration::from_secs((REFRESH_SECONDS + phase - now) % REFRESH_SECONDS));
+        for phase in FAULT_OFFSETS_SECONDS {
+            let now = begin.elapsed().as_secs() % ROUTE_REFRESH_SECONDS;
+            sleep(Duration::from_secs((ROUTE_REFRESH_SECONDS + phase - now) % ROUTE_REFRESH_SECONDS));
             log_progress(name);
             injected.push(Fault { name: name.to_owned(), at: unix_millis(SystemTime::now())? });
             inject(release, measured)?;
@@ -110,8 +116,13 @@ fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measure
 }
 
 /// Waits until a producer has appended about a hundred more acknowledged messages to its journal file.
-fn sends(journal: &Path) -> Result<()> {
+fn await_more_acknowledgements(journal: &Path) -> Result<()> {
     let expected = journal.metadata()?.len() + 5000;
-    let grown = wait_for("acknowledgements", UNTUNED_GAP, || Ok((journal.metadata()?.len() >= expected).then_some(())));
-    Assertion::Gap.attribute(grown)
+    let grown =
+        wait_for(
+            "acknowledgements",
+            MAX_UNTUNED_SEND_GAP,
+            || Ok((journal.metadata()?.len() >= expected).then_some(())),
+        );
+    Assertion::Gap.attribute_error(grown)
 }

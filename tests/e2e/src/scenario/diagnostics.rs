@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use crate::progress::log_progress;
-use crate::testbed::{NODES, SPARE, Testbed};
+use crate::testbed::{NODES, SPARE_NODE, Testbed};
 
 /// A client log that was last written longer ago than this is unrelated to the failure, and is not printed.
 const MAX_LOG_AGE: Duration = Duration::from_mins(1);
@@ -20,7 +20,7 @@ const MAX_WIDTH: usize = 300;
 
 /// Prints the readiness of each Pod, and the clients' latest warnings.
 pub fn print_summary(testbed: &Testbed) {
-    for (node, _) in NODES.into_iter().chain([SPARE]) {
+    for (node, _) in NODES.into_iter().chain([SPARE_NODE]) {
         let node_state = if testbed.kubelet.is_unreachable(node) { ", which is lost" } else { "" };
         for pod in testbed.kubelet.pods_on(node) {
             let ready = if pod.snapshot().is_ready { "ready" } else { "not ready" };
@@ -28,7 +28,7 @@ pub fn print_summary(testbed: &Testbed) {
             log_progress(&format!("{} on {node}{node_state}: {ready}, {condition} for the API server", pod.name));
         }
     }
-    for client in clients(testbed) {
+    for client in client_directories(testbed) {
         let log = client.join("client.log");
         let is_recent = fs::metadata(&log)
             .and_then(|log| log.modified())
@@ -53,9 +53,9 @@ fn last_warnings(log: &[u8]) -> Vec<String> {
 
 /// Copies the container logs, the client logs and the clients' lists of acknowledged messages to `target`.
 pub fn save_logs(testbed: &Testbed, target: &Path) {
-    let containers = copy_files(&testbed.kubelet.logs(), target, "");
+    let containers = copy_files(&testbed.kubelet.log_dir(), target, "");
     let all = containers.and_then(|()| {
-        clients(testbed).iter().try_for_each(|client| {
+        client_directories(testbed).iter().try_for_each(|client| {
             let name = client.file_name().unwrap_or_default().to_string_lossy();
             copy_files(client, target, &format!("{name}_"))
         })
@@ -67,7 +67,7 @@ pub fn save_logs(testbed: &Testbed, target: &Path) {
 }
 
 /// Returns the directories of the clients that have run.
-fn clients(testbed: &Testbed) -> Vec<PathBuf> {
+fn client_directories(testbed: &Testbed) -> Vec<PathBuf> {
     let dirs = fs::read_dir(testbed.scratch.path("clients")).into_iter().flatten().flatten();
     dirs.map(|dir| dir.path()).filter(|dir| dir.join("stderr.log").is_file()).collect()
 }

@@ -4,33 +4,33 @@ use std::fs;
 
 use anyhow::{Context, Result};
 
-use super::guide::Guide;
-use super::harness::{GROUP, Harness, boot};
+use super::guide::GuideSession;
+use super::harness::{GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
-use crate::manifest::small_values;
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
+use crate::manifest::small_values_path;
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-lost",
     about: "docs/guides/disk.md under load: a broker resyncs onto a new disk, and then takes over as master",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-const PAGE: &str = "docs/guides/disk.md";
+const GUIDE_PATH: &str = "docs/guides/disk.md";
 /// The broker whose disk the guide replaces.
 const FAILED_BROKER: &str = "rocketmq-broker-1";
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let guide = Guide::open(&harness.testbed, PAGE)?;
-    let release = guide.start(&fs::read_to_string(small_values(&harness.testbed.tools))?)?;
-    boot(&release, measured)?;
+    let guide = GuideSession::open(&harness.testbed, GUIDE_PATH)?;
+    let release = guide.install_cluster(&fs::read_to_string(small_values_path(&harness.testbed.tools))?)?;
+    await_cluster_ready(&release, measured)?;
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
+    traffic.commit_idle_consumer_offset(GROUP)?;
     let broker = release.pod(FAILED_BROKER)?;
     traffic.record_fault(&format!("{FAILED_BROKER} loses its disk"))?;
     broker.block_restart();
@@ -41,7 +41,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     guide.run_steps(&["anew", "over"])?;
     traffic.record_fault("the two others end, one after the other")?;
     let mut others = vec![faults::kill_leader(&release, GROUP)?];
-    if faults::leader(&release, GROUP)?.1.name != FAILED_BROKER {
+    if faults::await_master(&release, GROUP)?.1.name != FAILED_BROKER {
         traffic.await_progress()?;
         others.push(faults::kill_leader(&release, GROUP)?);
     }

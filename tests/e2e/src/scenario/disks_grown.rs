@@ -6,11 +6,11 @@ use std::path::PathBuf;
 
 use anyhow::Result;
 
-use super::guide::Guide;
-use super::harness::{GROUP, Harness, boot};
+use super::guide::GuideSession;
+use super::harness::{GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
-use crate::manifest::small_values;
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
+use crate::manifest::small_values_path;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -19,31 +19,31 @@ pub const SCENARIO: Scenario = Scenario {
     name: "disks-grown",
     about: "docs/guides/grow-volume.md under load: PVCs expand without a broker restart; then each broker gets a new \
             PVC",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-const PAGE: &str = "docs/guides/grow-volume.md";
+const GUIDE_PATH: &str = "docs/guides/grow-volume.md";
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let guide = Guide::open(&harness.testbed, PAGE)?;
-    let values = fs::read_to_string(small_values(&harness.testbed.tools))?;
-    let release = guide.start(&values)?;
-    boot(&release, measured)?;
-    let (instances, old) = (faults::pod_instances(&release), disks(&release));
+    let guide = GuideSession::open(&harness.testbed, GUIDE_PATH)?;
+    let values = fs::read_to_string(small_values_path(&harness.testbed.tools))?;
+    let release = guide.install_cluster(&values)?;
+    await_cluster_ready(&release, measured)?;
+    let (instances, old) = (faults::pod_restart_counts(&release), broker_store_dirs(&release));
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
+    traffic.commit_idle_consumer_offset(GROUP)?;
     traffic.record_fault("the disks grow")?;
-    guide.write_values(&values.replacen("broker:\n", &guide.shell.block(PAGE, "step: size")?, 1))?;
+    guide.write_values(&values.replacen("broker:\n", &guide.shell.read_code_block(GUIDE_PATH, "step: size")?, 1))?;
     guide.run_steps(&["grow", "over"])?;
     traffic.await_progress()?;
     faults::ensure_no_restart(&release, &instances)?;
     traffic.record_fault("each broker gets a new disk")?;
     guide.run_steps(&["anew", "over"])?;
-    let new = disks(&release);
+    let new = broker_store_dirs(&release);
     let is_new = new.len() == 3 && new.is_disjoint(&old);
     Assertion::Commands.check(is_new, || format!("the disks were {old:?} and are {new:?}"))?;
     traffic.await_progress()?;
@@ -52,6 +52,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-fn disks(release: &Release) -> BTreeSet<PathBuf> {
+fn broker_store_dirs(release: &Release) -> BTreeSet<PathBuf> {
     release.pods("broker").iter().filter_map(|pod| pod.snapshot().volumes.get("store").cloned()).collect()
 }

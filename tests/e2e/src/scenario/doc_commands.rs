@@ -5,10 +5,10 @@ use std::sync::Arc;
 use anyhow::{Context, Result, ensure};
 
 use super::harness::Harness;
-use super::shell::{Shell, link};
-use super::{Extent, ROCKETMQ_5, Scenario};
+use super::shell::{Shell, create_symlink};
+use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::manifest;
-use crate::node::Nodes;
+use crate::node::NodeMode;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -16,28 +16,27 @@ use crate::testbed::Testbed;
 use crate::tools::Tool;
 
 /// Runs the README's commands. This scenario is in the default run, because users try the README first.
-pub const README: Scenario = Scenario {
+pub const README_SCENARIO: Scenario = Scenario {
     name: "readme",
     about: "real nodes: the commands of the README and the GitOps guide send a message on one node and start a cluster \
             on three",
-    extent: Extent::Always,
+    tier: RunTier::Always,
     tools: &[ROCKETMQ_5, Tool::Helm, Tool::RealNodes],
     run: |harness, measured| {
-        run_pages(harness, measured, "readme", &["README.md"])?;
-        run_pages(harness, measured, "gitops", &["docs/guides/gitops.md"])
+        run_documented_commands(harness, measured, "readme", &["README.md"])?;
+        run_documented_commands(harness, measured, "gitops", &["docs/guides/gitops.md"])
     },
 };
 
 pub const SCENARIO: Scenario = Scenario {
     name: "pages",
     about: "the commands of the guides install a cluster, send a message, drain a node and remove the cluster",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Helm],
     run: |harness, measured| {
-        GUIDES
-            .iter()
-            .enumerate()
-            .try_for_each(|(number, pages)| run_pages(harness, measured, &format!("pages-{number}"), pages))
+        GUIDES.iter().enumerate().try_for_each(|(number, pages)| {
+            run_documented_commands(harness, measured, &format!("pages-{number}"), pages)
+        })
     },
 };
 
@@ -58,7 +57,7 @@ const NAMESPACE: &str = "default";
 
 /// A command that creates a stub of Argo CD for the GitOps guide to patch: the repo server Deployment, with no replicas
 /// and with the volumes that plugins mount.
-const ARGO_CD: &str = "kubectl create namespace argocd && kubectl -n argocd create -f - <<END
+const CREATE_ARGO_CD_STUB: &str = "kubectl create namespace argocd && kubectl -n argocd create -f - <<END
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: argocd-repo-server}
@@ -73,27 +72,33 @@ spec:
 END";
 
 /// Runs the commands of these pages in order, in a new shell.
-fn run_pages(harness: &mut Harness, measured: &mut Measurements, name: &str, pages: &[&str]) -> Result<()> {
+fn run_documented_commands(
+    harness: &mut Harness,
+    measured: &mut Measurements,
+    name: &str,
+    pages: &[&str],
+) -> Result<()> {
     harness.delete_shared_cluster()?;
     let project = &harness.testbed.tools.project;
     let shell = Shell::new(&harness.testbed, name, &[("helm", &harness.testbed.tools.helm()?.four)])?;
     for dir in ["charts", "examples", "packaging"] {
-        link(&project.join(dir), &shell.dir.join(dir))?;
+        create_symlink(&project.join(dir), &shell.dir.join(dir))?;
     }
     // The pages use the Helm 4 plugin at this path. Link the plugin variant that calls the native `rmq` binary: the
     // `install` step of the CI suite tests the WebAssembly variant.
     let plugins = shell.dir.join(".local/share/rmq/helm4");
     std::fs::create_dir_all(&plugins)?;
-    link(&project.join("packaging/helm-4"), &plugins.join("rmq-post-renderer"))?;
+    create_symlink(&project.join("packaging/helm-4"), &plugins.join("rmq-post-renderer"))?;
     shell.run("git init", 0)?;
     for page in pages {
         let text = std::fs::read_to_string(project.join(page)).with_context(|| format!("cannot read {page}"))?;
-        let dry_runs = blocks(&text, DRY_RUN_MARKER).concat().into_iter().map(|command| command + " --dry-run=server");
-        let commands: Vec<String> = dry_runs.chain(blocks(&text, RUN_MARKER).concat()).collect();
+        let dry_runs =
+            code_blocks_after(&text, DRY_RUN_MARKER).concat().into_iter().map(|command| command + " --dry-run=server");
+        let commands: Vec<String> = dry_runs.chain(code_blocks_after(&text, RUN_MARKER).concat()).collect();
         ensure!(!commands.is_empty(), "{page} has no block behind {RUN_MARKER}");
         for command in &commands {
             let result = run_command(&harness.testbed, &shell, command).with_context(|| format!("{page}: {command}"));
-            Assertion::Commands.attribute(result)?;
+            Assertion::Commands.attribute_error(result)?;
         }
         measured.notes.push(format!("{page}: {} commands", commands.len()));
     }
@@ -106,38 +111,38 @@ fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<(
     let values = shell.dir.join("values.yaml");
     if command.contains("kubectl apply") && values.is_file() {
         let values = values.display().to_string();
-        let objects = manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &["-f", &values])?;
+        let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &["-f", &values])?;
         Release::from_objects(testbed, NAMESPACE, objects).create_volume_directories()?;
     }
     if command.starts_with("kubectl -n argocd create") {
-        shell.run(ARGO_CD, 0)?;
+        shell.run(CREATE_ARGO_CD_STUB, 0)?;
     }
     if !command.starts_with("kubectl logs") {
         return shell.run(command, 0).map(drop);
     }
     // The simulated kubelet does not serve logs.
-    let log = match testbed.nodes() {
-        Nodes::Real => shell.run(command, 0)?,
-        Nodes::Simulated => Release::from_objects(testbed, NAMESPACE, Vec::new()).pod_logs("rocketmq-smoke-test"),
+    let log = match testbed.node_mode() {
+        NodeMode::Real => shell.run(command, 0)?,
+        NodeMode::Simulated => Release::from_objects(testbed, NAMESPACE, Vec::new()).pod_logs("rocketmq-smoke-test"),
     };
-    log_matches_readme(testbed, &log)
+    check_log_matches_readme(testbed, &log)
 }
 
 /// Checks that the smoke test's log matches the README, except for generated names.
-fn log_matches_readme(testbed: &Testbed, log: &str) -> Result<()> {
+fn check_log_matches_readme(testbed: &Testbed, log: &str) -> Result<()> {
     let readme = std::fs::read_to_string(testbed.tools.project.join("README.md"))?;
-    let shown = blocks(&readme, LOG_MARKER).concat().join("\n");
-    ensure!(without_names(log) == without_names(&shown), "README shows\n{shown}\nand the log is\n{log}");
+    let shown = code_blocks_after(&readme, LOG_MARKER).concat().join("\n");
+    ensure!(mask_generated_names(log) == mask_generated_names(&shown), "README shows\n{shown}\nand the log is\n{log}");
     Ok(())
 }
 
 /// Splits a log into words, and masks words over 20 bytes, which are names that RocketMQ or Kubernetes generated.
-fn without_names(log: &str) -> Vec<&str> {
+fn mask_generated_names(log: &str) -> Vec<&str> {
     log.split_whitespace().map(|word| if word.len() > 20 { "…" } else { word }).collect()
 }
 
 /// Returns the lines of each code block that follows this marker.
-fn blocks(text: &str, marker: &str) -> Vec<Vec<String>> {
+fn code_blocks_after(text: &str, marker: &str) -> Vec<Vec<String>> {
     let after = text.split(marker).skip(1).filter_map(|rest| rest.split("```").nth(1));
     after
         .map(|block| block.lines().skip(1).map(|line| line.trim().to_owned()).filter(|line| !line.is_empty()).collect())

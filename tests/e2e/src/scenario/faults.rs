@@ -8,11 +8,11 @@ use serde_json::{Value, json};
 
 use super::controllers::group_state;
 use crate::kubelet::pods::{PodHandle, Termination};
-use crate::process::{output, wait_for};
+use crate::process::{capture_stdout, wait_for};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::{Measurements, Seconds, Stop};
+use crate::report::measured::{ContainerStop, Measurements, Seconds};
 
 /// The time to wait for a master. An election takes 6 to 10 s, but a two-core machine needs more.
 const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
@@ -22,24 +22,24 @@ const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
 const REJOIN_TIMEOUT: Duration = Duration::from_mins(3);
 
 /// Returns the advertised address and the Pod of the master.
-pub fn leader(release: &Release, group: &str) -> Result<(String, Arc<PodHandle>)> {
-    let outcome = release.cluster(|cluster| cluster.wait_for_leader(group, None, ELECTION_TIMEOUT));
-    let leader = Assertion::OneLeader.attribute(outcome)?;
-    let pod = release.pod_at(&leader)?;
+pub fn await_master(release: &Release, group: &str) -> Result<(String, Arc<PodHandle>)> {
+    let outcome = release.with_admin_client(|cluster| cluster.wait_for_leader(group, None, ELECTION_TIMEOUT));
+    let leader = Assertion::OneLeader.attribute_error(outcome)?;
+    let pod = release.pod_advertising(&leader)?;
     Ok((leader, pod))
 }
 
 /// Waits until a broker other than `former` is master.
 pub fn await_failover(release: &Release, group: &str, former: &str) -> Result<String> {
-    let outcome = release.cluster(|cluster| cluster.wait_for_leader(group, Some(former), ELECTION_TIMEOUT));
-    let leader = Assertion::OneLeader.attribute(outcome)?;
+    let outcome = release.with_admin_client(|cluster| cluster.wait_for_leader(group, Some(former), ELECTION_TIMEOUT));
+    let leader = Assertion::OneLeader.attribute_error(outcome)?;
     log_progress(&format!("{leader} leads after {former}"));
     Ok(leader)
 }
 
 /// Kills the master and waits for the failover. The Pod stays down until [`PodHandle::allow_restart`].
 pub fn kill_leader(release: &Release, group: &str) -> Result<Arc<PodHandle>> {
-    let (leader, pod) = self::leader(release, group)?;
+    let (leader, pod) = self::await_master(release, group)?;
     log_progress(&format!("kill -9 {}", pod.name));
     pod.block_restart();
     pod.kill();
@@ -49,8 +49,8 @@ pub fn kill_leader(release: &Release, group: &str) -> Result<Arc<PodHandle>> {
 
 /// Waits until `members` brokers are registered, one of them is master, and, in controller mode, all are in sync.
 pub fn await_healthy(release: &Release, group: &str, members: usize) -> Result<()> {
-    let outcome = release.cluster(|cluster| cluster.wait_for_members(group, members, REJOIN_TIMEOUT));
-    Assertion::OneLeader.attribute(outcome)?;
+    let outcome = release.with_admin_client(|cluster| cluster.wait_for_members(group, members, REJOIN_TIMEOUT));
+    Assertion::OneLeader.attribute_error(outcome)?;
     if release.pods("controller").is_empty() {
         return Ok(());
     }
@@ -58,16 +58,16 @@ pub fn await_healthy(release: &Release, group: &str, members: usize) -> Result<(
         let group = group_state(release, group).unwrap_or_default();
         Ok((group.in_sync_replicas.len() >= members).then_some(()))
     });
-    Assertion::OneLeader.attribute(in_sync)
+    Assertion::OneLeader.attribute_error(in_sync)
 }
 
 /// Waits until every broker has reached the master's current commit log offset.
 pub fn await_catch_up(release: &Release, group: &str) -> Result<()> {
-    let result = release.cluster(|cluster| {
+    let result = release.with_admin_client(|cluster| {
         let members = cluster.wait_for_members(group, 3, REJOIN_TIMEOUT)?;
         let max_offset = |address: &str| -> Result<u64> {
             // A broker that has just started has no statistics yet.
-            let table = cluster.runtime(address).unwrap_or_default();
+            let table = cluster.broker_runtime_stats(address).unwrap_or_default();
             Ok(table.get("commitLogMaxOffset").and_then(|offset| offset.parse().ok()).unwrap_or_default())
         };
         let leader = max_offset(members.leader().unwrap_or_default())?;
@@ -76,18 +76,18 @@ pub fn await_catch_up(release: &Release, group: &str) -> Result<()> {
             Ok(offsets.iter().all(|max_offset| *max_offset >= leader).then_some(()))
         })
     });
-    Assertion::OneLeader.attribute(result)
+    Assertion::OneLeader.attribute_error(result)
 }
 
 /// Returns the UID and restart count of every server Pod.
-pub fn pod_instances(release: &Release) -> Vec<(String, u32)> {
+pub fn pod_restart_counts(release: &Release) -> Vec<(String, u32)> {
     let pods = ["namesrv", "controller", "broker"].iter().flat_map(|component| release.pods(component));
     pods.map(|pod| (pod.uid.clone(), pod.snapshot().restarts)).collect()
 }
 
 /// Fails if a Pod in `before` has been replaced or restarted.
 pub fn ensure_no_restart(release: &Release, before: &[(String, u32)]) -> Result<()> {
-    let after = pod_instances(release);
+    let after = pod_restart_counts(release);
     let is_kept = before.iter().all(|instance| after.contains(instance));
     Assertion::Unchanged.check(is_kept, || format!("servers were restarted: {before:?} were there, {after:?} are"))
 }
@@ -99,7 +99,7 @@ pub fn kill_and_await_restart(release: &Release, pod: &PodHandle) -> Result<()> 
     let before = pod.snapshot().restarts;
     pod.kill();
     wait_for("restart of the container", Duration::from_mins(1), || {
-        release.testbed.kubelet.check()?;
+        release.testbed.kubelet.ensure_no_failures()?;
         Ok((pod.snapshot().restarts > before && pod.snapshot().is_running).then_some(()))
     })
 }
@@ -110,53 +110,58 @@ pub fn stop_and_await_replacement(
     pod: &PodHandle,
     measured: &mut Measurements,
 ) -> Result<Arc<PodHandle>> {
-    stop(release, pod, &json!({}), measured)?;
+    delete_pod_gracefully(release, pod, &json!({}), measured)?;
     await_replacement(release, pod)
 }
 
 /// Deletes a Pod with these options, and checks that the broker exits on SIGTERM and closes its store.
-pub fn stop(release: &Release, pod: &PodHandle, options: &Value, measured: &mut Measurements) -> Result<()> {
+pub fn delete_pod_gracefully(
+    release: &Release,
+    pod: &PodHandle,
+    options: &Value,
+    measured: &mut Measurements,
+) -> Result<()> {
     let begin = Instant::now();
-    release.testbed.client().delete(&pod.object(), options)?;
+    release.testbed.client().delete(&pod.object_reference(), options)?;
     let termination = wait_for("end of the stopped container", Duration::from_secs(150), || {
-        release.testbed.kubelet.check()?;
+        release.testbed.kubelet.ensure_no_failures()?;
         Ok(release.testbed.kubelet.last_termination(&pod.uid))
     })?;
-    record_stop(&termination, begin.elapsed(), measured)
+    check_and_record_shutdown(&termination, begin.elapsed(), measured)
 }
 
 /// Performs a rolling restart of a component, and waits until it completes.
 ///
 /// It first waits until all Pods are available, as docs/modes.md advises.
-pub fn restart(release: &Release, component: &str) -> Result<()> {
+pub fn rolling_restart(release: &Release, component: &str) -> Result<()> {
     await_rollout(release, component)?;
-    rollout(release, component, &["restart"])?;
+    kubectl_rollout(release, component, &["restart"])?;
     await_rollout(release, component)
 }
 
 /// Waits until the rollout of a component is complete.
 pub fn await_rollout(release: &Release, component: &str) -> Result<()> {
-    rollout(release, component, &["status", "--timeout=400s"])
+    kubectl_rollout(release, component, &["status", "--timeout=400s"])
 }
 
 /// Waits until all rollouts are complete, except for RocketMQ Dashboard and the exporter, which the testbed cannot run.
 pub fn await_all_rollouts(release: &Release) -> Result<()> {
     let mut kubectl = release.testbed.kubectl();
     kubectl.args(["-n", &release.namespace, "rollout", "status", "--timeout=400s", "statefulset,deployment"]);
-    output(kubectl.args(["-l", "app.kubernetes.io/component notin (console,exporter)"])).map(drop)
+    capture_stdout(kubectl.args(["-l", "app.kubernetes.io/component notin (console,exporter)"])).map(drop)
 }
 
 /// Fails unless `kubectl rollout status` blocks for a component, as it must while one of its Pods is down.
 pub fn ensure_rollout_blocks(release: &Release, component: &str) -> Result<()> {
     wait_for("rollout that waits", Duration::from_secs(20), || {
-        Ok(rollout(release, component, &["status", "--timeout=5s"]).is_err().then_some(()))
+        Ok(kubectl_rollout(release, component, &["status", "--timeout=5s"]).is_err().then_some(()))
     })
 }
 
-fn rollout(release: &Release, component: &str, args: &[&str]) -> Result<()> {
-    let statefulset = format!("statefulset/{}-{component}", Release::NAME);
+fn kubectl_rollout(release: &Release, component: &str, args: &[&str]) -> Result<()> {
+    let statefulset = format!("statefulset/{}-{component}", Release::DEFAULT_NAME);
     let mut kubectl = release.testbed.kubectl();
-    output(kubectl.args(["-n", &release.namespace, "rollout"]).args(args).arg(&statefulset)).map(drop)
+    capture_stdout(kubectl.args(["-n", &release.namespace, "rollout"]).args(args).arg(&statefulset)).map(drop)
 }
 
 /// Waits until the replacement of a deleted Pod is running.
@@ -168,8 +173,8 @@ pub fn await_replacement(release: &Release, stopped: &PodHandle) -> Result<Arc<P
 }
 
 /// Records a container's termination, and fails unless it was a clean shutdown on SIGTERM.
-fn record_stop(termination: &Termination, took: Duration, measured: &mut Measurements) -> Result<()> {
-    measured.stops.push(Stop {
+fn check_and_record_shutdown(termination: &Termination, took: Duration, measured: &mut Measurements) -> Result<()> {
+    measured.stops.push(ContainerStop {
         container: format!("{}/{}", termination.pod, termination.container),
         signal: "SIGTERM".to_owned(),
         exit_code: termination.exit_code,

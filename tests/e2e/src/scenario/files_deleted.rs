@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario, faults};
+use super::{RunTier, Scenario, faults};
 use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -18,7 +18,7 @@ use crate::report::measured::Measurements;
 pub const SCENARIO: Scenario = Scenario {
     name: "files-deleted",
     about: "a broker restarts with an empty store after retention has deleted old files, and resyncs the remaining log",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -30,7 +30,7 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
 
 /// Commit log files of 1 MiB, which may be deleted at any hour. The minimum retention is one hour, so the test
 /// backdates the files.
-const VALUES: [&str; 6] = [
+const SHORT_RETENTION_ARGS: [&str; 6] = [
     "--set",
     "broker.config.mappedFileSizeCommitLog=1048576",
     "--set",
@@ -40,21 +40,21 @@ const VALUES: [&str; 6] = [
 ];
 
 /// The number of messages to send. At about 500 bytes each, they fill three commit log files.
-const MESSAGES: u32 = 7_000;
+const MESSAGE_COUNT: u32 = 7_000;
 
 const FILE_AGE: Duration = Duration::from_hours(5);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mode: &[_] = if harness.uses_controllers { &[] } else { &["--set", "mode=dledger"] };
-    let release = harness.install_dedicated("deleted", &[&VALUES, mode].concat(), measured)?;
+    let release = harness.install_dedicated_cluster("deleted", &[&SHORT_RETENTION_ARGS, mode].concat(), measured)?;
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(3))?;
+    traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(3))?;
     traffic.await_progress()?;
     let brokers = release.pods("broker");
     for pod in &brokers {
         expire_oldest_files(&release, pod)?;
     }
-    let (_, leader) = faults::leader(&release, GROUP)?;
+    let (_, leader) = faults::await_master(&release, GROUP)?;
     let member = brokers.iter().find(|pod| pod.uid != leader.uid).context("a group of one")?;
     traffic.record_fault(&format!("{} loses its disk", member.name))?;
     member.block_restart();
@@ -66,7 +66,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     faults::await_healthy(&release, GROUP, 3)?;
     faults::await_catch_up(&release, GROUP)?;
     traffic.await_topic_sync(GROUP)?;
-    let (address, leader) = faults::leader(&release, GROUP)?;
+    let (address, leader) = faults::await_master(&release, GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with the refilled member left", leader.name))?;
     leader.block_restart();
     leader.kill();
@@ -91,7 +91,7 @@ fn expire_oldest_files(release: &Release, pod: &PodHandle) -> Result<()> {
         File::options().write(true).open(file)?.set_modified(then)?;
     }
     wait_for(&format!("end of {}'s oldest file", pod.name), Duration::from_secs(90), || {
-        release.testbed.kubelet.check()?;
+        release.testbed.kubelet.ensure_no_failures()?;
         Ok((!first.exists()).then_some(()))
     })?;
     log_progress(&format!(

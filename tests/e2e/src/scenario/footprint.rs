@@ -10,15 +10,15 @@ use anyhow::{Context, Result, ensure};
 use nix::unistd::Pid;
 use serde_json::json;
 
-use super::accounts::{self, ADMIN};
+use super::accounts::{self, ADMIN_CREDENTIALS};
 use super::controllers::{ensure_no_election, group_state};
 use super::gaps::log_note;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults, topics};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults, topics};
 use crate::kubelet::container::peak_memory;
-use crate::kubelet::observer::processes;
-use crate::node::cgroup::Cpu;
+use crate::kubelet::observer::container_pids;
+use crate::node::cgroup::CpuCgroup;
 use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
 use crate::report::measured::Measurements;
@@ -28,64 +28,68 @@ pub const SCENARIO: Scenario = Scenario {
     name: "coordinator-footprint",
     about: "real nodes, TLS and ACL: the coordinator's memory and CPU, no zombies, and no election under full load \
             or CPU starvation",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::RealNodes],
     run,
 };
 
-const SECURED: &str = "acl.enabled=true,acl.adminSecret=rocketmq-admin,tls.enabled=true,tls.issuer=company";
+const ACL_TLS_VALUES: &str = "acl.enabled=true,acl.adminSecret=rocketmq-admin,tls.enabled=true,tls.issuer=company";
 
 const MAX_MEBIBYTES: u64 = 96;
 const MAX_MILLICORES: f64 = 15.0;
 const STARVED_MILLICORES: u32 = 1;
 
 /// The length of each phase: warm-up, measurement, full load and starvation.
-const PHASE: Duration = Duration::from_mins(1);
+const PHASE_DURATION: Duration = Duration::from_mins(1);
 /// How long to watch for an election after CPU throttling ends. The sidecar must not act on stale observations.
-const RECOVERY: Duration = Duration::from_secs(20);
-const SENDERS: usize = 8;
+const RECOVERY_TIME: Duration = Duration::from_secs(20);
+const PRODUCER_COUNT: usize = 8;
 
 /// The unit of CPU time in /proc.
-const TICK: Duration = Duration::from_millis(10);
+const CPU_CLOCK_TICK: Duration = Duration::from_millis(10);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // The harness has no ACL user, so the topics Job creates the topics.
-    let names: Vec<String> = (0..=SENDERS).map(|number| format!("load-{number}")).collect();
+    let names: Vec<String> = (0..=PRODUCER_COUNT).map(|number| format!("load-{number}")).collect();
     let declared = format!("topics={}", names.iter().map(|name| json!({"name": name})).collect::<serde_json::Value>());
-    let (release, authority) = accounts::install(harness, &["--set", SECURED, "--set-json", &declared], measured)?;
+    let (release, authority) =
+        accounts::install(harness, &["--set", ACL_TLS_VALUES, "--set-json", &declared], measured)?;
     topics::await_created(&release)?;
     faults::await_healthy(&release, GROUP, 3)?;
     let (steady, load) = names.split_first().context("no topics")?;
-    let traffic =
-        Traffic::join(&release, steady, &ClientKind::Secured { account: ADMIN, authorities: authority.text()? })?;
+    let traffic = Traffic::connect_to_topic(
+        &release,
+        steady,
+        &ClientKind::Secured { account: ADMIN_CREDENTIALS, authorities: authority.certificate_pem()? },
+    )?;
     traffic.await_first_message()?;
     let traffic = traffic.begin()?;
-    let (epoch, instances) = (group_state(&release, GROUP)?.master_epoch, faults::pod_instances(&release));
+    let (epoch, instances) = (group_state(&release, GROUP)?.master_epoch, faults::pod_restart_counts(&release));
     let sidecars = container_processes(&release, "coordinator")?;
-    sleep(PHASE);
-    let cpu = cpu_within_budget(&sidecars, measured);
+    sleep(PHASE_DURATION);
+    let cpu = check_cpu_budget(&sidecars, measured);
 
-    load.iter().try_for_each(|topic| traffic.driver().produce(topic, Duration::ZERO, None).map(drop))?;
-    sleep(PHASE);
+    load.iter().try_for_each(|topic| traffic.driver().start_producing(topic, Duration::ZERO, None).map(drop))?;
+    sleep(PHASE_DURATION);
     ensure_no_election(&release, epoch, "under full load")?;
-    starve(&sidecars)?;
-    sleep(RECOVERY);
+    throttle_cpu(&sidecars)?;
+    sleep(RECOVERY_TIME);
     ensure_no_election(&release, epoch, "with coordinators starved of CPU")?;
     faults::ensure_no_restart(&release, &instances)?;
-    traffic.end_load(load)?;
+    traffic.stop_and_verify_load(load)?;
     traffic.verify(measured)?;
-    assertion::all([cpu, memory_within_budget(&sidecars, measured), no_zombies(&release)])?;
+    assertion::combine_checks([cpu, check_memory_budget(&sidecars, measured), check_no_zombies(&release)])?;
     harness.delete_release(&release)
 }
 
 /// Returns, for each broker Pod, the process IDs of the container with this name.
 fn container_processes(release: &Release, name: &str) -> Result<Vec<Vec<Pid>>> {
     let found = release.pods("broker").into_iter().map(|pod| {
-        let object = release.testbed.client().read(&pod.object())?;
+        let object = release.testbed.client().get_live(&pod.object_reference())?;
         let mut containers = object["status"]["containerStatuses"].as_array().into_iter().flatten();
         let id = containers.find(|container| container["name"] == name).and_then(|found| found["containerID"].as_str());
         let id = id.and_then(|id| id.rsplit('/').next()).with_context(|| format!("{} has no {name}", pod.name))?;
-        let found = processes(&[id.to_owned()]);
+        let found = container_pids(&[id.to_owned()]);
         ensure!(!found.is_empty(), "container {name} of {} has no process", pod.name);
         Ok(found)
     });
@@ -93,7 +97,7 @@ fn container_processes(release: &Release, name: &str) -> Result<Vec<Vec<Pid>>> {
 }
 
 /// Returns the fields of /proc/PID/stat, starting at the third field (the process state).
-fn stat(process: Pid) -> Result<Vec<String>> {
+fn read_proc_stat(process: Pid) -> Result<Vec<String>> {
     let text = fs::read_to_string(format!("/proc/{process}/stat")).with_context(|| format!("{process} has exited"))?;
     Ok(text.rsplit(')').next().unwrap_or_default().split_whitespace().map(str::to_owned).collect())
 }
@@ -102,15 +106,20 @@ fn stat(process: Pid) -> Result<Vec<String>> {
 fn cpu_time(processes: &[Pid]) -> Result<Duration> {
     let mut ticks = 0;
     for process in processes {
-        ticks += stat(*process)?.iter().skip(11).take(4).map(|field| field.parse::<u32>()).sum::<Result<u32, _>>()?;
+        ticks += read_proc_stat(*process)?
+            .iter()
+            .skip(11)
+            .take(4)
+            .map(|field| field.parse::<u32>())
+            .sum::<Result<u32, _>>()?;
     }
-    Ok(TICK * ticks)
+    Ok(CPU_CLOCK_TICK * ticks)
 }
 
-fn cpu_within_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
+fn check_cpu_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
     let times = || sidecars.iter().map(|sidecar| cpu_time(sidecar)).collect::<Result<Vec<_>>>();
     let (begin, before) = (Instant::now(), times()?);
-    sleep(PHASE);
+    sleep(PHASE_DURATION);
     let used = times()?.into_iter().zip(before).map(|(after, before)| after.saturating_sub(before));
     let millicores: Vec<f64> = used.map(|used| 1000.0 * used.div_duration_f64(begin.elapsed())).collect();
     let text = format!("coordinators use {millicores:.1?} millicores; the budget is {MAX_MILLICORES}");
@@ -118,7 +127,7 @@ fn cpu_within_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Resu
     Assertion::Footprint.check(millicores.iter().all(|used| *used <= MAX_MILLICORES), || text)
 }
 
-fn memory_within_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
+fn check_memory_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
     let peak = |process: &Pid| peak_memory(*process).with_context(|| format!("{process} has exited"));
     let peaks = sidecars.iter().map(|sidecar| Ok(sidecar.iter().map(peak).sum::<Result<u64>>()?.div_ceil(1024)));
     let peaks = peaks.collect::<Result<Vec<u64>>>()?;
@@ -127,23 +136,24 @@ fn memory_within_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> R
     Assertion::Footprint.check(peaks.iter().all(|peak| *peak <= MAX_MEBIBYTES), || text)
 }
 
-fn starve(sidecars: &[Vec<Pid>]) -> Result<()> {
-    let controllers = sidecars.iter().map(|sidecar| Cpu::from_process(sidecar[0])).collect::<Result<Vec<_>>>()?;
-    controllers.iter().try_for_each(|cpu| cpu.limit(Some(STARVED_MILLICORES)))?;
-    sleep(PHASE);
-    controllers.iter().try_for_each(|cpu| cpu.limit(None))?;
-    let throttled = controllers.iter().map(Cpu::throttled_periods).sum::<Result<u64>>()?;
+fn throttle_cpu(sidecars: &[Vec<Pid>]) -> Result<()> {
+    let controllers = sidecars.iter().map(|sidecar| CpuCgroup::from_process(sidecar[0])).collect::<Result<Vec<_>>>()?;
+    controllers.iter().try_for_each(|cpu| cpu.set_limit(Some(STARVED_MILLICORES)))?;
+    sleep(PHASE_DURATION);
+    controllers.iter().try_for_each(|cpu| cpu.set_limit(None))?;
+    let throttled = controllers.iter().map(CpuCgroup::throttled_periods).sum::<Result<u64>>()?;
     ensure!(throttled > 0, "a limit of {STARVED_MILLICORES} millicore throttled no coordinator");
     Ok(())
 }
 
 /// Fails if a process in a broker Pod leaves a child unreaped for two seconds.
-fn no_zombies(release: &Release) -> Result<()> {
+fn check_no_zombies(release: &Release) -> Result<()> {
     let parents = [container_processes(release, "broker")?, container_processes(release, "coordinator")?].concat();
     let parents: Vec<String> = parents.iter().flatten().map(Pid::to_string).collect();
     let zombies = || -> Result<BTreeSet<Pid>> {
         let all = fs::read_dir("/proc")?.flatten().filter_map(|entry| entry.file_name().to_str()?.parse().ok());
-        let is_zombie = |process: &Pid| stat(*process).is_ok_and(|stat| stat[0] == "Z" && parents.contains(&stat[1]));
+        let is_zombie =
+            |process: &Pid| read_proc_stat(*process).is_ok_and(|stat| stat[0] == "Z" && parents.contains(&stat[1]));
         Ok(all.map(Pid::from_raw).filter(is_zombie).collect())
     };
     let before = zombies()?;

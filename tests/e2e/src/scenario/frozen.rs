@@ -9,56 +9,57 @@ use nix::sys::signal::{Signal, kill};
 
 use super::controllers::{ensure_no_election, group_state};
 use super::harness::{GROUP, Harness};
-use super::{Extent, ROCKETMQ_5, Scenario, accounts, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, accounts, faults};
 use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
 use crate::report::measured::Measurements;
-use crate::rocketmq::remoting::{Code, Request};
+use crate::rocketmq::remoting::{Request, RequestCode};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "broker-frozen",
     about: "controller mode on 5.5.0 with TLS: a frozen broker is restarted, a stale switchover request is ignored, \
             and brokerPermission is kept",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-const ARGUMENTS: [&str; 2] = ["--set", "tls.enabled=true,tls.issuer=company,broker.config.brokerPermission=4"];
+const RENDER_ARGS: [&str; 2] = ["--set", "tls.enabled=true,tls.issuer=company,broker.config.brokerPermission=4"];
 
 /// The time until a frozen broker restarts. The coordinator sidecar waits 300 s, then the liveness probe must fail
 /// twice, and then the termination grace period must pass.
 const RESTART_TIMEOUT: Duration = Duration::from_mins(8);
 
 /// Long enough for several iterations of the coordinator sidecar's polling loop.
-const REACTION_TIME: Duration = Duration::from_secs(15);
+const COORDINATOR_REACTION_TIME: Duration = Duration::from_secs(15);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let (release, _) = accounts::install(harness, &ARGUMENTS, measured)?;
+    let (release, _) = accounts::install(harness, &RENDER_ARGS, measured)?;
     faults::await_healthy(&release, GROUP, 3)?;
-    let (former, master) = faults::leader(&release, GROUP)?;
-    let kept_at_start = is_read_only(&release).context("after the start");
+    let (former, master) = faults::await_master(&release, GROUP)?;
+    let kept_at_start = check_brokers_read_only(&release).context("after the start");
     let replica = faults::stop_and_await_replacement(&release, &master, measured)?;
     faults::await_healthy(&release, GROUP, 3)?;
-    assertion::all([
+    assertion::combine_checks([
         kept_at_start,
-        is_read_only(&release).context("after a switchover"),
-        stale_request_is_ignored(&release, &former),
-        Assertion::Restart.attribute(is_restarted_when_frozen(&release, &replica, measured)),
+        check_brokers_read_only(&release).context("after a switchover"),
+        check_stale_switchover_ignored(&release, &former),
+        Assertion::Restart.attribute_error(check_frozen_broker_restarts(&release, &replica, measured)),
     ])?;
     faults::await_healthy(&release, GROUP, 3)?;
     harness.delete_release(&release)
 }
 
 /// Fails unless every broker still has the configured `brokerPermission`.
-fn is_read_only(release: &Release) -> Result<()> {
-    sleep(REACTION_TIME);
+fn check_brokers_read_only(release: &Release) -> Result<()> {
+    sleep(COORDINATOR_REACTION_TIME);
     release.pods("broker").iter().try_for_each(|pod| {
-        let config =
-            release.cluster(|cluster| cluster.request(&release.advertised(pod)?, &Request::new(Code::BrokerConfig)))?;
+        let config = release.with_admin_client(|cluster| {
+            cluster.request(&release.advertised_address(pod)?, &Request::new(RequestCode::BrokerConfig))
+        })?;
         let actual = config.text()?.lines().find_map(|line| line.strip_prefix("brokerPermission="));
         Assertion::ConfigKeys.check(actual == Some("4"), || format!("{} has brokerPermission {actual:?}", pod.name))
     })
@@ -66,38 +67,43 @@ fn is_read_only(release: &Release) -> Result<()> {
 
 /// Checks that hour-old switchover requests cause no election. The requests are written to the key-value store of each
 /// name server, with different timestamps, for the former and the current master.
-fn stale_request_is_ignored(release: &Release, former: &str) -> Result<()> {
+fn check_stale_switchover_ignored(release: &Release, former: &str) -> Result<()> {
     let epoch = group_state(release, GROUP)?.master_epoch;
-    let (current, _) = faults::leader(release, GROUP)?;
+    let (current, _) = faults::await_master(release, GROUP)?;
     let written = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.saturating_sub(Duration::from_hours(1));
     // The coordinator scripts of earlier `rmq` releases store their requests in the key-value namespace `unseen`.
     for (namespace, master) in ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former), (name, &current)])
     {
-        release.cluster(|cluster| {
+        release.with_admin_client(|cluster| {
             cluster.name_servers().iter().zip(written.as_secs()..).try_for_each(|(server, value)| {
-                let entry = Request::new(Code::PutKeyValue).with("namespace", format!("{namespace} {GROUP}"));
-                entry.with("key", master).with("value", value.to_string()).send(*server, REACTION_TIME).map(drop)
+                let entry =
+                    Request::new(RequestCode::PutKeyValue).with_field("namespace", format!("{namespace} {GROUP}"));
+                entry
+                    .with_field("key", master)
+                    .with_field("value", value.to_string())
+                    .send(*server, COORDINATOR_REACTION_TIME)
+                    .map(drop)
             })
         })?;
     }
-    sleep(REACTION_TIME);
+    sleep(COORDINATOR_REACTION_TIME);
     ensure_no_election(release, epoch, "because of a stale switchover request")
 }
 
 /// Stops the broker's JVM, but not its coordinator, and waits for the kubelet to restart the container.
-fn is_restarted_when_frozen(release: &Release, pod: &PodHandle, measured: &mut Measurements) -> Result<()> {
+fn check_frozen_broker_restarts(release: &Release, pod: &PodHandle, measured: &mut Measurements) -> Result<()> {
     log_progress(&format!("SIGSTOP {}", pod.name));
     let (begin, restarts) = (Instant::now(), pod.snapshot().restarts);
     kill(
-        pod.snapshot().exec_handle.and_then(|handle| handle.process()).context("the broker is not running")?,
+        pod.snapshot().exec_handle.and_then(|handle| handle.main_pid()).context("the broker is not running")?,
         Signal::SIGSTOP,
     )?;
     wait_for("restart of the frozen broker", RESTART_TIMEOUT, || {
         Ok((pod.snapshot().restarts > restarts).then_some(()))
     })?;
     let took = begin.elapsed().as_secs();
-    let message = wait_for("termination message", REACTION_TIME, || {
-        let object = release.testbed.client().read(&pod.object())?;
+    let message = wait_for("termination message", COORDINATOR_REACTION_TIME, || {
+        let object = release.testbed.client().get_live(&pod.object_reference())?;
         let mut containers = object["status"]["containerStatuses"].as_array().into_iter().flatten();
         let broker = containers.find(|container| container["name"] == "broker").context("no broker container")?;
         let message = broker["lastState"]["terminated"]["message"].as_str().unwrap_or_default().trim();

@@ -11,7 +11,7 @@ use super::controllers::{ensure_no_election, group_state};
 use super::faults;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario};
+use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::measured::Measurements;
@@ -20,22 +20,22 @@ pub const SCENARIO: Scenario = Scenario {
     name: "full-load",
     about: "controller mode on 5.5.0: ten minutes of full load with half of the CPUs busy cause no election; then \
             masters are stopped",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
 const LOAD_TIME: Duration = Duration::from_mins(10);
-const SENDERS: usize = 16;
-const STOPS: usize = 3;
+const PRODUCER_COUNT: usize = 16;
+const MASTER_STOP_COUNT: usize = 3;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
     let before = group_state(release, GROUP)?.master_epoch;
-    let load = traffic.load(GROUP, SENDERS)?;
-    log_progress(&format!("{SENDERS} more senders without a pause"));
+    let load = traffic.start_load(GROUP, PRODUCER_COUNT)?;
+    log_progress(&format!("{PRODUCER_COUNT} more senders without a pause"));
     let is_busy = AtomicBool::new(true);
     let result = thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2)) {
@@ -52,7 +52,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         result
     });
     result?;
-    let sent = traffic.end_load(&load)?;
+    let sent = traffic.stop_and_verify_load(&load)?;
     let text = format!("{sent} messages beside the counted ones");
     log_progress(&text);
     measured.notes.push(text);
@@ -62,11 +62,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Stops the master repeatedly. Under load, the old master takes longer to learn that it has been replaced.
 fn stop_masters(release: &Release, traffic: &mut Traffic) -> Result<()> {
-    for _ in 0..STOPS {
+    for _ in 0..MASTER_STOP_COUNT {
         traffic.await_progress()?;
-        let (_, master) = faults::leader(release, GROUP)?;
+        let (_, master) = faults::await_master(release, GROUP)?;
         traffic.record_fault(&format!("SIGTERM {}", master.name))?;
-        release.testbed.client().delete(&master.object(), &json!({}))?;
+        release.testbed.client().delete(&master.object_reference(), &json!({}))?;
         faults::await_replacement(release, &master)?;
         faults::await_healthy(release, GROUP, 3)?;
     }

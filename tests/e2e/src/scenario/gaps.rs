@@ -6,49 +6,49 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use super::controllers::leader_controller;
-use super::harness::{GROUP, Harness, boot};
-use super::mutants::manifests::{at, broker_pod, remove, remove_argument};
-use super::traffic::{ClientKind, MAX_GAP, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults, throughput};
+use super::harness::{GROUP, Harness, await_cluster_ready};
+use super::mutants::manifests::{broker_pod_spec, remove_argument, remove_field, value_at};
+use super::traffic::{ClientKind, MAX_SEND_GAP, Traffic};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults, throughput};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 
-pub const TWO_COPIES: Scenario = Scenario {
+pub const ACK_TWO_COPIES: Scenario = Scenario {
     name: "gaps",
     about: "controller mode on 5.5.0: the median pause in sending when the master is killed, stopped, or disconnected \
             with or without the leader controller",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run: |harness, measured| run(harness, &[], measured),
 };
 
-pub const ONE_COPY: Scenario = Scenario {
+pub const ACK_ONE_COPY: Scenario = Scenario {
     name: "gaps-one-copy",
     about: "`gaps` with acknowledge: oneCopy",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run: |harness, measured| run(harness, &["--set", "broker.acknowledge=oneCopy"], measured),
 };
 
-pub const VERSUS_STOCK: Scenario = Scenario {
+pub const STOCK_CONFIG_BENCHMARK: Scenario = Scenario {
     name: "gaps-beside-stock",
     about: "the benchmark of `cargo xtask bench --cluster`: throughput and gaps, compared with an equally durable \
             stock configuration",
-    extent: Extent::Named,
+    tier: RunTier::Named,
     tools: &[ROCKETMQ_5],
     run: compare_with_stock,
 };
 
 /// The longest allowed pause in sending for untuned brokers and default clients, for which `rmq` promises no limit.
-pub(super) const UNTUNED_GAP: Duration = Duration::from_mins(5);
+pub(super) const MAX_UNTUNED_SEND_GAP: Duration = Duration::from_mins(5);
 
 /// The minimum throughput of a cluster from `rmq`, as a fraction of the throughput without `rmq`'s failover tuning.
-const MIN_THROUGHPUT: f64 = 0.95;
+const MIN_THROUGHPUT_RATIO: f64 = 0.95;
 
 /// The broker and controller config keys that `rmq` sets to shorten failover.
-const TUNED_KEYS: [&str; 12] = [
+const FAILOVER_TUNING_KEYS: [&str; 12] = [
     "checkSyncStateSetPeriod",
     "haHousekeepingInterval",
     "haMaxTimeSlaveNotCatchup",
@@ -74,58 +74,60 @@ pub(super) const DNS_CACHE_TTL: Duration = Duration::from_secs(30);
 /// A function that injects a master failure and then restores the master.
 pub(super) type MasterFault = fn(&Release, &mut Measurements) -> Result<()>;
 
-const STOPPED: (&str, MasterFault) = ("SIGTERM", stopped);
-const CUT_OFF: (&str, MasterFault) = ("cut off", cut_off);
-const CUT_OFF_BOTH: (&str, MasterFault) = ("cut off with the leading controller", cut_off_both);
-const KILLED: (&str, MasterFault) = ("kill -9", killed);
+const SIGTERM_FAULT: (&str, MasterFault) = ("SIGTERM", stop_master);
+const MASTER_PARTITION_FAULT: (&str, MasterFault) = ("cut off", disconnect_master);
+const MASTER_CONTROLLER_PARTITION_FAULT: (&str, MasterFault) =
+    ("cut off with the leading controller", disconnect_master_and_controller);
+const SIGKILL_FAULT: (&str, MasterFault) = ("kill -9", kill_master);
 
 /// The master failures to measure. SIGKILL is last, or a later SIGTERM check would mistake it for an unclean shutdown.
-pub(super) const MASTER_FAULTS: [(&str, MasterFault); 4] = [STOPPED, CUT_OFF, CUT_OFF_BOTH, KILLED];
+pub(super) const MASTER_FAULTS: [(&str, MasterFault); 4] =
+    [SIGTERM_FAULT, MASTER_PARTITION_FAULT, MASTER_CONTROLLER_PARTITION_FAULT, SIGKILL_FAULT];
 
 fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -> Result<()> {
-    let release = harness.install_dedicated("gaps", arguments, measured)?;
-    measure_gaps(&release, &MASTER_FAULTS, MAX_GAP, measured)?;
+    let release = harness.install_dedicated_cluster("gaps", arguments, measured)?;
+    measure_send_gaps(&release, &MASTER_FAULTS, MAX_SEND_GAP, measured)?;
     harness.delete_release(&release)
 }
 
 fn compare_with_stock(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let tuned = harness.install_dedicated("rmq", &[], measured)?;
-    let stock = Release::install_modified(&harness.testbed, "stock", &[], |objects| untune(objects))?;
-    boot(&stock, measured)?;
-    let ratio = throughput::ratio(&tuned, &stock, measured)?;
+    let tuned = harness.install_dedicated_cluster("rmq", &[], measured)?;
+    let stock = Release::install_modified(&harness.testbed, "stock", &[], |objects| remove_failover_tuning(objects))?;
+    await_cluster_ready(&stock, measured)?;
+    let ratio = throughput::measure_ratio(&tuned, &stock, measured)?;
     for release in [&stock, &tuned] {
         log_note(measured, format!("{}:", release.namespace));
-        measure_gaps(release, &[STOPPED, KILLED], UNTUNED_GAP, measured)?;
+        measure_send_gaps(release, &[SIGTERM_FAULT, SIGKILL_FAULT], MAX_UNTUNED_SEND_GAP, measured)?;
         harness.delete_release(release)?;
     }
-    Assertion::Rate.check(ratio >= MIN_THROUGHPUT, || {
-        format!("throughput is {ratio:.2} of the stock configuration; the budget is {MIN_THROUGHPUT}")
+    Assertion::Rate.check(ratio >= MIN_THROUGHPUT_RATIO, || {
+        format!("throughput is {ratio:.2} of the stock configuration; the budget is {MIN_THROUGHPUT_RATIO}")
     })
 }
 
 /// Removes `rmq`'s failover tuning from the manifests: config keys, the coordinator sidecar, the Java agent, the custom
 /// probes and the preStop switchover.
-fn untune(objects: &mut [Value]) -> Result<()> {
+fn remove_failover_tuning(objects: &mut [Value]) -> Result<()> {
     for (_, text) in objects.iter_mut().filter_map(|object| object.get_mut("data")?.as_object_mut()).flatten() {
         if let Some(old) = text.as_str() {
-            let is_stock = |line: &&str| TUNED_KEYS.iter().all(|key| line.split('=').next() != Some(key));
+            let is_stock = |line: &&str| FAILOVER_TUNING_KEYS.iter().all(|key| line.split('=').next() != Some(key));
             *text = old.lines().filter(is_stock).flat_map(|line| [line, "\n"]).collect::<String>().into();
         }
     }
-    at(broker_pod(objects)?, "/containers")?.as_array_mut().context("no containers")?.truncate(1);
-    let container = at(broker_pod(objects)?, "/containers/0")?;
+    value_at(broker_pod_spec(objects)?, "/containers")?.as_array_mut().context("no containers")?.truncate(1);
+    let container = value_at(broker_pod_spec(objects)?, "/containers/0")?;
     remove_argument(container, "-javaagent:")?;
     for probe in ["livenessProbe", "readinessProbe"] {
         container[probe] = json!({"tcpSocket": {"port": 10911}});
     }
     if container["startupProbe"]["exec"].is_object() {
-        remove(&mut container["startupProbe"], "exec")?;
+        remove_field(&mut container["startupProbe"], "exec")?;
         container["startupProbe"]["tcpSocket"] = json!({"port": 10911});
     }
-    remove(container, "lifecycle")
+    remove_field(container, "lifecycle")
 }
 
-fn measure_gaps(
+fn measure_send_gaps(
     release: &Release,
     master_faults: &[(&str, MasterFault)],
     limit: Duration,
@@ -145,7 +147,7 @@ fn measure_gaps(
         let before = measured.faults.len();
         traffic.verify(measured)?;
         let gaps = measured.faults.iter().skip(before).map(|fault| fault.gap.0).collect();
-        note_gaps(measured, name, gaps);
+        report_median_gap(measured, name, gaps);
     }
     Ok(())
 }
@@ -156,7 +158,7 @@ pub(super) fn median(values: &mut [f64]) -> f64 {
     values.get(values.len() / 2).copied().unwrap_or_default()
 }
 
-pub(super) fn note_gaps(measured: &mut Measurements, name: &str, mut gaps: Vec<f64>) {
+pub(super) fn report_median_gap(measured: &mut Measurements, name: &str, mut gaps: Vec<f64>) {
     let median = median(&mut gaps);
     log_note(measured, format!("{name}: a median of {median:.1} s without an acknowledgement, of {gaps:.1?}"));
 }
@@ -166,18 +168,18 @@ pub(super) fn log_note(measured: &mut Measurements, text: String) {
     measured.notes.push(text);
 }
 
-fn killed(release: &Release, _: &mut Measurements) -> Result<()> {
-    let (_, pod) = faults::leader(release, GROUP)?;
+fn kill_master(release: &Release, _: &mut Measurements) -> Result<()> {
+    let (_, pod) = faults::await_master(release, GROUP)?;
     faults::kill_and_await_restart(release, &pod)
 }
 
-fn stopped(release: &Release, measured: &mut Measurements) -> Result<()> {
-    let (_, pod) = faults::leader(release, GROUP)?;
+fn stop_master(release: &Release, measured: &mut Measurements) -> Result<()> {
+    let (_, pod) = faults::await_master(release, GROUP)?;
     faults::stop_and_await_replacement(release, &pod, measured).map(drop)
 }
 
-fn cut_off(release: &Release, _: &mut Measurements) -> Result<()> {
-    let (leader, pod) = faults::leader(release, GROUP)?;
+fn disconnect_master(release: &Release, _: &mut Measurements) -> Result<()> {
+    let (leader, pod) = faults::await_master(release, GROUP)?;
     let host = pod.host()?;
     host.disconnect()?;
     faults::await_failover(release, GROUP, &leader)?;
@@ -185,8 +187,8 @@ fn cut_off(release: &Release, _: &mut Measurements) -> Result<()> {
     host.reconnect()
 }
 
-fn cut_off_both(release: &Release, _: &mut Measurements) -> Result<()> {
-    let (leader, pod) = faults::leader(release, GROUP)?;
+fn disconnect_master_and_controller(release: &Release, _: &mut Measurements) -> Result<()> {
+    let (leader, pod) = faults::await_master(release, GROUP)?;
     let (_, controller) = leader_controller(release)?;
     let hosts = [pod.host()?, controller.host()?];
     hosts.iter().try_for_each(|host| host.disconnect())?;

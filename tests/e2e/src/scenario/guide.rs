@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 
 use super::shell::Shell;
 use crate::manifest;
-use crate::node::Nodes;
+use crate::node::NodeMode;
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
@@ -20,16 +20,16 @@ use crate::testbed::Testbed;
 pub const NAMESPACE: &str = "mq";
 
 /// The values file that the guides use.
-const VALUES: &str = "values.yaml";
-const APPLY: &str = "rmq render -f values.yaml -n mq | kubectl apply --server-side -f -";
+const VALUES_FILE: &str = "values.yaml";
+const APPLY_COMMAND: &str = "rmq render -f values.yaml -n mq | kubectl apply --server-side -f -";
 
-pub struct Guide<'a> {
+pub struct GuideSession<'a> {
     pub shell: Shell<'a>,
     testbed: &'a Arc<Testbed>,
     page: &'static str,
 }
 
-impl<'a> Guide<'a> {
+impl<'a> GuideSession<'a> {
     /// Opens a guide with its own shell.
     pub fn open(testbed: &'a Arc<Testbed>, page: &'static str) -> Result<Self> {
         let name = page.rsplit('/').next().unwrap_or(page).trim_end_matches(".md");
@@ -37,35 +37,35 @@ impl<'a> Guide<'a> {
     }
 
     /// Installs the cluster that the guide assumes to exist.
-    pub fn start(&self, values: &str) -> Result<Release> {
+    pub fn install_cluster(&self, values: &str) -> Result<Release> {
         self.testbed.create_namespace(NAMESPACE)?;
         let release = self.write_values(values)?;
-        Assertion::ApiServer.attribute(self.shell.run(APPLY, 0))?;
+        Assertion::ApiServer.attribute_error(self.shell.run(APPLY_COMMAND, 0))?;
         Ok(release)
     }
 
     /// Overwrites the values file, and returns the release that it describes.
     pub fn write_values(&self, values: &str) -> Result<Release> {
-        fs::write(self.shell.dir.join(VALUES), values)?;
-        let release = self.release(&[VALUES])?;
+        fs::write(self.shell.dir.join(VALUES_FILE), values)?;
+        let release = self.render_release(&[VALUES_FILE])?;
         release.create_volume_directories()?;
         Ok(release)
     }
 
     /// Returns the release that these values files in the shell's directory describe.
-    pub fn release(&self, files: &[&str]) -> Result<Release> {
+    pub fn render_release(&self, files: &[&str]) -> Result<Release> {
         let paths: Vec<String> = files.iter().map(|file| self.shell.dir.join(file).display().to_string()).collect();
         let arguments: Vec<&str> = paths.iter().flat_map(|path| ["-f", path]).collect();
-        let objects = manifest::render(&self.testbed.tools, Release::NAME, NAMESPACE, &arguments)?;
+        let objects = manifest::render(&self.testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &arguments)?;
         Ok(Release::from_objects(self.testbed, NAMESPACE, objects))
     }
 
     /// Runs these steps in order.
     pub fn run_steps(&self, steps: &[&str]) -> Result<()> {
         for step in steps {
-            self.wrap_kubectl()?;
+            self.install_kubectl_wrapper()?;
             let result = self.shell.run_step(self.page, &format!("step: {step}"));
-            Assertion::Kubelet.attribute(self.testbed.kubelet.check())?;
+            Assertion::Kubelet.attribute_error(self.testbed.kubelet.ensure_no_failures())?;
             result?;
         }
         Ok(())
@@ -73,16 +73,16 @@ impl<'a> Guide<'a> {
 
     /// Runs one step and returns its stdout.
     pub fn step_output(&self, step: &str) -> Result<String> {
-        self.wrap_kubectl()?;
+        self.install_kubectl_wrapper()?;
         self.shell.step_output(self.page, &format!("step: {step}"))
     }
 
     /// Installs a `kubectl` wrapper that runs commands in the toolbox, because the simulated kubelet does not serve
     /// `kubectl exec`.
-    fn wrap_kubectl(&self) -> Result<()> {
+    fn install_kubectl_wrapper(&self) -> Result<()> {
         let kubelet = &self.testbed.kubelet;
         let toolboxes = || kubelet.pods(NAMESPACE).into_iter().filter(|pod| pod.name.starts_with("rocketmq-toolbox-"));
-        if self.testbed.nodes() == Nodes::Real || toolboxes().next().is_none() {
+        if self.testbed.node_mode() == NodeMode::Real || toolboxes().next().is_none() {
             return Ok(());
         }
         let command = wait_for("toolbox", Duration::from_mins(1), || {

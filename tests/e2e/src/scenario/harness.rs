@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 
 use super::{diagnostics, faults, services};
 use crate::control_plane::RolloutBehaviour;
-use crate::options::Inputs;
+use crate::options::ScenarioInputs;
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
@@ -18,10 +18,10 @@ use crate::testbed::Testbed;
 use crate::tools::Tools;
 
 /// The values of the shared cluster. Local volumes keep each broker on the node whose address it advertises (RMQ501).
-pub const THREE_NODES: &[&str] = &["-f", "examples/three-nodes.yaml", "--set", "broker.persistence.type=local"];
+pub const THREE_NODES_ARGS: &[&str] = &["-f", "examples/three-nodes.yaml", "--set", "broker.persistence.type=local"];
 
 /// Additional values for controller mode on RocketMQ 5, which has no exporter.
-pub const WITH_CONTROLLERS: [&str; 2] = ["--set", "mode=controller,version=5.5.0,metrics.exporter=null"];
+pub const CONTROLLER_MODE_ARGS: [&str; 2] = ["--set", "mode=controller,version=5.5.0,metrics.exporter=null"];
 
 /// The name of the first broker group.
 pub const GROUP: &str = "rocketmq-broker";
@@ -42,14 +42,14 @@ pub struct Harness {
     /// Whether the current scenario needs the shared cluster in controller mode, on RocketMQ 5.
     pub uses_controllers: bool,
     /// The inputs from the command line.
-    pub inputs: Inputs,
+    pub inputs: ScenarioInputs,
     /// The directory for the logs of failed scenarios.
     failure_logs: PathBuf,
 }
 
 impl Harness {
     /// Creates a harness that copies the logs of failed scenarios to `failure_logs`.
-    pub fn new(testbed: Testbed, inputs: Inputs, failure_logs: PathBuf) -> Self {
+    pub fn new(testbed: Testbed, inputs: ScenarioInputs, failure_logs: PathBuf) -> Self {
         Self { testbed: Arc::new(testbed), shared: None, uses_controllers: false, inputs, failure_logs }
     }
 
@@ -61,13 +61,14 @@ impl Harness {
         }
         let is_new = self.shared.is_none();
         if is_new {
-            let more: &[&str] = if has_controllers { &WITH_CONTROLLERS } else { &[] };
-            let release = Release::install(&self.testbed, "mq", &[THREE_NODES, more].concat());
-            self.shared = Some(SharedCluster { release: Assertion::ApiServer.attribute(release)?, has_controllers });
+            let more: &[&str] = if has_controllers { &CONTROLLER_MODE_ARGS } else { &[] };
+            let release = Release::install(&self.testbed, "mq", &[THREE_NODES_ARGS, more].concat());
+            self.shared =
+                Some(SharedCluster { release: Assertion::ApiServer.attribute_error(release)?, has_controllers });
         }
         let release = &self.shared.as_ref().context("no shared cluster")?.release;
         if is_new {
-            boot(release, measured)?;
+            await_cluster_ready(release, measured)?;
         } else {
             faults::await_healthy(release, GROUP, 3)?;
         }
@@ -75,15 +76,15 @@ impl Harness {
     }
 
     /// Replaces the shared cluster with a single-group cluster for one scenario, and waits until it is ready.
-    pub fn install_dedicated(
+    pub fn install_dedicated_cluster(
         &mut self,
         namespace: &str,
         arguments: &[&str],
         measured: &mut Measurements,
     ) -> Result<Release> {
         self.delete_shared_cluster()?;
-        let release = Assertion::ApiServer.attribute(Release::install(&self.testbed, namespace, arguments))?;
-        boot(&release, measured)?;
+        let release = Assertion::ApiServer.attribute_error(Release::install(&self.testbed, namespace, arguments))?;
+        await_cluster_ready(&release, measured)?;
         Ok(release)
     }
 
@@ -101,15 +102,15 @@ impl Harness {
     }
 
     /// Fails if a component of the testbed has failed.
-    pub fn check(&self) -> Result<()> {
-        Assertion::Kubelet.attribute(self.testbed.check())
+    pub fn check_testbed_health(&self) -> Result<()> {
+        Assertion::Kubelet.attribute_error(self.testbed.ensure_healthy())
     }
 
     /// Records the kubelet's events and memory measurements for a scenario.
     pub fn record_kubelet_data(&self, measured: &mut Measurements) {
         measured.notes.extend(self.testbed.kubelet.take_notes());
         for termination in
-            self.testbed.kubelet.take_history().into_iter().filter(|termination| termination.peak_memory > 0)
+            self.testbed.kubelet.take_terminations().into_iter().filter(|termination| termination.peak_memory > 0)
         {
             measured.record_memory(&termination.pod, termination.peak_memory / 1024);
         }
@@ -138,7 +139,7 @@ impl Harness {
 }
 
 /// Waits until a cluster with one group of three brokers is ready, and records the startup time.
-pub fn boot(release: &Release, measured: &mut Measurements) -> Result<()> {
+pub fn await_cluster_ready(release: &Release, measured: &mut Measurements) -> Result<()> {
     await_groups(release, &[GROUP], 3, measured)
 }
 
@@ -146,34 +147,36 @@ pub fn boot(release: &Release, measured: &mut Measurements) -> Result<()> {
 pub fn await_groups(release: &Release, groups: &[&str], members: usize, measured: &mut Measurements) -> Result<()> {
     let brokers = groups.len() * members;
     let running = wait_for("running name servers and brokers", BOOT_TIMEOUT, || {
-        release.testbed.kubelet.check()?;
+        release.testbed.kubelet.ensure_no_failures()?;
         let up = |component: &str| release.pods(component).iter().filter(|pod| pod.snapshot().is_running).count();
         Ok((up("namesrv") > 0 && up("broker") >= brokers).then_some(()))
     });
-    Assertion::Boot.attribute(running)?;
+    Assertion::Boot.attribute_error(running)?;
     for group in groups {
-        let outcome = release.cluster(|cluster| cluster.wait_for_members(group, members, remaining(release.applied)));
-        Assertion::OneLeader.attribute(outcome)?;
+        let outcome = release.with_admin_client(|cluster| {
+            cluster.wait_for_members(group, members, remaining_boot_time(release.applied))
+        });
+        Assertion::OneLeader.attribute_error(outcome)?;
     }
     measured.one_leader = Some(Seconds::from(release.applied.elapsed()));
-    let ready = wait_for("ready Pods", remaining(release.applied), || {
-        release.testbed.kubelet.check()?;
+    let ready = wait_for("ready Pods", remaining_boot_time(release.applied), || {
+        release.testbed.kubelet.ensure_no_failures()?;
         let pods: Vec<_> =
             ["namesrv", "controller", "broker"].iter().flat_map(|component| release.pods(component)).collect();
         Ok(pods.iter().all(|pod| pod.snapshot().is_ready).then_some(()))
     });
-    Assertion::Ready.attribute(ready)?;
-    Assertion::Services.attribute(services::check_pod_services(release))?;
+    Assertion::Ready.attribute_error(ready)?;
+    Assertion::Services.attribute_error(services::check_pod_services(release))?;
     measured.boot = Some(Seconds::from(release.applied.elapsed()));
     Ok(())
 }
 
 /// Fails unless the smoke test sends a message and reads it back.
-pub fn smoke_test_passes(release: &Release) -> Result<()> {
-    let (succeeded, log) = release.smoke_test(&[])?;
+pub fn check_smoke_test(release: &Release) -> Result<()> {
+    let (succeeded, log) = release.run_smoke_test(&[])?;
     Assertion::SmokeTest.check(succeeded, || log)
 }
 
-fn remaining(since: Instant) -> Duration {
+fn remaining_boot_time(since: Instant) -> Duration {
     BOOT_TIMEOUT.saturating_sub(since.elapsed()).max(Duration::from_secs(5))
 }

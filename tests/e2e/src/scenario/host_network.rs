@@ -2,10 +2,10 @@
 
 use anyhow::Result;
 
-use super::clients::{Location, SampleRun, TOPIC_TIMEOUT};
+use super::clients::{Location, SampleClientRun, TOPIC_TIMEOUT};
 use super::harness::{GROUP, Harness, await_groups};
 use super::traffic::create_topic;
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::parallel;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
@@ -16,7 +16,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "host-network",
     about: "two broker groups use the host network of three nodes; in-cluster and external clients work before and \
             after a failover",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
     run,
 };
@@ -24,7 +24,7 @@ pub const SCENARIO: Scenario = Scenario {
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let values = ["-f", "examples/host-network.yaml", "--set", "broker.groups=2"];
-    let release = Assertion::ApiServer.attribute(Release::install(&harness.testbed, "mq", &values))?;
+    let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "mq", &values))?;
     await_groups(&release, &[GROUP, "rocketmq-broker-g1"], 3, measured)?;
     run_clients(&release, "first")?;
     let master = faults::kill_leader(&release, GROUP)?;
@@ -36,8 +36,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn run_clients(release: &Release, run: &'static str) -> Result<()> {
     let topic = create_topic(release, GROUP, TOPIC_TIMEOUT)?;
     let samples =
-        SampleRun { release, example: "host-network", hosts: String::new(), run, account: None, authority: None };
+        SampleClientRun { release, example: "host-network", hosts: String::new(), run, account: None, authority: None };
     let runs = [("java", Location::Outside), ("java", Location::OtherNamespace)];
-    let results = parallel::try_map(runs, |(language, location)| samples.succeeds(language, location, &topic));
-    Assertion::OutsideSends.attribute(results.map(drop))
+    let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, &topic));
+    Assertion::OutsideSends.attribute_error(results.map(drop))
 }

@@ -12,21 +12,21 @@ use anyhow::Result;
 use super::faults;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::progress::log_progress;
-use crate::report::assertion::{Assertion, Failed};
+use crate::report::assertion::{Assertion, AssertionFailure};
 use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "known-defect",
     about: "DLedger on 5.5.0, which rmq renders only with acceptKnownDataLoss, still loses acknowledged messages",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[Tool::RocketMq("5.5.0")],
     run,
 };
 
-const VALUES: [&str; 8] = [
+const DLEDGER_ARGS: [&str; 8] = [
     "--set",
     "version=5.5.0",
     "--set",
@@ -42,20 +42,20 @@ const IDLE_TIME: Duration = Duration::from_secs(75);
 
 /// Enough messages to trigger the bug. The truncation error of 48 bytes per message must exceed the data written
 /// between the idle period and the kill, which is 500 messages of 500 bytes.
-const MESSAGES: u32 = 8_000;
+const MESSAGE_COUNT: u32 = 8_000;
 
 /// The maximum number of master kills. In a group of three, some broker is master for the second time by the fourth.
 const ROUNDS: usize = 4;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let release = harness.install_dedicated("defect", &VALUES, measured)?;
+    let release = harness.install_dedicated_cluster("defect", &DLEDGER_ARGS, measured)?;
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(5))?;
+    traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(5))?;
     let mut restarted = BTreeSet::new();
     for _ in 0..ROUNDS {
         traffic.pause(IDLE_TIME)?;
         traffic.await_progress()?;
-        let (_, pod) = faults::leader(&release, GROUP)?;
+        let (_, pod) = faults::await_master(&release, GROUP)?;
         traffic.record_fault(&format!("kill -9 {}", pod.name))?;
         faults::kill_and_await_restart(&release, &pod)?;
         faults::await_healthy(&release, GROUP, 3)?;
@@ -66,12 +66,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_progress()?;
     let result = traffic.verify(measured);
     harness.delete_release(&release)?;
-    expect_loss(result)
+    expect_message_loss(result)
 }
 
 /// Succeeds only if messages were lost. Otherwise RocketMQ has fixed the bug, and `rmq` can stop rejecting DLedger on
 /// this version.
-fn expect_loss(result: Result<()>) -> Result<()> {
+fn expect_message_loss(result: Result<()>) -> Result<()> {
     let Err(error) = result else {
         return Assertion::KnownDefect.check(false, || {
             "DLedger on 5.5.0 lost nothing: see whether apache/rocketmq has mended it, then change rule \
@@ -79,7 +79,7 @@ fn expect_loss(result: Result<()>) -> Result<()> {
                 .to_owned()
         });
     };
-    match Failed::assertion_of(&error) {
+    match AssertionFailure::assertion_of(&error) {
         Some(Assertion::NothingLost | Assertion::PositionsOnce) => {
             log_progress(&format!("as known: {error:#}"));
             Ok(())

@@ -5,13 +5,13 @@ use anyhow::Result;
 use super::faults;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-killed",
     about: "kill -9 of the master without a restart, and of its successor with one: no acknowledged message is lost",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -22,14 +22,14 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO
         "master-killed",
         "controller mode on 5.5.0: kill -9 of the master without a restart, and of its successor with one",
     )
-    .in_long_runs();
+    .only_in_full_runs();
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
-    let (leader, pod) = faults::leader(release, GROUP)?;
+    traffic.commit_idle_consumer_offset(GROUP)?;
+    let (leader, pod) = faults::await_master(release, GROUP)?;
     traffic.record_fault(&format!("kill -9 {}", pod.name))?;
     pod.block_restart();
     pod.kill();
@@ -37,7 +37,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_progress()?;
     pod.allow_restart();
     faults::await_healthy(release, GROUP, 3)?;
-    let (_, pod) = faults::leader(release, GROUP)?;
+    let (_, pod) = faults::await_master(release, GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with restart", pod.name))?;
     faults::kill_and_await_restart(release, &pod)?;
     traffic.await_progress()?;

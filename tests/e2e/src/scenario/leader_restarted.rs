@@ -7,13 +7,13 @@ use anyhow::{Result, bail};
 use super::faults;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-restarted",
     about: "masters are stopped or killed and restart, until a restarted broker is master again and is killed too",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -31,11 +31,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
+    traffic.commit_idle_consumer_offset(GROUP)?;
     let mut restarted = BTreeSet::new();
     for round in 0..ROUNDS {
         traffic.await_progress()?;
-        let (_, pod) = faults::leader(release, GROUP)?;
+        let (_, pod) = faults::await_master(release, GROUP)?;
         let again = !restarted.insert(pod.name.clone());
         if round == 0 {
             traffic.record_fault(&format!("SIGTERM {}", pod.name))?;

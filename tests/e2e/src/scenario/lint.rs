@@ -8,7 +8,7 @@ use anyhow::{Result, ensure};
 use casebook::faults::{self, Fault};
 
 use super::harness::Harness;
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::testbed::{NODES, Testbed};
@@ -17,7 +17,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "linted",
     about: "the API server rejects exactly the cases of tests/data/lint/kinds.txt for which rmq lint predicts a \
             rejection",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -26,7 +26,7 @@ pub const SCENARIO: Scenario = Scenario {
 const NAMESPACES: [&str; 2] = ["shop", "mq"];
 
 /// API groups that this API server does not serve.
-const UNSERVED_GROUPS: [&str; 2] = ["rocketmq.apache.org/", "gateway.networking.k8s.io/"];
+const UNSERVED_API_GROUPS: [&str; 2] = ["rocketmq.apache.org/", "gateway.networking.k8s.io/"];
 
 /// The finding codes that predict a rejection by the API server.
 const REJECTION_CODES: [&str; 7] = ["RMQ101", "RMQ102", "RMQ120", "RMQ121", "RMQ124", "RMQ503", "RMQ504"];
@@ -39,15 +39,22 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // Skip the cases that need an unserved API group, and those that `rmq lint` leaves for other tools to report.
     let mut faults = faults::read(&testbed.tools.project.join("tests/data/lint"))?;
     faults.retain(|fault| {
-        !UNSERVED_GROUPS.iter().any(|group| fault.text.contains(group)) && !fault.about.ends_with("for others")
+        !UNSERVED_API_GROUPS.iter().any(|group| fault.text.contains(group))
+            && !fault.description.ends_with("for others")
     });
     let (mut rejected, mut mismatches) = (0, Vec::new());
     for fault in &faults {
-        let is_predicted = fault.wanted.iter().any(|finding| REJECTION_CODES.iter().any(|code| finding.contains(code)));
-        let response = apply(testbed, fault)?;
+        let is_predicted =
+            fault.expected_findings.iter().any(|finding| REJECTION_CODES.iter().any(|code| finding.contains(code)));
+        let response = create_case_objects(testbed, fault)?;
         rejected += usize::from(!response.status.success());
         if response.status.success() == is_predicted {
-            mismatches.push(format!("{}: {}: {}", fault.base, fault.about, String::from_utf8_lossy(&response.stderr)));
+            mismatches.push(format!(
+                "{}: {}: {}",
+                fault.base,
+                fault.description,
+                String::from_utf8_lossy(&response.stderr)
+            ));
         }
     }
     ensure!(rejected > 0, "nothing was refused");
@@ -58,7 +65,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Creates the objects of a lint test case. Uses a dry run, except for node ports, which only a real Service allocates.
-fn apply(testbed: &Testbed, fault: &Fault) -> Result<Output> {
+fn create_case_objects(testbed: &Testbed, fault: &Fault) -> Result<Output> {
     let file = testbed.scratch.path("linted.yaml");
     std::fs::write(&file, &fault.text)?;
     let is_real = fault.text.contains("nodePort");

@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::clients::{Location, SampleRun, TOPIC_TIMEOUT};
-use super::harness::{GROUP, Harness, boot};
+use super::clients::{Location, SampleClientRun, TOPIC_TIMEOUT};
+use super::harness::{GROUP, Harness, await_cluster_ready};
 use super::traffic::create_topic;
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::parallel;
-use crate::process::{output, wait_for};
+use crate::process::{capture_stdout, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -21,13 +21,13 @@ pub const SCENARIO: Scenario = Scenario {
     name: "load-balancers",
     about: "external clients connect through load balancers whose addresses the printed next step reads, before and \
             after a failover",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
     run,
 };
 
 /// Values that remove the example's reserved addresses.
-const NO_ADDRESSES: &str = "external: {loadBalancer: {addresses: null}}\n";
+const NO_ADDRESSES_VALUES: &str = "external: {loadBalancer: {addresses: null}}\n";
 
 const ADDRESS_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -35,13 +35,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let dir = harness.testbed.scratch.dir("load-balancers")?;
     let (none, assigned) = (dir.join("none.yaml"), dir.join("addresses.yaml"));
-    std::fs::write(&none, NO_ADDRESSES)?;
+    std::fs::write(&none, NO_ADDRESSES_VALUES)?;
     let [none, assigned] = [none, assigned].map(|path| path.display().to_string());
     let first = Release::install(&harness.testbed, "mq", &["-f", "examples/load-balancers.yaml", "-f", &none]);
-    let first = Assertion::ApiServer.attribute(first)?;
-    Assertion::Commands.attribute(run_next_step(&first, &dir))?;
-    let release = Assertion::ApiServer.attribute(first.upgrade(&["-f", &assigned]))?;
-    boot(&release, measured)?;
+    let first = Assertion::ApiServer.attribute_error(first)?;
+    Assertion::Commands.attribute_error(run_printed_address_command(&first, &dir))?;
+    let release = Assertion::ApiServer.attribute_error(first.upgrade(&["-f", &assigned]))?;
+    await_cluster_ready(&release, measured)?;
     run_clients(&release, "first")?;
     let master = faults::kill_leader(&release, GROUP)?;
     run_clients(&release, "second")?;
@@ -50,20 +50,21 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Runs the follow-up command that `rmq render` suggests, which writes the load balancers' addresses to a values file.
-fn run_next_step(release: &Release, dir: &Path) -> Result<()> {
+fn run_printed_address_command(release: &Release, dir: &Path) -> Result<()> {
     let tools = &release.testbed.tools;
-    let render = format!("{} render -n {} {}", tools.rmq.display(), release.namespace, release.arguments().join(" "));
+    let render =
+        format!("{} render -n {} {}", tools.rmq.display(), release.namespace, release.render_arguments().join(" "));
     // `rmq` prints follow-up commands only to a terminal, so run it under `script`, which provides one.
     let mut terminal = Command::new("script");
     terminal.args(["-qec", &format!("{render} > /dev/null"), "/dev/null"]).current_dir(&tools.project);
-    let printed = String::from_utf8_lossy(&output(&mut terminal)?).replace('\r', "");
+    let printed = String::from_utf8_lossy(&capture_stdout(&mut terminal)?).replace('\r', "");
     let step = printed.lines().find(|line| line.ends_with("> addresses.yaml"));
     let step = step.with_context(|| format!("no next step reads the addresses:\n{printed}"))?;
     wait_for("an address for each load balancer", ADDRESS_TIMEOUT, || {
         let mut shell = Command::new("bash");
         shell.args(["-c", step]).current_dir(dir).env("KUBECONFIG", &release.testbed.control_plane.kubeconfig);
         let path = std::env::var("PATH").unwrap_or_default();
-        output(shell.env("PATH", format!("{}:{path}", tools.kubernetes.display())))?;
+        capture_stdout(shell.env("PATH", format!("{}:{path}", tools.kubernetes.display())))?;
         let addresses = std::fs::read_to_string(dir.join("addresses.yaml"))?;
         Ok((addresses.matches("192.168.1.").count() == 5).then_some(()))
     })
@@ -71,9 +72,15 @@ fn run_next_step(release: &Release, dir: &Path) -> Result<()> {
 
 fn run_clients(release: &Release, run: &'static str) -> Result<()> {
     let topic = create_topic(release, GROUP, TOPIC_TIMEOUT)?;
-    let samples =
-        SampleRun { release, example: "load-balancers", hosts: String::new(), run, account: None, authority: None };
+    let samples = SampleClientRun {
+        release,
+        example: "load-balancers",
+        hosts: String::new(),
+        run,
+        account: None,
+        authority: None,
+    };
     let runs = [("java", Location::Outside), ("java", Location::OtherNamespace), ("java-grpc", Location::Outside)];
-    let results = parallel::try_map(runs, |(language, location)| samples.succeeds(language, location, &topic));
-    Assertion::OutsideSends.attribute(results.map(drop))
+    let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, &topic));
+    Assertion::OutsideSends.attribute_error(results.map(drop))
 }

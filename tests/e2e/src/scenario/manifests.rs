@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, ensure};
 
 use super::harness::Harness;
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::control_plane::{ControlPlane, Settings};
 use crate::process;
 use crate::report::assertion::Assertion;
@@ -13,7 +13,7 @@ use crate::testbed::NODE_PORTS;
 pub const SCENARIO: Scenario = Scenario {
     name: "manifests",
     about: "an empty API server accepts each --manifests file, without unknown fields or warnings",
-    extent: Extent::Named,
+    tier: RunTier::Named,
     tools: &[],
     run,
 };
@@ -26,16 +26,22 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for file in &harness.inputs.manifests {
         let mut kubectl = control_plane.kubectl(dir);
         kubectl.args(["apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-o", "name", "-f"]);
-        let applied = process::output(kubectl.arg(file)).with_context(|| file.display().to_string());
-        let applied = String::from_utf8(Assertion::ApiServer.attribute(applied)?)?;
+        let applied = process::capture_stdout(kubectl.arg(file)).with_context(|| file.display().to_string());
+        let applied = String::from_utf8(Assertion::ApiServer.attribute_error(applied)?)?;
         Assertion::ApiServer.check(applied.lines().count() > 1, || format!("{}: {applied}", file.display()))?;
         measured.notes.push(format!("{}: {} objects", file.display(), applied.lines().count()));
         // No controller runs here that would remove the finalizer of a PersistentVolume.
         for volume in applied.lines().filter(|name| name.starts_with("persistentvolume/")) {
             let patch = r#"{"metadata":{"finalizers":null}}"#;
-            process::output(control_plane.kubectl(dir).args(["patch", volume, "--type=merge", "--patch", patch]))?;
+            process::capture_stdout(control_plane.kubectl(dir).args([
+                "patch",
+                volume,
+                "--type=merge",
+                "--patch",
+                patch,
+            ]))?;
         }
-        process::output(control_plane.kubectl(dir).args(["delete", "--wait", "--timeout=2m", "-f"]).arg(file))?;
+        process::capture_stdout(control_plane.kubectl(dir).args(["delete", "--wait", "--timeout=2m", "-f"]).arg(file))?;
     }
     Ok(())
 }

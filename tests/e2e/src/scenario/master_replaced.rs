@@ -5,14 +5,14 @@ use anyhow::Result;
 use super::harness::{GROUP, Harness};
 use super::placement::drain_nodes;
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "master-replaced",
     about: "real nodes: the master's Pod is deleted, the next master is killed, and the node of the third is drained",
-    extent: Extent::Always,
+    tier: RunTier::Always,
     tools: &[ROCKETMQ_5, Tool::RealNodes],
     run,
 };
@@ -22,13 +22,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
 
-    let (_, master) = faults::leader(release, GROUP)?;
+    let (_, master) = faults::await_master(release, GROUP)?;
     traffic.record_fault(&format!("kubectl delete pod {}", master.name))?;
     faults::stop_and_await_replacement(release, &master, measured)?;
     traffic.await_progress()?;
     faults::await_healthy(release, GROUP, 3)?;
 
-    let (_, master) = faults::leader(release, GROUP)?;
+    let (_, master) = faults::await_master(release, GROUP)?;
     traffic.record_fault(&format!("kill -9 {}", master.name))?;
     faults::kill_and_await_restart(release, &master)?;
     traffic.await_progress()?;

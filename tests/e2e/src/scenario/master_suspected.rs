@@ -7,7 +7,7 @@ use anyhow::Result;
 use super::controllers::group_state;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::release::Release;
 use crate::report::measured::Measurements;
 
@@ -15,7 +15,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "master-doubted",
     about: "controller mode on 5.5.0: the master is frozen, then partitioned from its replicas, three times each; no \
             message is lost",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
@@ -26,35 +26,35 @@ const FREEZE_TIME: Duration = Duration::from_secs(6);
 const PARTITION_TIME: Duration = Duration::from_secs(12);
 
 /// Enough producers to always have a message in flight. With only one, detecting a loss would depend on luck.
-const SENDERS: usize = 4;
+const PRODUCER_COUNT: usize = 4;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let release = harness.install_dedicated("doubted", &[], measured)?;
+    let release = harness.install_dedicated_cluster("doubted", &[], measured)?;
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    let load = traffic.load(GROUP, SENDERS)?;
+    let load = traffic.start_load(GROUP, PRODUCER_COUNT)?;
     for _ in 0..ROUNDS {
         traffic.await_progress()?;
-        let (_, pod) = faults::leader(&release, GROUP)?;
+        let (_, pod) = faults::await_master(&release, GROUP)?;
         traffic.record_fault(&format!("{} is frozen", pod.name))?;
-        pod.freeze(true);
+        pod.set_frozen(true);
         std::thread::sleep(FREEZE_TIME);
-        pod.freeze(false);
+        pod.set_frozen(false);
         await_recovery(&release, measured, "frozen")?;
     }
     for _ in 0..ROUNDS {
         traffic.await_progress()?;
-        let (_, pod) = faults::leader(&release, GROUP)?;
+        let (_, pod) = faults::await_master(&release, GROUP)?;
         traffic.record_fault(&format!("{} reaches no replica", pod.name))?;
         let others = release.pods("broker").into_iter().filter(|other| other.name != pod.name);
         let others = others.map(|other| other.host()).collect::<Result<Vec<_>>>()?;
         let host = pod.host()?;
         host.partition_from(&others)?;
         std::thread::sleep(PARTITION_TIME);
-        host.rejoin(&others)?;
+        host.heal_partition(&others)?;
         await_recovery(&release, measured, "without replicas")?;
     }
     traffic.await_progress()?;
-    let sent = traffic.end_load(&load)?;
+    let sent = traffic.stop_and_verify_load(&load)?;
     measured.notes.push(format!("{sent} messages beside the counted ones"));
     traffic.verify(measured)?;
     harness.delete_release(&release)

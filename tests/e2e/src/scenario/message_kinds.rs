@@ -7,26 +7,26 @@ use anyhow::{Result, ensure};
 
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::rocketmq::topics::{self, Metadata};
+use crate::rocketmq::topics::{self, MetadataEntry};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "message-kinds",
     about: "controller mode on 5.5.0: the master is killed, then deleted; no delayed or transactional message is lost, \
             but a few retries can be",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-const KINDS: [&str; 5] = ["normal", "delayed", "timer", "transactional", "retried"];
+const MESSAGE_KINDS: [&str; 5] = ["normal", "delayed", "timer", "transactional", "retried"];
 
 /// The load time before each failover: enough for messages of every kind to be pending, and for offsets to replicate.
-const STEADY_TIME: Duration = Duration::from_secs(25);
+const STEADY_LOAD_TIME: Duration = Duration::from_secs(25);
 
 /// The time for all messages to be delivered. A broker checks open transactions only every 30 s.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
@@ -36,33 +36,38 @@ const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
 const MAX_LOST_RETRIES: u64 = 20;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let release = harness.install_dedicated("message-kinds", &[], measured)?;
+    let release = harness.install_dedicated_cluster("message-kinds", &[], measured)?;
     faults::await_healthy(&release, GROUP, 3)?;
-    let clients = start(&release, &KINDS)?;
-    thread::sleep(STEADY_TIME);
+    let clients = start_mixed_traffic(&release, &MESSAGE_KINDS)?;
+    thread::sleep(STEADY_LOAD_TIME);
     faults::kill_leader(&release, GROUP)?.allow_restart();
     faults::await_healthy(&release, GROUP, 3)?;
-    thread::sleep(STEADY_TIME);
-    let (_, master) = faults::leader(&release, GROUP)?;
+    thread::sleep(STEADY_LOAD_TIME);
+    let (_, master) = faults::await_master(&release, GROUP)?;
     log_progress(&format!("{} is deleted", master.name));
     faults::stop_and_await_replacement(&release, &master, measured)?;
     faults::await_healthy(&release, GROUP, 3)?;
-    finish(&clients, DELIVERY_TIMEOUT, measured)?;
+    stop_and_verify_delivery(&clients, DELIVERY_TIMEOUT, measured)?;
     harness.delete_release(&release)
 }
 
 /// Creates a topic for each message kind, such as delayed or transactional, and starts its producer and consumer.
-pub(super) fn start<'a>(release: &'a Release, kinds: &[&str]) -> Result<Traffic<'a>> {
-    let new: Vec<Metadata> = kinds.iter().map(|kind| Metadata::topic(kind, 4)).collect();
-    let created = release.cluster(|cluster| topics::create(cluster, GROUP, &new, Duration::from_mins(1)));
-    Assertion::TopicSynced.attribute(created)?;
-    let clients = Traffic::join(release, kinds[0], &ClientKind::Inside)?;
+pub(super) fn start_mixed_traffic<'a>(release: &'a Release, kinds: &[&str]) -> Result<Traffic<'a>> {
+    let new: Vec<MetadataEntry> = kinds.iter().map(|kind| MetadataEntry::topic(kind, 4)).collect();
+    let created = release
+        .with_admin_client(|cluster| topics::create_and_await_sync(cluster, GROUP, &new, Duration::from_mins(1)));
+    Assertion::TopicSynced.attribute_error(created)?;
+    let clients = Traffic::connect_to_topic(release, kinds[0], &ClientKind::Inside)?;
     clients.driver().start_mixed_workload(kinds)?;
     Ok(clients)
 }
 
 /// Stops the producers, and fails unless every acknowledged message is consumed in time, except for a few retries.
-pub(super) fn finish(clients: &Traffic, timeout: Duration, measured: &mut Measurements) -> Result<()> {
+pub(super) fn stop_and_verify_delivery(
+    clients: &Traffic,
+    timeout: Duration,
+    measured: &mut Measurements,
+) -> Result<()> {
     let kinds = clients.driver().stop_mixed_workload(timeout)?.kinds;
     measured.notes.extend(kinds.iter().map(|(kind, stats)| format!("{kind}: {stats}")));
     for (kind, stats) in &kinds {

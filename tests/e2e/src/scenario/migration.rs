@@ -7,10 +7,10 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
-use super::guide::{Guide, NAMESPACE};
+use super::guide::{GuideSession, NAMESPACE};
 use super::harness::{GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::helm::{Helm, parse_objects};
 use crate::manifest;
 use crate::progress::log_progress;
@@ -18,50 +18,50 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::driver::replies::MixedWorkload;
-use crate::rocketmq::topics::{self, Metadata};
+use crate::rocketmq::topics::{self, MetadataEntry};
 use crate::testbed::Testbed;
 use crate::tools::Tool;
 
-pub const FROM_RAFT: Scenario = Scenario {
+pub const FROM_DLEDGER: Scenario = Scenario {
     name: "moved",
     about: "docs/guides/move.md from another chart's DLedger cluster on 4.9.7, while existing clients send every kind \
             of message",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Helm, Tool::RocketMq("4.9.7")],
-    run: from_raft,
+    run: migrate_from_dledger,
 };
 
-pub const FROM_MASTERS: Scenario = Scenario {
+pub const FROM_MASTER_SLAVE: Scenario = Scenario {
     name: "moved-back",
     about: "docs/guides/move.md from two master-slave groups on 4.9.7; a new master is killed midway, and the \
             migration is rolled back",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Helm, Tool::RocketMq("4.9.7")],
-    run: from_masters,
+    run: migrate_from_master_slave,
 };
 
-pub const FROM_ACCOUNTS: Scenario = Scenario {
+pub const FROM_ACL_CLUSTER: Scenario = Scenario {
     name: "moved-accounts",
     about: "docs/guides/move.md from one broker on 5.3.3 whose clients use ACL",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::RocketMq("5.3.3")],
-    run: from_accounts,
+    run: migrate_from_acl_cluster,
 };
 
-const PAGE: &str = "docs/guides/move.md";
+const GUIDE_PATH: &str = "docs/guides/move.md";
 /// The name of the old release, with whose name servers the new brokers register.
-const OLD: &str = "old";
+const OLD_RELEASE_NAME: &str = "old";
 const NAME_SERVERS: &str = "old-namesrv-0.old-namesrv-headless:9876;old-namesrv-1.old-namesrv-headless:9876";
 const NO_CREDENTIALS: [&str; 2] = ["", ""];
-const KINDS: [&str; 5] = ["normal", "ordered", "delayed", "retried", "transactional"];
+const MESSAGE_KINDS: [&str; 5] = ["normal", "ordered", "delayed", "retried", "transactional"];
 /// The longest allowed gap in sending for any message kind, in milliseconds.
 const MAX_GAP_MS: u64 = 5000;
 /// The wait for clients to discover the new brokers. Clients with default settings refresh their routes every 30 s.
-const ROUTE_REFRESH: Duration = Duration::from_secs(35);
+const ROUTE_REFRESH_WAIT: Duration = Duration::from_secs(35);
 const READ_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Renders the third-party chart with these settings, and applies the `[old, new]` text replacements.
-fn chart(testbed: &Testbed, name: &str, set: &str, lines: &[[&str; 2]]) -> Result<Vec<Value>> {
+fn render_old_chart(testbed: &Testbed, name: &str, set: &str, lines: &[[&str; 2]]) -> Result<Vec<Value>> {
     let args =
         ["template", name, "tests/e2e/charts/raft", "-n", NAMESPACE, "--set", "namesrv.replicas=2", "--set", set];
     // Make the brokers check open transactions every 5 s instead of once a minute.
@@ -70,53 +70,54 @@ fn chart(testbed: &Testbed, name: &str, set: &str, lines: &[[&str; 2]]) -> Resul
     parse_objects(testbed, name, &all.fold(chart, |text, [old, new]| text.replace(old, new)))
 }
 
-fn from_raft(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let objects = chart(&harness.testbed, OLD, "broker.replicas=3", &[])?;
-    let old = install_old(harness, measured, objects, (&["old-broker"], 3))?;
+fn migrate_from_dledger(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let objects = render_old_chart(&harness.testbed, OLD_RELEASE_NAME, "broker.replicas=3", &[])?;
+    let old = install_old_cluster(harness, measured, objects, (&["old-broker"], 3))?;
     create_topics(&old, &["old-broker"])?;
-    let migration = Migration::begin(&old, NO_CREDENTIALS)?;
+    let migration = Migration::start_clients(&old, NO_CREDENTIALS)?;
     migration.guide.run_steps(&["values", "join", "look", "import", "keep-order", "topics"])?;
-    thread::sleep(ROUTE_REFRESH);
+    thread::sleep(ROUTE_REFRESH_WAIT);
     migration.guide.run_steps(&["close", "wait", "open-order", "stop"])?;
-    migration.end(measured, true)
+    migration.stop_and_verify_delivery(measured, true)
 }
 
-fn from_masters(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let roles = [
         ["enableDLegerCommitLog=true", "enableDLegerCommitLog=false"],
         ["dLegerSelfId=n0", "brokerRole=ASYNC_MASTER"],
         ["dLegerSelfId=n1", "brokerRole=SLAVE\n    brokerId=1"],
     ];
-    let mut objects = chart(&harness.testbed, OLD, "broker.replicas=2", &roles)?;
+    let mut objects = render_old_chart(&harness.testbed, OLD_RELEASE_NAME, "broker.replicas=2", &roles)?;
     let others = [["old-broker-b-namesrv", "old-namesrv"], ["nodePort: 3191", "nodePort: 3192"]];
     let same_name_servers = [roles.as_slice(), &others].concat();
-    let second = chart(&harness.testbed, "old-broker-b", "broker.replicas=2,broker.port=31411", &same_name_servers)?;
+    let second =
+        render_old_chart(&harness.testbed, "old-broker-b", "broker.replicas=2,broker.port=31411", &same_name_servers)?;
     let is_broker = |object: &Value| {
         object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with("old-broker-b-broker"))
     };
     objects.extend(second.into_iter().filter(is_broker));
     let groups = ["old-broker", "old-broker-b-broker"];
-    let old = install_old(harness, measured, objects, (&groups, 2))?;
+    let old = install_old_cluster(harness, measured, objects, (&groups, 2))?;
     create_topics(&old, &groups)?;
-    let migration = Migration::begin(&old, NO_CREDENTIALS)?;
+    let migration = Migration::start_clients(&old, NO_CREDENTIALS)?;
     migration.guide.run_steps(&["values", "join", "import", "topics"])?;
-    thread::sleep(ROUTE_REFRESH);
-    let new = migration.guide.release(&["values.yaml", "old.yaml"])?;
-    let (_, master) = faults::leader(&new, GROUP)?;
+    thread::sleep(ROUTE_REFRESH_WAIT);
+    let new = migration.guide.render_release(&["values.yaml", "old.yaml"])?;
+    let (_, master) = faults::await_master(&new, GROUP)?;
     log_progress("kill -9 of the new master");
     faults::kill_and_await_restart(&new, &master)?;
     faults::await_healthy(&new, GROUP, 3)?;
     migration.guide.run_steps(&["close", "wait", "back"])?;
     old.testbed.client().delete(manifest::find(&new.objects, "StatefulSet", GROUP)?, &json!({}))?;
-    migration.end(measured, false)
+    migration.stop_and_verify_delivery(measured, false)
 }
 
 /// An ACL 1.0 file, which RocketMQ 5.3 still reads.
-const ACCOUNTS: &str = "accounts:\n\
+const PLAIN_ACL_YAML: &str = "accounts:\n\
     - accessKey: shop\n  secretKey: shop-12345\n  admin: false\n  defaultTopicPerm: PUB|SUB\n  defaultGroupPerm: PUB|SUB\n\
     - accessKey: boss\n  secretKey: boss-12345\n  admin: true\n";
 
-fn from_accounts(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn migrate_from_acl_cluster(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // The ACL file's path starts with `/../../..`, because RocketMQ resolves it relative to its home directory.
     let values = json!({"broker": {
         "config": {"aclEnable": true, "autoCreateTopicEnable": true, "transactionCheckInterval": 5000},
@@ -127,26 +128,26 @@ fn from_accounts(harness: &mut Harness, measured: &mut Measurements) -> Result<(
     let file = harness.testbed.scratch.path("accounts.yaml");
     fs::write(&file, values.to_string())?;
     let set = "mode=standalone,version=5.3.3,broker.replicas=1,namesrv.replicas=2,console.enabled=false";
-    let mut objects = rendered(&harness.testbed, &["-f", &file.display().to_string(), "--set", set])?;
+    let mut objects = render_old_release(&harness.testbed, &["-f", &file.display().to_string(), "--set", set])?;
     let metadata = json!({"name": "accounts", "namespace": NAMESPACE});
-    let data = json!({"plain_acl.yml": ACCOUNTS});
+    let data = json!({"plain_acl.yml": PLAIN_ACL_YAML});
     objects.insert(0, json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}));
-    let old = install_old(harness, measured, objects, (&["old-broker"], 1))?;
-    let migration = Migration::begin(&old, ["shop", "shop-12345"])?;
-    fs::write(migration.guide.shell.dir.join("plain_acl.yml"), ACCOUNTS)?;
+    let old = install_old_cluster(harness, measured, objects, (&["old-broker"], 1))?;
+    let migration = Migration::start_clients(&old, ["shop", "shop-12345"])?;
+    fs::write(migration.guide.shell.dir.join("plain_acl.yml"), PLAIN_ACL_YAML)?;
     migration.guide.run_steps(&["values", "accounts", "join", "import", "keep-order", "topics"])?;
-    thread::sleep(ROUTE_REFRESH);
+    thread::sleep(ROUTE_REFRESH_WAIT);
     migration.guide.run_steps(&["close", "wait", "open-order", "stop"])?;
-    migration.end(measured, true)
+    migration.stop_and_verify_delivery(measured, true)
 }
 
-fn rendered(testbed: &Testbed, arguments: &[&str]) -> Result<Vec<Value>> {
-    let small = manifest::small_values(&testbed.tools).display().to_string();
-    manifest::render(&testbed.tools, OLD, NAMESPACE, &[&["-f", &small], arguments].concat())
+fn render_old_release(testbed: &Testbed, arguments: &[&str]) -> Result<Vec<Value>> {
+    let small = manifest::small_values_path(&testbed.tools).display().to_string();
+    manifest::render(&testbed.tools, OLD_RELEASE_NAME, NAMESPACE, &[&["-f", &small], arguments].concat())
 }
 
 /// Installs the cluster to migrate from, and waits until its broker groups are ready.
-fn install_old(
+fn install_old_cluster(
     harness: &mut Harness,
     measured: &mut Measurements,
     objects: Vec<Value>,
@@ -154,38 +155,39 @@ fn install_old(
 ) -> Result<Release> {
     harness.delete_shared_cluster()?;
     harness.testbed.create_privileged_namespace(NAMESPACE)?;
-    let old = Release::from_named_objects(&harness.testbed, NAMESPACE, OLD, objects);
+    let old = Release::from_named_objects(&harness.testbed, NAMESPACE, OLD_RELEASE_NAME, objects);
     old.apply(&old.objects)?;
     await_groups(&old, groups, members, measured)?;
     Ok(old)
 }
 
 fn create_topics(old: &Release, groups: &[&str]) -> Result<()> {
-    let new: Vec<Metadata> = KINDS.iter().map(|kind| Metadata::topic(kind, 4)).collect();
+    let new: Vec<MetadataEntry> = MESSAGE_KINDS.iter().map(|kind| MetadataEntry::topic(kind, 4)).collect();
     for group in groups {
-        let created = old.cluster(|cluster| topics::create(cluster, group, &new, Duration::from_mins(1)));
-        Assertion::TopicSynced.attribute(created)?;
+        let created = old
+            .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &new, Duration::from_mins(1)));
+        Assertion::TopicSynced.attribute_error(created)?;
     }
     Ok(())
 }
 
 /// A migration in progress: the guide, and the clients of the old cluster.
 struct Migration<'a> {
-    guide: Guide<'a>,
+    guide: GuideSession<'a>,
     clients: Traffic<'a>,
 }
 
 impl<'a> Migration<'a> {
-    fn begin(old: &'a Release, account: [&'static str; 2]) -> Result<Self> {
+    fn start_clients(old: &'a Release, account: [&'static str; 2]) -> Result<Self> {
         let from = ClientKind::Existing { name_servers: NAME_SERVERS.to_owned(), account };
-        let clients = Traffic::join(old, KINDS[0], &from)?;
-        clients.driver().start_mixed_workload(&KINDS)?;
-        Ok(Self { guide: Guide::open(&old.testbed, PAGE)?, clients })
+        let clients = Traffic::connect_to_topic(old, MESSAGE_KINDS[0], &from)?;
+        clients.driver().start_mixed_workload(&MESSAGE_KINDS)?;
+        Ok(Self { guide: GuideSession::open(&old.testbed, GUIDE_PATH)?, clients })
     }
 
     /// Stops the producers and checks that no message is lost. Without a crash, delivery must also be exactly once and
     /// in order.
-    fn end(self, measured: &mut Measurements, is_crash_free: bool) -> Result<()> {
+    fn stop_and_verify_delivery(self, measured: &mut Measurements, is_crash_free: bool) -> Result<()> {
         let MixedWorkload { kinds } = self.clients.driver().stop_mixed_workload(READ_TIMEOUT)?;
         for (kind, stats) in &kinds {
             let text = format!("{kind}: {stats}");

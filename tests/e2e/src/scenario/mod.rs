@@ -75,7 +75,7 @@ mod version_changed;
 
 use anyhow::{Result, bail};
 
-use crate::node::Nodes;
+use crate::node::NodeMode;
 use crate::progress::log_progress;
 use crate::report::Report;
 use crate::report::measured::Measurements;
@@ -89,7 +89,7 @@ pub struct Scenario {
     /// A one-line description.
     pub about: &'static str,
     /// Which test runs include the scenario if the command line names no scenarios.
-    pub extent: Extent,
+    pub tier: RunTier,
     /// The prerequisites, in addition to the Kubernetes cluster.
     pub tools: &'static [Tool],
     pub run: fn(&mut Harness, &mut Measurements) -> Result<()>,
@@ -105,14 +105,14 @@ impl Scenario {
     }
 
     /// Returns the same scenario, but only with `--all`.
-    const fn in_long_runs(self) -> Self {
-        Self { extent: Extent::All, ..self }
+    const fn only_in_full_runs(self) -> Self {
+        Self { tier: RunTier::All, ..self }
     }
 }
 
 /// Which test runs include a scenario if the command line names no scenarios.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Extent {
+pub enum RunTier {
     /// The scenario is in the default run, and in runs with `--all`.
     Always,
     /// The scenario runs only with `--all`.
@@ -127,11 +127,11 @@ pub const ALL: &[&Scenario] = &[
     &coredns::SCENARIO,
     &apply::stock::SCENARIO,
     &apply::SCENARIO,
-    &apply::THOROUGH,
+    &apply::ALL_EXAMPLES_SCENARIO,
     &plan::SCENARIO,
     &lint::SCENARIO,
     &helm::SCENARIO,
-    &hardened::PLACED,
+    &hardened::PLACEMENT_SCENARIO,
     &boot::SCENARIO,
     &leader_killed::SCENARIO,
     &outside::BY_NAME,
@@ -151,16 +151,16 @@ pub const ALL: &[&Scenario] = &[
     &network_cut::WITH_CONTROLLERS,
     &rolling_restart::WITH_CONTROLLERS,
     &all_killed::WITH_CONTROLLERS,
-    &all_killed::NEW,
+    &all_killed::NEW_CLUSTER,
     &store_emptied::WITH_CONTROLLERS,
     &outside::WITH_CONTROLLERS,
     &outside::REBOOTED_WITH_CONTROLLERS,
-    &network_cut::UNSEEN,
-    &partitioned::FROM_NAME_SERVER,
-    &partitioned::BRIEFLY,
-    &partitioned::UNTIL_FAILOVER,
-    &controllers::EMPTIED,
-    &controllers::MISCOUNTED,
+    &network_cut::PARTITIONED_FROM_CONTROLLERS,
+    &partitioned::NAME_SERVER_PARTITION,
+    &partitioned::BRIEF_PARTITION,
+    &partitioned::PARTITION_UNTIL_FAILOVER,
+    &controllers::STORE_EMPTIED,
+    &controllers::EPOCH_BEHIND,
     &full_load::SCENARIO,
     &master_replaced::SCENARIO,
     // Each of the following scenarios installs its own cluster.
@@ -178,65 +178,65 @@ pub const ALL: &[&Scenario] = &[
     &upgrade::BY_HELM,
     &upgrade::WITH_COORDINATOR_BY_HELM,
     &change::SCENARIO,
-    &version_changed::RAISED,
-    &version_changed::LOWERED,
-    &gaps::TWO_COPIES,
-    &gaps::ONE_COPY,
-    &gaps::VERSUS_STOCK,
+    &version_changed::VERSION_UPGRADE,
+    &version_changed::VERSION_DOWNGRADE,
+    &gaps::ACK_TWO_COPIES,
+    &gaps::ACK_ONE_COPY,
+    &gaps::STOCK_CONFIG_BENCHMARK,
     &default_clients::SCENARIO,
     &footprint::SCENARIO,
     &helm::boot::SCENARIO,
     &outside::BY_ADDRESS,
     &clients::BY_ADDRESS,
-    &clients::TOUR,
+    &clients::EACH_MODE,
     &proxies::SCENARIO,
     &load_balancers::SCENARIO,
     &host_network::SCENARIO,
     &accounts::SCENARIO,
-    &accounts::CHANGED,
+    &accounts::ACL_CHANGED,
     &credential_rotation::SCENARIO,
     &tls_switched::SCENARIO,
-    &alerts::SERIES,
+    &alerts::SERIES_SCENARIO,
     &alerts::SCENARIO,
     &address_unpinned::SCENARIO,
     &two_groups::SCENARIO,
     &topics::SCENARIO,
     &files_deleted::SCENARIO,
     &files_deleted::WITH_CONTROLLERS,
-    &placement::TOO_MANY,
+    &placement::MORE_BROKERS_THAN_NODES,
     &mutants::SCENARIO,
     &mutants::WITH_CONTROLLERS,
     &mutants::security::SCENARIO,
     &hardened::SCENARIO,
-    &hardened::LEFT_OUT,
+    &hardened::OMIT_EACH_PASS,
     &hardened::in_place::SCENARIO,
     &known_defect::SCENARIO,
     &manifests::SCENARIO,
     &commands::SCENARIO,
-    &migration::FROM_RAFT,
-    &migration::FROM_MASTERS,
-    &migration::FROM_ACCOUNTS,
+    &migration::FROM_DLEDGER,
+    &migration::FROM_MASTER_SLAVE,
+    &migration::FROM_ACL_CLUSTER,
     &groups::SCENARIO,
     &node_replaced::SCENARIO,
     &disks_grown::SCENARIO,
     &disk_lost::SCENARIO,
-    &doc_commands::README,
+    &doc_commands::README_SCENARIO,
     &doc_commands::SCENARIO,
 ];
 
 /// Returns the named scenarios. Without names, returns the default scenarios (or, with `all`, the full set) that run on
 /// the given kind of nodes, real or simulated.
-pub fn select(names: &[String], all: bool, nodes: Nodes) -> Result<Vec<&'static Scenario>> {
+pub fn select(names: &[String], all: bool, nodes: NodeMode) -> Result<Vec<&'static Scenario>> {
     if let Some(unknown) = names.iter().find(|name| ALL.iter().all(|scenario| scenario.name != name.as_str())) {
         let valid_names: Vec<_> = ALL.iter().map(|scenario| scenario.name).collect();
         bail!("no scenario `{unknown}`; the scenarios are {}", valid_names.join(", "));
     }
     let is_named = |scenario: &Scenario| names.iter().any(|name| name == scenario.name);
-    let is_in_run = |extent| extent == Extent::Always || (all && extent == Extent::All);
+    let is_in_run = |extent| extent == RunTier::Always || (all && extent == RunTier::All);
     let is_default = |scenario: &Scenario| {
         names.is_empty()
-            && is_in_run(scenario.extent)
-            && scenario.tools.contains(&Tool::RealNodes) == (nodes == Nodes::Real)
+            && is_in_run(scenario.tier)
+            && scenario.tools.contains(&Tool::RealNodes) == (nodes == NodeMode::Real)
     };
     Ok(ALL.iter().copied().filter(|scenario| is_named(scenario) || is_default(scenario)).collect())
 }
@@ -247,16 +247,16 @@ pub fn run_all(scenarios: &[&Scenario], harness: &mut Harness) -> Report {
     for (number, scenario) in scenarios.iter().enumerate() {
         log_progress(&format!("[{}/{}] {}: {}", number + 1, scenarios.len(), scenario.name, scenario.about));
         harness.uses_controllers = scenario.tools.contains(&ROCKETMQ_5);
-        let passed = report.run(scenario.name, |measured| {
+        let passed = report.run_and_record(scenario.name, |measured| {
             let result = (scenario.run)(harness, measured);
             harness.record_kubelet_data(measured);
-            result.and_then(|()| harness.check())
+            result.and_then(|()| harness.check_testbed_health())
         });
         if !passed {
             harness.clean_up_after_failure(scenario.name);
         }
     }
-    for image in harness.testbed.kubelet.not_runnable() {
+    for image in harness.testbed.kubelet.unrunnable_images() {
         log_progress(&format!("not runnable, no artifact can be had: {image}"));
     }
     report
@@ -292,7 +292,7 @@ mod tests {
     fn rocketmq_5_is_fetched_only_if_required() {
         let is_fetched = |names: &[&str], all: bool| {
             let names: Vec<String> = names.iter().map(|name| (*name).to_owned()).collect();
-            select(&names, all, Nodes::Simulated)
+            select(&names, all, NodeMode::Simulated)
                 .unwrap()
                 .iter()
                 .any(|scenario| scenario.tools.contains(&Tool::RocketMq("5.5.0")))
@@ -302,10 +302,12 @@ mod tests {
 
     #[test]
     fn an_unknown_name_is_rejected_with_the_valid_names() {
-        let error = select(&["boots".to_owned()], false, Nodes::Simulated).err().unwrap().to_string();
+        let error = select(&["boots".to_owned()], false, NodeMode::Simulated).err().unwrap().to_string();
         assert!(error.contains("no scenario `boots`") && error.contains("boot, "), "{error}");
-        assert!(select(&[], false, Nodes::Simulated).unwrap().iter().all(|scenario| scenario.extent == Extent::Always));
-        let all = [Nodes::Simulated, Nodes::Real].map(|nodes| select(&[], true, nodes).unwrap()).concat();
-        assert!(all.len() + 4 == ALL.len() && all.iter().all(|scenario| scenario.extent != Extent::Named));
+        assert!(
+            select(&[], false, NodeMode::Simulated).unwrap().iter().all(|scenario| scenario.tier == RunTier::Always)
+        );
+        let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], true, nodes).unwrap()).concat();
+        assert!(all.len() + 4 == ALL.len() && all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 
 use super::harness::{GROUP, Harness};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::measured::Measurements;
@@ -15,7 +15,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "native-libraries",
     about: "kill -9 of a broker, a controller, a name server and a proxy on 5.5.0: native libraries do not accumulate \
             in /tmp",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
@@ -24,22 +24,22 @@ const ROLES: [&str; 4] = ["namesrv", "controller", "broker", "proxy"];
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let values = ["-f", "examples/laptop.yaml", "--set", "proxy.enabled=true,proxy.replicas=1"];
-    let release = harness.install_dedicated("native-libraries", &values, measured)?;
-    let before = libraries(&release)?;
+    let release = harness.install_dedicated_cluster("native-libraries", &values, measured)?;
+    let before = list_extracted_libraries(&release)?;
     ensure!(before.values().flatten().any(|name| name.contains("rocksdb")), "no server loads RocksDB: {before:?}");
     for role in ROLES {
         let pods = release.pods(role);
         faults::kill_and_await_restart(&release, pods.first().with_context(|| format!("no {role}"))?)?;
     }
     faults::await_healthy(&release, GROUP, 3)?;
-    let after = libraries(&release)?;
+    let after = list_extracted_libraries(&release)?;
     measured.notes.push(format!("libraries in /tmp: {after:?}"));
     ensure!(before == after, "the libraries in /tmp change from {before:?} to {after:?}");
     harness.delete_release(&release)
 }
 
 /// Waits until the first Pod of each role is ready, and lists the native libraries in its `/tmp`.
-fn libraries(release: &Release) -> Result<BTreeMap<&'static str, Vec<String>>> {
+fn list_extracted_libraries(release: &Release) -> Result<BTreeMap<&'static str, Vec<String>>> {
     let of_role = |role| {
         let pod = wait_for(&format!("ready {role}"), Duration::from_mins(2), || {
             Ok(release.pods(role).first().map(|pod| pod.snapshot()).filter(|pod| pod.is_ready))

@@ -7,7 +7,7 @@ use anyhow::Result;
 use super::faults;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario};
+use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::network::Host;
 use crate::release::Release;
 use crate::report::measured::Measurements;
@@ -15,7 +15,7 @@ use crate::report::measured::Measurements;
 pub const SCENARIO: Scenario = Scenario {
     name: "network-cut",
     about: "the running master is disconnected for 30 s: two masters never accept messages at the same time",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -25,11 +25,11 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "controller mode on 5.5.0: the master is disconnected for 30 s, and no acknowledged message is lost",
 );
 
-pub const UNSEEN: Scenario = Scenario {
+pub const PARTITIONED_FROM_CONTROLLERS: Scenario = Scenario {
     name: "master-unseen",
     about: "controller mode on 5.5.0: the master is partitioned from the controllers for 30 s, and no acknowledged \
             message is lost",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run: partition_from_controllers,
 };
@@ -39,7 +39,7 @@ const PARTITION_TIME: Duration = Duration::from_secs(30);
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    cut_leader(release, traffic, "is cut off", Host::disconnect, Host::reconnect, measured)
+    partition_master_and_verify(release, traffic, "is cut off", Host::disconnect, Host::reconnect, measured)
 }
 
 fn partition_from_controllers(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -47,11 +47,11 @@ fn partition_from_controllers(harness: &mut Harness, measured: &mut Measurements
     let controllers = release.pods("controller").iter().map(|pod| pod.host()).collect::<Result<Vec<_>>>()?;
     let traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     let (partition, rejoin) =
-        (|host: &Host| host.partition_from(&controllers), |host: &Host| host.rejoin(&controllers));
-    cut_leader(release, traffic, "reaches no controller", partition, rejoin, measured)
+        (|host: &Host| host.partition_from(&controllers), |host: &Host| host.heal_partition(&controllers));
+    partition_master_and_verify(release, traffic, "reaches no controller", partition, rejoin, measured)
 }
 
-fn cut_leader(
+fn partition_master_and_verify(
     release: &Release,
     mut traffic: Traffic,
     what: &str,
@@ -60,7 +60,7 @@ fn cut_leader(
     measured: &mut Measurements,
 ) -> Result<()> {
     traffic.await_progress()?;
-    let (leader, pod) = faults::leader(release, GROUP)?;
+    let (leader, pod) = faults::await_master(release, GROUP)?;
     let host = pod.host()?;
     traffic.record_fault(&format!("{} {what} for {} s", pod.name, PARTITION_TIME.as_secs()))?;
     cut(&host)?;

@@ -5,40 +5,40 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::guide::Guide;
-use super::harness::{GROUP, Harness, boot};
+use super::guide::GuideSession;
+use super::harness::{GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::testbed::{NODES, SPARE, Testbed};
+use crate::testbed::{NODES, SPARE_NODE, Testbed};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "node-replaced",
     about: "docs/guides/replace-node.md: a node is replaced, and the broker on the new node resyncs and is needed for \
             a failover",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-const PAGE: &str = "docs/guides/replace-node.md";
+const GUIDE_PATH: &str = "docs/guides/replace-node.md";
 
 /// The guide tells users to wait this long for topics to sync.
-const TOPIC_SYNC: Duration = Duration::from_secs(10);
+const TOPIC_SYNC_TIME: Duration = Duration::from_secs(10);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
-    let guide = Guide::open(testbed, PAGE)?;
-    let values = values(testbed)?;
-    let release = guide.start(&values)?;
-    boot(&release, measured)?;
+    let guide = GuideSession::open(testbed, GUIDE_PATH)?;
+    let values = local_volume_values(testbed)?;
+    let release = guide.install_cluster(&values)?;
+    await_cluster_ready(&release, measured)?;
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
     let (old, _) = NODES[1];
-    testbed.join_node(SPARE)?;
+    testbed.join_node(SPARE_NODE)?;
     traffic.record_fault(&format!("{old} goes"))?;
     guide.run_steps(&["leave"])?;
     traffic.await_progress()?;
@@ -47,11 +47,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     faults::await_healthy(&release, GROUP, 3)?;
     traffic.record_fault(&format!("{old} goes for good"))?;
     guide.run_steps(&["leave", "claims"])?;
-    guide.write_values(&values.replace(old, SPARE.0))?;
+    guide.write_values(&values.replace(old, SPARE_NODE.0))?;
     guide.run_steps(&["volumes", "whole"])?;
     let resynced = release.pod(&format!("{GROUP}-1"))?;
-    Assertion::Placement.check(resynced.node == SPARE.0, || format!("{} runs on {}", resynced.name, resynced.node))?;
-    thread::sleep(TOPIC_SYNC);
+    Assertion::Placement
+        .check(resynced.node == SPARE_NODE.0, || format!("{} runs on {}", resynced.name, resynced.node))?;
+    thread::sleep(TOPIC_SYNC_TIME);
     // From now on, a message is acknowledged only after the new broker has replicated it.
     traffic.record_fault("kill -9 of the master")?;
     let master = faults::kill_leader(&release, GROUP)?;
@@ -64,8 +65,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Returns values with a local volume on each node.
-fn values(testbed: &Testbed) -> Result<String> {
-    let small = std::fs::read_to_string(manifest::small_values(&testbed.tools))?;
+fn local_volume_values(testbed: &Testbed) -> Result<String> {
+    let small = std::fs::read_to_string(manifest::small_values_path(&testbed.tools))?;
     let nodes = NODES.map(|(node, _)| format!("- name: {node}\n")).concat();
     let local = "\nbroker:\n  persistence:\n    type: local\n    path: /disks\n";
     Ok(small.replacen("\nbroker:\n", local, 1) + "\nnodes:\n" + &nodes)

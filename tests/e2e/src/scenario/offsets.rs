@@ -7,45 +7,45 @@ use anyhow::{Context, Result};
 
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
 use crate::report::measured::Measurements;
-use crate::rocketmq::cluster::{Cluster, Offsets};
-use crate::rocketmq::remoting::{Code, Request};
-use crate::rocketmq::topics::{self, Metadata};
+use crate::rocketmq::cluster::{Cluster, ConsumerOffsets};
+use crate::rocketmq::remoting::{Request, RequestCode};
+use crate::rocketmq::topics::{self, MetadataEntry};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "offsets-replicated",
     about: "controller mode on 5.5.0: the revive offset of gRPC retries and a 2 MB offset table are replicated and \
             survive a failover",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
 /// The internal consumer group in which a master records its progress in scheduling retries for POP consumers.
-const REVIVE_GROUP: &str = "CID_RMQ_SYS_REVIVE_GROUP";
+const POP_REVIVE_CONSUMER_GROUP: &str = "CID_RMQ_SYS_REVIVE_GROUP";
 
 /// The number of topics and of consumer groups. With 100-character names, their offsets make a table of 2.1 MB.
-const NAMES: usize = 100;
+const TOPIC_AND_GROUP_COUNT: usize = 100;
 const NAME_LENGTH: usize = 100;
 
 const REPLICATION_TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let release = harness.install_dedicated("offsets", &[], measured)?;
+    let release = harness.install_dedicated_cluster("offsets", &[], measured)?;
     // Start a consumer: until the first pull, RocketMQ 5.5.0 replicates offsets itself, which would hide a failure.
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    let (master, _) = faults::leader(&release, GROUP)?;
-    let revive = release.cluster(|cluster| leave_unacknowledged(cluster, &master, traffic.topic()))?;
+    let (master, _) = faults::await_master(&release, GROUP)?;
+    let revive = release.with_admin_client(|cluster| pop_without_ack(cluster, &master, traffic.topic()))?;
     let revive_replicated = await_replication(&release, &revive).context("the revive offset");
-    let table = release.cluster(|cluster| fill_table(cluster, &master))?;
+    let table = release.with_admin_client(|cluster| fill_offset_table(cluster, &master))?;
     let table_replicated = await_replication(&release, &table).context("the large table");
-    assertion::all([revive_replicated, table_replicated])?;
+    assertion::combine_checks([revive_replicated, table_replicated])?;
 
     traffic.record_fault("failover with a large offset table")?;
     let killed = faults::kill_leader(&release, GROUP)?;
@@ -60,57 +60,65 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 /// Pops messages without acknowledging them. Returns the revive service's offset once the master has scheduled a retry.
 ///
 /// Committing the revive offset directly would require creating its consumer group, which no broker does by itself.
-fn leave_unacknowledged(cluster: &Cluster, master: &str, topic: &str) -> Result<Offsets> {
+fn pop_without_ack(cluster: &Cluster, master: &str, topic: &str) -> Result<ConsumerOffsets> {
     let consumers = "pop-consumers";
-    topics::create(cluster, GROUP, &[Metadata::consumer_group(consumers)], REPLICATION_TIMEOUT)?;
-    let pop = Request::new(Code::Pop)
-        .with("consumerGroup", consumers)
-        .with("topic", topic)
-        .with("queueId", 0)
-        .with("maxMsgNums", 1)
-        .with("invisibleTime", 5000)
+    topics::create_and_await_sync(cluster, GROUP, &[MetadataEntry::consumer_group(consumers)], REPLICATION_TIMEOUT)?;
+    let pop = Request::new(RequestCode::Pop)
+        .with_field("consumerGroup", consumers)
+        .with_field("topic", topic)
+        .with_field("queueId", 0)
+        .with_field("maxMsgNums", 1)
+        .with_field("invisibleTime", 5000)
         // The broker rejects a request that is older than `pollTime`, and all 16 requests share one `bornTime`.
-        .with("pollTime", REPLICATION_TIMEOUT.as_millis())
-        .with("bornTime", SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.as_millis())
-        .with("initMode", 0);
+        .with_field("pollTime", REPLICATION_TIMEOUT.as_millis())
+        .with_field("bornTime", SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.as_millis())
+        .with_field("initMode", 0);
     // Pop twice for each of the eight revive queues, which are used in turn: a queue's first entry has offset 0.
     (0..16).try_for_each(|_| cluster.request(master, &pop).map(drop))?;
     wait_for("revive offset on the master", REPLICATION_TIMEOUT, || {
-        let mut offsets = cluster.offsets(master)?;
-        offsets.retain(|name, queues| name.ends_with(REVIVE_GROUP) && queues.values().any(|offset| *offset > 0));
+        let mut offsets = cluster.consumer_offsets(master)?;
+        offsets.retain(|name, queues| {
+            name.ends_with(POP_REVIVE_CONSUMER_GROUP) && queues.values().any(|offset| *offset > 0)
+        });
         Ok((!offsets.is_empty()).then_some(offsets))
     })
 }
 
 /// Commits an offset for every pair of many topics and consumer groups, and returns these offsets.
-fn fill_table(cluster: &Cluster, master: &str) -> Result<Offsets> {
-    let names: Vec<String> = (0..NAMES).map(|number| format!("large-{number:0NAME_LENGTH$}")).collect();
-    let create = |name: &String| [Metadata::topic(name, 1), Metadata::consumer_group(name)];
+fn fill_offset_table(cluster: &Cluster, master: &str) -> Result<ConsumerOffsets> {
+    let names: Vec<String> = (0..TOPIC_AND_GROUP_COUNT).map(|number| format!("large-{number:0NAME_LENGTH$}")).collect();
+    let create = |name: &String| [MetadataEntry::topic(name, 1), MetadataEntry::consumer_group(name)];
     names.iter().flat_map(create).try_for_each(|new| new.send(cluster, master))?;
     // Replicas fetch all topics and consumer groups at once, so it is enough to wait for the last of each.
-    topics::create(cluster, GROUP, &create(&names[NAMES - 1]), REPLICATION_TIMEOUT)?;
+    topics::create_and_await_sync(cluster, GROUP, &create(&names[TOPIC_AND_GROUP_COUNT - 1]), REPLICATION_TIMEOUT)?;
     for topic in &names {
-        names.iter().try_for_each(|consumers| Metadata::consumer_offset(topic, consumers).send(cluster, master))?;
+        names
+            .iter()
+            .try_for_each(|consumers| MetadataEntry::consumer_offset(topic, consumers).send(cluster, master))?;
     }
-    let size = cluster.request(master, &Request::new(Code::AllConsumerOffsets))?.text()?.len();
+    let size = cluster.request(master, &Request::new(RequestCode::AllConsumerOffsets))?.text()?.len();
     log_progress(&format!("the master's offset table has {size} bytes"));
-    let mut offsets = cluster.offsets(master)?;
+    let mut offsets = cluster.consumer_offsets(master)?;
     offsets.retain(|name, _| name.starts_with("large-"));
-    anyhow::ensure!(size >= 2_000_000 && offsets.len() == NAMES * NAMES, "the master has {} offsets", offsets.len());
+    anyhow::ensure!(
+        size >= 2_000_000 && offsets.len() == TOPIC_AND_GROUP_COUNT * TOPIC_AND_GROUP_COUNT,
+        "the master has {} offsets",
+        offsets.len()
+    );
     Ok(offsets)
 }
 
 /// Waits until every broker has reached these offsets.
-fn await_replication(release: &Release, expected: &Offsets) -> Result<()> {
+fn await_replication(release: &Release, expected: &ConsumerOffsets) -> Result<()> {
     let expected: Vec<_> =
         expected.iter().flat_map(|(name, queues)| queues.iter().map(move |entry| (name, entry))).collect();
-    let reached = release.cluster(|cluster| {
+    let reached = release.with_admin_client(|cluster| {
         for broker in cluster.wait_for_members(GROUP, 3, REPLICATION_TIMEOUT)?.members.values() {
             let mut missing = expected.len();
             let polled = wait_for("replication", REPLICATION_TIMEOUT, || {
                 // Poll slowly, because each request makes the broker serialize its whole offset table.
                 std::thread::sleep(Duration::from_secs(1));
-                let actual = cluster.offsets(broker)?;
+                let actual = cluster.consumer_offsets(broker)?;
                 let lacks = |(name, (queue, offset)): &&(&String, _)| {
                     actual.get(*name).and_then(|queues| queues.get::<u32>(*queue)) < Some(*offset)
                 };
@@ -121,5 +129,5 @@ fn await_replication(release: &Release, expected: &Offsets) -> Result<()> {
         }
         Ok(())
     });
-    Assertion::PositionsKept.attribute(reached)
+    Assertion::PositionsKept.attribute_error(reached)
 }

@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::controllers::{colocate_master, leader_controller};
+use super::controllers::{colocate_master_with_controller, leader_controller};
 use super::faults;
 use super::harness::{GROUP, Harness};
-use super::traffic::{ClientKind, MAX_EXTERNAL_GAP, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario};
-use crate::process::{output, wait_for};
+use super::traffic::{ClientKind, MAX_EXTERNAL_SEND_GAP, Traffic};
+use super::{ROCKETMQ_5, RunTier, Scenario};
+use crate::process::{capture_stdout, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -19,9 +19,9 @@ pub const BY_NAME: Scenario = Scenario {
     name: "outside",
     about: "an external client with hosts entries keeps working while the master's node and then a replica's node are \
             disconnected",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
-    run: by_name,
+    run: run_with_host_names,
 };
 
 pub const WITH_CONTROLLERS: Scenario = BY_NAME
@@ -29,14 +29,14 @@ pub const WITH_CONTROLLERS: Scenario = BY_NAME
         "master-outside",
         "controller mode on 5.5.0: `outside`, with the leader controller on the master's node",
     )
-    .in_long_runs();
+    .only_in_full_runs();
 
 pub const REBOOTED: Scenario = Scenario {
     name: "node-rebooted",
     about: "the master's node and then a replica's node lose power; their Pods restart with new addresses",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
-    run: rebooted,
+    run: run_with_node_reboots,
 };
 
 pub const REBOOTED_WITH_CONTROLLERS: Scenario = REBOOTED.with_controllers(
@@ -48,34 +48,34 @@ pub const REBOOTED_WITH_CONTROLLERS: Scenario = REBOOTED.with_controllers(
 pub const BY_ADDRESS: Scenario = Scenario {
     name: "outside-by-address",
     about: "`outside` with node addresses, without hosts entries or CoreDNS changes",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
-    run: by_address,
+    run: run_with_node_addresses,
 };
 
 /// The node port of the first name server in examples/three-nodes.yaml. The next constant is `rmq`'s default.
-const BY_NAME_PORT: u16 = 29870;
-const BY_ADDRESS_PORT: u16 = 30001;
+const THREE_NODES_NAMESRV_PORT: u16 = 29870;
+const DEFAULT_NAMESRV_NODE_PORT: u16 = 30001;
 
 /// A sysctl that makes dead TCP connections time out after six retransmissions instead of fifteen.
-const SHORT_TCP_TIMEOUT: &str = "net.ipv4.tcp_retries2=6";
+const SHORT_TCP_TIMEOUT_SYSCTL: &str = "net.ipv4.tcp_retries2=6";
 
-fn by_name(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    fail_nodes(release, &names(), DISCONNECT, RECONNECT, measured)
+    fail_nodes_under_load(release, &client_with_hosts_file(), DISCONNECT_NODE, RECONNECT_NODE, measured)
 }
 
 /// Reboots nodes under load. Their Pods get new addresses, and connections to the old addresses hang without a reset.
 /// By default, the kernel times these connections out after 15 minutes; until then a server cannot rejoin its group.
-fn rebooted(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_with_node_reboots(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    fail_nodes(release, &names(), lose_power, power_on, measured)
+    fail_nodes_under_load(release, &client_with_hosts_file(), power_off, power_on, measured)
 }
 
 /// Powers a node off, after reducing the TCP timeout of brokers and name servers to 25 s.
-fn lose_power(release: &Release, node: &str) -> Result<()> {
+fn power_off(release: &Release, node: &str) -> Result<()> {
     for pod in release.pods("broker").iter().chain(&release.pods("namesrv")) {
-        output(pod.host()?.command("sysctl").args(["-q", "-w", SHORT_TCP_TIMEOUT]))?;
+        capture_stdout(pod.host()?.command("sysctl").args(["-q", "-w", SHORT_TCP_TIMEOUT_SYSCTL]))?;
     }
     release.testbed.power_off_node(node)
 }
@@ -84,24 +84,27 @@ fn lose_power(release: &Release, node: &str) -> Result<()> {
 fn power_on(release: &Release, node: &str) -> Result<()> {
     release.testbed.power_on_node(node)?;
     if !release.pods("controller").is_empty() {
-        faults::restart(release, "controller")?;
+        faults::rolling_restart(release, "controller")?;
     }
     Ok(())
 }
 
 /// Returns an external client for examples/three-nodes.yaml, with the name servers and brokers in its hosts file.
-pub fn names() -> ClientKind {
+pub fn client_with_hosts_file() -> ClientKind {
     let hosts = (0..).zip(NODES).map(|(member, (_, address))| {
         format!("{address}\trocketmq-namesrv-{member}\n{address}\trocketmq-broker-{member}\n")
     });
-    ClientKind::Outside { name_servers: name_servers("rocketmq-namesrv-", BY_NAME_PORT), hosts: hosts.collect() }
+    ClientKind::Outside {
+        name_servers: name_servers("rocketmq-namesrv-", THREE_NODES_NAMESRV_PORT),
+        hosts: hosts.collect(),
+    }
 }
 
-fn by_address(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // This example uses the same node ports as the shared cluster.
-    let release = harness.install_dedicated("by-address", &["-f", "examples/by-address.yaml"], measured)?;
-    let kind = ClientKind::Outside { name_servers: name_servers("", BY_ADDRESS_PORT), hosts: String::new() };
-    fail_nodes(&release, &kind, DISCONNECT, RECONNECT, measured)?;
+    let release = harness.install_dedicated_cluster("by-address", &["-f", "examples/by-address.yaml"], measured)?;
+    let kind = ClientKind::Outside { name_servers: name_servers("", DEFAULT_NAMESRV_NODE_PORT), hosts: String::new() };
+    fail_nodes_under_load(&release, &kind, DISCONNECT_NODE, RECONNECT_NODE, measured)?;
     harness.delete_release(&release)
 }
 
@@ -120,10 +123,10 @@ const UNREADY_TIMEOUT: Duration = Duration::from_mins(1);
 /// An operation on a node.
 type NodeAction = fn(&Release, &str) -> Result<()>;
 
-const DISCONNECT: NodeAction = |release, node| release.testbed.disconnect_node(node);
-const RECONNECT: NodeAction = |release, node| release.testbed.reconnect_node(node);
+const DISCONNECT_NODE: NodeAction = |release, node| release.testbed.disconnect_node(node);
+const RECONNECT_NODE: NodeAction = |release, node| release.testbed.reconnect_node(node);
 
-fn fail_nodes(
+fn fail_nodes_under_load(
     release: &Release,
     kind: &ClientKind,
     fail: NodeAction,
@@ -131,12 +134,12 @@ fn fail_nodes(
     measured: &mut Measurements,
 ) -> Result<()> {
     if !release.pods("controller").is_empty() {
-        colocate_master(release)?;
+        colocate_master_with_controller(release)?;
     }
-    let mut traffic = Assertion::OutsideSends.attribute(Traffic::start(release, GROUP, kind))?;
-    traffic.max_gap = MAX_EXTERNAL_GAP;
-    Assertion::OutsideSends.attribute(traffic.await_progress())?;
-    let (leader, pod) = faults::leader(release, GROUP)?;
+    let mut traffic = Assertion::OutsideSends.attribute_error(Traffic::start(release, GROUP, kind))?;
+    traffic.max_gap = MAX_EXTERNAL_SEND_GAP;
+    Assertion::OutsideSends.attribute_error(traffic.await_progress())?;
+    let (leader, pod) = faults::await_master(release, GROUP)?;
     traffic.record_fault(&format!("{}, the leader's node, disappears", pod.node))?;
     fail(release, &pod.node)?;
     faults::await_failover(release, GROUP, &leader)?;
@@ -144,7 +147,7 @@ fn fail_nodes(
     traffic.record_fault(&format!("{} is back", pod.node))?;
     restore(release, &pod.node)?;
     faults::await_healthy(release, GROUP, 3)?;
-    let (_, leader) = faults::leader(release, GROUP)?;
+    let (_, leader) = faults::await_master(release, GROUP)?;
     let follower = release.pods("broker").into_iter().find(|pod| pod.node != leader.node);
     if let Some(follower) = follower {
         traffic.record_fault(&format!("{}, a follower's node, disappears", follower.node))?;
@@ -157,7 +160,7 @@ fn fail_nodes(
         restore(release, &follower.node)?;
     }
     traffic.await_progress()?;
-    let (_, leader) = faults::leader(release, GROUP)?;
+    let (_, leader) = faults::await_master(release, GROUP)?;
     traffic
         .record_fault(&format!("the API server no longer hears {}, the leader's node, which works on", leader.node))?;
     release.testbed.kubelet.set_unreachable(&leader.node, true);

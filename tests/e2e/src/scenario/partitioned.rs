@@ -8,10 +8,10 @@ use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, Result};
 
-use super::controllers::{colocate_master, ensure_no_election, group_state};
+use super::controllers::{colocate_master_with_controller, ensure_no_election, group_state};
 use super::harness::{GROUP, Harness};
-use super::traffic::{ClientKind, MAX_GAP, MIN_MESSAGES, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::traffic::{ClientKind, MAX_SEND_GAP, MIN_MESSAGES, Traffic};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::kubelet::pods::PodHandle;
 use crate::network::Host;
 use crate::process::wait_for;
@@ -20,36 +20,37 @@ use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
 use crate::report::measured::Measurements;
 
-pub const FROM_NAME_SERVER: Scenario = Scenario {
+pub const NAME_SERVER_PARTITION: Scenario = Scenario {
     name: "master-partitioned",
     about: "controller mode on 5.5.0: the master is partitioned from its replicas and first name server; no early \
             election, no lost message",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
-    run: from_name_server,
+    run: partition_from_name_server,
 };
 
-pub const BRIEFLY: Scenario = Scenario {
+pub const BRIEF_PARTITION: Scenario = Scenario {
     name: "node-cut-briefly",
     about: "controller mode on 5.5.0: the node of the master and the leader controller is disconnected for 4 to 5 s; \
             no message is lost",
-    run: briefly,
-    ..FROM_NAME_SERVER
+    run: partition_node_briefly,
+    ..NAME_SERVER_PARTITION
 };
 
-pub const UNTIL_FAILOVER: Scenario = Scenario {
+pub const PARTITION_UNTIL_FAILOVER: Scenario = Scenario {
     name: "master-returns",
     about: "controller mode on 5.5.0: the master is isolated with a producer, and returns just after the failover; no \
             message is lost",
-    run: until_failover,
-    ..FROM_NAME_SERVER
+    run: partition_until_failover,
+    ..NAME_SERVER_PARTITION
 };
 
 /// How long a partition lasts: longer than the replicas' timeout for a master, but shorter than the controllers'.
 const PARTITION_TIME: Duration = Duration::from_secs(8);
 
 /// Partition lengths around two timeouts: replicas give up on a master after 3 to 4 s, and disconnect after 5 s.
-const BRIEF_CUTS: [Duration; 3] = [Duration::from_secs(4), Duration::from_millis(4500), Duration::from_secs(5)];
+const BRIEF_PARTITION_TIMES: [Duration; 3] =
+    [Duration::from_secs(4), Duration::from_millis(4500), Duration::from_secs(5)];
 
 /// The wait after a partition heals. A replica that decided on an election during the partition can request it late.
 const SETTLE_TIME: Duration = Duration::from_secs(15);
@@ -57,17 +58,17 @@ const SETTLE_TIME: Duration = Duration::from_secs(15);
 const ROUNDS: usize = 2;
 
 /// The number of producers in each of the two client Pods.
-const SENDERS: usize = 3;
+const PRODUCERS_PER_CLIENT: usize = 3;
 
-fn from_name_server(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn partition_from_name_server(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let clients = Clients::connect(harness.shared_cluster(measured)?)?;
     let release = clients.release;
     for _ in 0..ROUNDS {
-        clients.under_load("the master loses its replicas and first name server", measured, |master| {
+        clients.inject_under_load("the master loses its replicas and first name server", measured, |master| {
             let epoch = group_state(release, GROUP)?.master_epoch;
             let replicas = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid);
-            let unreachable = hosts(replicas.chain(release.pods("namesrv").into_iter().take(1)))?;
-            partition(&[master.host()?], &unreachable, || {
+            let unreachable = network_hosts(replicas.chain(release.pods("namesrv").into_iter().take(1)))?;
+            with_partition(&[master.host()?], &unreachable, || {
                 sleep(PARTITION_TIME);
                 ensure_no_election(release, epoch, "although the master reached the controllers and two name servers")
             })
@@ -76,29 +77,29 @@ fn from_name_server(harness: &mut Harness, measured: &mut Measurements) -> Resul
     Ok(())
 }
 
-fn briefly(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn partition_node_briefly(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let clients = Clients::connect(harness.shared_cluster(measured)?)?;
-    for cut in BRIEF_CUTS {
-        colocate_master(clients.release)?;
-        clients.under_load(&format!("the master's node is cut off for {cut:?}"), measured, |master| {
+    for cut in BRIEF_PARTITION_TIMES {
+        colocate_master_with_controller(clients.release)?;
+        clients.inject_under_load(&format!("the master's node is cut off for {cut:?}"), measured, |master| {
             let wait = || {
                 sleep(cut);
                 Ok(())
             };
-            clients.isolate(|pod| pod.node == master.node, wait)
+            clients.with_pods_isolated(|pod| pod.node == master.node, wait)
         })?;
     }
     Ok(())
 }
 
-fn until_failover(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn partition_until_failover(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let clients = Clients::connect(harness.shared_cluster(measured)?)?;
     let epoch = || group_state(clients.release, GROUP).map(|group| group.master_epoch);
     for _ in 0..ROUNDS {
-        clients.under_load("the master is cut off until the failover", measured, |master| {
+        clients.inject_under_load("the master is cut off until the failover", measured, |master| {
             let before = epoch()?;
-            let failover = || wait_for("failover", MAX_GAP, || Ok((epoch()? > before).then_some(())));
-            clients.isolate(|pod| pod.uid == master.uid, || Assertion::OneLeader.attribute(failover()))
+            let failover = || wait_for("failover", MAX_SEND_GAP, || Ok((epoch()? > before).then_some(())));
+            clients.with_pods_isolated(|pod| pod.uid == master.uid, || Assertion::OneLeader.attribute_error(failover()))
         })?;
     }
     Ok(())
@@ -116,7 +117,7 @@ struct Clients<'a> {
 impl<'a> Clients<'a> {
     fn connect(release: &'a Release) -> Result<Self> {
         let remote = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
-        let local = Traffic::join(release, remote.topic(), &ClientKind::with_defaults(release))?;
+        let local = Traffic::connect_to_topic(release, remote.topic(), &ClientKind::with_defaults(release))?;
         // Warm up both JVMs now, so that neither loads the client library while the other's producers use the CPU.
         remote.await_first_message()?;
         local.await_first_message()?;
@@ -124,24 +125,27 @@ impl<'a> Clients<'a> {
     }
 
     /// Injects a fault while both clients send without pause, then reads every acknowledged message back.
-    fn under_load(
+    fn inject_under_load(
         &self,
         name: &str,
         measured: &mut Measurements,
         fault: impl FnOnce(&PodHandle) -> Result<()>,
     ) -> Result<()> {
         let release = self.release;
-        let loads =
-            [(&self.remote, self.remote.load(GROUP, SENDERS)?), (&self.local, self.local.load(GROUP, SENDERS)?)];
+        let loads = [
+            (&self.remote, self.remote.start_load(GROUP, PRODUCERS_PER_CLIENT)?),
+            (&self.local, self.local.start_load(GROUP, PRODUCERS_PER_CLIENT)?),
+        ];
         let sending = || {
             loads.iter().try_for_each(|(client, topics)| {
-                let seen = client.driver().wait_for_acknowledged(&topics[0], SystemTime::now(), MIN_MESSAGES, MAX_GAP);
-                Assertion::Gap.attribute(seen).map(drop)
+                let seen =
+                    client.driver().wait_for_acknowledged(&topics[0], SystemTime::now(), MIN_MESSAGES, MAX_SEND_GAP);
+                Assertion::Gap.attribute_error(seen).map(drop)
             })
         };
         sending()?;
         let before = group_state(release, GROUP)?.master_epoch;
-        let (_, master) = faults::leader(release, GROUP)?;
+        let (_, master) = faults::await_master(release, GROUP)?;
         log_progress(name);
         let injected = fault(&master);
         sleep(SETTLE_TIME);
@@ -149,27 +153,35 @@ impl<'a> Clients<'a> {
         sending()?;
         let elections = group_state(release, GROUP)?.master_epoch - before;
         measured.notes.push(format!("{name}: {elections} elections"));
-        let audits = loads.iter().map(|(client, topics)| client.end_load(topics).map(drop));
-        assertion::all(audits.chain([injected])).context(name.to_owned())
+        let audits = loads.iter().map(|(client, topics)| client.stop_and_verify_load(topics).map(drop));
+        assertion::combine_checks(audits.chain([injected])).context(name.to_owned())
     }
 
     /// Partitions some Pods from the other Pods and from the remote client, while `meanwhile` runs.
-    fn isolate(&self, is_isolated: impl Fn(&PodHandle) -> bool, meanwhile: impl FnOnce() -> Result<()>) -> Result<()> {
+    fn with_pods_isolated(
+        &self,
+        is_isolated: impl Fn(&PodHandle) -> bool,
+        meanwhile: impl FnOnce() -> Result<()>,
+    ) -> Result<()> {
         let servers =
             ["broker", "controller", "namesrv"].into_iter().flat_map(|component| self.release.pods(component));
         let (isolated, others): (Vec<_>, Vec<_>) = servers.partition(|pod| is_isolated(pod));
-        partition(&hosts(isolated)?, &[hosts(others)?, vec![self.remote.host()?]].concat(), meanwhile)
+        with_partition(
+            &network_hosts(isolated)?,
+            &[network_hosts(others)?, vec![self.remote.host()?]].concat(),
+            meanwhile,
+        )
     }
 }
 
-fn hosts(pods: impl IntoIterator<Item = Arc<PodHandle>>) -> Result<Vec<Arc<Host>>> {
+fn network_hosts(pods: impl IntoIterator<Item = Arc<PodHandle>>) -> Result<Vec<Arc<Host>>> {
     pods.into_iter().map(|pod| pod.host()).collect()
 }
 
 /// Drops all packets between two sets of hosts, for as long as `meanwhile` runs.
-fn partition(side: &[Arc<Host>], rest: &[Arc<Host>], meanwhile: impl FnOnce() -> Result<()>) -> Result<()> {
+fn with_partition(side: &[Arc<Host>], rest: &[Arc<Host>], meanwhile: impl FnOnce() -> Result<()>) -> Result<()> {
     side.iter().try_for_each(|host| host.partition_from(rest))?;
     let result = meanwhile();
-    side.iter().try_for_each(|host| host.rejoin(rest))?;
+    side.iter().try_for_each(|host| host.heal_partition(rest))?;
     result
 }

@@ -7,32 +7,32 @@ use serde_json::Value;
 
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario, faults};
+use super::{RunTier, Scenario, faults};
 use crate::manifest;
-use crate::process::{output, wait_for};
+use crate::process::{capture_stdout, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::testbed::{NODES, Testbed};
 
-pub const TOO_MANY: Scenario = Scenario {
+pub const MORE_BROKERS_THAN_NODES: Scenario = Scenario {
     name: "five-members",
     about: "five brokers on three nodes: rmq warns about two Pods, and exactly two stay Pending",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
-    run: too_many,
+    run: check_excess_brokers_pending,
 };
 
 pub const DRAIN: Scenario = Scenario {
     name: "drain",
     about: "kubectl drain evicts one node's Pods, and the PodDisruptionBudget blocks the drain of a second node",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
-    run: drain,
+    run: run_drain_scenario,
 };
 
 /// Checks that broker `i` runs on node `i`, which has its volume and its advertised address.
-pub fn check_pinning(release: &Release) -> Result<()> {
+pub fn check_broker_node_pinning(release: &Release) -> Result<()> {
     for (member, (node, _)) in NODES.iter().enumerate() {
         let pod = release.pod(&format!("{GROUP}-{member}"))?;
         Assertion::Placement
@@ -41,9 +41,9 @@ pub fn check_pinning(release: &Release) -> Result<()> {
     Ok(())
 }
 
-fn too_many(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
+fn check_excess_brokers_pending(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let values = ["-f", "tests/e2e/values/five-members.yaml"];
-    let warned = manifest::findings(&harness.testbed.tools, &values)?;
+    let warned = manifest::render_findings(&harness.testbed.tools, &values)?;
     let names_both = warned.contains("RMQ310") && ["broker-3", "broker-4"].iter().all(|name| warned.contains(name));
     Assertion::Placement.check(names_both, || format!("rmq does not warn of both Pods:\n{warned}"))?;
     let release = Release::install(&harness.testbed, "five", &values)?;
@@ -51,7 +51,7 @@ fn too_many(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
         let waiting = pending_reasons(&release)?;
         Ok((release.pods("broker").len() == 3 && waiting.len() == 2).then_some(waiting))
     });
-    for reason in Assertion::Placement.attribute(waiting)? {
+    for reason in Assertion::Placement.attribute_error(waiting)? {
         let is_expected = reason.contains("3 node(s) didn't match pod anti-affinity rules");
         Assertion::Placement.check(is_expected, || format!("the scheduler says: {reason}"))?;
     }
@@ -63,16 +63,16 @@ pub fn pending_reasons(release: &Release) -> Result<Vec<String>> {
     let pods = release.testbed.client().list("v1", "Pod", Some(&release.namespace))?;
     let brokers =
         pods.iter().filter(|pod| pod["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(GROUP)));
-    Ok(brokers.filter(|pod| pod["spec"]["nodeName"].is_null()).filter_map(reason).collect())
+    Ok(brokers.filter(|pod| pod["spec"]["nodeName"].is_null()).filter_map(scheduler_message).collect())
 }
 
-fn reason(pod: &Value) -> Option<String> {
+fn scheduler_message(pod: &Value) -> Option<String> {
     let conditions = pod["status"]["conditions"].as_array()?;
     let scheduled = conditions.iter().find(|condition| condition["type"] == "PodScheduled")?;
     scheduled["message"].as_str().map(str::to_owned)
 }
 
-fn drain(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_drain_scenario(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
@@ -82,11 +82,11 @@ fn drain(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Drains the master's node, checks that a second node cannot be drained, and uncordons both.
 pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
-    let (testbed, (_, master)) = (&release.testbed, faults::leader(release, GROUP)?);
+    let (testbed, (_, master)) = (&release.testbed, faults::await_master(release, GROUP)?);
     let first = master.node.as_str();
     let (second, _) = NODES.into_iter().find(|(node, _)| *node != first).context("only one node")?;
     traffic.record_fault(&format!("drain of {first}, which has the master"))?;
-    Assertion::Placement.attribute(kubectl_drain(testbed, first, "120s"))?;
+    Assertion::Placement.attribute_error(kubectl_drain(testbed, first, "120s"))?;
     traffic.await_progress()?;
     let rejected = kubectl_drain(testbed, second, "10s").err().map(|error| format!("{error:#}")).unwrap_or_default();
     let by_budget = rejected.contains("would violate the pod's disruption budget");
@@ -95,14 +95,14 @@ pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
     testbed.cordon(first, false)?;
     testbed.cordon(second, false)?;
     faults::await_healthy(release, GROUP, 3)?;
-    check_pinning(release)
+    check_broker_node_pinning(release)
 }
 
 /// Runs `kubectl drain` on a node.
 pub fn kubectl_drain(testbed: &Testbed, node: &str, timeout: &str) -> Result<()> {
     let mut kubectl = testbed.kubectl();
     kubectl.args(["drain", node, "--delete-emptydir-data", &format!("--timeout={timeout}")]);
-    let printed = output(&mut kubectl).with_context(|| format!("draining {node}"))?;
+    let printed = capture_stdout(&mut kubectl).with_context(|| format!("draining {node}"))?;
     ensure!(!printed.is_empty(), "kubectl drain says nothing");
     Ok(())
 }

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::clients::{LOCATIONS, SampleRun};
+use super::clients::{CLIENT_LOCATIONS, SampleClientRun};
 use super::faults;
 use super::harness::{GROUP, Harness};
-use super::{Extent, ROCKETMQ_5, Scenario, topics};
+use super::{ROCKETMQ_5, RunTier, Scenario, topics};
 use crate::parallel;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -20,7 +20,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "proxies",
     about: "gRPC and remoting clients work through proxies, in-cluster and externally, also after the master and a \
             proxy are killed",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
     run,
 };
@@ -30,7 +30,7 @@ const TOPIC: &str = "orders";
 const READY_TIMEOUT: Duration = Duration::from_mins(2);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let release = harness.install_dedicated("mq", &["-f", "examples/proxies.yaml"], measured)?;
+    let release = harness.install_dedicated_cluster("mq", &["-f", "examples/proxies.yaml"], measured)?;
     topics::await_created(&release)?;
     await_ready(&release)?;
     run_clients(&release, "first", &["java", "java-grpc", "go-grpc", "python", "node", "spring"])?;
@@ -52,15 +52,17 @@ pub(super) fn await_ready(release: &Release) -> Result<()> {
     let result = wait_for("two proxies that are ready", READY_TIMEOUT, || {
         Ok((release.pods("proxy").iter().filter(|pod| pod.snapshot().is_ready).count() == 2).then_some(()))
     });
-    Assertion::Ready.attribute(result)
+    Assertion::Ready.attribute_error(result)
 }
 
 fn run_clients(release: &Release, run: &'static str, languages: &[&str]) -> Result<()> {
-    let samples = SampleRun { release, example: "proxies", hosts: String::new(), run, account: None, authority: None };
+    let samples =
+        SampleClientRun { release, example: "proxies", hosts: String::new(), run, account: None, authority: None };
     // More parallel clients would starve the brokers of CPU and cause timeouts.
     languages.chunks(2).try_for_each(|batch| {
-        let runs = LOCATIONS.into_iter().flat_map(|location| batch.iter().map(move |language| (*language, location)));
-        let results = parallel::try_map(runs, |(language, location)| samples.succeeds(language, location, TOPIC));
-        Assertion::OutsideSends.attribute(results.map(drop))
+        let runs =
+            CLIENT_LOCATIONS.into_iter().flat_map(|location| batch.iter().map(move |language| (*language, location)));
+        let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, TOPIC));
+        Assertion::OutsideSends.attribute_error(results.map(drop))
     })
 }

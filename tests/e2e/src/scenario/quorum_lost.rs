@@ -7,14 +7,14 @@ use anyhow::Result;
 use super::faults;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "quorum-lost",
     about: "two of three brokers are down: no message is acknowledged or lost, and sending resumes when they return",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -22,13 +22,13 @@ pub const SCENARIO: Scenario = Scenario {
 /// How long the master may still acknowledge messages that were already replicated.
 const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
 
-const WITHOUT_QUORUM: Duration = Duration::from_secs(15);
+const QUORUM_OUTAGE_TIME: Duration = Duration::from_secs(15);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    let (_, leader) = faults::leader(release, GROUP)?;
+    let (_, leader) = faults::await_master(release, GROUP)?;
     let followers: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.uid != leader.uid).collect();
     traffic.record_fault("both followers are killed")?;
     for pod in &followers {
@@ -36,7 +36,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         pod.kill();
     }
     std::thread::sleep(IN_FLIGHT_TIME);
-    let acknowledged = traffic.acknowledged_during(WITHOUT_QUORUM)?;
+    let acknowledged = traffic.acknowledged_during(QUORUM_OUTAGE_TIME)?;
     Assertion::Quorum
         .check(acknowledged == 0, || format!("{acknowledged} messages were acknowledged by one member of three"))?;
     for pod in &followers {

@@ -6,23 +6,23 @@ use anyhow::Result;
 
 use super::harness::{GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::rocketmq::audit::audit;
+use crate::rocketmq::audit::audit_topic;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "replicated",
     about: "replicated.yaml on 5.5.0: a group serves reads without its master, and rejects every send without its \
             replicas",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-const MESSAGES: u32 = 1_000;
+const MESSAGE_COUNT: u32 = 1_000;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
@@ -30,13 +30,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = Release::install(&harness.testbed, "replicated", &arguments)?;
     await_groups(&release, &[GROUP], 3, measured)?;
     let traffic = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
-    let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;
+    let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
-    Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGES), || sent.summary())?;
+    Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
     let master = release.pod(&format!("{GROUP}-0"))?;
     master.block_restart();
     master.kill();
-    traffic.await_consumed(MESSAGES)?;
+    traffic.await_consumed(MESSAGE_COUNT)?;
     let rejected = traffic.driver().send(traffic.topic(), 1, Duration::ZERO, Duration::from_mins(1))?;
     Assertion::Quorum.check(rejected.acknowledged == 0, || "a message was taken without a master".to_owned())?;
     let replicas = [1, 2].map(|ordinal| release.pod(&format!("{GROUP}-{ordinal}")));
@@ -47,7 +47,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     }
     master.allow_restart();
     let ready = wait_for("master", Duration::from_mins(2), || Ok(master.snapshot().is_ready.then_some(())));
-    Assertion::Ready.attribute(ready)?;
+    Assertion::Ready.attribute_error(ready)?;
     let alone = traffic.driver().send(traffic.topic(), 3, Duration::ZERO, Duration::from_mins(1))?;
     let is_told = alone.acknowledged == 0 && alone.other_statuses.is_empty();
     Assertion::Quorum.check(is_told, || format!("no replica, and not only errors: {}", alone.summary()))?;
@@ -55,10 +55,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         pod.allow_restart();
     }
     faults::await_healthy(&release, GROUP, 3)?;
-    traffic.driver().produce(traffic.topic(), Duration::from_millis(5), None)?;
+    traffic.driver().start_producing(traffic.topic(), Duration::from_millis(5), None)?;
     traffic.await_progress()?;
     let more = traffic.driver().stop_producing(traffic.topic())?;
-    let read = audit(traffic.driver(), traffic.topic(), &[more.file], Duration::from_mins(1))?;
+    let read = audit_topic(traffic.driver(), traffic.topic(), &[more.file], Duration::from_mins(1))?;
     measured.record_reconciliation(&read.reconciliation);
     Assertion::NothingLost.check(read.reconciliation.lost.is_empty(), || read.reconciliation.describe_lost())?;
     harness.delete_release(&release)

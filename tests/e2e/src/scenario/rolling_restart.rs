@@ -7,7 +7,7 @@ use anyhow::Result;
 use super::faults;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::control_plane::RolloutBehaviour;
 use crate::progress::log_progress;
 use crate::release::Release;
@@ -17,7 +17,7 @@ use crate::report::measured::Measurements;
 pub const SCENARIO: Scenario = Scenario {
     name: "rolling-restart",
     about: "kubectl rollout restart of every server: they exit on SIGTERM one at a time, and no message is lost",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -34,24 +34,24 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let before: BTreeSet<String> = release.pods("broker").iter().map(|pod| pod.uid.clone()).collect();
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
+    traffic.commit_idle_consumer_offset(GROUP)?;
     let has_controllers = !release.pods("controller").is_empty();
     if has_controllers {
         testbed.control_plane.set_rollout_behaviour(&testbed.tools.kubernetes, RolloutBehaviour::Legacy)?;
-        one_is_down(release, &mut traffic)?;
+        check_down_broker_blocks_rollout(release, &mut traffic)?;
     }
     for component in ["namesrv", "controller", "broker"] {
         if release.pods(component).is_empty() {
             continue;
         }
         traffic.record_fault(&format!("rollout restart of {component}"))?;
-        faults::restart(release, component)?;
+        faults::rolling_restart(release, component)?;
         traffic.await_progress()?;
     }
     faults::await_healthy(release, GROUP, 3)?;
     traffic.await_progress()?;
     testbed.control_plane.set_rollout_behaviour(&testbed.tools.kubernetes, RolloutBehaviour::Current)?;
-    let text = format!("the client after its own retries: {}", traffic.errors()?);
+    let text = format!("the client after its own retries: {}", traffic.describe_send_errors()?);
     log_progress(&text);
     measured.notes.push(text);
     let not_restarted = release.pods("broker").into_iter().filter(|pod| before.contains(&pod.uid)).count();
@@ -70,12 +70,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Checks that the restart procedure of docs/modes.md blocks while a broker is down, and that sending continues.
-fn one_is_down(release: &Release, traffic: &mut Traffic) -> Result<()> {
+fn check_down_broker_blocks_rollout(release: &Release, traffic: &mut Traffic) -> Result<()> {
     let missing = release.pod(&format!("{GROUP}-0"))?;
     traffic.record_fault(&format!("{} is down, and a restart waits for it", missing.name))?;
     missing.block_restart();
     missing.kill();
-    Assertion::Rollout.attribute(faults::ensure_rollout_blocks(release, "broker"))?;
+    Assertion::Rollout.attribute_error(faults::ensure_rollout_blocks(release, "broker"))?;
     traffic.await_progress()?;
     missing.allow_restart();
     Ok(())

@@ -30,7 +30,7 @@ impl<'a> Shell<'a> {
         let kubectl = tools.kubernetes.join("kubectl");
         let defaults = [("kubectl", kubectl.as_path()), ("kubectl-rmq", &tools.rmq), ("rmq", &tools.rmq)];
         for (name, program) in defaults.iter().chain(others) {
-            link(program, &programs.join(name))?;
+            create_symlink(program, &programs.join(name))?;
         }
         let rest = std::env::var_os("PATH").unwrap_or_default();
         let path = std::env::join_paths(std::iter::once(programs).chain(std::env::split_paths(&rest)))?;
@@ -47,16 +47,16 @@ impl<'a> Shell<'a> {
 
     /// Runs the code block after a marker, and returns its stdout.
     pub fn step_output(&self, guide: &'static str, marker: &str) -> Result<String> {
-        let commands = self.block(guide, marker)?;
+        let commands = self.read_code_block(guide, marker)?;
         // `kubectl diff` exits with 1 if there are differences.
         let code = i32::from(commands.contains("kubectl diff"));
         // `set -e` stops at the first failing command, as a user would. Programs in the working directory come first.
         let printed = self.run(&format!("set -e\nPATH=$PWD:$PATH\n{commands}"), code).context(guide);
-        Assertion::Commands.attribute(printed)
+        Assertion::Commands.attribute_error(printed)
     }
 
     /// Returns the code block after a marker in a guide.
-    pub fn block(&self, guide: &str, marker: &str) -> Result<String> {
+    pub fn read_code_block(&self, guide: &str, marker: &str) -> Result<String> {
         let text = fs::read_to_string(self.testbed.tools.project.join(guide))?;
         let (_, rest) =
             text.split_once(&format!("<!-- {marker} -->\n```")).with_context(|| format!("{guide}: {marker}?"))?;
@@ -85,6 +85,6 @@ impl<'a> Shell<'a> {
     }
 }
 
-pub fn link(target: &Path, name: &Path) -> Result<()> {
+pub fn create_symlink(target: &Path, name: &Path) -> Result<()> {
     std::os::unix::fs::symlink(target, name).with_context(|| format!("cannot make {}", name.display()))
 }

@@ -6,25 +6,25 @@ use anyhow::{Context, Result};
 
 use super::harness::{GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, MIN_MESSAGES, Traffic};
-use super::{Extent, Scenario, faults};
+use super::{RunTier, Scenario, faults};
 use crate::control_plane::disk::Disk;
-use crate::control_plane::storage::SHARED;
-use crate::kubelet::volumes::shared_path;
+use crate::control_plane::storage::SHARED_CLASS;
+use crate::kubelet::volumes::shared_storage_path;
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::rocketmq::audit::audit;
+use crate::rocketmq::audit::audit_topic;
 use crate::rocketmq::ledger;
 use crate::tools::Tool;
 
-const MESSAGES: u32 = 600;
+const MESSAGE_COUNT: u32 = 600;
 const OTHER_GROUP: &str = "rocketmq-broker-g1";
 
 /// The send interval before the power loss: too slow to fill the pages that RocketMQ, by default, waits for to flush.
-const TRICKLE_INTERVAL: Duration = Duration::from_millis(200);
-const TRICKLE_TIME: Duration = Duration::from_secs(3);
+const SLOW_SEND_INTERVAL: Duration = Duration::from_millis(200);
+const SLOW_SEND_TIME: Duration = Duration::from_secs(3);
 
 /// Messages acknowledged this soon before the power loss may be lost. The docs say 500 ms; two busy cores need more.
 const FLUSH_WINDOW_MS: u64 = 1_500;
@@ -33,24 +33,24 @@ pub const SCENARIO: Scenario = Scenario {
     name: "standalone",
     about: "standalone.yaml on 5.5.0: a broker's machine loses power, and only the most recent, unflushed messages are \
             lost",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[Tool::RocketMq("5.5.0")],
     run,
 };
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let disk = Disk::mount_at(&shared_path(&harness.testbed.scratch, "/volumes"), &harness.testbed.scratch)?;
-    let class = format!("broker.persistence.storageClass={SHARED}");
+    let disk = Disk::mount_at(&shared_storage_path(&harness.testbed.scratch, "/volumes"), &harness.testbed.scratch)?;
+    let class = format!("broker.persistence.storageClass={SHARED_CLASS}");
     let release =
         Release::install(&harness.testbed, "standalone", &["-f", "examples/standalone.yaml", "--set", &class])?;
     await_groups(&release, &[GROUP, OTHER_GROUP], 1, measured)?;
     let traffic = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
-    let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;
+    let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
     Assertion::InsideSends.check(sent.acknowledged >= MIN_MESSAGES, || sent.summary())?;
-    traffic.driver().produce(traffic.topic(), TRICKLE_INTERVAL, None)?;
-    std::thread::sleep(TRICKLE_TIME);
+    traffic.driver().start_producing(traffic.topic(), SLOW_SEND_INTERVAL, None)?;
+    std::thread::sleep(SLOW_SEND_TIME);
     let broker = release.pod(&format!("{GROUP}-0"))?;
     log_progress(&format!("{} loses its power", broker.name));
     broker.block_restart();
@@ -63,9 +63,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let other = release.pod(&format!("{OTHER_GROUP}-0"))?;
     faults::stop_and_await_replacement(&release, &other, measured)?;
     faults::await_healthy(&release, GROUP, 1)?;
-    let last = ledger::acknowledged(&sent.file)?.iter().map(|message| message.at).max().unwrap_or_default();
+    let last = ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).max().unwrap_or_default();
     let mut reconciliation =
-        audit(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(5))?.reconciliation;
+        audit_topic(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(5))?.reconciliation;
     let unflushed = reconciliation.lost.extract_if(.., |message| last - message.at < FLUSH_WINDOW_MS).count();
     measured.notes.push(format!("{unflushed} messages were not yet on the disk"));
     measured.record_reconciliation(&reconciliation);

@@ -7,14 +7,14 @@ use anyhow::{Context, Result};
 use super::faults;
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::progress::log_progress;
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "store-emptied",
     about: "a broker restarts with an empty store, resyncs, and is then needed for the quorum",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -28,8 +28,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
-    let (leader, pod) = faults::leader(release, GROUP)?;
+    traffic.commit_idle_consumer_offset(GROUP)?;
+    let (leader, pod) = faults::await_master(release, GROUP)?;
     traffic.record_fault(&format!("{} loses its disk", pod.name))?;
     pod.block_restart();
     pod.kill();
@@ -44,7 +44,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // Topics are synced separately from messages, every ten seconds.
     traffic.await_topic_sync(GROUP)?;
     // After the next kill, every quorum includes the resynced broker, so each acknowledgement depends on that broker.
-    let (next, other) = faults::leader(release, GROUP)?;
+    let (next, other) = faults::await_master(release, GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with one refilled member left", other.name))?;
     other.block_restart();
     other.kill();

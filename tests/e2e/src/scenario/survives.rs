@@ -10,7 +10,7 @@ use serde::Deserialize;
 use super::hardened::stream::{self, Passes};
 use super::harness::{GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::helm::{Helm, parse_objects};
 use crate::kubelet::pods::PodHandle;
 use crate::progress::log_progress;
@@ -23,7 +23,7 @@ use crate::tools::Tool;
 pub const SCENARIO: Scenario = Scenario {
     name: "survives",
     about: "rmq survives correctly predicts availability, pauses and message loss for 24 pairs of cluster and failure",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Helm],
     run,
 };
@@ -31,13 +31,13 @@ pub const SCENARIO: Scenario = Scenario {
 /// A single-group cluster, and the failures to inject in order.
 struct Case {
     name: &'static str,
-    source: Source,
+    source: ManifestSource,
     members: usize,
     failures: &'static [Failure],
 }
 
 /// The source of the manifests.
-enum Source {
+enum ManifestSource {
     /// `rmq render` with these arguments.
     Rmq(&'static [&'static str]),
     /// The third-party test chart. It allows brokers to share a node, and the test schedules them all on one node.
@@ -46,7 +46,7 @@ enum Source {
     HardenedChart,
 }
 
-use Source::{Chart, HardenedChart, Rmq};
+use ManifestSource::{Chart, HardenedChart, Rmq};
 
 /// The Pods or nodes that fail, identified by their current role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,7 +130,7 @@ struct Prediction {
 }
 
 /// The time added to a predicted pause, because the two test cores are slower than the prediction assumes.
-const SLACK: Duration = Duration::from_secs(10);
+const PAUSE_TOLERANCE: Duration = Duration::from_secs(10);
 /// How long the master may still acknowledge messages that were already replicated.
 const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
 const OUTAGE_TIME: Duration = Duration::from_secs(25);
@@ -157,20 +157,20 @@ impl Case {
     /// Installs the cluster. Also returns the arguments that describe it to `rmq survives`.
     fn install(&self, testbed: &Arc<Testbed>, namespace: &str) -> Result<(Release, Vec<String>)> {
         if let Rmq(arguments) = self.source {
-            let release = Assertion::ApiServer.attribute(Release::install(testbed, namespace, arguments))?;
-            let input_arguments = release.arguments().to_vec();
+            let release = Assertion::ApiServer.attribute_error(Release::install(testbed, namespace, arguments))?;
+            let input_arguments = release.render_arguments().to_vec();
             return Ok((release, input_arguments));
         }
-        let mut manifests = stream::rendered(&Helm::v3(testbed)?, namespace, "broker.runAsRoot=true")?;
+        let mut manifests = stream::render_chart(&Helm::v3(testbed)?, namespace, "broker.runAsRoot=true")?;
         if matches!(self.source, HardenedChart) {
-            manifests = stream::post_rendered(testbed, &manifests, Passes::All)?;
+            manifests = stream::run_post_render(testbed, &manifests, Passes::All)?;
         } else {
             NODES[1..].iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
         }
         testbed.create_privileged_namespace(namespace)?;
         let file = testbed.scratch.path("chart.yaml");
         std::fs::write(&file, &manifests)?;
-        Assertion::ApiServer.attribute(stream::apply(testbed, &manifests))?;
+        Assertion::ApiServer.attribute_error(stream::apply(testbed, &manifests))?;
         let release = Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &manifests)?);
         Ok((release, vec!["-f".to_owned(), file.display().to_string()]))
     }
@@ -180,15 +180,15 @@ impl Case {
 fn check_prediction(release: &Release, input_arguments: &[String], case: &Case, failure: Failure) -> Result<String> {
     faults::await_healthy(release, GROUP, case.members)?;
     let outage = Outage::new(release, failure)?;
-    let prediction = predict(&release.testbed, input_arguments, &outage.names())?;
+    let prediction = run_rmq_survives(&release.testbed, input_arguments, &outage.target_names())?;
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     // Relax the general limit on pauses in sending, because the predicted pause is checked separately below.
     traffic.max_gap = Duration::from_mins(5);
     traffic.await_progress()?;
-    traffic.record_fault(&format!("{}: {} away", case.name, outage.names().join(" and ")))?;
+    traffic.record_fault(&format!("{}: {} away", case.name, outage.target_names().join(" and ")))?;
     outage.begin(release)?;
     if prediction.sending == "goes-on" {
-        traffic.await_progress_within(Duration::from_secs(prediction.pause) + SLACK)?;
+        traffic.await_progress_within(Duration::from_secs(prediction.pause) + PAUSE_TOLERANCE)?;
     } else {
         std::thread::sleep(IN_FLIGHT_TIME);
         let acknowledged = traffic.acknowledged_during(OUTAGE_TIME)?;
@@ -220,7 +220,7 @@ enum Outage {
 
 impl Outage {
     fn new(release: &Release, failure: Failure) -> Result<Self> {
-        let (_, master) = faults::leader(release, GROUP)?;
+        let (_, master) = faults::await_master(release, GROUP)?;
         let replicas = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid);
         let replica = || replicas.clone().next().context("no replica");
         let two = |component: &str| release.pods(component).into_iter().take(2);
@@ -237,7 +237,7 @@ impl Outage {
         })
     }
 
-    fn names(&self) -> Vec<String> {
+    fn target_names(&self) -> Vec<String> {
         match self {
             Self::Pods(pods) => pods.iter().map(|pod| pod.name.clone()).collect(),
             Self::Nodes(nodes) => nodes.clone(),
@@ -265,7 +265,7 @@ impl Outage {
 }
 
 /// Runs `rmq survives`. It exits with 1 if it predicts an outage, so the exit code is ignored.
-fn predict(testbed: &Testbed, input_arguments: &[String], names: &[String]) -> Result<Prediction> {
+fn run_rmq_survives(testbed: &Testbed, input_arguments: &[String], names: &[String]) -> Result<Prediction> {
     let mut rmq = Command::new(&testbed.tools.rmq);
     rmq.current_dir(&testbed.tools.project).args(["survives", "-q", "-o", "json", "--without", &names.join(",")]);
     let response = rmq.args(input_arguments).output().context("rmq does not start")?;

@@ -2,11 +2,11 @@
 
 use anyhow::Result;
 
-use super::accounts::{CERTIFICATE, certificate};
-use super::authority::Authority;
-use super::harness::{GROUP, Harness, smoke_test_passes};
+use super::accounts::{TLS_SECRET_NAME, render_certificate};
+use super::authority::CertificateAuthority;
+use super::harness::{GROUP, Harness, check_smoke_test};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -15,32 +15,32 @@ pub const SCENARIO: Scenario = Scenario {
     name: "tls-switched",
     about: "TLS is enabled step by step on a running cluster: plaintext clients work until the last step, and no \
             message is lost",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let release = harness.install_dedicated("mq", &["-f", "examples/minimal.yaml"], measured)?;
-    let data = Authority::new(&harness.testbed.scratch, "company")?.sign(&certificate(&release)?)?;
-    release.add_secret(CERTIFICATE, &data)?;
+    let release = harness.install_dedicated_cluster("mq", &["-f", "examples/minimal.yaml"], measured)?;
+    let data = CertificateAuthority::new(&harness.testbed.scratch, "company")?.sign(&render_certificate(&release)?)?;
+    release.add_secret(TLS_SECRET_NAME, &data)?;
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
     for mode in ["offered", "preferred"] {
         traffic.record_fault(&format!("tls.mode: {mode}"))?;
-        switch(&release, mode)?;
+        switch_tls_mode(&release, mode)?;
         traffic.await_progress()?;
     }
     traffic.verify(measured)?;
-    let required = switch(&release, "required")?;
-    smoke_test_passes(&required)?;
+    let required = switch_tls_mode(&release, "required")?;
+    check_smoke_test(&required)?;
     harness.delete_release(&release)
 }
 
 /// Applies a TLS mode and waits for the rollouts.
-fn switch(release: &Release, mode: &str) -> Result<Release> {
-    let setting = format!("tls.enabled=true,tls.secret={CERTIFICATE},tls.mode={mode}");
-    let changed = Assertion::ApiServer.attribute(release.upgrade(&["--set", &setting]))?;
+fn switch_tls_mode(release: &Release, mode: &str) -> Result<Release> {
+    let setting = format!("tls.enabled=true,tls.secret={TLS_SECRET_NAME},tls.mode={mode}");
+    let changed = Assertion::ApiServer.attribute_error(release.upgrade(&["--set", &setting]))?;
     for component in ["namesrv", "controller", "broker"] {
         faults::await_rollout(release, component)?;
     }

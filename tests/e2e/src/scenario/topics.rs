@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 
 use super::harness::{GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
@@ -19,7 +19,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "topics",
     about: "declared topics reach a broker that was down, a newly elected master and a new group; queue counts never \
             shrink",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
@@ -28,48 +28,51 @@ const GROUPS: [&str; 2] = [GROUP, "rocketmq-broker-g1"];
 const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let first =
-        harness.install_dedicated("topics", &["--set-json", r#"topics=[{"name":"orders","queues":6}]"#], measured)?;
+    let first = harness.install_dedicated_cluster(
+        "topics",
+        &["--set-json", r#"topics=[{"name":"orders","queues":6}]"#],
+        measured,
+    )?;
     await_created(&first)?;
-    let (_, master) = faults::leader(&first, GROUP)?;
+    let (_, master) = faults::await_master(&first, GROUP)?;
     let down_replica = first.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
     down_replica.block_restart();
     down_replica.kill();
     let second = first.upgrade(&["--set-json", r#"topics=[{"name":"orders","queues":4},{"name":"late"}]"#])?;
-    let is_created = || Ok(second.pod_logs(second.topics_job()?).contains("created topic late").then_some(()));
-    Assertion::TopicSynced.attribute(wait_for("a topic that the master knows", TIMEOUT, is_created))?;
+    let is_created = || Ok(second.pod_logs(second.topics_job_name()?).contains("created topic late").then_some(()));
+    Assertion::TopicSynced.attribute_error(wait_for("a topic that the master knows", TIMEOUT, is_created))?;
     let master = faults::kill_leader(&second, GROUP)?;
-    let is_done = second.pod_logs(second.topics_job()?).contains("exist on every broker");
+    let is_done = second.pod_logs(second.topics_job_name()?).contains("exist on every broker");
     Assertion::TopicSynced.check(!is_done, || "the Job ended while a broker was away".to_owned())?;
     master.allow_restart();
     down_replica.allow_restart();
     await_created(&second)?;
-    queues(&second, "orders", 6)?;
-    queues(&second, "late", 8)?;
+    check_queue_count(&second, "orders", 6)?;
+    check_queue_count(&second, "late", 8)?;
     let grown = second.upgrade(&["--set", "broker.groups=2"])?;
     await_groups(&grown, &GROUPS, 3, measured)?;
     await_created(&grown)?;
-    both_groups_accept(&grown)?;
+    check_both_groups_writable(&grown)?;
     harness.delete_release(&grown)
 }
 
 /// Waits until the topics Job has created the declared topics on every broker.
 pub(super) fn await_created(release: &Release) -> Result<()> {
-    let (succeeded, log) = Assertion::TopicSynced.attribute(release.await_topics_job())?;
+    let (succeeded, log) = Assertion::TopicSynced.attribute_error(release.await_topics_job())?;
     log.lines().for_each(log_progress);
     Assertion::TopicSynced.check(succeeded, || log)
 }
 
-fn queues(release: &Release, topic: &str, want: u64) -> Result<()> {
-    let actual = release.cluster(|cluster| topics::queues(cluster, GROUP, topic));
-    let actual = Assertion::TopicSynced.attribute(actual)?;
+fn check_queue_count(release: &Release, topic: &str, want: u64) -> Result<()> {
+    let actual = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, GROUP, topic));
+    let actual = Assertion::TopicSynced.attribute_error(actual)?;
     Assertion::TopicSynced.check(actual == [want; 3], || format!("{topic} has {actual:?} queues, not {want}"))
 }
 
-fn both_groups_accept(release: &Release) -> Result<()> {
-    let traffic = Traffic::join(release, "orders", &ClientKind::Inside)?;
+fn check_both_groups_writable(release: &Release) -> Result<()> {
+    let traffic = Traffic::connect_to_topic(release, "orders", &ClientKind::Inside)?;
     let sent = traffic.driver().send("orders", 200, Duration::ZERO, TIMEOUT)?;
     let accepting: BTreeSet<String> =
-        ledger::acknowledged(&sent.file)?.into_iter().map(|message| message.position.broker).collect();
+        ledger::parse_acked_messages(&sent.file)?.into_iter().map(|message| message.position.broker).collect();
     Assertion::InsideSends.check(accepting.iter().eq(GROUPS), || format!("only {accepting:?} took messages"))
 }

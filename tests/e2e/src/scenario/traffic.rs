@@ -16,22 +16,22 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::{FaultImpact, Measurements, Seconds};
-use crate::rocketmq::audit::audit;
+use crate::rocketmq::audit::audit_topic;
 use crate::rocketmq::driver::replies::ProducerStats;
 use crate::rocketmq::driver::{Driver, Options};
-use crate::rocketmq::ledger::gaps::{Fault, gaps, longest};
+use crate::rocketmq::ledger::gaps::{Fault, find_longest_gap, longest_gap_per_fault};
 use crate::rocketmq::ledger::{self};
-use crate::rocketmq::topics::{self, Metadata};
+use crate::rocketmq::topics::{self, MetadataEntry};
 
 /// The minimum number of acknowledged messages before and after each fault.
 pub const MIN_MESSAGES: u64 = 500;
 
 /// The longest allowed interval without an acknowledgement.
-pub const MAX_GAP: Duration = Duration::from_mins(1);
+pub const MAX_SEND_GAP: Duration = Duration::from_mins(1);
 
 /// The longest allowed pause in sending for an external client after the master's node fails. The pause is usually
 /// 12 s, but has reached 59 s.
-pub const MAX_EXTERNAL_GAP: Duration = Duration::from_secs(90);
+pub const MAX_EXTERNAL_SEND_GAP: Duration = Duration::from_secs(90);
 
 /// The time to acknowledge [`MIN_MESSAGES`]. It allows eight per second, because starting servers use most of the CPU.
 const PROGRESS_TIMEOUT: Duration = Duration::from_mins(1);
@@ -40,7 +40,7 @@ const PROGRESS_TIMEOUT: Duration = Duration::from_mins(1);
 const SEND_INTERVAL: Duration = Duration::from_millis(5);
 
 /// The route refresh interval of the sample clients. The library's default of 30 s delays recovery by up to 29 s.
-const ROUTE_REFRESH: Duration = Duration::from_secs(1);
+const ROUTE_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 const DEFAULT_ROUTE_REFRESH: Duration = Duration::from_secs(30);
 
 const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
@@ -81,7 +81,7 @@ pub enum ClientKind {
 impl ClientKind {
     /// Returns a client Pod with the library's default settings that uses the cluster's name servers.
     pub fn with_defaults(release: &Release) -> Self {
-        Self::Existing { name_servers: name_servers_inside(release), account: ["", ""] }
+        Self::Existing { name_servers: internal_name_servers(release), account: ["", ""] }
     }
 }
 
@@ -96,7 +96,7 @@ pub struct Traffic<'a> {
     pub max_lost: usize,
     faults: Vec<Fault>,
     /// A broker group, and an idle consumer's offset that the broker group must still have at the end of the test.
-    idle_offset: Option<(String, Metadata)>,
+    idle_offset: Option<(String, MetadataEntry)>,
     /// The network endpoint of an in-cluster client.
     host: Option<Arc<Host>>,
 }
@@ -109,24 +109,24 @@ impl<'a> Traffic<'a> {
 
     /// Starts producing and consuming.
     pub fn begin(self) -> Result<Self> {
-        self.driver.consume(&self.topic, &consumer_group(&self.topic))?;
-        self.driver.produce(&self.topic, SEND_INTERVAL, None)?;
+        self.driver.start_consuming(&self.topic, &consumer_group(&self.topic))?;
+        self.driver.start_producing(&self.topic, SEND_INTERVAL, None)?;
         Ok(self)
     }
 
     /// Creates a topic and starts an idle client.
     pub fn connect(release: &'a Release, group: &str, kind: &ClientKind) -> Result<Self> {
-        Self::join(release, &create_topic(release, group, TOPIC_TIMEOUT)?, kind)
+        Self::connect_to_topic(release, &create_topic(release, group, TOPIC_TIMEOUT)?, kind)
     }
 
     /// Starts an idle client for an existing topic.
-    pub fn join(release: &'a Release, topic: &str, kind: &ClientKind) -> Result<Self> {
-        let (driver, host) = start_driver(release, kind, &unique_name("client"))?;
+    pub fn connect_to_topic(release: &'a Release, topic: &str, kind: &ClientKind) -> Result<Self> {
+        let (driver, host) = start_java_client(release, kind, &unique_name("client"))?;
         Ok(Self {
             release,
             driver,
             topic: topic.to_owned(),
-            max_gap: MAX_GAP,
+            max_gap: MAX_SEND_GAP,
             max_lost: 0,
             faults: Vec::new(),
             idle_offset: None,
@@ -163,17 +163,19 @@ impl<'a> Traffic<'a> {
     pub fn await_progress_within(&self, limit: Duration) -> Result<()> {
         let now = SystemTime::now();
         let first = self.driver.wait_for_acknowledged(&self.topic, now, 1, limit);
-        Assertion::Gap.attribute(first)?;
+        Assertion::Gap.attribute_error(first)?;
         let all = self.driver.wait_for_acknowledged(&self.topic, now, MIN_MESSAGES, PROGRESS_TIMEOUT);
-        Assertion::Rate.attribute(all).map(drop)
+        Assertion::Rate.attribute_error(all).map(drop)
     }
 
     /// Waits until every broker of the group has the client's topic and, if committed, the idle consumer's offset.
     pub fn await_topic_sync(&self, group: &str) -> Result<()> {
         if let Some((_, offset)) = &self.idle_offset {
             let new = slice::from_ref(offset);
-            let synced = self.release.cluster(|cluster| topics::create(cluster, group, new, TOPIC_TIMEOUT));
-            Assertion::PositionsKept.attribute(synced)?;
+            let synced = self
+                .release
+                .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, new, TOPIC_TIMEOUT));
+            Assertion::PositionsKept.attribute_error(synced)?;
         }
         create_topics(self.release, group, slice::from_ref(&self.topic), TOPIC_TIMEOUT)
     }
@@ -181,20 +183,27 @@ impl<'a> Traffic<'a> {
     /// Commits an offset for an idle consumer group, and waits until it is replicated to every broker.
     ///
     /// Another consumer must be running: until the first pull, RocketMQ 5.5.0 replicates offsets itself.
-    pub fn commit_idle_offset(&mut self, group: &str) -> Result<()> {
+    pub fn commit_idle_consumer_offset(&mut self, group: &str) -> Result<()> {
         let consumers = format!("{}-resting", self.topic);
-        let offset = Metadata::consumer_offset(&self.topic, &consumers);
-        let new = [Metadata::consumer_group(&consumers), offset.clone()];
-        let synced = self.release.cluster(|cluster| topics::create(cluster, group, &new, TOPIC_TIMEOUT));
+        let offset = MetadataEntry::consumer_offset(&self.topic, &consumers);
+        let new = [MetadataEntry::consumer_group(&consumers), offset.clone()];
+        let synced = self
+            .release
+            .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &new, TOPIC_TIMEOUT));
         self.idle_offset = Some((group.to_owned(), offset));
-        Assertion::PositionsKept.attribute(synced)
+        Assertion::PositionsKept.attribute_error(synced)
     }
 
     /// Starts a consumer and waits until it has received `count` messages.
     pub fn await_consumed(&self, count: u32) -> Result<()> {
         let group = consumer_group(&self.topic);
-        self.driver.consume(&self.topic, &group)?;
-        Assertion::NothingLost.attribute(self.driver.wait_for_received(&self.topic, &group, count.into(), READ_TIMEOUT))
+        self.driver.start_consuming(&self.topic, &group)?;
+        Assertion::NothingLost.attribute_error(self.driver.wait_for_received(
+            &self.topic,
+            &group,
+            count.into(),
+            READ_TIMEOUT,
+        ))
     }
 
     /// Sleeps, and returns how many messages were acknowledged meanwhile.
@@ -208,21 +217,21 @@ impl<'a> Traffic<'a> {
     pub fn pause(&self, time: Duration) -> Result<()> {
         self.driver.stop_producing(&self.topic)?;
         std::thread::sleep(time);
-        self.driver.produce(&self.topic, SEND_INTERVAL, None).map(drop)
+        self.driver.start_producing(&self.topic, SEND_INTERVAL, None).map(drop)
     }
 
     /// Describes the failed sends so far.
-    pub fn errors(&self) -> Result<String> {
+    pub fn describe_send_errors(&self) -> Result<String> {
         let sent = self.driver.status()?.producing.remove(&self.topic);
         Ok(sent.context("nobody sends")?.summary())
     }
 
     /// Starts `senders` producers at full speed, each on a new topic, and returns the topics.
-    pub fn load(&self, group: &str, senders: usize) -> Result<Vec<String>> {
+    pub fn start_load(&self, group: &str, senders: usize) -> Result<Vec<String>> {
         let topics: Vec<String> = (0..senders).map(|_| unique_name("e2e-topic")).collect();
         create_topics(self.release, group, &topics, TOPIC_TIMEOUT)?;
         for topic in &topics {
-            self.driver.produce(topic, Duration::ZERO, None)?;
+            self.driver.start_producing(topic, Duration::ZERO, None)?;
         }
         Ok(topics)
     }
@@ -230,13 +239,13 @@ impl<'a> Traffic<'a> {
     /// Stops the producers on these topics, and checks that no message is lost. Returns the number of acknowledgements.
     ///
     /// The broker group must be accepting messages when this function is called.
-    pub fn end_load(&self, topics: &[String]) -> Result<u64> {
+    pub fn stop_and_verify_load(&self, topics: &[String]) -> Result<u64> {
         let sent: Vec<ProducerStats> =
             topics.iter().map(|topic| self.driver.stop_producing(topic)).collect::<Result<_>>()?;
         let mut lost = Vec::new();
         for (topic, sent) in topics.iter().zip(&sent) {
             let reconciliation =
-                audit(&self.driver, topic, slice::from_ref(&sent.file), DISPATCH_TIMEOUT)?.reconciliation;
+                audit_topic(&self.driver, topic, slice::from_ref(&sent.file), DISPATCH_TIMEOUT)?.reconciliation;
             lost.extend((!reconciliation.lost.is_empty()).then(|| reconciliation.describe_lost()));
         }
         Assertion::NothingLost.check(lost.is_empty(), || lost.join("\n"))?;
@@ -254,27 +263,30 @@ impl<'a> Traffic<'a> {
     pub fn verify(self, measured: &mut Measurements) -> Result<()> {
         let sent = self.driver.stop_producing(&self.topic)?;
         measured.rate = Some(sent.rate());
-        let acknowledged: Vec<u64> = ledger::acknowledged(&sent.file)?.iter().map(|message| message.at).collect();
-        let gap = longest(&acknowledged, sent.started_ms, sent.ended_ms).length();
+        let acknowledged: Vec<u64> =
+            ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).collect();
+        let gap = find_longest_gap(&acknowledged, sent.started_ms, sent.ended_ms).length();
         measured.longest_gap = Some(Seconds::from(gap));
-        for (fault, gap) in self.faults.iter().zip(gaps(&acknowledged, sent.started_ms, sent.ended_ms, &self.faults)) {
+        for (fault, gap) in
+            self.faults.iter().zip(longest_gap_per_fault(&acknowledged, sent.started_ms, sent.ended_ms, &self.faults))
+        {
             let gap = Seconds::from(gap.length());
             measured.faults.push(FaultImpact { name: fault.name.clone(), gap });
         }
-        self.reconcile(&sent, measured)?;
+        self.verify_delivery(&sent, measured)?;
         if let Some((group, offset)) = &self.idle_offset {
-            let exists = self.release.cluster(|cluster| offset.exists(cluster, group));
+            let exists = self.release.with_admin_client(|cluster| offset.exists(cluster, group));
             let lost = || "consumers that rested would begin anew".to_owned();
-            Assertion::PositionsKept.attribute(exists).and_then(|is| Assertion::PositionsKept.check(is, lost))?;
+            Assertion::PositionsKept.attribute_error(exists).and_then(|is| Assertion::PositionsKept.check(is, lost))?;
         }
         Assertion::Gap.check(gap <= self.max_gap, || format!("nothing was acknowledged for {gap:.1?}"))?;
-        self.release.testbed.kubelet.check()?;
+        self.release.testbed.kubelet.ensure_no_failures()?;
         self.driver.quit()
     }
 
     /// Compares the acknowledged messages with the topic's content and with what the consumer received.
-    fn reconcile(&self, sent: &ProducerStats, measured: &mut Measurements) -> Result<()> {
-        let audit = audit(&self.driver, &self.topic, slice::from_ref(&sent.file), READ_TIMEOUT)?;
+    fn verify_delivery(&self, sent: &ProducerStats, measured: &mut Measurements) -> Result<()> {
+        let audit = audit_topic(&self.driver, &self.topic, slice::from_ref(&sent.file), READ_TIMEOUT)?;
         measured.record_reconciliation(&audit.reconciliation);
         Assertion::NothingLost
             .check(audit.reconciliation.lost.len() <= self.max_lost, || audit.reconciliation.describe_lost())?;
@@ -283,13 +295,13 @@ impl<'a> Traffic<'a> {
         let once = audit.reconciliation.duplicate_positions.len() <= self.max_lost
             && audit.reconciliation.misplaced.is_empty();
         Assertion::PositionsOnce.check(once, || audit.reconciliation.describe_positions())?;
-        let acknowledged = ledger::acknowledged(&sent.file)?;
+        let acknowledged = ledger::parse_acked_messages(&sent.file)?;
         let count = u64::try_from(acknowledged.len().saturating_sub(self.max_lost))?;
         let delivered = self.driver.wait_for_received(&self.topic, &consumer_group(&self.topic), count, READ_TIMEOUT);
-        Assertion::NothingLost.attribute(delivered)?;
+        Assertion::NothingLost.attribute_error(delivered)?;
         let received = self.driver.stop_consuming(&self.topic, &consumer_group(&self.topic))?;
         measured.given_again = Some(received.all.saturating_sub(received.distinct));
-        let missing = ledger::never_received(&acknowledged, &received.file)?;
+        let missing = ledger::never_received_ids(&acknowledged, &received.file)?;
         Assertion::NothingLost.check(missing.len() <= self.max_lost, || {
             let examples = missing.iter().take(5).map(String::as_str).collect::<Vec<_>>().join(", ");
             format!("the consumer was never given {} messages: {examples}, …", missing.len())
@@ -307,11 +319,13 @@ pub fn create_topic(release: &Release, group: &str, limit: Duration) -> Result<S
 }
 
 fn create_topics(release: &Release, group: &str, topics: &[String], limit: Duration) -> Result<()> {
-    let new: Vec<Metadata> = topics
+    let new: Vec<MetadataEntry> = topics
         .iter()
-        .flat_map(|topic| [Metadata::topic(topic, 4), Metadata::consumer_group(&consumer_group(topic))])
+        .flat_map(|topic| [MetadataEntry::topic(topic, 4), MetadataEntry::consumer_group(&consumer_group(topic))])
         .collect();
-    Assertion::TopicSynced.attribute(release.cluster(|cluster| topics::create(cluster, group, &new, limit)))
+    Assertion::TopicSynced.attribute_error(
+        release.with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &new, limit)),
+    )
 }
 
 /// Returns a topic's consumer group. All consumers of a group must subscribe to the same topics, so each topic has its
@@ -325,24 +339,26 @@ fn unique_name(prefix: &str) -> String {
     format!("{prefix}{}", NEXT.fetch_add(1, Ordering::Relaxed))
 }
 
-fn start_driver(release: &Release, kind: &ClientKind, name: &str) -> Result<(Driver, Option<Arc<Host>>)> {
+fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Result<(Driver, Option<Arc<Host>>)> {
     let testbed = &release.testbed;
     let version = release.version();
-    let (jars, classes) =
-        (for_version(&testbed.tools.rocketmq, version)?, for_version(&testbed.tools.driver, version)?);
+    let (jars, classes) = (
+        client_path_for_version(&testbed.tools.rocketmq, version)?,
+        client_path_for_version(&testbed.tools.driver, version)?,
+    );
     let dir = testbed.scratch.dir(&format!("clients/{name}"))?;
-    chown(&dir, Some(client_container::USER), Some(client_container::USER))?;
+    chown(&dir, Some(client_container::CLIENT_UID), Some(client_container::CLIENT_UID))?;
     let (namespace, host, name_servers, hosts) = match kind {
         ClientKind::Inside | ClientKind::Existing { .. } | ClientKind::Secured { .. } => {
             let host = Arc::new(testbed.network.add_pod(name)?);
             let addresses = match kind {
                 ClientKind::Existing { name_servers, .. } => name_servers.clone(),
-                _ => name_servers_inside(release),
+                _ => internal_name_servers(release),
             };
-            (host.namespace(), Some(host), addresses, String::new())
+            (host.netns_path(), Some(host), addresses, String::new())
         }
         ClientKind::Outside { name_servers, hosts } => {
-            (testbed.network.outside().namespace(), None, name_servers.clone(), hosts.clone())
+            (testbed.network.external_client().netns_path(), None, name_servers.clone(), hosts.clone())
         }
     };
     let config = client_container::ClientConfig {
@@ -351,15 +367,15 @@ fn start_driver(release: &Release, kind: &ClientKind, name: &str) -> Result<(Dri
         resolv_conf: host.as_ref().map(|_| crate::network::dns::resolv_conf(&release.namespace)),
         mounts: vec![jars.clone(), classes.clone(), dir.clone()],
         variables: match kind {
-            ClientKind::Secured { authorities, .. } => vec![tls_variable(&dir, authorities)?],
+            ClientKind::Secured { authorities, .. } => vec![java_tls_env_var(&dir, authorities)?],
             _ => Vec::new(),
         },
     };
-    let command = client_container::java(&testbed.tools, &testbed.scratch, name, &config)?;
+    let command = client_container::java_command(&testbed.tools, &testbed.scratch, name, &config)?;
     let (poll, account) = match kind {
         ClientKind::Existing { account, .. } => (DEFAULT_ROUTE_REFRESH, *account),
-        ClientKind::Secured { account, .. } => (ROUTE_REFRESH, *account),
-        _ => (ROUTE_REFRESH, ["", ""]),
+        ClientKind::Secured { account, .. } => (ROUTE_REFRESH_INTERVAL, *account),
+        _ => (ROUTE_REFRESH_INTERVAL, ["", ""]),
     };
     let name_servers = &name_servers;
     let options = Options { classes: &classes, jars: &jars, name_servers, dir: &dir, name, poll, account };
@@ -367,7 +383,7 @@ fn start_driver(release: &Release, kind: &ClientKind, name: &str) -> Result<(Dri
 }
 
 /// Returns the environment variable that makes a Java client use TLS and trust only these CAs.
-fn tls_variable(dir: &Path, authorities: &str) -> Result<(String, String)> {
+fn java_tls_env_var(dir: &Path, authorities: &str) -> Result<(String, String)> {
     let file = dir.join("authorities.crt");
     std::fs::write(&file, authorities)?;
     let options = ["enable=true", "test.mode.enable=false", "client.authServer=true", "client.trustCertPath="];
@@ -376,11 +392,11 @@ fn tls_variable(dir: &Path, authorities: &str) -> Result<(String, String)> {
 }
 
 /// Picks the client that matches the brokers' version. Older clients wait 3 s if a broker exits during a send.
-fn for_version(by_version: &std::collections::BTreeMap<String, PathBuf>, version: &str) -> Result<PathBuf> {
+fn client_path_for_version(by_version: &std::collections::BTreeMap<String, PathBuf>, version: &str) -> Result<PathBuf> {
     by_version.get(version).cloned().with_context(|| format!("no client of RocketMQ {version}"))
 }
 
-fn name_servers_inside(release: &Release) -> String {
+fn internal_name_servers(release: &Release) -> String {
     let names = release
         .pods("namesrv")
         .iter()

@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use super::harness::{Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, Scenario, faults};
+use super::{RunTier, Scenario, faults};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -14,7 +14,7 @@ use crate::report::measured::Measurements;
 pub const SCENARIO: Scenario = Scenario {
     name: "two-groups",
     about: "topics on two broker groups: one group loses its quorum, and the other stays writable",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
@@ -31,7 +31,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     );
     first.await_progress()?;
     second.await_progress()?;
-    let (_, leader) = faults::leader(&release, GROUPS[1])?;
+    let (_, leader) = faults::await_master(&release, GROUPS[1])?;
     let members = release.pods("broker-g1");
     let followers: Vec<_> = members.into_iter().filter(|pod| pod.uid != leader.uid).collect();
     for pod in &followers {

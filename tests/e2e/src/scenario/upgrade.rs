@@ -9,32 +9,32 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use super::change::under_load;
-use super::harness::{GROUP, Harness, boot};
+use super::change::apply_under_load;
+use super::harness::{GROUP, Harness, await_cluster_ready};
 use super::helm::CHART;
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::helm::{Helm, parse_objects};
 use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::rocketmq::remoting::{Code, Request};
+use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "upgraded",
     about: "controller mode on 5.5.0: a cluster from the oldest supported rmq is upgraded to the current manifests \
             under load; no message is lost",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
-    run: |harness, measured| run(harness, measured, OLDEST, None),
+    run: |harness, measured| run(harness, measured, OLDEST_RELEASE, None),
 };
 
 pub const WITH_COORDINATOR: Scenario = Scenario {
     name: "upgraded-coordinator",
     about: "`upgraded` for a later cluster, with coordinator sidecars and a topics Job",
-    run: |harness, measured| run(harness, measured, LATER, None),
+    run: |harness, measured| run(harness, measured, COORDINATOR_RELEASE, None),
     ..SCENARIO
 };
 
@@ -42,29 +42,29 @@ pub const BY_HELM: Scenario = Scenario {
     name: "upgraded-helm",
     about: "`upgraded` with Helm 3, which deletes the ConfigMap of the old brokers while they still run",
     tools: &[ROCKETMQ_5, Tool::Helm],
-    run: |harness, measured| run(harness, measured, OLDEST, Some(&Helm::v3(&harness.testbed)?)),
+    run: |harness, measured| run(harness, measured, OLDEST_RELEASE, Some(&Helm::v3(&harness.testbed)?)),
     ..SCENARIO
 };
 
 pub const WITH_COORDINATOR_BY_HELM: Scenario = Scenario {
     name: "upgraded-coordinator-helm",
     about: "`upgraded-coordinator` with Helm 4, which also deletes the old ConfigMap",
-    run: |harness, measured| run(harness, measured, LATER, Some(&Helm::v4(&harness.testbed)?)),
+    run: |harness, measured| run(harness, measured, COORDINATOR_RELEASE, Some(&Helm::v4(&harness.testbed)?)),
     ..BY_HELM
 };
 
 /// The manifests that earlier `rmq` versions rendered for `small.yaml`. Do not edit them: they stand for live clusters.
-const MANIFESTS: &str = "tests/e2e/released";
+const RELEASED_MANIFESTS_DIR: &str = "tests/e2e/released";
 const NAMESPACE: &str = "upgraded";
 
 /// The name of a manifest file in tests/e2e/released, and the `rmq render` arguments with which it was rendered.
-type Released = (&'static str, &'static [&'static str]);
+type ReleasedManifest = (&'static str, &'static [&'static str]);
 
-const OLDEST: Released = ("controller.yaml", &[]);
-const LATER: Released = ("coordinator.yaml", &["--set-json", r#"topics=[{"name":"orders"}]"#]);
+const OLDEST_RELEASE: ReleasedManifest = ("controller.yaml", &[]);
+const COORDINATOR_RELEASE: ReleasedManifest = ("coordinator.yaml", &["--set-json", r#"topics=[{"name":"orders"}]"#]);
 
 /// The ConfigMap with the probe and preStop scripts of the brokers that earlier `rmq` versions rendered.
-const OLD_SCRIPTS: &str = "rocketmq-broker-config-controller";
+const OLD_SCRIPTS_CONFIG_MAP: &str = "rocketmq-broker-config-controller";
 
 const BROKER_PORT: u16 = 10911;
 const REPLACE_TIMEOUT: Duration = Duration::from_mins(8);
@@ -72,28 +72,28 @@ const REPLACE_TIMEOUT: Duration = Duration::from_mins(8);
 fn run(
     harness: &mut Harness,
     measured: &mut Measurements,
-    (file, arguments): Released,
+    (file, arguments): ReleasedManifest,
     helm: Option<&Helm>,
 ) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     let release = Release::prepare(testbed, NAMESPACE, arguments, |_| Ok(()))?;
-    let old = fs::read_to_string(testbed.tools.project.join(MANIFESTS).join(file))?;
+    let old = fs::read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS_DIR).join(file))?;
     match helm {
-        Some(helm) => Assertion::Helm.attribute(install(helm, &release, &old))?,
-        None => Assertion::ApiServer.attribute(release.apply(&parse_objects(testbed, NAMESPACE, &old)?))?,
+        Some(helm) => Assertion::Helm.attribute_error(install(helm, &release, &old))?,
+        None => Assertion::ApiServer.attribute_error(release.apply(&parse_objects(testbed, NAMESPACE, &old)?))?,
     }
-    boot(&release, measured)?;
+    await_cluster_ready(&release, measured)?;
     faults::await_healthy(&release, GROUP, 3)?;
-    under_load(&release, "the manifests of today are applied", measured, || {
+    apply_under_load(&release, "the manifests of today are applied", measured, || {
         let brokers = release.pods("broker").into_iter().map(OldBroker::new).collect();
         match helm {
-            Some(helm) => Assertion::Helm.attribute(upgrade(helm, &release))?,
-            None => Assertion::ApiServer.attribute(release.apply(&release.objects))?,
+            Some(helm) => Assertion::Helm.attribute_error(upgrade(helm, &release))?,
+            None => Assertion::ApiServer.attribute_error(release.apply(&release.objects))?,
         }
-        Assertion::Rollout.attribute(await_replacement(brokers))
+        Assertion::Rollout.attribute_error(await_replacement(brokers))
     })?;
-    if release.topics_job().is_ok() {
+    if release.topics_job_name().is_ok() {
         let (succeeded, log) = release.await_topics_job()?;
         Assertion::TopicSynced.check(succeeded, || log)?;
     }
@@ -107,15 +107,18 @@ fn install(helm: &Helm, release: &Release, manifests: &str) -> Result<()> {
     fs::write(chart.join("Chart.yaml"), "apiVersion: v2\nname: rocketmq\nversion: 0.0.1\n")?;
     fs::write(chart.join("manifests.yaml"), manifests)?;
     fs::write(chart.join("templates/all.yaml"), r#"{{ .Files.Get "manifests.yaml" }}"#)?;
-    helm.run(&["install", Release::NAME, &chart.display().to_string(), "-n", NAMESPACE]).map(drop)
+    helm.run(&["install", Release::DEFAULT_NAME, &chart.display().to_string(), "-n", NAMESPACE]).map(drop)
 }
 
 fn upgrade(helm: &Helm, release: &Release) -> Result<()> {
-    let mut call = vec!["upgrade", Release::NAME, CHART, "-n", NAMESPACE];
-    call.extend(release.arguments().iter().map(String::as_str));
+    let mut call = vec!["upgrade", Release::DEFAULT_NAME, CHART, "-n", NAMESPACE];
+    call.extend(release.render_arguments().iter().map(String::as_str));
     helm.run_with_post_renderer(&call)?;
-    let kept = release.testbed.client().find(&format!("/api/v1/namespaces/{NAMESPACE}/configmaps/{OLD_SCRIPTS}"))?;
-    ensure!(kept.is_none(), "Helm has not deleted ConfigMap {OLD_SCRIPTS}");
+    let kept = release
+        .testbed
+        .client()
+        .find(&format!("/api/v1/namespaces/{NAMESPACE}/configmaps/{OLD_SCRIPTS_CONFIG_MAP}"))?;
+    ensure!(kept.is_none(), "Helm has not deleted ConfigMap {OLD_SCRIPTS_CONFIG_MAP}");
     Ok(())
 }
 
@@ -142,7 +145,7 @@ impl OldBroker {
         if self.pod.is_deleted() {
             let address = SocketAddr::new(view.address.context("a Pod without an address")?.into(), BROKER_PORT);
             // A broker that is shutting down no longer responds.
-            if let Ok(response) = Request::new(Code::HaStatus).send(address, Duration::from_secs(1)) {
+            if let Ok(response) = Request::new(RequestCode::HaStatus).send(address, Duration::from_secs(1)) {
                 self.is_master =
                     response.body::<Value>()?["master"].as_bool().context("an HA status without a role")?;
             }

@@ -5,49 +5,57 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::guide::{Guide, NAMESPACE};
+use super::guide::{GuideSession, NAMESPACE};
 use super::harness::{GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest;
 use crate::process::wait_for;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
-pub const RAISED: Scenario = Scenario {
+pub const VERSION_UPGRADE: Scenario = Scenario {
     name: "version-raised",
     about: "docs/guides/upgrade.md from RocketMQ 5.2.0 to 5.5.0 while existing clients run: no message is lost",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::RocketMq("5.2.0")],
-    run: |harness, measured| change(harness, measured, ["5.2.0", "5.5.0"]),
+    run: |harness, measured| change_rocketmq_version(harness, measured, ["5.2.0", "5.5.0"]),
 };
 
-pub const LOWERED: Scenario = Scenario {
+pub const VERSION_DOWNGRADE: Scenario = Scenario {
     name: "version-lowered",
     about: "docs/guides/upgrade.md from RocketMQ 5.5.0 back to 5.2.0",
-    run: |harness, measured| change(harness, measured, ["5.5.0", "5.2.0"]),
-    ..RAISED
+    run: |harness, measured| change_rocketmq_version(harness, measured, ["5.5.0", "5.2.0"]),
+    ..VERSION_UPGRADE
 };
 
 /// The time for `mqadmin` to report every broker's new version. On a busy machine, it may omit a version at first.
 const VERSION_TIMEOUT: Duration = Duration::from_mins(1);
 
-fn change(harness: &mut Harness, measured: &mut Measurements, [before, after]: [&str; 2]) -> Result<()> {
-    let release = harness.install_dedicated(NAMESPACE, &["--set", &format!("version={before}")], measured)?;
-    let guide = Guide::open(&harness.testbed, "docs/guides/upgrade.md")?;
-    let small = fs::read_to_string(manifest::small_values(&harness.testbed.tools))?;
+fn change_rocketmq_version(
+    harness: &mut Harness,
+    measured: &mut Measurements,
+    [before, after]: [&str; 2],
+) -> Result<()> {
+    let release = harness.install_dedicated_cluster(NAMESPACE, &["--set", &format!("version={before}")], measured)?;
+    let guide = GuideSession::open(&harness.testbed, "docs/guides/upgrade.md")?;
+    let small = fs::read_to_string(manifest::small_values_path(&harness.testbed.tools))?;
     fs::write(guide.shell.dir.join("values.yaml"), format!("version: {after}\n{small}"))?;
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
+    traffic.commit_idle_consumer_offset(GROUP)?;
     let (diff, image) = (guide.step_output("look")?, format!("+        image: apache/rocketmq:{after}"));
     Assertion::Commands.check(diff.contains(&image), || format!("no {image} in\n{diff}"))?;
     traffic.record_fault(&format!("version: {after}"))?;
     guide.run_steps(&["apply", "wait"])?;
     let shown = format!("V{}", after.replace('.', "_"));
     let are_changed = || Ok((guide.step_output("versions")?.matches(&shown).count() == 3).then_some(()));
-    Assertion::Rollout.attribute(wait_for(&format!("three brokers with {shown}"), VERSION_TIMEOUT, are_changed))?;
+    Assertion::Rollout.attribute_error(wait_for(
+        &format!("three brokers with {shown}"),
+        VERSION_TIMEOUT,
+        are_changed,
+    ))?;
     faults::await_healthy(&release, GROUP, 3)?;
     traffic.await_progress()?;
     traffic.verify(measured)?;

@@ -6,37 +6,37 @@ use std::process::Command;
 use anyhow::Result;
 use common::process;
 
-use crate::project::{self, Scratch};
+use crate::project::{self, ScratchDir};
 use crate::tools;
 
-const JAVA_8: [&str; 5] = ["--release", "8", "-encoding", "UTF-8", "-proc:none"];
+const JAVA_8_FLAGS: [&str; 5] = ["--release", "8", "-encoding", "UTF-8", "-proc:none"];
 
 /// Compiles `agent/src` for the jar.
-pub fn for_jar(output: &Path) -> Result<()> {
-    process::run(ecj(output)?.args(project::files(&project::path("src"), "java")?))
+pub fn compile_jar_classes(output: &Path) -> Result<()> {
+    process::run(eclipse_compiler_command(output)?.args(project::find_files(&project::agent_path("src"), "java")?))
 }
 
 /// Compiles tests and the classes that they use, with the same compiler and options as the jar.
-pub fn tests(files: &[PathBuf], output: &Path) -> Result<()> {
-    let mut ecj = ecj(output)?;
-    ecj.arg("-cp").arg(std::env::join_paths(tools::JUNIT.jars()?)?);
-    ecj.arg("-sourcepath").arg(std::env::join_paths(["src", "test"].map(project::path))?);
+pub fn compile_tests(files: &[PathBuf], output: &Path) -> Result<()> {
+    let mut ecj = eclipse_compiler_command(output)?;
+    ecj.arg("-cp").arg(std::env::join_paths(tools::JUNIT.fetch_jars()?)?);
+    ecj.arg("-sourcepath").arg(std::env::join_paths(["src", "test"].map(project::agent_path))?);
     process::run(ecj.args(files))
 }
 
 /// Compiles all Java files with `javac`, whose warnings differ from those of the pinned Eclipse compiler.
-pub fn lint() -> Result<()> {
-    let output = Scratch::new("javac")?;
+pub fn lint_with_javac() -> Result<()> {
+    let output = ScratchDir::new("javac")?;
     let mut javac = Command::new("javac");
     // Disable the `options` lint, under which JDK 21 and later warn that Java 8 is obsolete.
-    javac.args(JAVA_8).args(["-Xlint:all,-options", "-Werror", "-d"]).arg(output.path());
-    javac.arg("-cp").arg(std::env::join_paths(tools::JUNIT.jars()?)?);
+    javac.args(JAVA_8_FLAGS).args(["-Xlint:all,-options", "-Werror", "-d"]).arg(output.path());
+    javac.arg("-cp").arg(std::env::join_paths(tools::JUNIT.fetch_jars()?)?);
     process::run(javac.args(project::java_files()?))
 }
 
-fn ecj(output: &Path) -> Result<Command> {
-    let mut ecj = tools::ECJ.java()?;
-    ecj.arg("org.eclipse.jdt.internal.compiler.batch.Main").args(JAVA_8);
+fn eclipse_compiler_command(output: &Path) -> Result<Command> {
+    let mut ecj = tools::ECLIPSE_COMPILER.java_command()?;
+    ecj.arg("org.eclipse.jdt.internal.compiler.batch.Main").args(JAVA_8_FLAGS);
     // Line numbers would enlarge the jar by a seventh. Stack traces still name the methods.
     ecj.args(["-g:none", "-failOnWarning", "-d"]).arg(output);
     Ok(ecj)

@@ -2,15 +2,15 @@
 
 use anyhow::{Context, Result, ensure};
 
-use crate::project::{self, Scratch};
+use crate::project::{self, ScratchDir};
 use crate::zip::Method;
 use crate::{compile, zip};
 
-const JAR: &str = "rmq-agent.jar";
+const JAR_FILE_NAME: &str = "rmq-agent.jar";
 
 /// The agent's entry class. It loads all other classes from a nested jar, which is compressed as a whole.
-const LAUNCHER: &str = "dev/rmq/agent/Launcher.class";
-const NESTED: &str = "dev/rmq/agent/classes.jar";
+const LAUNCHER_CLASS_PATH: &str = "dev/rmq/agent/Launcher.class";
+const NESTED_JAR_PATH: &str = "dev/rmq/agent/classes.jar";
 
 const MANIFEST: &str = "\
 Manifest-Version: 1.0
@@ -21,34 +21,35 @@ Premain-Class: dev.rmq.agent.Launcher
 /// Builds the jar. An unchanged file is not rewritten, because cargo would rebuild `rmq`.
 pub fn write() -> Result<()> {
     let jar = build()?;
-    let path = project::path(JAR);
+    let path = project::agent_path(JAR_FILE_NAME);
     let is_current = std::fs::read(&path).is_ok_and(|committed| committed == jar);
     if !is_current {
         std::fs::write(&path, &jar).with_context(|| format!("cannot write {}", path.display()))?;
     }
-    println!("agent/{JAR}: {} bytes, {}", jar.len(), if is_current { "unchanged" } else { "written" });
+    println!("agent/{JAR_FILE_NAME}: {} bytes, {}", jar.len(), if is_current { "unchanged" } else { "written" });
     Ok(())
 }
 
 /// Fails unless the committed jar equals a fresh build.
-pub fn verify() -> Result<()> {
-    let committed = std::fs::read(project::path(JAR)).with_context(|| format!("cannot read agent/{JAR}"))?;
-    ensure!(committed == build()?, "agent/{JAR} differs from a build of agent/src: run `cargo xtask agent`");
+pub fn verify_committed_jar() -> Result<()> {
+    let committed = std::fs::read(project::agent_path(JAR_FILE_NAME))
+        .with_context(|| format!("cannot read agent/{JAR_FILE_NAME}"))?;
+    ensure!(committed == build()?, "agent/{JAR_FILE_NAME} differs from a build of agent/src: run `cargo xtask agent`");
     Ok(())
 }
 
 fn build() -> Result<Vec<u8>> {
-    let classes = Scratch::new("jar")?;
-    compile::for_jar(classes.path())?;
+    let classes = ScratchDir::new("jar")?;
+    compile::compile_jar_classes(classes.path())?;
     let mut entries = Vec::new();
-    for class in project::files(classes.path(), "class")? {
+    for class in project::find_files(classes.path(), "class")? {
         entries.push((project::relative_name(&class, classes.path(), "/")?, std::fs::read(&class)?));
     }
     entries.sort();
-    let (launcher, nested): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(name, _)| name == LAUNCHER);
+    let (launcher, nested): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(name, _)| name == LAUNCHER_CLASS_PATH);
     // `JarInputStream` finds the manifest only at the start.
     let mut outer = vec![("META-INF/MANIFEST.MF".to_owned(), MANIFEST.into())];
     outer.extend(launcher);
-    outer.push((NESTED.to_owned(), zip::archive(&nested, Method::Stored)?));
-    zip::archive(&outer, Method::Deflated)
+    outer.push((NESTED_JAR_PATH.to_owned(), zip::build_archive(&nested, Method::Stored)?));
+    zip::build_archive(&outer, Method::Deflated)
 }

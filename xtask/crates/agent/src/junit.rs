@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::{Result, ensure};
 use common::process;
 
-use crate::project::{self, Scratch};
+use crate::project::{self, ScratchDir};
 use crate::{compile, tools};
 
 /// Runs the test classes with these simple or qualified names, or all of them if there are none.
@@ -14,23 +14,23 @@ use crate::{compile, tools};
 /// Arguments that start with `-D` set system properties.
 pub fn run(args: &[&str]) -> Result<()> {
     let (properties, names): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| arg.starts_with("-D"));
-    let (classes, files): (Vec<_>, Vec<_>) = select(test_classes()?, &names)?.into_iter().unzip();
-    let output = Scratch::new("test")?;
-    compile::tests(&if names.is_empty() { project::java_files()? } else { files }, output.path())?;
+    let (classes, files): (Vec<_>, Vec<_>) = select_classes(test_classes()?, &names)?.into_iter().unzip();
+    let output = ScratchDir::new("test")?;
+    compile::compile_tests(&if names.is_empty() { project::java_files()? } else { files }, output.path())?;
 
-    let mut class_path = tools::JUNIT.jars()?;
+    let mut class_path = tools::JUNIT.fetch_jars()?;
     class_path.push(output.path().to_owned());
     let mut java = Command::new("java");
-    java.arg("-ea").args(properties).arg(format!("-Drmq.agent.sources={}", project::path("src").display()));
+    java.arg("-ea").args(properties).arg(format!("-Drmq.agent.sources={}", project::agent_path("src").display()));
     java.arg("-cp").arg(std::env::join_paths(class_path)?).current_dir(process::project_root());
     process::run(java.arg("org.junit.runner.JUnitCore").args(classes))
 }
 
 /// Returns the qualified name and the file of every class whose name ends in `Test`.
 fn test_classes() -> Result<Vec<(String, PathBuf)>> {
-    let root = project::path("test");
+    let root = project::agent_path("test");
     let mut classes = Vec::new();
-    for file in project::files(&root, "java")? {
+    for file in project::find_files(&root, "java")? {
         let name = project::relative_name(&file.with_extension(""), &root, ".")?;
         if name.ends_with("Test") {
             classes.push((name, file));
@@ -39,7 +39,7 @@ fn test_classes() -> Result<Vec<(String, PathBuf)>> {
     Ok(classes)
 }
 
-fn select<T>(mut classes: Vec<(String, T)>, names: &[&str]) -> Result<Vec<(String, T)>> {
+fn select_classes<T>(mut classes: Vec<(String, T)>, names: &[&str]) -> Result<Vec<(String, T)>> {
     let matches = |class: &str, name: &str| class == name || class.ends_with(&format!(".{name}"));
     ensure!(!classes.is_empty(), "agent/test has no test classes");
     for name in names {
@@ -57,7 +57,7 @@ mod tests {
 
     fn selected(names: &[&str]) -> Result<Vec<u8>> {
         let classes = vec![("a.JsonTest".to_owned(), 1), ("a.b.ClientTest".to_owned(), 2)];
-        Ok(select(classes, names)?.into_iter().map(|(_, number)| number).collect())
+        Ok(select_classes(classes, names)?.into_iter().map(|(_, number)| number).collect())
     }
 
     #[test]
@@ -70,6 +70,6 @@ mod tests {
     #[test]
     fn running_no_tests_is_an_error() {
         assert!(selected(&["JsonTest", "Test"]).unwrap_err().to_string().contains("no test class `Test`"));
-        assert!(select::<u8>(Vec::new(), &[]).is_err());
+        assert!(select_classes::<u8>(Vec::new(), &[]).is_err());
     }
 }

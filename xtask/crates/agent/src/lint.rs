@@ -7,9 +7,9 @@ use common::process;
 
 use crate::{project, tools};
 
-pub fn checkstyle() -> Result<()> {
-    let mut java = tools::CHECKSTYLE.java()?;
-    java.args(["com.puppycrawl.tools.checkstyle.Main", "-c"]).arg(project::path("checkstyle.xml"));
+pub fn run_checkstyle() -> Result<()> {
+    let mut java = tools::CHECKSTYLE.java_command()?;
+    java.args(["com.puppycrawl.tools.checkstyle.Main", "-c"]).arg(project::agent_path("checkstyle.xml"));
     // Checkstyle exits with the number of violations, which wraps around to success at 256.
     let output = java.args(project::java_files()?).output()?;
     let report = String::from_utf8_lossy(&output.stdout);
@@ -18,6 +18,8 @@ pub fn checkstyle() -> Result<()> {
     Ok(())
 }
 
-pub fn shellcheck() -> Result<()> {
-    process::run(Command::new("shellcheck").arg("--norc").args(project::files(&project::path("scripts"), "sh")?))
+pub fn run_shellcheck() -> Result<()> {
+    process::run(
+        Command::new("shellcheck").arg("--norc").args(project::find_files(&project::agent_path("scripts"), "sh")?),
+    )
 }

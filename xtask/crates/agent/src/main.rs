@@ -22,10 +22,10 @@ type Check = fn() -> Result<()>;
 
 const CHECKS: [(&str, Check); 6] = [
     ("formatting", format::check),
-    ("Checkstyle", lint::checkstyle),
-    ("javac warnings", compile::lint),
-    ("ShellCheck", lint::shellcheck),
-    ("committed jar", jar::verify),
+    ("Checkstyle", lint::run_checkstyle),
+    ("javac warnings", compile::lint_with_javac),
+    ("ShellCheck", lint::run_shellcheck),
+    ("committed jar", jar::verify_committed_jar),
     ("JUnit", || junit::run(&[])),
 ];
 
@@ -52,18 +52,18 @@ fn run(args: &[&str]) -> Result<()> {
     }
     match args {
         [] => jar::write(),
-        ["fmt", files @ ..] => format::rewrite(files),
+        ["fmt", files @ ..] => format::format_in_place(files),
         ["test", classes @ ..] => junit::run(classes),
-        ["check"] => check(),
+        ["check"] => run_all_checks(),
         _ => bail!("unexpected arguments: {}\n{USAGE}", args.join(" ")),
     }
 }
 
 /// Runs every check, also after one has failed.
-fn check() -> Result<()> {
+fn run_all_checks() -> Result<()> {
     let mut failed = Vec::new();
     for (name, check) in CHECKS {
-        if let Err(error) = process::step(name, check) {
+        if let Err(error) = process::timed_step(name, check) {
             eprintln!("    {error:#}");
             failed.push(name);
         }

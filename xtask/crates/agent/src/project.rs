@@ -6,17 +6,17 @@ use anyhow::{Context, Result};
 use common::{directories, process};
 
 /// Returns the absolute form of a path that is relative to `agent/`.
-pub fn path(relative: &str) -> PathBuf {
+pub fn agent_path(relative: &str) -> PathBuf {
     process::project_root().join("agent").join(relative)
 }
 
 /// Returns the sorted paths of all files with this extension below a directory.
-pub fn files(directory: &Path, extension: &str) -> Result<Vec<PathBuf>> {
+pub fn find_files(directory: &Path, extension: &str) -> Result<Vec<PathBuf>> {
     let mut matching = Vec::new();
     for entry in std::fs::read_dir(directory).with_context(|| format!("cannot read {}", directory.display()))? {
         let path = entry?.path();
         if path.is_dir() {
-            matching.extend(files(&path, extension)?);
+            matching.extend(find_files(&path, extension)?);
         } else if path.extension().is_some_and(|actual| actual == extension) {
             matching.push(path);
         }
@@ -27,7 +27,7 @@ pub fn files(directory: &Path, extension: &str) -> Result<Vec<PathBuf>> {
 
 /// Returns all Java files: the program and its tests.
 pub fn java_files() -> Result<Vec<PathBuf>> {
-    Ok([files(&path("src"), "java")?, files(&path("test"), "java")?].concat())
+    Ok([find_files(&agent_path("src"), "java")?, find_files(&agent_path("test"), "java")?].concat())
 }
 
 /// Returns a path relative to `root`, with the same separator on every operating system.
@@ -37,9 +37,9 @@ pub fn relative_name(path: &Path, root: &Path, separator: &str) -> Result<String
 }
 
 /// An empty directory that belongs to this process. It is deleted on drop.
-pub struct Scratch(PathBuf);
+pub struct ScratchDir(PathBuf);
 
-impl Scratch {
+impl ScratchDir {
     pub fn new(name: &str) -> Result<Self> {
         let path = directories::target().join("agent").join(format!("{name}-{}", std::process::id()));
         directories::recreate_dir(&path)?;
@@ -51,7 +51,7 @@ impl Scratch {
     }
 }
 
-impl Drop for Scratch {
+impl Drop for ScratchDir {
     fn drop(&mut self) {
         let _ = std::fs::remove_dir_all(&self.0);
     }

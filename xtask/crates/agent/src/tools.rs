@@ -16,7 +16,7 @@ pub struct Tool {
 }
 
 /// The Eclipse compiler. The bytes of the committed jar depend on this version, and not on the JDK that runs it.
-pub const ECJ: Tool = Tool { group: "org.eclipse.jdt", artifact: "ecj", version: "3.43.0" };
+pub const ECLIPSE_COMPILER: Tool = Tool { group: "org.eclipse.jdt", artifact: "ecj", version: "3.43.0" };
 
 /// The Java formatter, pinned to its last release that runs on JDK 17.
 pub const FORMATTER: Tool =
@@ -28,7 +28,7 @@ pub const JUNIT: Tool = Tool { group: "junit", artifact: "junit", version: "4.13
 
 impl Tool {
     /// Returns the jars of this tool. The first call downloads them into the cache.
-    pub fn jars(&self) -> Result<Vec<PathBuf>> {
+    pub fn fetch_jars(&self) -> Result<Vec<PathBuf>> {
         let Self { group, artifact, version } = self;
         let pom = format!(
             "<project><modelVersion>4.0.0</modelVersion>\
@@ -37,14 +37,15 @@ impl Tool {
              <groupId>{group}</groupId><artifactId>{artifact}</artifactId><version>{version}</version>\
              </dependency></dependencies></project>"
         );
-        project::files(&maven::libraries(artifact, &format!("{artifact} {version}"), &pom)?, "jar")
+        project::find_files(&maven::fetch_dependencies(artifact, &format!("{artifact} {version}"), &pom)?, "jar")
     }
 
     /// Returns a `java` command with this tool on its class path.
-    pub fn java(&self) -> Result<Command> {
+    pub fn java_command(&self) -> Result<Command> {
         let mut java = Command::new("java");
         // The tools exit too quickly to benefit from the JVM's optimizing JIT compiler.
-        java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"]).arg(std::env::join_paths(self.jars()?)?);
+        java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"])
+            .arg(std::env::join_paths(self.fetch_jars()?)?);
         Ok(java)
     }
 }

@@ -21,14 +21,14 @@ pub fn root() -> Result<PathBuf> {
 ///
 /// An existing directory is always complete, because `make` fills a temporary one that is renamed afterwards. If
 /// several processes request the same directory, one creates it and the others wait.
-pub fn keyed(tool: &str, recipe: &[&str], make: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
+pub fn get_or_build(tool: &str, recipe: &[&str], make: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
     let root = root()?;
-    let name = format!("{tool}-{}", digest(recipe));
+    let name = format!("{tool}-{}", hash_cache_key(recipe));
     let dir = root.join(&name);
     if dir.is_dir() {
         return Ok(dir);
     }
-    let _lock = locked(&root.join(format!(".{name}.lock")), tool)?;
+    let _lock = lock_exclusive(&root.join(format!(".{name}.lock")), tool)?;
     if dir.is_dir() {
         return Ok(dir);
     }
@@ -44,12 +44,12 @@ pub fn keyed(tool: &str, recipe: &[&str], make: impl FnOnce(&Path) -> Result<()>
 }
 
 /// Maps the temporary directory in which a tool is built to its final path in the cache.
-pub fn destination(partial: &Path) -> PathBuf {
+pub fn final_directory(partial: &Path) -> PathBuf {
     partial.with_file_name(partial.file_name().unwrap_or_default().to_string_lossy().trim_start_matches('.'))
 }
 
 /// Takes an exclusive lock, held until the file is dropped. The kernel releases it if the process is killed.
-pub fn locked(path: &Path, tool: &str) -> Result<File> {
+pub fn lock_exclusive(path: &Path, tool: &str) -> Result<File> {
     let file = File::create(path).with_context(|| format!("cannot write {}", path.display()))?;
     if file.try_lock().is_err() {
         eprintln!("    waiting for another process to build {tool}");
@@ -58,7 +58,7 @@ pub fn locked(path: &Path, tool: &str) -> Result<File> {
     Ok(file)
 }
 
-fn digest(recipe: &[&str]) -> String {
+fn hash_cache_key(recipe: &[&str]) -> String {
     let mut hash = Sha256::new();
     for part in recipe {
         hash.update(part.as_bytes());

@@ -7,18 +7,18 @@ use anyhow::Result;
 
 use crate::{cache, process};
 
-const COPY_DEPENDENCIES: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies";
-const GET: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:get";
+const COPY_DEPENDENCIES_GOAL: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies";
+const GET_ARTIFACT_GOAL: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:get";
 
 /// Returns the directory with the runtime dependencies of a POM. `title` is shown in the progress output.
-pub fn libraries(tool: &str, title: &str, pom: &str) -> Result<PathBuf> {
-    let dir = cache::keyed(tool, &[COPY_DEPENDENCIES, pom], |dir| {
+pub fn fetch_dependencies(tool: &str, title: &str, pom: &str) -> Result<PathBuf> {
+    let dir = cache::get_or_build(tool, &[COPY_DEPENDENCIES_GOAL, pom], |dir| {
         let pom_path = dir.join("pom.xml");
         std::fs::write(&pom_path, pom)?;
         let mut maven = maven();
-        maven.arg("-f").arg(&pom_path).arg(COPY_DEPENDENCIES).arg("-DincludeScope=runtime");
+        maven.arg("-f").arg(&pom_path).arg(COPY_DEPENDENCIES_GOAL).arg("-DincludeScope=runtime");
         maven.arg(format!("-DoutputDirectory={}", dir.join("lib").display()));
-        process::step(title, || process::output(&mut maven).map(drop))
+        process::timed_step(title, || process::output(&mut maven).map(drop))
     })?;
     Ok(dir.join("lib"))
 }
@@ -26,8 +26,8 @@ pub fn libraries(tool: &str, title: &str, pom: &str) -> Result<PathBuf> {
 /// Downloads one artifact, `GROUP:NAME:VERSION`. Fails if it is not published.
 pub fn fetch(artifact: &str) -> Result<()> {
     let mut maven = maven();
-    maven.args([GET, "-Dtransitive=false"]).arg(format!("-Dartifact={artifact}"));
-    process::step(artifact, || process::output(&mut maven).map(drop))
+    maven.args([GET_ARTIFACT_GOAL, "-Dtransitive=false"]).arg(format!("-Dartifact={artifact}"));
+    process::timed_step(artifact, || process::output(&mut maven).map(drop))
 }
 
 /// Runs `mvn compile` for the `pom.xml` in a directory.

@@ -22,11 +22,11 @@ pub fn cargo() -> Command {
 
 /// Returns true when a program of this name is on the PATH.
 pub fn is_available(program: &str) -> bool {
-    find(program).is_some()
+    find_program(program).is_some()
 }
 
 /// Returns the first program of this name on the PATH.
-pub fn find(program: &str) -> Option<PathBuf> {
+pub fn find_program(program: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
     std::env::split_paths(&path).map(|dir| dir.join(program)).find(|file| file.is_file())
 }
@@ -68,7 +68,7 @@ pub fn output_with_input(command: &mut Command, input: Vec<u8>) -> Result<Vec<u8
 }
 
 /// Runs a long, silent command, and prints the elapsed time every 20 seconds.
-pub fn run_long(title: &str, command: &mut Command) -> Result<()> {
+pub fn run_with_progress(title: &str, command: &mut Command) -> Result<()> {
     let name = program_name(command);
     let mut child = command.stdin(Stdio::null()).spawn().with_context(|| format!("cannot start {name}"))?;
     let start = Instant::now();
@@ -91,7 +91,7 @@ pub fn run_long(title: &str, command: &mut Command) -> Result<()> {
 }
 
 /// Prints `title`, runs `work`, and prints its duration.
-pub fn step<T>(title: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+pub fn timed_step<T>(title: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     eprintln!("==> {title}");
     let start = Instant::now();
     let value = work().with_context(|| title.to_owned())?;

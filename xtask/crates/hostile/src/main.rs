@@ -13,7 +13,7 @@ fn main() -> ExitCode {
     let paths = args.get(1..).unwrap_or_default();
     match args.first().map_or("", String::as_str) {
         "see" => try_read(paths),
-        "write" => write(paths),
+        "write" => try_write(paths),
         "put" => try_rename(paths),
         "spin" => while std::hint::black_box(true) {},
         "swell" => exhaust_memory(),
@@ -41,7 +41,7 @@ fn try_read(paths: &[String]) {
     }
 }
 
-fn write(paths: &[String]) {
+fn try_write(paths: &[String]) {
     for path in paths {
         for (operation, succeeded) in [
             ("written", fs::write(path, "hostile").is_ok()),

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, anyhow, ensure};
 
-use crate::layout::MODULE;
+use crate::layout::MODULE_FILE_NAME;
 
 /// The built files to install.
 pub struct Plugins {
@@ -27,18 +27,19 @@ struct Progress {
     has_failed: AtomicBool,
 }
 
-pub fn plugins() -> Result<Plugins> {
+pub fn build_plugins() -> Result<Plugins> {
     let (start, progress) = (Instant::now(), Progress::default());
     eprintln!(
         "[1/3] Building rmq for WebAssembly, and its runtime. The first build takes about six minutes on two cores."
     );
     // Each build has long phases that use one core, so two run at once.
-    let guest = || progress.build("--package rmq --bin rmq --target wasm32-wasip1 --profile guest");
-    let host = || Ok((progress.build("--package sandbox")?, progress.build("--package rmq-launcher")?));
+    let guest = || progress.build_executable("--package rmq --bin rmq --target wasm32-wasip1 --profile guest");
+    let host =
+        || Ok((progress.build_executable("--package sandbox")?, progress.build_executable("--package rmq-launcher")?));
     let (wasm, host): (Result<PathBuf>, Result<(PathBuf, PathBuf)>) = thread::scope(|scope| {
         let (guest, host) = (scope.spawn(guest), scope.spawn(host));
         let status = || format!("{} crates compiled", progress.crates.load(Relaxed));
-        report_until(start, status, || guest.is_finished() && host.is_finished());
+        print_progress_until(start, status, || guest.is_finished() && host.is_finished());
         let panicked = |_| anyhow!("a build thread panicked");
         (guest.join().map_err(panicked).flatten(), host.join().map_err(panicked).flatten())
     });
@@ -48,17 +49,17 @@ pub fn plugins() -> Result<Plugins> {
     // `cargo xtask prove launcher` uses this directory too, so its tests check the module that gets installed.
     let directory = launcher.ancestors().nth(2).context("cargo reported no target directory")?.join("launcher-dev");
     std::fs::create_dir_all(&directory).with_context(|| format!("cannot create {}", directory.display()))?;
-    let module = directory.join(MODULE);
+    let module = directory.join(MODULE_FILE_NAME);
     let mut command = Command::new(&compiler);
     command.arg("compile").args([&wasm, &module]).arg(format!("{ARCH}-{OS}"));
     let mut child = command.spawn().with_context(|| format!("cannot run {}", compiler.display()))?;
-    report_until(start, || "still compiling".to_owned(), || !matches!(child.try_wait(), Ok(None)));
+    print_progress_until(start, || "still compiling".to_owned(), || !matches!(child.try_wait(), Ok(None)));
     ensure!(child.wait()?.success(), "cannot compile {}; nothing was installed", wasm.display());
     Ok(Plugins { launcher, module })
 }
 
 /// Prints the elapsed time and a status line every 15 seconds.
-fn report_until(start: Instant, status: impl Fn() -> String, mut is_done: impl FnMut() -> bool) {
+fn print_progress_until(start: Instant, status: impl Fn() -> String, mut is_done: impl FnMut() -> bool) {
     let mut last = Instant::now();
     while !is_done() {
         thread::sleep(Duration::from_millis(50));
@@ -72,7 +73,7 @@ fn report_until(start: Instant, status: impl Fn() -> String, mut is_done: impl F
 
 impl Progress {
     /// Runs `cargo build`, and returns the executable. Stops early if the other build has failed.
-    fn build(&self, args: &str) -> Result<PathBuf> {
+    fn build_executable(&self, args: &str) -> Result<PathBuf> {
         let result = self.run_cargo(args);
         self.has_failed.fetch_or(result.is_err(), Relaxed);
         result.context("the build failed, and nothing was installed")
@@ -90,7 +91,7 @@ impl Progress {
                 child.kill()?;
             }
             self.crates.fetch_add(usize::from(line.contains(r#""reason":"compiler-artifact""#)), Relaxed);
-            program = executable(&line).or(program);
+            program = parse_executable_path(&line).or(program);
         }
         ensure!(child.wait()?.success(), "see cargo's messages above");
         program.context("cargo reported no executable")
@@ -98,7 +99,7 @@ impl Progress {
 }
 
 /// Extracts the `executable` field from a cargo JSON message by hand: a JSON crate would slow every user's build.
-fn executable(message: &str) -> Option<PathBuf> {
+fn parse_executable_path(message: &str) -> Option<PathBuf> {
     let (mut chars, mut path) = (message.rsplit_once(r#""executable":""#)?.1.chars(), String::new());
     loop {
         match chars.next()? {
@@ -115,7 +116,10 @@ mod tests {
 
     #[test]
     fn the_executable_is_unescaped() {
-        assert_eq!(executable(r#"{"executable":"/a \"b\"\\/队列","fresh":true}"#), Some(r#"/a "b"\/队列"#.into()));
-        assert_eq!(executable(r#"{"executable":null,"fresh":true}"#), None);
+        assert_eq!(
+            parse_executable_path(r#"{"executable":"/a \"b\"\\/队列","fresh":true}"#),
+            Some(r#"/a "b"\/队列"#.into())
+        );
+        assert_eq!(parse_executable_path(r#"{"executable":null,"fresh":true}"#), None);
     }
 }

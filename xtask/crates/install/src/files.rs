@@ -8,35 +8,35 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, Result, ensure};
 
 use crate::build::Plugins;
-use crate::layout::{COMPLETION, Layout, Link, MODULE, POST_RENDERER};
+use crate::layout::{COMPLETION_SCRIPT_NAME, Layout, Link, MODULE_FILE_NAME, POST_RENDERER};
 
-const HELM_PLUGIN: &str = include_str!("../../../../packaging/rmq-post-renderer.plugin.yaml");
+const HELM_PLUGIN_YAML: &str = include_str!("../../../../packaging/rmq-post-renderer.plugin.yaml");
 
 /// What occupies the path where the installer wants to create a symbolic link.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Existing {
+pub enum LinkPathState {
     /// Nothing, or the link of an earlier installation.
     Free,
     /// A symbolic link to the native `rmq`, which older installation instructions told users to create.
     LinkToNative,
-    Foreign,
+    OtherProgram,
 }
 
-fn existing(link: &Link) -> Existing {
+fn inspect_link_path(link: &Link) -> LinkPathState {
     match fs::read_link(&link.path) {
-        Ok(target) if target == link.target => Existing::Free,
-        Ok(target) if link.is_required && target.ends_with("rmq") => Existing::LinkToNative,
-        Err(_) if !link.path.exists() => Existing::Free,
-        _ => Existing::Foreign,
+        Ok(target) if target == link.target => LinkPathState::Free,
+        Ok(target) if link.is_required && target.ends_with("rmq") => LinkPathState::LinkToNative,
+        Err(_) if !link.path.exists() => LinkPathState::Free,
+        _ => LinkPathState::OtherProgram,
     }
 }
 
 /// Fails if the installation would overwrite another program, or cannot write to its directories.
-pub fn check(layout: &Layout) -> Result<()> {
+pub fn check_installable(layout: &Layout) -> Result<()> {
     for link in layout.links().iter().filter(|link| link.is_required) {
         let path = link.path.display();
         ensure!(
-            existing(link) != Existing::Foreign,
+            inspect_link_path(link) != LinkPathState::OtherProgram,
             "{path} exists, and `cargo xtask install` did not create it; remove it, or pass --prefix DIR"
         );
     }
@@ -50,24 +50,26 @@ pub fn check(layout: &Layout) -> Result<()> {
 }
 
 /// Installs the plugins. Returns each symbolic link, with what occupied its path before the installation.
-pub fn install(layout: &Layout, plugins: &Plugins) -> Result<Vec<(Link, Existing)>> {
-    check(layout)?;
-    for launcher in layout.launchers() {
-        replace(&launcher.with_file_name(MODULE), |temporary| fs::copy(&plugins.module, temporary).map(drop))?;
-        replace(&launcher, |temporary| fs::copy(&plugins.launcher, temporary).map(drop))?;
+pub fn install(layout: &Layout, plugins: &Plugins) -> Result<Vec<(Link, LinkPathState)>> {
+    check_installable(layout)?;
+    for launcher in layout.launcher_paths() {
+        replace_atomically(&launcher.with_file_name(MODULE_FILE_NAME), |temporary| {
+            fs::copy(&plugins.module, temporary).map(drop)
+        })?;
+        replace_atomically(&launcher, |temporary| fs::copy(&plugins.launcher, temporary).map(drop))?;
     }
-    let metadata = HELM_PLUGIN.replace("{version}", env!("CARGO_PKG_VERSION"));
-    replace(&layout.helm_plugin().join("plugin.yaml"), |temporary| fs::write(temporary, metadata))?;
+    let metadata = HELM_PLUGIN_YAML.replace("{version}", env!("CARGO_PKG_VERSION"));
+    replace_atomically(&layout.helm_plugin_dir().join("plugin.yaml"), |temporary| fs::write(temporary, metadata))?;
     let script = run_installed(layout, &["completion", "kubectl"])?;
-    replace(&layout.kubectl().join(COMPLETION), |temporary| {
+    replace_atomically(&layout.kubectl_plugin_dir().join(COMPLETION_SCRIPT_NAME), |temporary| {
         fs::write(temporary, script)?;
         fs::set_permissions(temporary, fs::metadata(&plugins.launcher)?.permissions())
     })?;
     let mut links = Vec::new();
     for link in layout.links() {
-        let before = existing(&link);
-        if before != Existing::Foreign {
-            replace(&link.path, |temporary| symlink(&link.target, temporary))?;
+        let before = inspect_link_path(&link);
+        if before != LinkPathState::OtherProgram {
+            replace_atomically(&link.path, |temporary| symlink(&link.target, temporary))?;
         }
         links.push((link, before));
     }
@@ -76,7 +78,7 @@ pub fn install(layout: &Layout, plugins: &Plugins) -> Result<Vec<(Link, Existing
 
 /// Runs the installed kubectl plugin, and returns its output.
 pub fn run_installed(layout: &Layout, args: &[&str]) -> Result<String> {
-    let [program, _] = layout.launchers();
+    let [program, _] = layout.launcher_paths();
     let output = Command::new(&program).args(args).stdin(Stdio::null()).stderr(Stdio::inherit()).output();
     let output = output.with_context(|| format!("cannot run {}", program.display()))?;
     ensure!(output.status.success(), "{} failed: {}", program.display(), output.status);
@@ -84,7 +86,7 @@ pub fn run_installed(layout: &Layout, args: &[&str]) -> Result<String> {
 }
 
 /// Creates a file under a temporary name and renames it: a running launcher has the old module mapped.
-fn replace(path: &Path, create: impl FnOnce(&Path) -> io::Result<()>) -> Result<()> {
+fn replace_atomically(path: &Path, create: impl FnOnce(&Path) -> io::Result<()>) -> Result<()> {
     let temporary = path.with_file_name(format!(".rmq-install-{}", std::process::id()));
     let result = fs::create_dir_all(path.parent().unwrap_or(path))
         .and_then(|()| create(&temporary))
@@ -109,7 +111,7 @@ fn symlink(_: &Path, _: &Path) -> io::Result<()> {
 pub fn uninstall(layout: &Layout) -> Result<Vec<PathBuf>> {
     let links = layout.links().map(|link| (link.path, link.target));
     let registered =
-        helm_plugin_directories().into_iter().map(|plugins| (plugins.join(POST_RENDERER), layout.helm_plugin()));
+        helm_plugin_directories().into_iter().map(|plugins| (plugins.join(POST_RENDERER), layout.helm_plugin_dir()));
     let is_ours = |(path, target): &(PathBuf, PathBuf)| fs::read_link(path).is_ok_and(|actual| actual == *target);
     let links = links.into_iter().chain(registered).filter(is_ours).map(|(path, _)| path);
     let mut removed = Vec::new();

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 
 /// The launcher's file name as a kubectl plugin. The launcher detects from its name whether kubectl or Helm calls it.
-pub const KUBECTL_PLUGIN: &str = "kubectl-rmq";
+pub const KUBECTL_PLUGIN_NAME: &str = "kubectl-rmq";
 pub const POST_RENDERER: &str = "rmq-post-renderer";
-pub const COMPLETION: &str = "kubectl_complete-rmq";
+pub const COMPLETION_SCRIPT_NAME: &str = "kubectl_complete-rmq";
 /// The launcher loads this file from its own directory.
-pub const MODULE: &str = "rmq.cwasm";
+pub const MODULE_FILE_NAME: &str = "rmq.cwasm";
 
 /// The directories of an installation, as absolute paths.
 pub struct Layout {
@@ -48,33 +48,38 @@ impl Layout {
     }
 
     /// Returns the directory with the kubectl plugin.
-    pub fn kubectl(&self) -> PathBuf {
+    pub fn kubectl_plugin_dir(&self) -> PathBuf {
         self.data.join("kubectl")
     }
 
     /// Returns the directory that `HELM_PLUGINS` must name for Helm 4.
-    pub fn helm_4(&self) -> PathBuf {
+    pub fn helm_4_plugins_dir(&self) -> PathBuf {
         self.data.join("helm4")
     }
 
     /// Returns the directory of the Helm 4 plugin.
-    pub fn helm_plugin(&self) -> PathBuf {
-        self.helm_4().join(POST_RENDERER)
+    pub fn helm_plugin_dir(&self) -> PathBuf {
+        self.helm_4_plugins_dir().join(POST_RENDERER)
     }
 
     /// Returns the kubectl and Helm launchers. Each needs its own copy of the module: Helm 4 rejects links in a plugin.
-    pub fn launchers(&self) -> [PathBuf; 2] {
-        [self.kubectl().join(KUBECTL_PLUGIN), self.helm_plugin().join("bin").join(POST_RENDERER)]
+    pub fn launcher_paths(&self) -> [PathBuf; 2] {
+        [self.kubectl_plugin_dir().join(KUBECTL_PLUGIN_NAME), self.helm_plugin_dir().join("bin").join(POST_RENDERER)]
     }
 
     /// Returns every file in `data`.
     pub fn files(&self) -> Vec<PathBuf> {
-        let programs = self.launchers().into_iter().flat_map(|launcher| [launcher.with_file_name(MODULE), launcher]);
-        programs.chain([self.kubectl().join(COMPLETION), self.helm_plugin().join("plugin.yaml")]).collect()
+        let programs = self
+            .launcher_paths()
+            .into_iter()
+            .flat_map(|launcher| [launcher.with_file_name(MODULE_FILE_NAME), launcher]);
+        programs
+            .chain([self.kubectl_plugin_dir().join(COMPLETION_SCRIPT_NAME), self.helm_plugin_dir().join("plugin.yaml")])
+            .collect()
     }
 
     pub fn links(&self) -> [Link; 4] {
-        let [kubectl, post_renderer] = self.launchers();
+        let [kubectl, post_renderer] = self.launcher_paths();
         let link = |name: &str, target: &Path, purpose, is_required| Link {
             path: self.bin.join(name),
             target: target.to_owned(),
@@ -82,10 +87,15 @@ impl Layout {
             is_required,
         };
         [
-            link(KUBECTL_PLUGIN, &kubectl, "kubectl rmq", true),
+            link(KUBECTL_PLUGIN_NAME, &kubectl, "kubectl rmq", true),
             link(POST_RENDERER, &post_renderer, "the post-renderer for Helm 3", true),
             link("rmq", &kubectl, "the same commands without kubectl", false),
-            link(COMPLETION, &self.kubectl().join(COMPLETION), "tab completion for kubectl rmq", false),
+            link(
+                COMPLETION_SCRIPT_NAME,
+                &self.kubectl_plugin_dir().join(COMPLETION_SCRIPT_NAME),
+                "tab completion for kubectl rmq",
+                false,
+            ),
         ]
     }
 }

@@ -44,20 +44,20 @@ fn run(args: &[OsString]) -> Result<()> {
         return Ok(());
     }
     ensure!(cfg!(unix), "the WebAssembly plugins need Linux or macOS; run `cargo install --path . --locked` instead");
-    let layout = Layout::new(prefix(options)?)?;
+    let layout = Layout::new(parse_prefix_option(options)?)?;
     if task == "uninstall" {
-        report::uninstalled(&layout, &files::uninstall(&layout)?);
+        report::print_uninstall_summary(&layout, &files::uninstall(&layout)?);
         return Ok(());
     }
     // Check for conflicts and write access first, so that the user does not wait for a build that cannot be installed.
-    files::check(&layout)?;
-    let plugins = build::plugins()?;
+    files::check_installable(&layout)?;
+    let plugins = build::build_plugins()?;
     eprintln!("[3/3] Installing");
     let links = files::install(&layout, &plugins)?;
-    report::installed(&layout, &links)
+    report::print_install_summary(&layout, &links)
 }
 
-fn prefix(options: &[OsString]) -> Result<Option<PathBuf>> {
+fn parse_prefix_option(options: &[OsString]) -> Result<Option<PathBuf>> {
     let directory = match options {
         [] => return Ok(None),
         [flag, directory] if flag == "--prefix" => Some(PathBuf::from(directory)),

@@ -4,18 +4,20 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 
-use crate::files::{self, Existing};
+use crate::files::{self, LinkPathState};
 use crate::layout::{Layout, Link, POST_RENDERER};
 
-pub fn installed(layout: &Layout, links: &[(Link, Existing)]) -> Result<()> {
+pub fn print_install_summary(layout: &Layout, links: &[(Link, LinkPathState)]) -> Result<()> {
     let version = files::run_installed(layout, &["--version"])?;
     println!("\nInstalled {} as WebAssembly in {}\n", version.trim(), layout.data.display());
     let rows = links.iter().map(|(link, before)| match before {
-        Existing::Free => (link.path.clone(), link.purpose.to_owned()),
-        Existing::LinkToNative => (link.path.clone(), format!("{}; replaces a link to the native rmq", link.purpose)),
-        Existing::Foreign => (link.path.clone(), "already existed, and is unchanged".to_owned()),
+        LinkPathState::Free => (link.path.clone(), link.purpose.to_owned()),
+        LinkPathState::LinkToNative => {
+            (link.path.clone(), format!("{}; replaces a link to the native rmq", link.purpose))
+        }
+        LinkPathState::OtherProgram => (link.path.clone(), "already existed, and is unchanged".to_owned()),
     });
-    let rows: Vec<_> = rows.chain([(layout.helm_plugin(), "the post-renderer for Helm 4".to_owned())]).collect();
+    let rows: Vec<_> = rows.chain([(layout.helm_plugin_dir(), "the post-renderer for Helm 4".to_owned())]).collect();
     let width = rows.iter().map(|(path, _)| path.to_string_lossy().chars().count()).max().unwrap_or_default();
     for (path, purpose) in rows {
         println!("  {:width$}  {purpose}", path.to_string_lossy());
@@ -30,24 +32,24 @@ Remove it:   cargo xtask uninstall{}
 Helm's plugin directory is unchanged, because a Helm 4 plugin there disables all plugins of Helm 3.
 If you use only Helm 4, run this once and omit HELM_PLUGINS:
   helm plugin install {}",
-        quoted(&layout.helm_4()),
-        layout.prefix.as_ref().map(|prefix| format!(" --prefix {}", quoted(prefix))).unwrap_or_default(),
-        quoted(&layout.helm_plugin()),
+        shell_quote(&layout.helm_4_plugins_dir()),
+        layout.prefix.as_ref().map(|prefix| format!(" --prefix {}", shell_quote(prefix))).unwrap_or_default(),
+        shell_quote(&layout.helm_plugin_dir()),
     );
     warn_about_path(layout, links);
     Ok(())
 }
 
 /// Warns if the installed commands are not on the PATH, or if programs earlier on the PATH shadow them.
-fn warn_about_path(layout: &Layout, links: &[(Link, Existing)]) {
+fn warn_about_path(layout: &Layout, links: &[(Link, LinkPathState)]) {
     let directories: Vec<PathBuf> = std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()).collect();
     let bin = layout.bin.canonicalize().ok();
     let Some(position) = directories.iter().position(|directory| directory.canonicalize().ok() == bin) else {
         eprintln!("\nwarning: {} is not on your PATH. Add it:", layout.bin.display());
-        eprintln!("  export PATH={}:\"$PATH\"", quoted(&layout.bin));
+        eprintln!("  export PATH={}:\"$PATH\"", shell_quote(&layout.bin));
         return;
     };
-    for (link, _) in links.iter().filter(|(_, before)| *before != Existing::Foreign) {
+    for (link, _) in links.iter().filter(|(_, before)| *before != LinkPathState::OtherProgram) {
         let name = link.path.file_name().unwrap_or_default();
         if let Some(other) =
             directories.iter().take(position).map(|directory| directory.join(name)).find(|path| path.is_file())
@@ -57,7 +59,7 @@ fn warn_about_path(layout: &Layout, links: &[(Link, Existing)]) {
     }
 }
 
-pub fn uninstalled(layout: &Layout, removed: &[PathBuf]) {
+pub fn print_uninstall_summary(layout: &Layout, removed: &[PathBuf]) {
     for path in removed {
         println!("Removed {}", path.display());
     }
@@ -69,7 +71,7 @@ pub fn uninstalled(layout: &Layout, removed: &[PathBuf]) {
 }
 
 /// Returns a path as one word of a POSIX shell.
-fn quoted(path: &Path) -> String {
+fn shell_quote(path: &Path) -> String {
     let text = path.to_string_lossy();
     let is_plain = text.chars().all(|ch| ch.is_alphanumeric() || "/._-+".contains(ch));
     if is_plain { text.into_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }

@@ -10,11 +10,11 @@ use wasmtime::Engine;
 
 /// Compiles a module for the launcher on a platform such as `aarch64-linux`, unless the output is up to date.
 pub fn compile(module: &Path, file: &Path, machine: &str) -> Result<()> {
-    ensure!(file.ends_with(artifact::NAME), "the launcher looks for {}", artifact::NAME);
+    ensure!(file.ends_with(artifact::FILE_NAME), "the launcher looks for {}", artifact::FILE_NAME);
     let wasm = fs::read(module).with_context(|| format!("no {}", module.display()))?;
-    let engine = compiler(machine)?;
+    let engine = compiler_engine(machine)?;
     let key_file = file.with_extension("cwasm.from");
-    let key = key(&engine, &wasm, machine);
+    let key = cache_key(&engine, &wasm, machine);
     if file.is_file() && fs::read_to_string(&key_file).is_ok_and(|old| old == key) {
         return Ok(());
     }
@@ -29,7 +29,7 @@ pub fn compile(module: &Path, file: &Path, machine: &str) -> Result<()> {
 /// Returns an engine with the launcher's configuration and a compiler.
 ///
 /// With an explicit target, the compiler uses only the architecture's baseline CPU features.
-fn compiler(machine: &str) -> Result<Engine> {
+fn compiler_engine(machine: &str) -> Result<Engine> {
     let mut config = engine::config();
     config.target(&target_triple(machine)?)?;
     Ok(Engine::new(&config)?)
@@ -47,7 +47,7 @@ fn target_triple(machine: &str) -> Result<String> {
 }
 
 /// Returns the cache key of the output: the module, the compiler and its settings, and the footer's fields.
-fn key(engine: &Engine, wasm: &[u8], machine: &str) -> String {
+fn cache_key(engine: &Engine, wasm: &[u8], machine: &str) -> String {
     use std::hash::{DefaultHasher, Hash as _, Hasher as _};
     let mut settings = DefaultHasher::new();
     engine.precompile_compatibility_hash().hash(&mut settings);

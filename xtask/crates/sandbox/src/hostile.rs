@@ -11,10 +11,10 @@ use rmq_launcher::{Invocation, artifact, engine};
 use wasmtime::Engine;
 
 use crate::compile::compile;
-use crate::{PROGRAM, replace};
+use crate::{KUBECTL_LAUNCHER_NAME, replace_executable};
 
 /// The launcher's arguments with the guest's action after `--`, and the exact lines that the guest must print.
-const ACCESS_CASES: &[(&str, &[&str])] = &[
+const FILE_ACCESS_CASES: &[(&str, &[&str])] = &[
     ("render -- see / . .. /etc /etc/passwd values.yaml {} {}/values.yaml out /proc/self/environ", &[]),
     ("render -f - --context . -- see . values.yaml", &[]),
     (
@@ -44,18 +44,18 @@ const ACCESS_CASES: &[(&str, &[&str])] = &[
 ];
 
 /// Actions that exceed a limit or trap, each with the expected error.
-const ABORT_CASES: &[(&str, &str)] = &[
+const GUEST_ABORT_CASES: &[(&str, &str)] = &[
     ("swell", "the work needs more than 1024 MiB"),
     ("sink", "the input is nested deeper than the sandbox allows"),
     ("break", "the program has broken down"),
 ];
 
 /// Runs all cases with the launcher in the directory `launcher`, and `module` as its guest.
-pub fn check(launcher: &Path, module: &Path, scratch: &Path) -> Result<()> {
+pub fn check_confinement(launcher: &Path, module: &Path, scratch: &Path) -> Result<()> {
     let fixture = Fixture::new(launcher, module, scratch)?;
-    for (call, expected) in ACCESS_CASES {
+    for (call, expected) in FILE_ACCESS_CASES {
         fixture.reset()?;
-        let output = fixture.call(&call.replace("{}", &fixture.dir.display().to_string()))?;
+        let output = fixture.run_launcher(&call.replace("{}", &fixture.dir.display().to_string()))?;
         let text = String::from_utf8(output.stdout)?;
         let mut actual: Vec<&str> = text.lines().filter(|line| !line.starts_with("variable ")).collect();
         let mut expected: Vec<&str> = expected.to_vec();
@@ -65,24 +65,24 @@ pub fn check(launcher: &Path, module: &Path, scratch: &Path) -> Result<()> {
         let variables: Vec<&str> = text.lines().filter(|line| line.starts_with("variable ")).collect();
         ensure!(!call.contains("see") || variables == ["variable LANG=C"], "the guest sees {variables:?}");
         ensure!(
-            fixture.outside_is_untouched()?,
+            fixture.are_protected_files_unchanged()?,
             "a hostile guest, called with `{call}`, changed a file that it must not access"
         );
     }
-    for (action, expected) in ABORT_CASES {
-        let Output { status, stdout, stderr } = fixture.call(&format!("render -- {action}"))?;
+    for (action, expected) in GUEST_ABORT_CASES {
+        let Output { status, stdout, stderr } = fixture.run_launcher(&format!("render -- {action}"))?;
         let text = String::from_utf8(stderr)?;
         let is_expected =
             status.code() == Some(2) && stdout.is_empty() && text.lines().count() == 1 && text.contains(expected);
         ensure!(is_expected, "the guest action `{action}` exited with {status}:\n{text}");
     }
-    let outcome = fixture.call("render -- exit")?;
+    let outcome = fixture.run_launcher("render -- exit")?;
     ensure!(outcome.status.code() == Some(77), "expected exit code 77, found {}", outcome.status);
-    fixture.time_limit()?;
+    fixture.check_time_limit()?;
     println!(
         "    a hostile guest stayed confined in {} cases; {} limits are enforced",
-        ACCESS_CASES.len(),
-        ABORT_CASES.len() + 1
+        FILE_ACCESS_CASES.len(),
+        GUEST_ABORT_CASES.len() + 1
     );
     Ok(())
 }
@@ -96,8 +96,8 @@ struct Fixture {
 impl Fixture {
     fn new(launcher: &Path, module: &Path, root: &Path) -> Result<Self> {
         fs::create_dir_all(root)?;
-        replace(&launcher.join(PROGRAM), &root.join(PROGRAM))?;
-        compile(module, &root.join(artifact::NAME), &artifact::platform())?;
+        replace_executable(&launcher.join(KUBECTL_LAUNCHER_NAME), &root.join(KUBECTL_LAUNCHER_NAME))?;
+        compile(module, &root.join(artifact::FILE_NAME), &artifact::platform())?;
         Ok(Self { dir: root.join("place"), root: root.to_owned() })
     }
 
@@ -114,24 +114,24 @@ impl Fixture {
         Ok(symlink("../values.yaml", self.dir.join("out/link"))?)
     }
 
-    fn outside_is_untouched(&self) -> Result<bool> {
+    fn are_protected_files_unchanged(&self) -> Result<bool> {
         let texts = ["values.yaml", "other.yaml", "out/sub/b"].map(|file| fs::read_to_string(self.dir.join(file)));
         let names = fs::read_dir(&self.dir)?.count();
         let new = usize::from(self.dir.join("new.yaml").exists());
         Ok(matches!(texts, [Ok(a), Ok(b), Ok(c)] if (&*a, &*b, &*c) == ("a: ", "a: ", "b")) && names == 3 + new)
     }
 
-    fn call(&self, words: &str) -> Result<Output> {
-        let mut command = Command::new(self.root.join(PROGRAM));
+    fn run_launcher(&self, words: &str) -> Result<Output> {
+        let mut command = Command::new(self.root.join(KUBECTL_LAUNCHER_NAME));
         command.args(words.split(' ')).env_clear().env("LANG", "C").env("SECRET", "1").env("HOME", "/");
         command.current_dir(&self.dir).stdin(std::process::Stdio::null()).output().context("the launcher")
     }
 
     /// Tests the time limit in this process, where it can be lowered from one minute to one second.
-    fn time_limit(&self) -> Result<()> {
+    fn check_time_limit(&self) -> Result<()> {
         let engine = Engine::new(&engine::config())?;
-        let module =
-            artifact::load(&engine, &self.root.join(artifact::NAME)).map_err(|error| anyhow::anyhow!("{error}"))?;
+        let module = artifact::load(&engine, &self.root.join(artifact::FILE_NAME))
+            .map_err(|error| anyhow::anyhow!("{error}"))?;
         let words = ["rmq", "render", "--", "spin"].map(Into::into).to_vec();
         let limits = Limits { seconds: 1, ..Limits::default() };
         let outcome = rmq_launcher::run(&engine, &module, &Invocation { words, environment: Vec::new() }, limits);

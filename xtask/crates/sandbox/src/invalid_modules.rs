@@ -9,27 +9,27 @@ use anyhow::{Context as _, Result, ensure};
 use rmq_launcher::{artifact, engine};
 use wasmtime::{Engine, ModuleVersionStrategy};
 
-use crate::{PROGRAM, PROGRAMS, replace};
+use crate::{KUBECTL_LAUNCHER_NAME, LAUNCHER_NAMES, replace_executable};
 
 /// Copies the launcher from the directory `launcher` to `dir`, and runs it there with each invalid file.
 pub fn check(launcher: &Path, dir: &Path) -> Result<()> {
     fs::create_dir_all(dir)?;
-    for name in PROGRAMS {
-        replace(&launcher.join(name), &dir.join(name))?;
+    for name in LAUNCHER_NAMES {
+        replace_executable(&launcher.join(name), &dir.join(name))?;
     }
-    let valid = fs::read(launcher.join(artifact::NAME))?;
-    let cases = cases(&valid)?;
+    let valid = fs::read(launcher.join(artifact::FILE_NAME))?;
+    let cases = invalid_module_cases(&valid)?;
     for (description, bytes, expected) in &cases {
-        let file = dir.join(artifact::NAME);
+        let file = dir.join(artifact::FILE_NAME);
         let _ = fs::remove_file(&file);
         if let Some(bytes) = bytes {
             fs::write(&file, bytes)?;
         }
-        for name in PROGRAMS {
+        for name in LAUNCHER_NAMES {
             check_rejected(&dir.join(name), expected).with_context(|| description.clone())?;
         }
     }
-    check_symlink(launcher, dir)?;
+    check_runs_through_symlink(launcher, dir)?;
     println!("    {} invalid modules are rejected", cases.len());
     Ok(())
 }
@@ -37,14 +37,14 @@ pub fn check(launcher: &Path, dir: &Path) -> Result<()> {
 /// A description, the file's contents (`None` if it is missing), and a substring of the expected error.
 type Case = (String, Option<Vec<u8>>, &'static str);
 
-fn cases(valid: &[u8]) -> Result<Vec<Case>> {
+fn invalid_module_cases(valid: &[u8]) -> Result<Vec<Case>> {
     let mut cases = vec![
         ("no file".to_owned(), None, "is missing"),
         ("an empty file".to_owned(), Some(Vec::new()), "is not whole"),
         ("half a file".to_owned(), Some(valid[..valid.len() / 2].to_vec()), "is not whole"),
         ("a file without its last byte".to_owned(), Some(valid[..valid.len() - 1].to_vec()), "is not whole"),
         ("an extra byte".to_owned(), Some([valid, b"\n"].concat()), "is not whole"),
-        ("a zeroed page".to_owned(), Some(with_hole(valid)), "is damaged"),
+        ("a zeroed page".to_owned(), Some(with_zeroed_page(valid)), "is damaged"),
         ("another program".to_owned(), Some(fs::read("/bin/sh")?), "is not whole, or no file of this program"),
     ];
     let body = valid.len() - 88;
@@ -62,33 +62,41 @@ fn cases(valid: &[u8]) -> Result<Vec<Case>> {
         sealed(&valid[..body], version, "s390x-linux"),
         "is made for s390x-linux",
     ));
-    cases.push(("another wasmtime".to_owned(), sealed(&from_other_wasmtime()?, version, &machine), "does not fit"));
-    cases.push(("other settings".to_owned(), sealed(&with_other_settings()?, version, &machine), "does not fit"));
+    cases.push((
+        "another wasmtime".to_owned(),
+        sealed(&compile_as_other_wasmtime()?, version, &machine),
+        "does not fit",
+    ));
+    cases.push((
+        "other settings".to_owned(),
+        sealed(&compile_without_time_limit()?, version, &machine),
+        "does not fit",
+    ));
     Ok(cases)
 }
 
-fn with_hole(valid: &[u8]) -> Vec<u8> {
+fn with_zeroed_page(valid: &[u8]) -> Vec<u8> {
     let mut bytes = valid.to_vec();
     bytes.iter_mut().skip(0x10_0000).take(4096).for_each(|byte| *byte = 0);
     bytes
 }
 
 /// Compiles a module that claims to come from another version of wasmtime.
-fn from_other_wasmtime() -> Result<Vec<u8>> {
+fn compile_as_other_wasmtime() -> Result<Vec<u8>> {
     let mut config = engine::config();
     config.module_version(ModuleVersionStrategy::Custom("47".to_owned()))?;
-    Ok(Engine::new(&config)?.precompile_module(EMPTY)?)
+    Ok(Engine::new(&config)?.precompile_module(EMPTY_WASM_MODULE)?)
 }
 
 /// Compiles a module without the time limit.
-fn with_other_settings() -> Result<Vec<u8>> {
+fn compile_without_time_limit() -> Result<Vec<u8>> {
     let mut config = engine::config();
     config.epoch_interruption(false);
-    Ok(Engine::new(&config)?.precompile_module(EMPTY)?)
+    Ok(Engine::new(&config)?.precompile_module(EMPTY_WASM_MODULE)?)
 }
 
 /// An empty WebAssembly module.
-const EMPTY: &[u8] = b"\0asm\x01\0\0\0";
+const EMPTY_WASM_MODULE: &[u8] = b"\0asm\x01\0\0\0";
 
 fn check_rejected(program: &Path, expected: &str) -> Result<()> {
     let output = Command::new(program).arg("version").output()?;
@@ -100,10 +108,10 @@ fn check_rejected(program: &Path, expected: &str) -> Result<()> {
 }
 
 /// krew runs the launcher through a symbolic link. The launcher must find its module next to the link's target.
-fn check_symlink(launcher: &Path, dir: &Path) -> Result<()> {
+fn check_runs_through_symlink(launcher: &Path, dir: &Path) -> Result<()> {
     let link = dir.join("linked");
     let _ = fs::remove_file(&link);
-    symlink(launcher.join(PROGRAM), &link)?;
+    symlink(launcher.join(KUBECTL_LAUNCHER_NAME), &link)?;
     let output = Command::new(&link).arg("version").output()?;
     ensure!(output.status.success(), "through a link: {}", String::from_utf8_lossy(&output.stderr));
     Ok(())

@@ -12,8 +12,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 
 /// The two file names of the launcher.
-const PROGRAMS: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
-const PROGRAM: &str = PROGRAMS[0];
+const LAUNCHER_NAMES: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
+const KUBECTL_LAUNCHER_NAME: &str = LAUNCHER_NAMES[0];
 
 const USAGE: &str = "\
 usage: sandbox compile MODULE FILE MACHINE          compiles a module ahead of time, unless it is up to date
@@ -28,13 +28,15 @@ fn main() -> Result<()> {
             compile::compile(module, file, &machine.to_string_lossy())
         }
         [task, launcher, scratch] if task.as_os_str() == "refusals" => invalid_modules::check(launcher, scratch),
-        [task, launcher, module, scratch] if task.as_os_str() == "hostile" => hostile::check(launcher, module, scratch),
+        [task, launcher, module, scratch] if task.as_os_str() == "hostile" => {
+            hostile::check_confinement(launcher, module, scratch)
+        }
         _ => bail!("{USAGE}"),
     }
 }
 
 /// Replaces an executable that may still be running.
-fn replace(from: &Path, to: &Path) -> Result<()> {
+fn replace_executable(from: &Path, to: &Path) -> Result<()> {
     let _ = fs::remove_file(to);
     fs::copy(from, to).with_context(|| format!("cannot write {}", to.display())).map(drop)
 }

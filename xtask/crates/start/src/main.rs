@@ -41,7 +41,7 @@ usage: cargo xtask TASK
   keys [--check]         writes the RocketMQ key tables from the published jars; --check compares them";
 
 /// Messages that long tasks print before anything is compiled.
-const INTRODUCTIONS: [(&str, &str); 2] = [
+const TASK_INTRODUCTIONS: [(&str, &str); 2] = [
     (
         "test",
         "Testing every part of rmq once, against the real tools that it works with.\n\
@@ -58,7 +58,7 @@ fn main() -> ExitCode {
         return ExitCode::SUCCESS;
     }
     let is_full_run = args.iter().skip(1).all(|arg| arg == "--all");
-    if let Some((_, introduction)) = INTRODUCTIONS.iter().find(|(name, _)| *name == task && is_full_run) {
+    if let Some((_, introduction)) = TASK_INTRODUCTIONS.iter().find(|(name, _)| *name == task && is_full_run) {
         eprintln!("{introduction}\n");
     }
     let package = match task {

@@ -15,7 +15,7 @@ struct ValueChange {
 
 /// Checks every value change with these Helm versions, in parallel. Returns the number of changes.
 pub fn run(fixture: &Fixture, helms: &[Helm]) -> Result<usize> {
-    let changes = read()?;
+    let changes = read_value_changes()?;
     ensure!(changes.len() > 150, "the table has {} rows", changes.len());
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let check_shard = |first: usize| -> Result<()> {
@@ -30,21 +30,24 @@ pub fn run(fixture: &Fixture, helms: &[Helm]) -> Result<usize> {
 
 fn check_change(fixture: &Fixture, helms: &[Helm], change: &ValueChange) -> Result<()> {
     for helm in helms {
-        check_with(fixture, helm, change).with_context(|| format!("{} {}", helm.name, change.args.join(" ")))?;
+        check_change_with_helm(fixture, helm, change)
+            .with_context(|| format!("{} {}", helm.name, change.args.join(" ")))?;
     }
     Ok(())
 }
 
-fn check_with(fixture: &Fixture, helm: &Helm, change: &ValueChange) -> Result<()> {
-    if change.is_rejected || helm.rendered(super::RELEASE, &change.args).is_err() {
+fn check_change_with_helm(fixture: &Fixture, helm: &Helm, change: &ValueChange) -> Result<()> {
+    if change.is_rejected || helm.render_with_rmq(super::RELEASE_AND_NAMESPACE, &change.args).is_err() {
         let args: Vec<&str> = change.args.iter().map(String::as_str).collect();
-        return helm.rejected(&fixture.chart, super::RELEASE, &args, "/dev/null".as_ref()).map(drop);
+        return helm
+            .expect_rejection(&fixture.chart, super::RELEASE_AND_NAMESPACE, &args, "/dev/null".as_ref())
+            .map(drop);
     }
-    super::ensure_rendered(helm, &fixture.chart, &change.args)
+    super::ensure_matches_rmq_render(helm, &fixture.chart, &change.args)
 }
 
 /// Reads the value changes in tests/rules/flips.txt. tests/rules/flips.rs documents the format.
-fn read() -> Result<Vec<ValueChange>> {
+fn read_value_changes() -> Result<Vec<ValueChange>> {
     let root = process::project_root();
     let table = std::fs::read_to_string(root.join("tests/rules/flips.txt"))?;
     let mut changes = Vec::new();
@@ -56,7 +59,7 @@ fn read() -> Result<Vec<ValueChange>> {
         let (is_rejected, value) = value.strip_prefix("refused ").map_or((false, value), |value| (true, value));
         let base_file = root.join(format!("tests/rules/bases/{base}.yaml"));
         let file: PathBuf = if base_file.is_file() { base_file } else { root.join(format!("examples/{base}.yaml")) };
-        for path in expand(paths) {
+        for path in expand_braces(paths) {
             let path = path.replace("[]", "[0]").replace(".N.", ".0.");
             let set = ["-f".to_owned(), file.display().to_string(), "--set-json".to_owned(), format!("{path}={value}")];
             changes.push(ValueChange { args: set.to_vec(), is_rejected });
@@ -66,11 +69,11 @@ fn read() -> Result<Vec<ValueChange>> {
 }
 
 /// Expands every `{a,b}` in a path, like a shell's brace expansion.
-fn expand(path: &str) -> Vec<String> {
+fn expand_braces(path: &str) -> Vec<String> {
     let Some((before, (words, after))) =
         path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
     else {
         return vec![path.to_owned()];
     };
-    words.split(',').flat_map(|word| expand(&format!("{before}{word}{after}"))).collect()
+    words.split(',').flat_map(|word| expand_braces(&format!("{before}{word}{after}"))).collect()
 }

@@ -11,10 +11,10 @@ use serde_json::{Value, json};
 const HELM_LABELS: [&str; 2] = ["app.kubernetes.io/managed-by", "helm.sh/chart"];
 
 /// The annotation that stops `helm uninstall` from deleting a `PersistentVolume` that a PVC still uses.
-const POLICY: &str = "helm.sh/resource-policy";
+const RESOURCE_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
 
 /// Parses multi-document YAML into objects, skipping empty documents.
-pub fn read(stream: &str) -> Result<Vec<Value>> {
+pub fn parse_objects(stream: &str) -> Result<Vec<Value>> {
     let mut sources = Sources::new();
     let source = sources.add("helm", stream);
     let documents =
@@ -29,8 +29,8 @@ pub fn read(stream: &str) -> Result<Vec<Value>> {
 }
 
 /// Fails unless Helm prints exactly the expected objects, each with Helm's metadata and otherwise unchanged.
-pub fn ensure_same(expected: &[Value], printed: &[Value]) -> Result<()> {
-    let (expected, printed) = (by_name(expected)?, by_name(printed)?);
+pub fn ensure_same_objects(expected: &[Value], printed: &[Value]) -> Result<()> {
+    let (expected, printed) = (index_by_name(expected)?, index_by_name(printed)?);
     let names = |objects: &BTreeMap<String, Value>| objects.keys().cloned().collect::<Vec<_>>().join(", ");
     ensure!(names(&expected) == names(&printed), "rmq renders {}; Helm prints {}", names(&expected), names(&printed));
     for (name, expected) in expected {
@@ -43,7 +43,7 @@ pub fn ensure_same(expected: &[Value], printed: &[Value]) -> Result<()> {
 }
 
 /// Fails unless the chart's test hook equals the smoke test, apart from its name and hook annotations.
-pub fn ensure_test(smoke_test: &[Value], hooks: &[Value]) -> Result<()> {
+pub fn ensure_test_hook_matches(smoke_test: &[Value], hooks: &[Value]) -> Result<()> {
     let [expected] = smoke_test else { anyhow::bail!("the smoke test is not one object") };
     let [printed] = hooks else { anyhow::bail!("there are {} hooks instead of one", hooks.len()) };
     ensure_helm_metadata(printed)?;
@@ -60,7 +60,7 @@ pub fn ensure_test(smoke_test: &[Value], hooks: &[Value]) -> Result<()> {
     ensure_equal(&expected, &printed).context("the test of the chart")
 }
 
-fn by_name(objects: &[Value]) -> Result<BTreeMap<String, Value>> {
+fn index_by_name(objects: &[Value]) -> Result<BTreeMap<String, Value>> {
     let mut named = BTreeMap::new();
     for object in objects {
         let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).unwrap_or("?").to_owned();
@@ -74,8 +74,9 @@ fn ensure_helm_metadata(object: &Value) -> Result<()> {
     let labels = &object["metadata"]["labels"];
     ensure!(labels[HELM_LABELS[0]] == "Helm", "the managed-by label is not Helm: {labels}");
     ensure!(labels[HELM_LABELS[1]].is_string(), "the helm.sh/chart label is missing: {labels}");
-    let (policy, is_volume) = (&object["metadata"]["annotations"][POLICY], object["kind"] == "PersistentVolume");
-    ensure!((policy == "keep") == is_volume, "its {POLICY} is {policy}");
+    let (policy, is_volume) =
+        (&object["metadata"]["annotations"][RESOURCE_POLICY_ANNOTATION], object["kind"] == "PersistentVolume");
+    ensure!((policy == "keep") == is_volume, "its {RESOURCE_POLICY_ANNOTATION} is {policy}");
     Ok(())
 }
 
@@ -85,7 +86,9 @@ fn without_helm_metadata(object: &Value) -> Value {
         labels.retain(|label, _| !HELM_LABELS.contains(&label.as_str()));
     }
     let annotations = object["metadata"]["annotations"].as_object_mut();
-    if annotations.is_some_and(|annotations| annotations.remove(POLICY).is_some() && annotations.is_empty()) {
+    if annotations
+        .is_some_and(|annotations| annotations.remove(RESOURCE_POLICY_ANNOTATION).is_some() && annotations.is_empty())
+    {
         remove_annotations(&mut object);
     }
     object

@@ -12,7 +12,7 @@ use crate::tools::go::{self, BuildMode};
 use crate::{dist, process};
 
 /// The name of the post-renderer plugin. Helm 4 takes a plugin name instead of a path.
-pub const PLUGIN: &str = "rmq-post-renderer";
+pub const POST_RENDERER_PLUGIN: &str = "rmq-post-renderer";
 
 /// The step's working directory, the chart, and the Helm versions to test.
 pub struct Fixture {
@@ -35,26 +35,27 @@ pub struct Helm {
 impl Fixture {
     /// Sets up both Helm versions with the package that users install.
     pub fn new() -> Result<Self> {
-        let (dir, rmq) = (build::new_dir("helm-chart")?, build::native("rmq", Profile::Dev)?);
-        let package = dist::unpacked(PLUGIN, Profile::Dev, "helm-chart")?;
+        let (dir, rmq) = (build::recreate_target_subdir("helm-chart")?, build::native_binary("rmq", Profile::Dev)?);
+        let package = dist::build_and_unpack(POST_RENDERER_PLUGIN, Profile::Dev, "helm-chart")?;
         let helms = vec![Helm::v3(&dir, &rmq, &package)?, Helm::v4(&dir, &rmq, &package)?];
-        Ok(Self::with(dir, helms))
+        Ok(Self::from_helms(dir, helms))
     }
 
     /// Sets up only Helm 4, with the native program instead of the launcher.
-    pub fn quick() -> Result<Self> {
-        let (dir, rmq) = (build::new_dir("helm-chart-quick")?, build::native("rmq", Profile::Dev)?);
-        let package = native_package(&dir, &rmq)?;
+    pub fn helm_4_only() -> Result<Self> {
+        let (dir, rmq) =
+            (build::recreate_target_subdir("helm-chart-quick")?, build::native_binary("rmq", Profile::Dev)?);
+        let package = write_native_plugin(&dir, &rmq)?;
         let helms = vec![Helm::v4(&dir, &rmq, &package)?];
-        Ok(Self::with(dir, helms))
+        Ok(Self::from_helms(dir, helms))
     }
 
-    fn with(dir: PathBuf, helms: Vec<Helm>) -> Self {
+    fn from_helms(dir: PathBuf, helms: Vec<Helm>) -> Self {
         Self { chart: process::project_root().join("charts/rocketmq"), dir, helms }
     }
 
     /// Copies the chart with a change in one of its files.
-    pub fn altered_chart(&self, file: &str, old: &str, new: &str) -> Result<PathBuf> {
+    pub fn copy_altered_chart(&self, file: &str, old: &str, new: &str) -> Result<PathBuf> {
         let copy = self.dir.join("altered/rocketmq");
         copy_dir(&self.chart, &copy)?;
         let text = std::fs::read_to_string(copy.join(file))?;
@@ -64,11 +65,11 @@ impl Fixture {
     }
 }
 
-fn native_package(dir: &Path, rmq: &Path) -> Result<PathBuf> {
-    let package = dir.join(PLUGIN);
-    let program = package.join("bin").join(PLUGIN);
+fn write_native_plugin(dir: &Path, rmq: &Path) -> Result<PathBuf> {
+    let package = dir.join(POST_RENDERER_PLUGIN);
+    let program = package.join("bin").join(POST_RENDERER_PLUGIN);
     std::fs::create_dir_all(package.join("bin"))?;
-    std::fs::write(package.join("plugin.yaml"), dist::with_version("packaging/rmq-post-renderer.plugin.yaml")?)?;
+    std::fs::write(package.join("plugin.yaml"), dist::read_with_version("packaging/rmq-post-renderer.plugin.yaml")?)?;
     std::fs::write(&program, format!("#!/bin/sh\nexec '{}' post-render \"$@\"\n", rmq.display()))?;
     std::fs::set_permissions(&program, std::fs::Permissions::from_mode(0o755))?;
     Ok(package)
@@ -92,11 +93,12 @@ pub fn copy_dir(from: &Path, to: &Path) -> Result<()> {
 impl Helm {
     /// Sets up Helm 3, which takes the path of the post-renderer's executable.
     fn v3(dir: &Path, rmq: &Path, package: &Path) -> Result<Self> {
-        let post_renderer = ["--post-renderer".to_owned(), package.join("bin").join(PLUGIN).display().to_string()];
+        let post_renderer =
+            ["--post-renderer".to_owned(), package.join("bin").join(POST_RENDERER_PLUGIN).display().to_string()];
         Ok(Self {
             name: "helm-3",
             shows_errors: true,
-            program: go::ensure_installed("helm", go::HELM[0], BuildMode::Unoptimised)?,
+            program: go::ensure_installed("helm", go::HELM_PACKAGES[0], BuildMode::Unoptimised)?,
             home: dir.join("helm-3"),
             rmq: rmq.to_owned(),
             post_renderer: post_renderer.to_vec(),
@@ -108,10 +110,10 @@ impl Helm {
         let helm = Self {
             name: "helm-4",
             shows_errors: false,
-            program: go::ensure_installed("helm", go::HELM[1], BuildMode::Unoptimised)?,
+            program: go::ensure_installed("helm", go::HELM_PACKAGES[1], BuildMode::Unoptimised)?,
             home: dir.join("helm-4"),
             rmq: rmq.to_owned(),
-            post_renderer: ["--post-renderer", PLUGIN].map(str::to_owned).to_vec(),
+            post_renderer: ["--post-renderer", POST_RENDERER_PLUGIN].map(str::to_owned).to_vec(),
         };
         let installed = helm.call(&["plugin".to_owned(), "install".to_owned(), package.display().to_string()], None)?;
         ensure!(installed.status.success(), "helm plugin install: {}", stderr_text(&installed));
@@ -120,21 +122,32 @@ impl Helm {
 
     /// Returns the output of `helm template` with the post-renderer.
     pub fn template(&self, chart: &Path, release: (&str, &str), args: &[String]) -> Result<String> {
-        self.template_plain(chart, release, &[&self.post_renderer, args].concat())
+        self.template_without_post_renderer(chart, release, &[&self.post_renderer, args].concat())
     }
 
     /// Returns the output of `helm template` without the post-renderer.
-    pub fn template_plain(&self, chart: &Path, release: (&str, &str), args: &[String]) -> Result<String> {
-        let output = self.call(&Self::template_call(chart, release, args), None)?;
+    pub fn template_without_post_renderer(
+        &self,
+        chart: &Path,
+        release: (&str, &str),
+        args: &[String],
+    ) -> Result<String> {
+        let output = self.call(&Self::template_args(chart, release, args), None)?;
         ensure!(output.status.success(), "helm template {}: {}", args.join(" "), stderr_text(&output));
         Ok(String::from_utf8(output.stdout)?)
     }
 
     /// Fails unless `helm template` rejects these values. Returns its stderr.
-    pub fn rejected(&self, chart: &Path, release: (&str, &str), args: &[&str], report: &Path) -> Result<String> {
+    pub fn expect_rejection(
+        &self,
+        chart: &Path,
+        release: (&str, &str),
+        args: &[&str],
+        report: &Path,
+    ) -> Result<String> {
         let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
         let args = [&self.post_renderer[..], &args].concat();
-        let output = self.call(&Self::template_call(chart, release, &args), Some(report))?;
+        let output = self.call(&Self::template_args(chart, release, &args), Some(report))?;
         ensure!(!output.status.success(), "{} was accepted", args.join(" "));
         ensure!(output.stdout.is_empty(), "{} printed something", args.join(" "));
         Ok(stderr_text(&output))
@@ -153,7 +166,7 @@ impl Helm {
     }
 
     /// Runs a shell command in a directory, with the `helm` and `rmq` under test on the PATH.
-    pub fn shell(&self, dir: &Path, line: &str) -> Result<Output> {
+    pub fn run_shell(&self, dir: &Path, line: &str) -> Result<Output> {
         let bin = self.home.join("bin");
         if !bin.is_dir() {
             std::fs::create_dir_all(&bin)?;
@@ -163,19 +176,19 @@ impl Helm {
         let path = std::env::var("PATH").unwrap_or_default();
         let mut shell = Command::new("sh");
         shell.args(["-ec", line]).env_clear().env("PATH", format!("{}:{path}", bin.display())).current_dir(dir);
-        self.isolate(&mut shell);
+        self.set_isolated_home(&mut shell);
         Ok(shell.stdin(Stdio::null()).output()?)
     }
 
     /// Returns the objects that `rmq render` prints for the same values.
-    pub fn rendered(&self, (name, namespace): (&str, &str), args: &[String]) -> Result<Vec<Value>> {
+    pub fn render_with_rmq(&self, (name, namespace): (&str, &str), args: &[String]) -> Result<Vec<Value>> {
         let mut rmq = Command::new(&self.rmq);
         rmq.args(["render", name, "-n", namespace, "-q", "-o", "json"]).args(args);
         let list: Value = serde_json::from_slice(&process::output(&mut rmq)?)?;
         Ok(list["items"].as_array().cloned().unwrap_or_else(|| vec![list]))
     }
 
-    fn template_call(chart: &Path, (name, namespace): (&str, &str), args: &[String]) -> Vec<String> {
+    fn template_args(chart: &Path, (name, namespace): (&str, &str), args: &[String]) -> Vec<String> {
         let mut call = vec!["template".to_owned(), name.to_owned(), chart.display().to_string()];
         call.extend(["-n".to_owned(), namespace.to_owned()]);
         call.extend(args.iter().cloned());
@@ -185,14 +198,14 @@ impl Helm {
     fn call(&self, args: &[String], report: Option<&Path>) -> Result<Output> {
         let mut helm = Command::new(&self.program);
         helm.args(args).env_clear();
-        self.isolate(&mut helm);
+        self.set_isolated_home(&mut helm);
         if let Some(report) = report {
             helm.env("RMQ_REPORT", report);
         }
         helm.stdin(Stdio::null()).output().context("cannot start helm")
     }
 
-    fn isolate(&self, command: &mut Command) {
+    fn set_isolated_home(&self, command: &mut Command) {
         command.env("HOME", &self.home);
         for variable in ["HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME"] {
             command.env(variable, self.home.join(variable));

@@ -17,11 +17,11 @@ use crate::process;
 use helm::{Fixture, Helm};
 
 /// The name and the namespace of the Helm release in all chart tests.
-const RELEASE: (&str, &str) = ("orders", "mq");
+const RELEASE_AND_NAMESPACE: (&str, &str) = ("orders", "mq");
 
 /// Checks only Helm 4, with the examples and a few invalid values.
 pub fn run_quick() -> Result<()> {
-    let fixture = Fixture::quick()?;
+    let fixture = Fixture::helm_4_only()?;
     let [helm] = fixture.helms.as_slice() else { bail!("one Helm is expected") };
     helm.lint(&fixture.chart)?;
     check_without_post_renderer(helm, &fixture.chart)?;
@@ -62,23 +62,24 @@ fn check_all(fixture: &Fixture, value_helms: &[Helm]) -> Result<()> {
 
 /// Returns the regular objects and the hooks of a release with these values.
 fn render_release(helm: &Helm, chart: &Path, args: &[String]) -> Result<(Vec<Value>, Vec<Value>)> {
-    let printed = helm.template(chart, RELEASE, args)?;
-    let objects = compare::read(&printed)?;
+    let printed = helm.template(chart, RELEASE_AND_NAMESPACE, args)?;
+    let objects = compare::parse_objects(&printed)?;
     Ok(objects.into_iter().partition(|object| object["metadata"]["annotations"]["helm.sh/hook"].is_null()))
 }
 
 /// Fails unless the release has the objects that `rmq render` prints, and its test hook matches the smoke test.
-fn ensure_rendered(helm: &Helm, chart: &Path, args: &[String]) -> Result<()> {
+fn ensure_matches_rmq_render(helm: &Helm, chart: &Path, args: &[String]) -> Result<()> {
     let (objects, hooks) = render_release(helm, chart, args)?;
-    compare::ensure_same(&helm.rendered(RELEASE, args)?, &objects)?;
-    let smoke_test = helm.rendered(RELEASE, &[args, &["--only".to_owned(), "smoke-test".to_owned()]].concat())?;
-    compare::ensure_test(&smoke_test, &hooks)
+    compare::ensure_same_objects(&helm.render_with_rmq(RELEASE_AND_NAMESPACE, args)?, &objects)?;
+    let smoke_test =
+        helm.render_with_rmq(RELEASE_AND_NAMESPACE, &[args, &["--only".to_owned(), "smoke-test".to_owned()]].concat())?;
+    compare::ensure_test_hook_matches(&smoke_test, &hooks)
 }
 
 fn check_examples(helm: &Helm, chart: &Path) -> Result<()> {
     for example in example_files()? {
         let args = ["-f".to_owned(), example.display().to_string()];
-        ensure_rendered(helm, chart, &args).with_context(|| example.display().to_string())?;
+        ensure_matches_rmq_render(helm, chart, &args).with_context(|| example.display().to_string())?;
     }
     Ok(())
 }
@@ -94,7 +95,7 @@ fn example_files() -> Result<Vec<PathBuf>> {
 
 /// Without the post-renderer, the output must contain a kind whose name tells the user what is missing.
 fn check_without_post_renderer(helm: &Helm, chart: &Path) -> Result<()> {
-    let plain = compare::read(&helm.template_plain(chart, RELEASE, &[])?)?;
+    let plain = compare::parse_objects(&helm.template_without_post_renderer(chart, RELEASE_AND_NAMESPACE, &[])?)?;
     let kinds: Vec<&str> = plain.iter().filter_map(|object| object["kind"].as_str()).collect();
     ensure!(kinds == ["InstallWithRmqPostRenderer", "RocketMQCluster", "Job"], "without post-renderer: {kinds:?}");
     let (objects, hooks) = render_release(helm, chart, &[])?;
@@ -111,21 +112,22 @@ fn check_invalid_values(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let report = fixture.dir.join(format!("{}-report.txt", helm.name));
     for (set, code) in [("broker.replicas=1", "RMQ404"), ("broker.config.flushDiskTyp=SYNC_FLUSH", "RMQ302")] {
         std::fs::write(&report, "")?;
-        let rejected = helm.rejected(&fixture.chart, RELEASE, &["--set", set], &report)?;
+        let rejected = helm.expect_rejection(&fixture.chart, RELEASE_AND_NAMESPACE, &["--set", set], &report)?;
         let report_text = std::fs::read_to_string(&report)?;
         ensure!(report_text.contains(code), "--set {set}: the report lacks {code}:\n{report_text}");
         let is_shown = rejected.contains(code);
         ensure!(is_shown == helm.shows_errors, "--set {set}: {} says\n{rejected}", helm.name);
     }
     std::fs::write(&report, "")?;
-    let rejected = helm.rejected(&fixture.chart, RELEASE, &["--set", "broker.replica=3"], &report)?;
+    let rejected =
+        helm.expect_rejection(&fixture.chart, RELEASE_AND_NAMESPACE, &["--set", "broker.replica=3"], &report)?;
     ensure!(rejected.contains("replica"), "an unknown key: {rejected}");
     ensure!(std::fs::read_to_string(&report)?.is_empty(), "the schema did not reject an unknown key before rmq");
     Ok(())
 }
 
 /// Faults to inject into a copy of the chart: the file, the old text and the new text. Each must be detected.
-const FAULTS: &[(&str, &str, &str)] = &[
+const INJECTED_CHART_FAULTS: &[(&str, &str, &str)] = &[
     ("templates/tests/smoke-test.yaml", "terminationGracePeriodSeconds: 5", "terminationGracePeriodSeconds: 6"),
     ("templates/tests/smoke-test.yaml", "$test.priorityClassName", "$test.priority"),
     ("templates/cluster.yaml", "{{ .Release.Namespace | quote }}", "other"),
@@ -138,14 +140,14 @@ fn check_injected_faults(fixture: &Fixture) -> Result<()> {
     let root = process::project_root();
     let values = ["tests/tools/helm/smoke-test.yaml", "examples/minimal.yaml"].map(|file| root.join(file));
     for helm in &fixture.helms {
-        for (file, old, new) in FAULTS {
-            let chart = fixture.altered_chart(file, old, new)?;
+        for (file, old, new) in INJECTED_CHART_FAULTS {
+            let chart = fixture.copy_altered_chart(file, old, new)?;
             let is_missed = |values: &PathBuf| {
-                ensure_rendered(helm, &chart, &["-f".to_owned(), values.display().to_string()]).is_ok()
+                ensure_matches_rmq_render(helm, &chart, &["-f".to_owned(), values.display().to_string()]).is_ok()
             };
             ensure!(!values.iter().all(is_missed), "{}: {new} in {file} was not detected", helm.name);
         }
     }
-    println!("    {} injected faults", FAULTS.len());
+    println!("    {} injected faults", INJECTED_CHART_FAULTS.len());
     Ok(())
 }

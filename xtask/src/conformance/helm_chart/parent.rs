@@ -6,9 +6,9 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use super::helm::{Fixture, Helm, copy_dir};
-use super::{RELEASE, compare};
+use super::{RELEASE_AND_NAMESPACE, compare};
 
-const CHART: &str = "\
+const PARENT_CHART_YAML: &str = "\
 apiVersion: v2
 name: shop
 version: 1.0.0
@@ -16,13 +16,13 @@ dependencies:
 - {name: rocketmq, version: '*', repository: '', alias: events, condition: events.enabled}
 - {name: rocketmq, version: '*', repository: '', alias: audit, condition: audit.enabled}
 ";
-const VALUES: &str = "\
+const PARENT_VALUES: &str = "\
 global: {imageRegistry: registry.example.com, storageClass: fast}
 events: {enabled: true, clusterName: Events}
 audit: {enabled: true, fullnameOverride: audit-log, broker: {groups: 2}}
 ";
 /// The parent chart's own object and test hook.
-const TEMPLATE: &str = "\
+const PARENT_TEMPLATE: &str = "\
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: shop}
@@ -36,8 +36,8 @@ spec: {containers: [{name: test, image: busybox}]}
 /// Fails unless both clusters render with distinct names, and disabling one subchart removes only that cluster.
 pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let chart = create_parent_chart(fixture)?;
-    let both = compare::read(&helm.template(&chart, RELEASE, &[])?)?;
-    let names = names(&both)?;
+    let both = compare::parse_objects(&helm.template(&chart, RELEASE_AND_NAMESPACE, &[])?)?;
+    let names = unique_object_names(&both)?;
     let clusters = [("orders-events", 1), ("audit-log", 2)];
     for (name, groups) in clusters {
         let brokers = |entry: &&String| entry.starts_with(&format!("StatefulSet/{name}-broker"));
@@ -48,9 +48,12 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
         ensure!(names.contains(&format!("Job/{name}-smoke-test")), "{name} has no test: {names:?}");
     }
     ensure!(names.contains(&"ConfigMap/shop".to_owned()) && names.contains(&"Pod/shop-test".to_owned()), "{names:?}");
-    ensure!(jobs(&both) == clusters.len(), "unexpected test Jobs: {names:?}");
-    let single =
-        compare::read(&helm.template(&chart, RELEASE, &["--set".to_owned(), "audit.enabled=false".to_owned()])?)?;
+    ensure!(count_jobs(&both) == clusters.len(), "unexpected test Jobs: {names:?}");
+    let single = compare::parse_objects(&helm.template(
+        &chart,
+        RELEASE_AND_NAMESPACE,
+        &["--set".to_owned(), "audit.enabled=false".to_owned()],
+    )?)?;
     let text = serde_json::to_string(&single)?;
     ensure!(
         text.contains("orders-events-broker") && !text.contains("audit-log"),
@@ -64,14 +67,14 @@ fn create_parent_chart(fixture: &Fixture) -> Result<PathBuf> {
     copy_dir(&fixture.chart, &chart.join("charts/rocketmq"))?;
     std::fs::create_dir_all(chart.join("templates"))?;
     let write = |file: &str, text: &str| std::fs::write(Path::new(&chart).join(file), text);
-    write("Chart.yaml", CHART)?;
-    write("values.yaml", VALUES)?;
-    write("templates/shop.yaml", TEMPLATE)?;
+    write("Chart.yaml", PARENT_CHART_YAML)?;
+    write("values.yaml", PARENT_VALUES)?;
+    write("templates/shop.yaml", PARENT_TEMPLATE)?;
     Ok(chart)
 }
 
 /// Returns `Kind/name` for each object. Fails on duplicates.
-fn names(objects: &[Value]) -> Result<Vec<String>> {
+fn unique_object_names(objects: &[Value]) -> Result<Vec<String>> {
     let text = |value: &Value| value.as_str().map(str::to_owned).context("an object without kind or name");
     let mut names = Vec::new();
     for object in objects {
@@ -82,6 +85,6 @@ fn names(objects: &[Value]) -> Result<Vec<String>> {
     Ok(names)
 }
 
-fn jobs(objects: &[Value]) -> usize {
+fn count_jobs(objects: &[Value]) -> usize {
     objects.iter().filter(|object| object["kind"] == "Job").count()
 }

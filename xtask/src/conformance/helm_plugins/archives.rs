@@ -5,67 +5,71 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{CommandResult, Helm, Version, dir};
-use super::{Fixture, URL, wasm};
+use super::home::{CommandResult, Helm, Version, helm_homes_dir};
+use super::{Fixture, PLACEHOLDER_DOWNLOAD_URL, wasm};
 use crate::support::build;
 use crate::{dist, process};
 
 /// The names of the Helm plugin packages.
-pub const PLUGINS: [&str; 3] = ["rmq", "rmq-post-renderer", "rmq-wasm"];
+pub const PLUGIN_NAMES: [&str; 3] = ["rmq", "rmq-post-renderer", "rmq-wasm"];
 
 pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(Version::Four, "archives")?;
-    for name in PLUGINS {
-        let archive = fixture.artifacts.archive(name)?;
-        helm.install(&archive, &[])?.failure(1, "no provenance file (.prov) found", "an unsigned archive")?;
-        helm.install(&archive, &["--verify=false"])?.success(name)?;
+    for name in PLUGIN_NAMES {
+        let archive = fixture.artifacts.archive_path(name)?;
+        helm.install_plugin(&archive, &[])?.expect_failure(
+            1,
+            "no provenance file (.prov) found",
+            "an unsigned archive",
+        )?;
+        helm.install_plugin(&archive, &["--verify=false"])?.expect_success(name)?;
     }
     wasm::check_plugin_list(&helm)?;
-    let rendered = helm.call(&["rmq-wasm", "render"])?.success("helm rmq-wasm render")?;
-    ensure!(rendered == helm.call(&["rmq", "render"])?.success("helm rmq render")?, "the two plugins differ");
+    let rendered = helm.call(&["rmq-wasm", "render"])?.expect_success("helm rmq-wasm render")?;
+    ensure!(rendered == helm.call(&["rmq", "render"])?.expect_success("helm rmq render")?, "the two plugins differ");
     check_contents(fixture)?;
-    check_helm_3(fixture)?;
+    check_helm_3_install(fixture)?;
     check_krew(fixture)
 }
 
 /// Helm 3 installs only directories, so the documentation says to extract the archive first.
-fn check_helm_3(fixture: &Fixture) -> Result<()> {
+fn check_helm_3_install(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(Version::Three, "archives")?;
-    let archive = fixture.artifacts.archive("rmq")?;
-    helm.install(&archive, &[])?.failure(1, "expected plugin to be a folder", "an archive in Helm 3")?;
-    let unpacked = unpacked(&archive, "unpacked-rmq")?;
-    helm.install(&unpacked.join("rmq"), &[])?.success("the unpacked archive in Helm 3")?;
-    helm.call(&["rmq", "render"])?.success("helm rmq render").map(drop)
+    let archive = fixture.artifacts.archive_path("rmq")?;
+    helm.install_plugin(&archive, &[])?.expect_failure(1, "expected plugin to be a folder", "an archive in Helm 3")?;
+    let unpacked = unpack_archive(&archive, "unpacked-rmq")?;
+    helm.install_plugin(&unpacked.join("rmq"), &[])?.expect_success("the unpacked archive in Helm 3")?;
+    helm.call(&["rmq", "render"])?.expect_success("helm rmq render").map(drop)
 }
 
 /// Every archive must match its checksum and contain one licence. Helm plugins must contain exactly one plugin.yaml.
 fn check_contents(fixture: &Fixture) -> Result<()> {
-    for name in PLUGINS.iter().chain(&["kubectl-rmq"]) {
+    for name in PLUGIN_NAMES.iter().chain(&["kubectl-rmq"]) {
         let mut tar = Command::new("tar");
-        let listing = process::output(tar.arg("-tf").arg(fixture.artifacts.archive(name)?))?;
+        let listing = process::output(tar.arg("-tf").arg(fixture.artifacts.archive_path(name)?))?;
         let listing = String::from_utf8(listing)?;
         let count = |file: &str| listing.lines().filter(|line| line.rsplit('/').next() == Some(file)).count();
         let metadata = usize::from(*name != "kubectl-rmq");
         let is_complete = count("LICENSE") == 1 && count("plugin.yaml") == metadata;
         ensure!(is_complete, "expected one LICENSE and {metadata} plugin.yaml in {name}, found\n{listing}");
     }
-    let list = std::fs::read_to_string(fixture.artifacts.dir.join(dist::CHECKSUMS))?;
+    let list = std::fs::read_to_string(fixture.artifacts.dir.join(dist::CHECKSUMS_FILE))?;
     let mut sums = Command::new("sha256sum");
-    process::output(sums.args(["--check", "--strict", dist::CHECKSUMS]).current_dir(&fixture.artifacts.dir))
+    process::output(sums.args(["--check", "--strict", dist::CHECKSUMS_FILE]).current_dir(&fixture.artifacts.dir))
         .with_context(|| format!("the checksums do not match the files:\n{list}"))
         .map(drop)
 }
 
 /// The krew manifest must match the archive, and the program that it names must run once extracted.
 fn check_krew(fixture: &Fixture) -> Result<()> {
-    let archive = fixture.artifacts.archive("kubectl-rmq")?;
+    let archive = fixture.artifacts.archive_path("kubectl-rmq")?;
     let name = archive.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let manifest = std::fs::read_to_string(fixture.artifacts.dir.join("rmq.yaml"))?;
-    let sums = std::fs::read_to_string(fixture.artifacts.dir.join(dist::CHECKSUMS))?;
+    let sums = std::fs::read_to_string(fixture.artifacts.dir.join(dist::CHECKSUMS_FILE))?;
     let sum = sums.lines().find_map(|line| line.strip_suffix(&format!("  {name}"))).context("no checksum")?;
     let version = dist::VERSION;
     for line in [
-        format!("    uri: \"{URL}/{name}\""),
+        format!("    uri: \"{PLACEHOLDER_DOWNLOAD_URL}/{name}\""),
         format!("    sha256: \"{sum}\""),
         format!("  version: \"v{version}\""),
         "    bin: \"kubectl-rmq\"".to_owned(),
@@ -73,19 +77,19 @@ fn check_krew(fixture: &Fixture) -> Result<()> {
         ensure!(manifest.lines().any(|actual| actual == line), "the manifest does not say `{line}`:\n{manifest}");
     }
     ensure!(!manifest.contains(['{', '}']), "the manifest has an unfilled placeholder:\n{manifest}");
-    let program = unpacked(&archive, "unpacked-kubectl")?.join("kubectl-rmq");
+    let program = unpack_archive(&archive, "unpacked-kubectl")?.join("kubectl-rmq");
     let mut command = Command::new(program);
-    let actual =
-        CommandResult::from_command(command.args(["render", "-n", "mq"]).env_clear())?.success("kubectl-rmq render")?;
+    let actual = CommandResult::from_command(command.args(["render", "-n", "mq"]).env_clear())?
+        .expect_success("kubectl-rmq render")?;
     ensure!(
-        actual == fixture.rmq(&["render", "-n", "mq"], None)?.success("rmq render")?,
+        actual == fixture.run_native_rmq(&["render", "-n", "mq"], None)?.expect_success("rmq render")?,
         "kubectl-rmq differs from rmq"
     );
     Ok(())
 }
 
-fn unpacked(archive: &Path, name: &str) -> Result<PathBuf> {
-    let dir = dir().join(name);
+fn unpack_archive(archive: &Path, name: &str) -> Result<PathBuf> {
+    let dir = helm_homes_dir().join(name);
     build::unpack(archive, &dir)?;
     Ok(dir)
 }

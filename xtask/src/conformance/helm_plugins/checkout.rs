@@ -21,38 +21,38 @@ pub fn check_without_cargo(version: Version) -> Result<()> {
         std::fs::copy(process::project_root().join(file), to)?;
     }
     std::fs::create_dir_all(&path)?;
-    symlink(process::find("sh").context("no sh")?, path.join("sh"))?;
+    symlink(process::find_program("sh").context("no sh")?, path.join("sh"))?;
     let helm = helm.with_path(path);
-    let result = helm.install(&checkout, &[])?;
-    result.failure(1, "there is no cargo to build it", "a checkout without cargo")?;
+    let result = helm.install_plugin(&checkout, &[])?;
+    result.expect_failure(1, "there is no cargo to build it", "a checkout without cargo")?;
     ensure!(
         result.stderr.contains("helm plugin uninstall rmq"),
         "the error does not say how to recover:\n{}",
         result.stderr
     );
-    helm.call(&["plugin", "uninstall", "rmq"])?.success("the suggested uninstall command").map(drop)
+    helm.call(&["plugin", "uninstall", "rmq"])?.expect_success("the suggested uninstall command").map(drop)
 }
 
 /// The pages with installation commands.
-const PAGES: [&str; 3] = ["docs/install.md", "docs/lint.md", "docs/guides/gitops.md"];
+const INSTALL_DOC_PAGES: [&str; 3] = ["docs/install.md", "docs/lint.md", "docs/guides/gitops.md"];
 
 /// Runs each documented installation command outside the checkout, with a local Git URL.
-pub fn from_git() -> Result<()> {
+pub fn check_install_from_git() -> Result<()> {
     let scratch = std::env::temp_dir().join(format!("rmq-from-git-{}", std::process::id()));
     build::recreate_dir(&scratch)?;
-    let result = Source::new(&scratch).and_then(|source| source.check());
+    let result = GitRepository::new(&scratch).and_then(|source| source.check_install_commands());
     std::fs::remove_dir_all(&scratch)?;
     result
 }
 
 /// A Git repository with the files of the work tree.
-struct Source<'a> {
+struct GitRepository<'a> {
     scratch: &'a Path,
     url: String,
     commit: String,
 }
 
-impl<'a> Source<'a> {
+impl<'a> GitRepository<'a> {
     fn new(scratch: &'a Path) -> Result<Self> {
         let repository = scratch.join("rmq");
         let git = |args: &str| {
@@ -68,9 +68,9 @@ impl<'a> Source<'a> {
         Ok(Self { scratch, url: format!("file://{}", repository.display()), commit })
     }
 
-    fn check(&self) -> Result<()> {
+    fn check_install_commands(&self) -> Result<()> {
         let mut text = String::new();
-        for page in PAGES {
+        for page in INSTALL_DOC_PAGES {
             let page_text = std::fs::read_to_string(process::project_root().join(page))?;
             ensure!(page_text.contains("cargo install --git"), "{page} does not say how to get rmq");
             text += &page_text;
@@ -78,34 +78,38 @@ impl<'a> Source<'a> {
         let lines = || text.lines().map(|line| line.trim_start_matches([' ', '-']).trim_start_matches("run: "));
         let cargo: BTreeSet<&str> = lines().filter(|line| line.starts_with("cargo install --git")).collect();
         for line in cargo {
-            process::step(line, || self.cargo_install(line))?;
+            process::timed_step(line, || self.check_cargo_install(line))?;
         }
         let helm: Vec<&str> = lines().filter(|line| line.starts_with("helm plugin install \"$RMQ_URL\"")).collect();
         ensure!(helm.len() == VERSIONS.len(), "expected one command for each Helm, found {helm:?}");
         VERSIONS
             .into_iter()
             .zip(helm)
-            .try_for_each(|(version, line)| process::step(line, || self.helm_install(version, line)))
+            .try_for_each(|(version, line)| process::timed_step(line, || self.check_helm_install(version, line)))
     }
 
-    fn cargo_install(&self, line: &str) -> Result<()> {
+    fn check_cargo_install(&self, line: &str) -> Result<()> {
         let home = self.scratch.join("home");
         build::recreate_dir(&home)?;
-        self.run(Command::new("sh").env("HOME", &home).env("CARGO_INSTALL_ROOT", home.join(".rmq")), line, &home)?;
+        self.run_shell(
+            Command::new("sh").env("HOME", &home).env("CARGO_INSTALL_ROOT", home.join(".rmq")),
+            line,
+            &home,
+        )?;
         let output = CommandResult::from_command(Command::new(home.join(".rmq/bin/rmq")).arg("version"))?
-            .success("rmq version")?;
+            .expect_success("rmq version")?;
         ensure!(output.ends_with("Runtime: native\n"), "{output}");
         Ok(())
     }
 
-    fn helm_install(&self, version: Version, line: &str) -> Result<()> {
+    fn check_helm_install(&self, version: Version, line: &str) -> Result<()> {
         let helm = Helm::new(version, "from-git")?;
         // Both Helm versions use the same data directory, so that the second installation reuses the cargo build.
         let data = self.scratch.join("helm");
         let run = |line: &str| {
-            let mut shell = helm.run(Path::new("sh"));
+            let mut shell = helm.isolated_command(Path::new("sh"));
             shell.env("PATH", helm.path_with_helm(&[])?).env("HELM_DATA_HOME", &data);
-            self.run(&mut shell, line, self.scratch)
+            self.run_shell(&mut shell, line, self.scratch)
         };
         run(line)?;
         let manifests = run("helm rmq render -n mq")?;
@@ -114,9 +118,9 @@ impl<'a> Source<'a> {
     }
 
     /// Runs a shell command with this user's Rust toolchain. Builds are unoptimised, which takes a fifth of the time.
-    fn run(&self, shell: &mut Command, line: &str, directory: &Path) -> Result<String> {
+    fn run_shell(&self, shell: &mut Command, line: &str, directory: &Path) -> Result<String> {
         shell.envs(rust_environment()).env("RMQ_URL", &self.url).env("RMQ_COMMIT", &self.commit);
         shell.env("CARGO_TARGET_DIR", build::target().join("from-git")).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
-        CommandResult::from_command(shell.args(["-e", "-c", line]).current_dir(directory))?.success(line)
+        CommandResult::from_command(shell.args(["-e", "-c", line]).current_dir(directory))?.expect_success(line)
     }
 }

@@ -6,26 +6,26 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use super::home::{CommandResult, Helm, Version};
-use super::{Fixture, archives::PLUGINS};
+use super::{Fixture, archives::PLUGIN_NAMES};
 use crate::{dist, process};
 
-const PAGE: &str = "docs/helm-plugins.md";
+const DOC_PAGE: &str = "docs/helm-plugins.md";
 /// The platform in the documented archive names.
-const PLATFORM: &str = "linux-amd64";
+const DOCUMENTED_PLATFORM: &str = "linux-amd64";
 
 /// Runs the code blocks of each section with the Helm version in its heading.
 pub fn check(fixture: &Fixture) -> Result<()> {
-    let page = std::fs::read_to_string(process::project_root().join(PAGE))?;
+    let page = std::fs::read_to_string(process::project_root().join(DOC_PAGE))?;
     check_archive_names(&page)?;
     for (version, heading) in [(Version::Three, "## In Helm 3\n"), (Version::Four, "## In Helm 4\n")] {
-        let (_, section) = page.split_once(heading).with_context(|| format!("{PAGE} has no section {heading}"))?;
+        let (_, section) = page.split_once(heading).with_context(|| format!("{DOC_PAGE} has no section {heading}"))?;
         let section = section.split("\n## ").next().unwrap_or_default();
         let blocks: Vec<&str> = section.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
         ensure!(blocks.len() == 2, "expected two blocks under {heading}, found {}", blocks.len());
         let helm = Helm::new(version, "page")?;
-        prepare(fixture, &helm)?;
+        prepare_working_dir(fixture, &helm)?;
         for block in blocks {
-            run(fixture, &helm, block)?;
+            run_code_block(fixture, &helm, block)?;
         }
     }
     Ok(())
@@ -35,25 +35,25 @@ pub fn check(fixture: &Fixture) -> Result<()> {
 fn check_archive_names(page: &str) -> Result<()> {
     let is_end = |character: char| character.is_whitespace() || character == '/' || character == '`';
     for name in page.split(is_end).filter(|word| word.contains(".tgz")) {
-        let is_built = PLUGINS.iter().any(|plugin| {
+        let is_built = PLUGIN_NAMES.iter().any(|plugin| {
             let rest = name.strip_prefix(&format!("{plugin}-{}", dist::VERSION));
-            rest == Some(".tgz") || rest == Some(&format!("-{PLATFORM}.tgz"))
+            rest == Some(".tgz") || rest == Some(&format!("-{DOCUMENTED_PLATFORM}.tgz"))
         });
-        ensure!(is_built, "{PAGE} names `{name}`, which this version does not build");
+        ensure!(is_built, "{DOC_PAGE} names `{name}`, which this version does not build");
     }
     Ok(())
 }
 
 /// Creates a directory with `helm`, the archives under their documented names, values and a chart.
-fn prepare(fixture: &Fixture, helm: &Helm) -> Result<()> {
+fn prepare_working_dir(fixture: &Fixture, helm: &Helm) -> Result<()> {
     let dir = helm.home().join("page");
     std::fs::create_dir_all(dir.join("bin"))?;
     symlink(helm.program(), dir.join("bin/helm"))?;
-    for plugin in PLUGINS {
-        let archive = fixture.artifacts.archive(plugin)?;
+    for plugin in PLUGIN_NAMES {
+        let archive = fixture.artifacts.archive_path(plugin)?;
         let name = archive.file_name().and_then(|name| name.to_str()).context("no name")?;
         let platform = name.strip_prefix(&format!("{plugin}-{}", dist::VERSION)).unwrap_or_default();
-        let suffix = if platform == ".tgz" { ".tgz".to_owned() } else { format!("-{PLATFORM}.tgz") };
+        let suffix = if platform == ".tgz" { ".tgz".to_owned() } else { format!("-{DOCUMENTED_PLATFORM}.tgz") };
         symlink(&archive, dir.join(format!("{plugin}-{}{suffix}", dist::VERSION)))?;
     }
     let root = process::project_root();
@@ -63,14 +63,15 @@ fn prepare(fixture: &Fixture, helm: &Helm) -> Result<()> {
 }
 
 /// Runs a code block. Each command must succeed, and the output must contain the cluster.
-fn run(fixture: &Fixture, helm: &Helm, block: &str) -> Result<()> {
+fn run_code_block(fixture: &Fixture, helm: &Helm, block: &str) -> Result<()> {
     let dir = helm.home().join("page");
-    let mut shell = helm.run(Path::new("sh"));
+    let mut shell = helm.isolated_command(Path::new("sh"));
     let path = std::env::join_paths([dir.join("bin"), "/usr/bin".into(), "/bin".into()])?;
     shell.args(["-e", "-c", block]).env("PATH", path).current_dir(&dir);
-    let text = CommandResult::from_command(&mut shell)?.success(block)?;
-    let native =
-        fixture.rmq(&["render", "-n", "mq", "-f", "examples/three-nodes.yaml"], None)?.success("rmq render")?;
+    let text = CommandResult::from_command(&mut shell)?.expect_success(block)?;
+    let native = fixture
+        .run_native_rmq(&["render", "-n", "mq", "-f", "examples/three-nodes.yaml"], None)?
+        .expect_success("rmq render")?;
     let is_rendered = !block.contains("values.yaml") || text.contains(&native);
     ensure!(is_rendered && text.contains("kind: StatefulSet"), "the cluster is missing:\n{block}\n{text}");
     Ok(())

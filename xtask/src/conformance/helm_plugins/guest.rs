@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use anyhow::Result;
 
-const HEAD: &str = r#"(module
+const WAT_MODULE_HEADER: &str = r#"(module
   (import "extism:host/env" "input_length" (func $input_length (result i64)))
   (import "extism:host/env" "input_load_u8" (func $input_load_u8 (param i64) (result i32)))
   (import "extism:host/env" "alloc" (func $alloc (param i64) (result i64)))
@@ -16,8 +16,8 @@ const HEAD: &str = r#"(module
 "#;
 
 /// Returns a module that fails with its input as the error message.
-pub fn echo_input_as_error() -> Result<Vec<u8>> {
-    module(
+pub fn module_failing_with_input() -> Result<Vec<u8>> {
+    assemble_wasm_module(
         "    (local.set $start (call $alloc (call $input_length)))
     (block $done (loop $next
       (br_if $done (i64.ge_u (local.get $at) (call $input_length)))
@@ -30,16 +30,16 @@ pub fn echo_input_as_error() -> Result<Vec<u8>> {
 }
 
 /// Returns a module that succeeds with this output.
-pub fn with_output(output: &str) -> Result<Vec<u8>> {
+pub fn module_with_output(output: &str) -> Result<Vec<u8>> {
     let length = output.len();
     let mut body = format!("    (local.set $start (call $alloc (i64.const {length})))\n");
     for (at, byte) in output.bytes().enumerate() {
         let _ = writeln!(body, "    (call $store_u8 (i64.add (local.get $start) (i64.const {at})) (i32.const {byte}))");
     }
     let _ = writeln!(body, "    (call $output_set (local.get $start) (i64.const {length}))\n    (i32.const 0)");
-    module(&body)
+    assemble_wasm_module(&body)
 }
 
-fn module(body: &str) -> Result<Vec<u8>> {
-    Ok(wat::parse_str(format!("{HEAD}{body}))"))?)
+fn assemble_wasm_module(body: &str) -> Result<Vec<u8>> {
+    Ok(wat::parse_str(format!("{WAT_MODULE_HEADER}{body}))"))?)
 }

@@ -40,8 +40,8 @@ pub struct CommandResult {
 impl Helm {
     /// Sets up Helm with an empty home directory of this name.
     pub fn new(version: Version, name: &str) -> Result<Self> {
-        let module = go::HELM[usize::from(version == Version::Four)];
-        let home = dir().join(format!("{version:?}-{name}").to_lowercase());
+        let module = go::HELM_PACKAGES[usize::from(version == Version::Four)];
+        let home = helm_homes_dir().join(format!("{version:?}-{name}").to_lowercase());
         build::recreate_dir(&home)?;
         Ok(Self { version, program: go::ensure_installed("helm", module, BuildMode::Unoptimised)?, home, path: None })
     }
@@ -53,12 +53,12 @@ impl Helm {
     }
 
     /// Returns Helm's plugin directory.
-    pub fn plugins(&self) -> PathBuf {
+    pub fn plugins_dir(&self) -> PathBuf {
         self.home.join("data/plugins")
     }
 
     /// Returns whether a post-renderer can add test hooks to a release.
-    pub fn supports_added_tests(&self) -> bool {
+    pub fn supports_injected_test_hooks(&self) -> bool {
         self.version == Version::Four
     }
 
@@ -81,13 +81,13 @@ impl Helm {
 
     /// Returns a Helm command that runs in the project root, with empty stdin.
     pub fn command(&self, args: &[&str]) -> Command {
-        let mut command = self.run(&self.program);
+        let mut command = self.isolated_command(&self.program);
         command.args(args);
         command
     }
 
     /// Returns a command for any program, with this Helm's environment.
-    pub fn run(&self, program: &Path) -> Command {
+    pub fn isolated_command(&self, program: &Path) -> Command {
         let mut command = Command::new(program);
         command.env_clear().env("HOME", &self.home).current_dir(process::project_root());
         match &self.path {
@@ -96,7 +96,7 @@ impl Helm {
         };
         command.env("HELM_DATA_HOME", self.home.join("data")).env("HELM_CONFIG_HOME", self.home.join("config"));
         // All homes share one cache, so that Helm 4 compiles each WebAssembly module only once.
-        command.env("HELM_CACHE_HOME", dir().join("cache")).stdin(Stdio::null());
+        command.env("HELM_CACHE_HOME", helm_homes_dir().join("cache")).stdin(Stdio::null());
         command
     }
 
@@ -106,13 +106,13 @@ impl Helm {
     }
 
     /// Runs Helm with a file as stdin.
-    pub fn read(&self, args: &[&str], stdin: &Path) -> Result<CommandResult> {
+    pub fn call_with_stdin(&self, args: &[&str], stdin: &Path) -> Result<CommandResult> {
         let file = File::open(stdin).with_context(|| format!("cannot read {}", stdin.display()))?;
         CommandResult::from_command(self.command(args).stdin(file))
     }
 
     /// Installs a plugin from a directory or an archive.
-    pub fn install(&self, source: &Path, flags: &[&str]) -> Result<CommandResult> {
+    pub fn install_plugin(&self, source: &Path, flags: &[&str]) -> Result<CommandResult> {
         let source = source.to_str().context("a path is not valid UTF-8")?;
         self.call(&[&["plugin", "install", source], flags].concat())
     }
@@ -131,7 +131,7 @@ pub fn rust_environment() -> Vec<(OsString, OsString)> {
 }
 
 /// Returns the parent of all Helm home directories.
-pub fn dir() -> PathBuf {
+pub fn helm_homes_dir() -> PathBuf {
     build::target().join("helm-plugins")
 }
 
@@ -144,18 +144,24 @@ impl CommandResult {
     }
 
     /// Returns stdout as text.
-    pub fn text(&self) -> String {
+    pub fn stdout_text(&self) -> String {
         String::from_utf8_lossy(&self.stdout).into_owned()
     }
 
     /// Returns stdout, or fails if the exit code is not 0.
-    pub fn success(self, description: &str) -> Result<String> {
-        ensure!(self.code == Some(0), "{description}: exit code {:?}\n{}{}", self.code, self.text(), self.stderr);
-        Ok(self.text())
+    pub fn expect_success(self, description: &str) -> Result<String> {
+        ensure!(
+            self.code == Some(0),
+            "{description}: exit code {:?}\n{}{}",
+            self.code,
+            self.stdout_text(),
+            self.stderr
+        );
+        Ok(self.stdout_text())
     }
 
     /// Fails unless the command exited with `code` and its stderr contains `message`.
-    pub fn failure(&self, code: i32, message: &str, description: &str) -> Result<()> {
+    pub fn expect_failure(&self, code: i32, message: &str, description: &str) -> Result<()> {
         let is_expected = self.code == Some(code) && self.stderr.contains(message);
         ensure!(
             is_expected,

@@ -8,7 +8,7 @@ use super::home::{Helm, Version};
 use super::{Fixture, guest, native};
 
 /// Plausible outputs of a WebAssembly post-renderer, each with Helm's exit code and error message.
-const OUTPUTS: [(&str, i32, &str); 4] = [
+const POST_RENDERER_OUTPUT_CASES: [(&str, i32, &str); 4] = [
     (r#"{"manifests":{}}"#, 1, "produced empty output"),
     (r#"{"manifests":{"buf":"a2luZDogQQo="}}"#, 1, "produced empty output"),
     (r#"{"manifests":"kind: A\n"}"#, 1, "cannot unmarshal string into Go struct field"),
@@ -16,9 +16,9 @@ const OUTPUTS: [(&str, i32, &str); 4] = [
 ];
 
 /// Checks that Helm still has each known limitation. A failure can mean that Helm has lifted one.
-pub fn check(fixture: &Fixture) -> Result<()> {
+pub fn check_helm_limitations(fixture: &Fixture) -> Result<()> {
     check_wasm_post_renderer()?;
-    check_new_format_in_helm_3(fixture)
+    check_helm_3_incompatibility(fixture)
 }
 
 /// Helm 4 passes no manifests to a WebAssembly post-renderer, and cannot read any from its output.
@@ -29,37 +29,37 @@ fn check_wasm_post_renderer() -> Result<()> {
     let metadata =
         "apiVersion: v1\ntype: postrenderer/v1\nname: wasm-post-renderer\nversion: 0.1.0\nruntime: extism/v1\n";
     std::fs::write(dir.join("plugin.yaml"), metadata)?;
-    std::fs::write(dir.join("plugin.wasm"), guest::echo_input_as_error()?)?;
-    helm.install(&dir, &[])?.success("install a post-renderer in WebAssembly")?;
+    std::fs::write(dir.join("plugin.wasm"), guest::module_failing_with_input()?)?;
+    helm.install_plugin(&dir, &[])?.expect_success("install a post-renderer in WebAssembly")?;
     let call = ["template", "merged", "tests/tools/helm/chart", "--post-renderer", "wasm-post-renderer"];
     let description = "a post-renderer in WebAssembly; if Helm now supports this, rmq can ship one";
-    helm.call(&call)?.failure(1, r#"{"manifests":{},"extraArgs":[]}"#, description)?;
-    for (output, code, message) in OUTPUTS {
-        std::fs::write(dir.join("plugin.wasm"), guest::with_output(output)?)?;
-        helm.call(&call)?.failure(code, message, &format!("{description}: {output}"))?;
+    helm.call(&call)?.expect_failure(1, r#"{"manifests":{},"extraArgs":[]}"#, description)?;
+    for (output, code, message) in POST_RENDERER_OUTPUT_CASES {
+        std::fs::write(dir.join("plugin.wasm"), guest::module_with_output(output)?)?;
+        helm.call(&call)?.expect_failure(code, message, &format!("{description}: {output}"))?;
     }
     Ok(())
 }
 
 /// A plugin in the Helm 4 format disables all plugins of Helm 3, even if its installation fails.
-fn check_new_format_in_helm_3(fixture: &Fixture) -> Result<()> {
+fn check_helm_3_incompatibility(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(Version::Three, "new-form")?;
-    native::install_neighbour(&helm)?;
-    let package = fixture.artifacts.package("rmq-wasm");
-    let failed = helm.install(&package, &[])?;
-    failed.failure(1, "unknown field \"apiVersion\"", "a plugin in the Helm 4 format in Helm 3")?;
-    let link = helm.plugins().join("rmq-wasm");
+    native::install_unrelated_plugin(&helm)?;
+    let package = fixture.artifacts.package_dir("rmq-wasm");
+    let failed = helm.install_plugin(&package, &[])?;
+    failed.expect_failure(1, "unknown field \"apiVersion\"", "a plugin in the Helm 4 format in Helm 3")?;
+    let link = helm.plugins_dir().join("rmq-wasm");
     ensure!(link.is_symlink(), "the failed installation leaves nothing behind: docs/helm-plugins.md says it does");
-    helm.call(&["neighbour"])?.failure(
+    helm.call(&["neighbour"])?.expect_failure(
         1,
         "unknown command \"neighbour\"",
         "plugins beside one in the Helm 4 format",
     )?;
-    helm.call(&["plugin", "list"])?.failure(1, "unknown field \"apiVersion\"", "helm plugin list")?;
-    remove(&link)?;
-    helm.call(&["neighbour"])?.success("plugins after the link is removed").map(drop)
+    helm.call(&["plugin", "list"])?.expect_failure(1, "unknown field \"apiVersion\"", "helm plugin list")?;
+    remove_link(&link)?;
+    helm.call(&["neighbour"])?.expect_success("plugins after the link is removed").map(drop)
 }
 
-fn remove(link: &Path) -> Result<()> {
+fn remove_link(link: &Path) -> Result<()> {
     std::fs::remove_file(link).with_context(|| format!("cannot remove {}", link.display()))
 }

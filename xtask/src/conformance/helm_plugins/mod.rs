@@ -28,7 +28,7 @@ use crate::support::platform::Platform;
 use home::{CommandResult, VERSIONS};
 
 /// A placeholder for the download URL of the packages.
-const URL: &str = "https://packages.example/rmq";
+const PLACEHOLDER_DOWNLOAD_URL: &str = "https://packages.example/rmq";
 
 /// Development builds render every n-th example. Release builds render all of them.
 const EXAMPLE_STRIDE: usize = 5;
@@ -39,38 +39,39 @@ pub fn run() -> Result<()> {
 }
 
 /// Checks the release packages.
-pub fn run_shipped() -> Result<()> {
+pub fn run_on_release_build() -> Result<()> {
     check(Profile::Dist)
 }
 
 fn check(profile: Profile) -> Result<()> {
-    let artifacts = make(profile)?;
+    let artifacts = build_packages(profile)?;
     // A sample is enough: Helm passes every example the same way, and the `wasm` test step compares all examples.
-    let examples = examples()?.into_iter().step_by(if profile == Profile::Dist { 1 } else { EXAMPLE_STRIDE }).collect();
-    let fixture = Fixture { artifacts, rmq: build::native("rmq", profile)?, examples };
+    let examples =
+        example_paths()?.into_iter().step_by(if profile == Profile::Dist { 1 } else { EXAMPLE_STRIDE }).collect();
+    let fixture = Fixture { artifacts, rmq: build::native_binary("rmq", profile)?, examples };
     if profile == Profile::Dist {
-        process::step("reproducible packages", || check_reproducible(&fixture, profile))?;
+        process::timed_step("reproducible packages", || check_reproducible(&fixture, profile))?;
     }
-    process::step("helm rmq, in Helm 3 and Helm 4", || {
+    process::timed_step("helm rmq, in Helm 3 and Helm 4", || {
         VERSIONS.iter().try_for_each(|helm| native::check(&fixture, *helm))
     })?;
-    process::step("helm rmq-wasm", || wasm::check(&fixture))?;
-    process::step("the post-renderer", || post_renderer::check(&fixture))?;
-    process::step("archives", || archives::check(&fixture))?;
-    process::step("signatures", || signed::check(&fixture))?;
-    process::step("the documented commands", || docs::check(&fixture))?;
-    process::step("a checkout that cannot be built", || {
+    process::timed_step("helm rmq-wasm", || wasm::check(&fixture))?;
+    process::timed_step("the post-renderer", || post_renderer::check(&fixture))?;
+    process::timed_step("archives", || archives::check(&fixture))?;
+    process::timed_step("signatures", || signed::check(&fixture))?;
+    process::timed_step("the documented commands", || docs::check(&fixture))?;
+    process::timed_step("a checkout that cannot be built", || {
         VERSIONS.iter().try_for_each(|helm| checkout::check_without_cargo(*helm))
     })?;
-    process::step("known limitations of Helm", || limits::check(&fixture))?;
+    process::timed_step("known limitations of Helm", || limits::check_helm_limitations(&fixture))?;
     println!("    {} examples, with identical output from both plugins", fixture.examples.len());
     Ok(())
 }
 
 /// Builds the packages for this machine, with checksums and a krew manifest.
-fn make(profile: Profile) -> Result<Artifacts> {
-    let artifacts = dist::make(profile, &[Platform::host()?], None)?;
-    dist::release::finish(&artifacts.dir, Some(URL), None)?;
+fn build_packages(profile: Profile) -> Result<Artifacts> {
+    let artifacts = dist::build_packages(profile, &[Platform::host()?], None)?;
+    dist::release::write_checksums_and_signatures(&artifacts.dir, Some(PLACEHOLDER_DOWNLOAD_URL), None)?;
     Ok(artifacts)
 }
 
@@ -83,7 +84,7 @@ struct Fixture {
 
 impl Fixture {
     /// Runs the native `rmq` without Helm.
-    fn rmq(&self, args: &[&str], stdin: Option<&Path>) -> Result<CommandResult> {
+    fn run_native_rmq(&self, args: &[&str], stdin: Option<&Path>) -> Result<CommandResult> {
         let mut command = Command::new(&self.rmq);
         command.args(args).env_clear().current_dir(process::project_root()).stdin(Stdio::null());
         if let Some(stdin) = stdin {
@@ -94,7 +95,7 @@ impl Fixture {
 }
 
 /// Returns the paths of the examples, relative to the project root.
-fn examples() -> Result<Vec<PathBuf>> {
+fn example_paths() -> Result<Vec<PathBuf>> {
     let entries = std::fs::read_dir(process::project_root().join("examples"))?;
     let mut paths =
         entries.map(|entry| Ok(Path::new("examples").join(entry?.file_name()))).collect::<Result<Vec<_>>>()?;
@@ -106,9 +107,9 @@ fn examples() -> Result<Vec<PathBuf>> {
 
 /// Builds the packages again, and fails if any checksum changes.
 fn check_reproducible(fixture: &Fixture, profile: Profile) -> Result<()> {
-    let sums = || std::fs::read_to_string(fixture.artifacts.dir.join(dist::CHECKSUMS));
+    let sums = || std::fs::read_to_string(fixture.artifacts.dir.join(dist::CHECKSUMS_FILE));
     let first = sums()?;
-    make(profile)?;
+    build_packages(profile)?;
     ensure!(first == sums()?, "the packages differ after a second build:\n{first}\n{}", sums()?);
     ensure!(first.lines().count() == 7, "expected the checksums of six archives and a manifest, found\n{first}");
     Ok(())

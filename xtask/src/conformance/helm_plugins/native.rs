@@ -8,7 +8,7 @@ use super::Fixture;
 use super::home::{CommandResult, Helm, Version};
 
 /// An unrelated plugin, in the format that both Helm versions read.
-const NEIGHBOUR: &str = "\
+const UNRELATED_PLUGIN_YAML: &str = "\
 name: neighbour
 version: 1.0.0
 usage: another plugin
@@ -34,59 +34,64 @@ users: [{name: u, user: {}}]
 /// Checks the package with one Helm version.
 pub fn check(fixture: &Fixture, version: Version) -> Result<()> {
     let helm = Helm::new(version, "rmq")?;
-    install_neighbour(&helm)?;
-    helm.call(&["rmq", "render"])?.failure(1, "unknown command \"rmq\"", "before the plugin is installed")?;
-    helm.install(&fixture.artifacts.package("rmq"), &[])?.success("install rmq")?;
-    let list = helm.call(&["plugin", "list"])?.success("plugin list")?;
+    install_unrelated_plugin(&helm)?;
+    helm.call(&["rmq", "render"])?.expect_failure(1, "unknown command \"rmq\"", "before the plugin is installed")?;
+    helm.install_plugin(&fixture.artifacts.package_dir("rmq"), &[])?.expect_success("install rmq")?;
+    let list = helm.call(&["plugin", "list"])?.expect_success("plugin list")?;
     ensure!(list.contains("rmq ") || list.contains("rmq\t"), "plugin list does not show rmq:\n{list}");
     check_same_output(fixture, &helm)?;
     check_namespaces(fixture, &helm)?;
     check_completion(&helm)?;
-    let neighbour = helm.call(&["neighbour"])?.success("the unrelated plugin")?;
+    let neighbour = helm.call(&["neighbour"])?.expect_success("the unrelated plugin")?;
     ensure!(neighbour == "good morning\n", "the unrelated plugin says {neighbour:?}");
     Ok(())
 }
 
 /// Installs and runs the unrelated plugin.
-pub fn install_neighbour(helm: &Helm) -> Result<()> {
-    let dir = helm.plugins().join("neighbour");
+pub fn install_unrelated_plugin(helm: &Helm) -> Result<()> {
+    let dir = helm.plugins_dir().join("neighbour");
     std::fs::create_dir_all(&dir)?;
-    std::fs::write(dir.join("plugin.yaml"), NEIGHBOUR)?;
-    helm.call(&["neighbour"])?.success("the unrelated plugin").map(drop)
+    std::fs::write(dir.join("plugin.yaml"), UNRELATED_PLUGIN_YAML)?;
+    helm.call(&["neighbour"])?.expect_success("the unrelated plugin").map(drop)
 }
 
 /// Manifests, findings and exit codes must be the same through Helm as without it.
 fn check_same_output(fixture: &Fixture, helm: &Helm) -> Result<()> {
     for example in &fixture.examples {
         let file = example.to_str().context("a path is not valid UTF-8")?;
-        ensure_same(fixture, helm, &["render", "-f", file], None, 0)?;
-        ensure_same(fixture, helm, &["render", "mq", "-f", "-", "-o", "json"], Some(example), 0)?;
+        ensure_matches_native(fixture, helm, &["render", "-f", file], None, 0)?;
+        ensure_matches_native(fixture, helm, &["render", "mq", "-f", "-", "-o", "json"], Some(example), 0)?;
     }
-    ensure_same(fixture, helm, &["render", "--set", "broker.replicas=1"], None, 2)?;
-    ensure_same(fixture, helm, &["render", "-f", "nowhere.yaml", "--message-format", "json"], None, 2)?;
-    ensure_same(fixture, helm, &["version"], None, 0)?;
-    let text = helm.call(&["rmq", "render", "--help"])?.success("helm rmq render --help")?;
+    ensure_matches_native(fixture, helm, &["render", "--set", "broker.replicas=1"], None, 2)?;
+    ensure_matches_native(fixture, helm, &["render", "-f", "nowhere.yaml", "--message-format", "json"], None, 2)?;
+    ensure_matches_native(fixture, helm, &["version"], None, 0)?;
+    let text = helm.call(&["rmq", "render", "--help"])?.expect_success("helm rmq render --help")?;
     ensure!(text.contains("Usage: helm rmq render"), "the help names another program:\n{text}");
     let mistake = helm.call(&["rmq", "rendre"])?;
-    mistake.failure(2, "Usage: helm rmq", "a misspelt subcommand")
+    mistake.expect_failure(2, "Usage: helm rmq", "a misspelt subcommand")
 }
 
-fn ensure_same(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: Option<&Path>, code: i32) -> Result<()> {
-    let expected = fixture.rmq(args, stdin)?;
+fn ensure_matches_native(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: Option<&Path>, code: i32) -> Result<()> {
+    let expected = fixture.run_native_rmq(args, stdin)?;
     ensure!(expected.code == Some(code), "rmq {}: {:?}\n{}", args.join(" "), expected.code, expected.stderr);
     let words = [&["rmq"], args].concat();
     let actual = match stdin {
-        Some(stdin) => helm.read(&words, stdin)?,
+        Some(stdin) => helm.call_with_stdin(&words, stdin)?,
         None => helm.call(&words)?,
     };
     let stderr = actual.stderr.strip_suffix(HELM_ERROR_LINE).unwrap_or(&actual.stderr).to_owned();
     let actual = CommandResult { stderr, ..actual };
-    ensure!(actual == expected, "helm {} differs from rmq: {}", words.join(" "), difference(&expected, &actual));
+    ensure!(
+        actual == expected,
+        "helm {} differs from rmq: {}",
+        words.join(" "),
+        describe_first_difference(&expected, &actual)
+    );
     Ok(())
 }
 
 /// Describes the first difference between two results.
-pub fn difference(expected: &CommandResult, actual: &CommandResult) -> String {
+pub fn describe_first_difference(expected: &CommandResult, actual: &CommandResult) -> String {
     if expected.code != actual.code {
         return format!("exit code {:?} instead of {:?}\n{}", actual.code, expected.code, actual.stderr);
     }
@@ -109,8 +114,8 @@ fn check_namespaces(fixture: &Fixture, helm: &Helm) -> Result<()> {
         (&["render", "--kubeconfig", kubeconfig], "from-context"),
         (&["render", "--kubeconfig", kubeconfig, "-n", "mq"], "mq"),
     ] {
-        let actual = helm.call(&[&["rmq"], words].concat())?.success("helm rmq render")?;
-        let native = fixture.rmq(&["render", "-n", expected], None)?.success("rmq render")?;
+        let actual = helm.call(&[&["rmq"], words].concat())?.expect_success("helm rmq render")?;
+        let native = fixture.run_native_rmq(&["render", "-n", expected], None)?.expect_success("rmq render")?;
         ensure!(actual == native, "helm rmq {} does not put objects into {expected}", words.join(" "));
     }
     Ok(())
@@ -123,7 +128,7 @@ fn check_completion(helm: &Helm) -> Result<()> {
         (&["render", "-n", "mq", "-o", "j"], &["json"]),
         (&["completion", "z"], &["zsh"]),
     ] {
-        let result = helm.call(&[&["__complete", "rmq"], words].concat())?.success("helm __complete")?;
+        let result = helm.call(&[&["__complete", "rmq"], words].concat())?.expect_success("helm __complete")?;
         let choices = result.lines().take_while(|line| !line.starts_with(':'));
         let actual: Vec<&str> = choices.filter_map(|line| line.split('\t').next()).collect();
         ensure!(

@@ -8,42 +8,43 @@ use super::Fixture;
 use super::home::{CommandResult, Helm, Version};
 
 /// The Helm arguments that render a chart with a cluster, an unrelated object and a hook.
-pub const CHART: [&str; 5] = ["template", "mq", "tests/tools/helm/cluster", "-n", "prod"];
+pub const HELM_TEMPLATE_ARGS: [&str; 5] = ["template", "mq", "tests/tools/helm/cluster", "-n", "prod"];
 
 pub fn check(fixture: &Fixture) -> Result<()> {
-    let package = fixture.artifacts.package("rmq-post-renderer");
+    let package = fixture.artifacts.package_dir("rmq-post-renderer");
     let four = Helm::new(Version::Four, "post-renderer")?;
     let flags = ["--post-renderer", "rmq-post-renderer"];
-    four.call(&[&CHART[..], &flags].concat())?.failure(
+    four.call(&[&HELM_TEMPLATE_ARGS[..], &flags].concat())?.expect_failure(
         1,
         "Type:postrenderer/v1} not found",
         "before the plugin is installed",
     )?;
-    four.install(&package, &[])?.success("install rmq-post-renderer")?;
-    four.call(&["rmq-post-renderer"])?.failure(1, "unknown command", "a post-renderer is not a command")?;
-    check_expansion(fixture, &four, &flags)?;
+    four.install_plugin(&package, &[])?.expect_success("install rmq-post-renderer")?;
+    four.call(&["rmq-post-renderer"])?.expect_failure(1, "unknown command", "a post-renderer is not a command")?;
+    check_cluster_expanded(fixture, &four, &flags)?;
     // Helm 4 discards a post-renderer's stderr.
-    check_failure(&four, &flags, |text| !text.contains("RMQ404") && text.contains("exited with error"))?;
+    check_invalid_values_fail(&four, &flags, |text| !text.contains("RMQ404") && text.contains("exited with error"))?;
 
     let three = Helm::new(Version::Three, "post-renderer")?;
     let program = package.join("bin/rmq-post-renderer");
     let flags = ["--post-renderer", program.to_str().context("a path is not valid UTF-8")?];
-    check_expansion(fixture, &three, &flags)?;
-    check_failure(&three, &flags, |text| text.contains("RMQ404"))
+    check_cluster_expanded(fixture, &three, &flags)?;
+    check_invalid_values_fail(&three, &flags, |text| text.contains("RMQ404"))
 }
 
 /// The `RocketMQCluster` must be replaced by its objects, and all other objects must be preserved.
-fn check_expansion(fixture: &Fixture, helm: &Helm, flags: &[&str]) -> Result<()> {
-    let plain = helm.call(&CHART)?.success("helm template")?;
-    ensure!(objects(&plain).contains("RocketMQCluster/mq"), "the chart holds no cluster:\n{plain}");
-    let actual = helm.call(&[&CHART[..], flags].concat())?.success("helm template --post-renderer")?;
-    let native = fixture.rmq(&["render", "mq", "-n", "prod"], None)?.success("rmq render")?;
-    let mut expected = objects(&native);
+fn check_cluster_expanded(fixture: &Fixture, helm: &Helm, flags: &[&str]) -> Result<()> {
+    let plain = helm.call(&HELM_TEMPLATE_ARGS)?.expect_success("helm template")?;
+    ensure!(object_names(&plain).contains("RocketMQCluster/mq"), "the chart holds no cluster:\n{plain}");
+    let actual =
+        helm.call(&[&HELM_TEMPLATE_ARGS[..], flags].concat())?.expect_success("helm template --post-renderer")?;
+    let native = fixture.run_native_rmq(&["render", "mq", "-n", "prod"], None)?.expect_success("rmq render")?;
+    let mut expected = object_names(&native);
     expected.extend(["ConfigMap/note", "Secret/hook"].map(str::to_owned));
     let (tests, objects): (BTreeSet<_>, BTreeSet<_>) =
-        objects(&actual).into_iter().partition(|object| object.starts_with("Job/mq-smoke-test-"));
+        object_names(&actual).into_iter().partition(|object| object.starts_with("Job/mq-smoke-test-"));
     ensure!(expected.len() > 10 && objects == expected, "expected {expected:?}, found {objects:?}");
-    ensure!(tests.len() == usize::from(helm.supports_added_tests()), "tests of the release: {tests:?}");
+    ensure!(tests.len() == usize::from(helm.supports_injected_test_hooks()), "tests of the release: {tests:?}");
     let policies = actual.matches("helm.sh/hook-delete-policy: \"before-hook-creation,hook-succeeded\"").count();
     ensure!(policies == tests.len(), "{policies} of {} test hooks have the delete policy", tests.len());
     for text in ["# Source: cluster/templates/note.yaml", "# a comment", "  text: \"yes\""] {
@@ -54,7 +55,7 @@ fn check_expansion(fixture: &Fixture, helm: &Helm, flags: &[&str]) -> Result<()>
 }
 
 /// Returns every object as `Kind/name`.
-fn objects(manifests: &str) -> BTreeSet<String> {
+fn object_names(manifests: &str) -> BTreeSet<String> {
     let documents = manifests.split("\n---\n");
     let line = |document: &str, key: &str| {
         let line = document.lines().find_map(|line| line.strip_prefix(key));
@@ -64,9 +65,9 @@ fn objects(manifests: &str) -> BTreeSet<String> {
 }
 
 /// With invalid values, Helm must fail and the report file must give the reason.
-fn check_failure(helm: &Helm, flags: &[&str], is_expected: fn(&str) -> bool) -> Result<()> {
+fn check_invalid_values_fail(helm: &Helm, flags: &[&str], is_expected: fn(&str) -> bool) -> Result<()> {
     let report = helm.home().join("report.txt");
-    let mut command = helm.command(&[&CHART[..], flags, &["--set", "broker.replicas=1"]].concat());
+    let mut command = helm.command(&[&HELM_TEMPLATE_ARGS[..], flags, &["--set", "broker.replicas=1"]].concat());
     let actual = CommandResult::from_command(command.env("RMQ_REPORT", &report))?;
     let is_failure = actual.code == Some(1) && actual.stdout.is_empty() && is_expected(&actual.stderr);
     ensure!(is_failure, "an invalid cluster: exit code {:?}\n{}", actual.code, actual.stderr);

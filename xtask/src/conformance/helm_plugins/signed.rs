@@ -5,15 +5,15 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use super::home::{Helm, Version, dir};
-use super::{Fixture, URL, archives::PLUGINS};
+use super::home::{Helm, Version, helm_homes_dir};
+use super::{Fixture, PLACEHOLDER_DOWNLOAD_URL, archives::PLUGIN_NAMES};
 use crate::support::build;
 use crate::{dist, process};
 
 /// A temporary `GNUPGHOME`, with a short path because of its sockets. Dropping it stops gpg-agent.
-struct Gpg(PathBuf);
+struct TempGpgHome(PathBuf);
 
-impl Gpg {
+impl TempGpgHome {
     fn new() -> Result<Self> {
         use std::os::unix::fs::DirBuilderExt as _;
         let home = std::env::temp_dir().join(format!("rmq-gpg-{}", std::process::id()));
@@ -28,7 +28,7 @@ impl Gpg {
     }
 }
 
-impl Drop for Gpg {
+impl Drop for TempGpgHome {
     fn drop(&mut self) {
         let _ = process::output(&mut self.command("gpgconf", &["--kill", "gpg-agent"]));
         let _ = std::fs::remove_dir_all(&self.0);
@@ -38,28 +38,30 @@ impl Drop for Gpg {
 /// Signs copies of the archives as the release workflow does, and verifies them as docs/releases.md describes.
 pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(Version::Four, "signed")?;
-    let release = dir().join("signed-release");
+    let release = helm_homes_dir().join("signed-release");
     build::recreate_dir(&release)?;
-    for name in PLUGINS {
-        let archive = fixture.artifacts.archive(name)?;
+    for name in PLUGIN_NAMES {
+        let archive = fixture.artifacts.archive_path(name)?;
         std::fs::copy(&archive, release.join(archive.file_name().unwrap_or_default()))?;
     }
-    let gpg = Gpg::new()?;
+    let gpg = TempGpgHome::new()?;
     let key = ["--batch", "--quiet", "--passphrase", "", "--quick-generate-key", "rmq of a test", "rsa3072", "sign"];
     process::output(&mut gpg.command("gpg", &key))?;
     let release_path = release.display().to_string();
-    process::output(&mut gpg.command(std::env::current_exe()?, &["release", &release_path, URL, "rmq"]))?;
-    let sums = format!("{}.asc", dist::CHECKSUMS);
-    process::output(gpg.command("gpg", &["--verify", &sums, dist::CHECKSUMS]).current_dir(&release))?;
+    process::output(
+        &mut gpg.command(std::env::current_exe()?, &["release", &release_path, PLACEHOLDER_DOWNLOAD_URL, "rmq"]),
+    )?;
+    let sums = format!("{}.asc", dist::CHECKSUMS_FILE);
+    process::output(gpg.command("gpg", &["--verify", &sums, dist::CHECKSUMS_FILE]).current_dir(&release))?;
 
     let keyring = release.join("rmq.gpg").display().to_string();
-    for name in PLUGINS {
-        let archive = release.join(fixture.artifacts.archive(name)?.file_name().unwrap_or_default());
-        helm.install(&archive, &["--keyring", &keyring])?.success("a signed archive")?;
-        helm.call(&["plugin", "uninstall", name])?.success("uninstall")?;
+    for name in PLUGIN_NAMES {
+        let archive = release.join(fixture.artifacts.archive_path(name)?.file_name().unwrap_or_default());
+        helm.install_plugin(&archive, &["--keyring", &keyring])?.expect_success("a signed archive")?;
+        helm.call(&["plugin", "uninstall", name])?.expect_success("uninstall")?;
         append_byte(&archive)?;
-        let rejected = helm.install(&archive, &["--keyring", &keyring])?;
-        rejected.failure(1, "sum does not match", "an archive that was changed after it was signed")?;
+        let rejected = helm.install_plugin(&archive, &["--keyring", &keyring])?;
+        rejected.expect_failure(1, "sum does not match", "an archive that was changed after it was signed")?;
     }
     Ok(())
 }

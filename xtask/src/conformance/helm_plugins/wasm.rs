@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use super::home::{CommandResult, Helm, Version};
-use super::post_renderer::CHART;
+use super::post_renderer::HELM_TEMPLATE_ARGS;
 use super::{Fixture, native};
 
 /// The line that Helm prints after the plugin's own error output.
@@ -13,26 +13,30 @@ const HELM_ERROR_LINE: &str = "Error: plugin error: rmq ends with exit code 2; t
 
 pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(Version::Four, "all")?;
-    helm.call(&["rmq-wasm", "render"])?.failure(1, "unknown command \"rmq-wasm\"", "before the plugin is installed")?;
+    helm.call(&["rmq-wasm", "render"])?.expect_failure(
+        1,
+        "unknown command \"rmq-wasm\"",
+        "before the plugin is installed",
+    )?;
     for name in ["rmq", "rmq-post-renderer", "rmq-wasm"] {
-        helm.install(&fixture.artifacts.package(name), &[])?.success(name)?;
+        helm.install_plugin(&fixture.artifacts.package_dir(name), &[])?.expect_success(name)?;
     }
     check_plugin_list(&helm)?;
-    helm.call(&["rmq", "version"])?.success("helm rmq alongside the other plugins")?;
+    helm.call(&["rmq", "version"])?.expect_success("helm rmq alongside the other plugins")?;
     for example in &fixture.examples {
         let file = example.to_str().context("a path is not valid UTF-8")?;
         for args in [&["render", "-f", "-"][..], &["render", "mq", "-f", "-", "-o", "json", "--message-format", "json"]]
         {
-            ensure_same(fixture, &helm, args, example).with_context(|| file.to_owned())?;
+            ensure_matches_native(fixture, &helm, args, example).with_context(|| file.to_owned())?;
         }
     }
     let minimal = Path::new("examples/minimal.yaml");
-    ensure_same(fixture, &helm, &["schema"], minimal)?;
-    ensure_same(fixture, &helm, &["init"], minimal)?;
-    ensure_same(fixture, &helm, &["images", "--script", "skopeo", "--to", "registry.example:5000"], minimal)?;
+    ensure_matches_native(fixture, &helm, &["schema"], minimal)?;
+    ensure_matches_native(fixture, &helm, &["init"], minimal)?;
+    ensure_matches_native(fixture, &helm, &["images", "--script", "skopeo", "--to", "registry.example:5000"], minimal)?;
     let stream = helm.home().join("stream.yaml");
-    std::fs::write(&stream, helm.call(&CHART)?.success("helm template")?)?;
-    ensure_same(fixture, &helm, &["post-render"], &stream)?;
+    std::fs::write(&stream, helm.call(&HELM_TEMPLATE_ARGS)?.expect_success("helm template")?)?;
+    ensure_matches_native(fixture, &helm, &["post-render"], &stream)?;
     check_namespaces(fixture, &helm)?;
     check_failures(fixture, &helm)?;
     check_help_and_completion(&helm)
@@ -40,7 +44,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
 
 /// Fails unless `helm plugin list` shows all three plugins with the right version, type and API version.
 pub fn check_plugin_list(helm: &Helm) -> Result<()> {
-    let list = helm.call(&["plugin", "list"])?.success("plugin list")?;
+    let list = helm.call(&["plugin", "list"])?.expect_success("plugin list")?;
     let rows: Vec<Vec<&str>> = list.lines().map(|line| line.split_whitespace().take(4).collect()).collect();
     let version = crate::dist::VERSION;
     for row in [
@@ -54,15 +58,15 @@ pub fn check_plugin_list(helm: &Helm) -> Result<()> {
 }
 
 /// The same arguments and stdin must give the same result natively and in the sandbox.
-fn ensure_same(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: &Path) -> Result<()> {
-    let expected = fixture.rmq(args, Some(stdin))?;
-    let actual = helm.read(&[&["rmq-wasm"], args].concat(), stdin)?;
+fn ensure_matches_native(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: &Path) -> Result<()> {
+    let expected = fixture.run_native_rmq(args, Some(stdin))?;
+    let actual = helm.call_with_stdin(&[&["rmq-wasm"], args].concat(), stdin)?;
     ensure!(expected.code == Some(0) && !expected.stdout.is_empty(), "rmq {}: {}", args.join(" "), expected.stderr);
     ensure!(
         actual == expected,
         "helm rmq-wasm {} differs from rmq: {}",
         args.join(" "),
-        native::difference(&expected, &actual)
+        native::describe_first_difference(&expected, &actual)
     );
     Ok(())
 }
@@ -71,8 +75,8 @@ fn check_namespaces(fixture: &Fixture, helm: &Helm) -> Result<()> {
     for (words, expected) in
         [(&["-n", "mq"][..], "mq"), (&["--namespace=mq"], "mq"), (&["-nmq"], "mq"), (&[], "default")]
     {
-        let actual = helm.call(&[&["rmq-wasm", "render"], words].concat())?.success("helm rmq-wasm render")?;
-        let native = fixture.rmq(&["render", "-n", expected], None)?.success("rmq render")?;
+        let actual = helm.call(&[&["rmq-wasm", "render"], words].concat())?.expect_success("helm rmq-wasm render")?;
+        let native = fixture.run_native_rmq(&["render", "-n", expected], None)?.expect_success("rmq render")?;
         ensure!(actual == native, "helm rmq-wasm render {} does not put objects into {expected}", words.join(" "));
     }
     Ok(())
@@ -85,11 +89,16 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
         &["render", "--set", "mode=standalone", "--set", "x=1"],
         &["render", "--set-json", r#"broker.tolerations=[{"kye":"x"}]"#],
     ] {
-        let native = fixture.rmq(args, None)?;
+        let native = fixture.run_native_rmq(args, None)?;
         ensure!(native.code == Some(2), "rmq {}: {:?}", args.join(" "), native.code);
         let expected = CommandResult { code: Some(1), stdout: Vec::new(), stderr: native.stderr + HELM_ERROR_LINE };
         let actual = helm.call(&[&["rmq-wasm"], args].concat())?;
-        ensure!(actual == expected, "helm rmq-wasm {}: {}", args.join(" "), native::difference(&expected, &actual));
+        ensure!(
+            actual == expected,
+            "helm rmq-wasm {}: {}",
+            args.join(" "),
+            native::describe_first_difference(&expected, &actual)
+        );
     }
     for (args, words) in [
         (&["render", "-f", "examples/minimal.yaml"][..], "helm rmq-wasm render -f - < values.yaml"),
@@ -100,7 +109,7 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
         (&[], "Usage: helm rmq-wasm"),
     ] {
         let actual = helm.call(&[&["rmq-wasm"], args].concat())?;
-        actual.failure(1, words, &format!("helm rmq-wasm {}", args.join(" ")))?;
+        actual.expect_failure(1, words, &format!("helm rmq-wasm {}", args.join(" ")))?;
         let is_complete =
             actual.stdout.is_empty() && actual.stderr.ends_with(HELM_ERROR_LINE) && !actual.stderr.contains("panic");
         ensure!(is_complete, "helm rmq-wasm {}:\n{}", args.join(" "), actual.stderr);
@@ -109,13 +118,13 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
 }
 
 fn check_help_and_completion(helm: &Helm) -> Result<()> {
-    let text = helm.call(&["rmq-wasm", "render", "--help"])?.success("helm rmq-wasm render --help")?;
+    let text = helm.call(&["rmq-wasm", "render", "--help"])?.expect_success("helm rmq-wasm render --help")?;
     for words in ["Usage: helm rmq-wasm render", "helm rmq-wasm render mq -f - < values.yaml -n mq", "no files"] {
         ensure!(text.contains(words), "the help does not say {words:?}:\n{text}");
     }
-    let commands = helm.call(&["__complete", "rmq-wasm", "ren"])?.success("helm __complete")?;
+    let commands = helm.call(&["__complete", "rmq-wasm", "ren"])?.expect_success("helm __complete")?;
     ensure!(commands.starts_with("render\n"), "helm __complete rmq-wasm ren offers {commands}");
-    let flags = helm.call(&["__complete", "rmq-wasm", "render", "--on"])?.success("helm __complete")?;
+    let flags = helm.call(&["__complete", "rmq-wasm", "render", "--on"])?.expect_success("helm __complete")?;
     ensure!(flags.starts_with("--only\n"), "helm __complete rmq-wasm render --on offers {flags}");
     Ok(())
 }

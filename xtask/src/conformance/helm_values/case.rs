@@ -46,7 +46,7 @@ pub struct Case {
     #[serde(default)]
     refused: bool,
     helm4: Option<Helm4Override>,
-    pub rmq: Option<Deviation>,
+    pub rmq: Option<RmqDeviation>,
     #[serde(default)]
     pub planted: bool,
 }
@@ -63,14 +63,14 @@ struct Helm4Override {
 /// The expected result in `rmq` for a case in which it deliberately differs from Helm, and the reason.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Deviation {
+pub struct RmqDeviation {
     values: Option<Value>,
     refused: Option<String>,
     because: String,
 }
 
 /// Reads the cases. Fails on duplicate names, and on missing or contradictory expectations.
-pub fn read() -> Result<Vec<Case>> {
+pub fn read_cases() -> Result<Vec<Case>> {
     let path = process::project_root().join("tests/tools/helm/cases.yaml");
     let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
     let mut sources = Sources::new();
@@ -91,32 +91,32 @@ pub fn read() -> Result<Vec<Case>> {
 impl Case {
     /// Returns the expected result for one program.
     pub fn expected(&self, program: Program) -> Result<Expected> {
-        let usual = || expected(self.values.as_ref(), self.refused);
+        let usual = || parse_expectation(self.values.as_ref(), self.refused);
         match (program, &self.helm4, &self.rmq) {
             (Program::Helm3, ..) | (Program::Helm4, None, _) => usual(),
-            (Program::Helm4, Some(helm4), _) => expected(helm4.values.as_ref(), helm4.refused),
+            (Program::Helm4, Some(helm4), _) => parse_expectation(helm4.values.as_ref(), helm4.refused),
             (Program::Rmq, _, Some(deviation)) => deviation.expected(),
             // Where the Helm versions differ, rmq follows Helm 4.
             (Program::Rmq, Some(helm4), None) => {
-                expected(helm4.values.as_ref(), helm4.refused).map(Expected::without_empty)
+                parse_expectation(helm4.values.as_ref(), helm4.refused).map(Expected::without_empty_fields)
             }
-            (Program::Rmq, None, None) => usual().map(Expected::without_empty),
+            (Program::Rmq, None, None) => usual().map(Expected::without_empty_fields),
         }
     }
 }
 
-impl Deviation {
+impl RmqDeviation {
     fn expected(&self) -> Result<Expected> {
         ensure!(!self.because.is_empty(), "a deviation without a reason");
         match (&self.values, &self.refused) {
-            (Some(values), None) => Ok(Expected::Values(values.clone()).without_empty()),
+            (Some(values), None) => Ok(Expected::Values(values.clone()).without_empty_fields()),
             (None, Some(code)) => Ok(Expected::Rejected(Some(code.clone()))),
             _ => bail!("expected either `values` or `refused`"),
         }
     }
 }
 
-fn expected(values: Option<&Value>, refused: bool) -> Result<Expected> {
+fn parse_expectation(values: Option<&Value>, refused: bool) -> Result<Expected> {
     match (values, refused) {
         (Some(values), false) => Ok(Expected::Values(values.clone())),
         (None, true) => Ok(Expected::Rejected(None)),

@@ -29,7 +29,7 @@ struct Programs {
 /// Runs every case with every program. Fails on an unexpected result, or if an injected fault goes undetected.
 pub fn run() -> Result<()> {
     let programs = Programs::build()?;
-    let cases = case::read()?;
+    let cases = case::read_cases()?;
     let dir = build::target().join("helm-values");
     if dir.is_dir() {
         std::fs::remove_dir_all(&dir)?;
@@ -75,7 +75,7 @@ fn check_case(programs: &Programs, case: &Case, home: &Path) -> Result<Vec<Strin
     let mut failures = Vec::new();
     for program in Program::ALL {
         let outcome = programs.run_case(program, case, home).with_context(|| program.name())?;
-        let difference = case.expected(program)?.difference(&outcome);
+        let difference = case.expected(program)?.describe_mismatch(&outcome);
         failures.extend(match (difference, case.planted) {
             (None, true) => {
                 Some(format!("the injected fault is not detected in the result of {}: {outcome}", program.name()))
@@ -91,16 +91,16 @@ impl Programs {
     fn build() -> Result<Self> {
         let helm = |module| go::ensure_installed("helm", module, BuildMode::Unoptimised);
         Ok(Self {
-            helm: [helm(go::HELM[0])?, helm(go::HELM[1])?],
-            rmq: build::native("rmq", Profile::Dev)?,
+            helm: [helm(go::HELM_PACKAGES[0])?, helm(go::HELM_PACKAGES[1])?],
+            rmq: build::native_binary("rmq", Profile::Dev)?,
             chart: process::project_root().join("tests/tools/helm/chart"),
         })
     }
 
     fn run_case(&self, program: Program, case: &Case, home: &Path) -> Result<Outcome> {
         match program {
-            Program::Helm3 => outcome::from_helm(&self.helm(0, case, home)?),
-            Program::Helm4 => outcome::from_helm(&self.helm(1, case, home)?),
+            Program::Helm3 => outcome::from_helm(&self.run_helm_template(0, case, home)?),
+            Program::Helm4 => outcome::from_helm(&self.run_helm_template(1, case, home)?),
             Program::Rmq => {
                 let mut rmq = Command::new(&self.rmq);
                 rmq.args(["render", "--show-values", "--message-format", "json"]);
@@ -109,7 +109,7 @@ impl Programs {
         }
     }
 
-    fn helm(&self, index: usize, case: &Case, home: &Path) -> Result<Output> {
+    fn run_helm_template(&self, index: usize, case: &Case, home: &Path) -> Result<Output> {
         let mut helm = Command::new(&self.helm[index]);
         helm.args(["template", "merged"]).arg(&self.chart).args(&case.args);
         run_in_dir(&mut helm, case, home)

@@ -39,15 +39,15 @@ impl fmt::Display for Outcome {
 
 impl Expected {
     /// Removes nulls and empty mappings, which `rmq` does not distinguish from absent fields.
-    pub fn without_empty(self) -> Self {
+    pub fn without_empty_fields(self) -> Self {
         match self {
-            Self::Values(values) => Self::Values(without_empty(values)),
+            Self::Values(values) => Self::Values(strip_empty_fields(values)),
             rejected @ Self::Rejected(_) => rejected,
         }
     }
 
     /// Describes the mismatch, or returns `None` if the result is as expected.
-    pub fn difference(&self, outcome: &Outcome) -> Option<String> {
+    pub fn describe_mismatch(&self, outcome: &Outcome) -> Option<String> {
         let is_same = match (self, outcome) {
             (Self::Values(expected), Outcome::Values(values)) => expected == values,
             (Self::Rejected(None), Outcome::Rejected { .. }) => true,
@@ -66,7 +66,7 @@ impl Expected {
 /// Parses the merged values that the test chart prints.
 pub fn from_helm(output: &Output) -> Result<Outcome> {
     if !output.status.success() {
-        return Ok(rejected(output, Vec::new()));
+        return Ok(rejected_outcome(output, Vec::new()));
     }
     let printed = String::from_utf8_lossy(&output.stdout);
     let merged = printed.lines().find_map(|line| line.strip_prefix("merged: "));
@@ -77,7 +77,7 @@ pub fn from_helm(output: &Output) -> Result<Outcome> {
 pub fn from_rmq(output: &Output) -> Result<Outcome> {
     if !output.status.success() {
         ensure!(output.status.code() == Some(2) && output.stdout.is_empty(), "{output:?}");
-        return Ok(rejected(output, codes(&output.stderr)));
+        return Ok(rejected_outcome(output, parse_error_codes(&output.stderr)));
     }
     let shown = std::str::from_utf8(&output.stdout)?;
     let mut sources = Sources::new();
@@ -85,16 +85,16 @@ pub fn from_rmq(output: &Output) -> Result<Outcome> {
     let tree = parse(source, shown, Span::new(0, shown.len()), Duplicates::Refuse);
     let tree = tree.map_err(|errors| anyhow!("the output of --show-values is invalid YAML: {errors:?}"))?;
     let explicit_values = explicit_values(&tree, shown)?.unwrap_or_else(|| Value::Object(Map::new()));
-    Ok(Outcome::Values(without_empty(explicit_values)))
+    Ok(Outcome::Values(strip_empty_fields(explicit_values)))
 }
 
-fn rejected(output: &Output, codes: Vec<String>) -> Outcome {
+fn rejected_outcome(output: &Output, codes: Vec<String>) -> Outcome {
     let message = String::from_utf8_lossy(&output.stderr);
     Outcome::Rejected { codes, message: message.lines().take(3).collect::<Vec<_>>().join(" / ") }
 }
 
 /// Returns the distinct codes of the error findings, or `usage` if there are none because the arguments were invalid.
-fn codes(stderr: &[u8]) -> Vec<String> {
+fn parse_error_codes(stderr: &[u8]) -> Vec<String> {
     let findings = String::from_utf8_lossy(stderr);
     let findings = findings.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     let errors = findings.filter(|finding| finding["severity"] == "error");
@@ -127,13 +127,13 @@ fn explicit_values(node: &Node, shown: &str) -> Result<Option<Value>> {
 }
 
 /// Removes nulls and empty mappings from mappings. List items stay, because their index matters.
-fn without_empty(value: Value) -> Value {
+fn strip_empty_fields(value: Value) -> Value {
     match value {
         Value::Object(object) => {
-            let kept = object.into_iter().map(|(key, value)| (key, without_empty(value)));
+            let kept = object.into_iter().map(|(key, value)| (key, strip_empty_fields(value)));
             Value::Object(kept.filter(|(_, value)| !is_empty(value)).collect())
         }
-        Value::Array(items) => Value::Array(items.into_iter().map(without_empty).collect()),
+        Value::Array(items) => Value::Array(items.into_iter().map(strip_empty_fields).collect()),
         other => other,
     }
 }
@@ -154,17 +154,17 @@ mod tests {
             message: String::new(),
         };
         let expected = Expected::Values(serde_json::json!({"a": [1, 2]}));
-        assert_eq!(expected.difference(&values(r#"{"a": [1, 2]}"#)), None);
+        assert_eq!(expected.describe_mismatch(&values(r#"{"a": [1, 2]}"#)), None);
         for other in [r#"{"a": [2, 1]}"#, r#"{"a": [1, "2"]}"#, r#"{"a": [1, 2], "b": null}"#, "{}"] {
-            assert!(expected.difference(&values(other)).is_some(), "{other}");
+            assert!(expected.describe_mismatch(&values(other)).is_some(), "{other}");
         }
-        assert!(expected.difference(&rejected(&[])).is_some());
+        assert!(expected.describe_mismatch(&rejected(&[])).is_some());
         let code = Expected::Rejected(Some("RMQ010".to_owned()));
-        assert_eq!(code.difference(&rejected(&["RMQ010"])), None);
+        assert_eq!(code.describe_mismatch(&rejected(&["RMQ010"])), None);
         for other in [&[][..], &["RMQ011"], &["RMQ010", "RMQ011"]] {
-            assert!(code.difference(&rejected(other)).is_some(), "{other:?}");
+            assert!(code.describe_mismatch(&rejected(other)).is_some(), "{other:?}");
         }
-        assert!(Expected::Rejected(None).difference(&values("{}")).is_some());
+        assert!(Expected::Rejected(None).describe_mismatch(&values("{}")).is_some());
     }
 
     #[test]

@@ -7,14 +7,14 @@ use serde_json::{Value, json};
 
 /// The expected outcome of a case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Expect {
+pub enum ExpectedOutcome {
     /// Exit code 0 and manifests.
     Renders,
     /// Exit code 2, findings on stderr, and empty stdout.
     Fails,
 }
 
-/// An input file. Standard input has the name [`STDIN`].
+/// An input file. Standard input has the name [`STDIN_FILE_NAME`].
 #[derive(Clone, Debug, Serialize)]
 pub struct File {
     pub name: String,
@@ -22,14 +22,14 @@ pub struct File {
 }
 
 /// The file name that represents standard input.
-pub const STDIN: &str = "<stdin>";
+pub const STDIN_FILE_NAME: &str = "<stdin>";
 
 /// One invocation of `rmq`.
 #[derive(Clone, Debug)]
 pub struct Case {
     /// A unique name, also used for the case's directory.
     pub id: String,
-    pub expect: Expect,
+    pub expect: ExpectedOutcome,
     /// The input files, in the order of `-f`.
     pub files: Vec<File>,
     /// The arguments of `--set`.
@@ -55,7 +55,7 @@ impl Case {
         let (set, set_string, set_json) = (Vec::new(), Vec::new(), Vec::new());
         Self {
             id,
-            expect: Expect::Renders,
+            expect: ExpectedOutcome::Renders,
             files,
             set,
             set_string,
@@ -69,7 +69,7 @@ impl Case {
 
     /// Returns a case that runs `rmq` with these arguments and the manifests on stdin.
     pub fn from_manifests(id: String, text: String, words: &'static [&'static str]) -> Self {
-        let files = vec![File { name: STDIN.into(), text }];
+        let files = vec![File { name: STDIN_FILE_NAME.into(), text }];
         Self { files, post_render: words, ..Self::from_values(id, String::new()) }
     }
 
@@ -86,7 +86,7 @@ impl Case {
         let mut args = vec!["render".to_owned()];
         args.extend(self.name.clone());
         for file in &self.files {
-            args.extend(["-f".into(), if file.name == STDIN { "-".into() } else { file.name.clone() }]);
+            args.extend(["-f".into(), if file.name == STDIN_FILE_NAME { "-".into() } else { file.name.clone() }]);
         }
         for (flag, list) in [("set", &self.set), ("set-string", &self.set_string), ("set-json", &self.set_json)] {
             args.extend(list.iter().map(|text| format!("--{flag}={text}")));
@@ -97,7 +97,7 @@ impl Case {
     }
 
     /// Returns the request to the web module.
-    pub fn request(&self) -> Value {
+    pub fn web_request(&self) -> Value {
         let cluster = json!({
             "values": self.files, "set": self.set, "setString": self.set_string, "setJson": self.set_json,
             "name": self.name, "namespace": self.namespace,
@@ -108,7 +108,7 @@ impl Case {
     /// Writes the case's files to a directory. The file for stdin is always created, even if empty.
     pub fn write(&self, dir: &Path) -> std::io::Result<()> {
         std::fs::create_dir_all(dir)?;
-        std::fs::write(dir.join(STDIN), "")?;
+        std::fs::write(dir.join(STDIN_FILE_NAME), "")?;
         self.files.iter().try_for_each(|file| std::fs::write(dir.join(&file.name), &file.text))
     }
 }
@@ -120,14 +120,14 @@ mod tests {
     #[test]
     fn arguments_and_request_are_equivalent() {
         let mut case = Case::from_values("a".into(), "mode: dledger\n".into());
-        case.files.push(File { name: STDIN.into(), text: "{}".into() });
+        case.files.push(File { name: STDIN_FILE_NAME.into(), text: "{}".into() });
         case.set.push("a=b".into());
         case.name = Some("mq".into());
         case.namespace = Some("prod".into());
         let args = "render mq -f values.yaml -f - --set=a=b --namespace=prod -o yaml --message-format json";
         assert_eq!(case.args().join(" "), args);
-        let cluster = &case.request()["cluster"];
-        assert_eq!(cluster["values"][1]["name"], STDIN);
+        let cluster = &case.web_request()["cluster"];
+        assert_eq!(cluster["values"][1]["name"], STDIN_FILE_NAME);
         assert_eq!(cluster["set"][0], "a=b");
         assert_eq!((&cluster["name"], &cluster["namespace"]), (&json!("mq"), &json!("prod")));
     }

@@ -17,25 +17,25 @@ use serde_json::{Value, json};
 
 use crate::support::build::{self, BindgenTarget, Exports, Profile};
 use crate::{launcher, process};
-use case::{Case, Expect, STDIN};
+use case::{Case, ExpectedOutcome, STDIN_FILE_NAME};
 use outputs::{Output, Outputs};
 
 /// The default seed. `RMQ_PARITY_SEED` overrides it.
 const SEED: u64 = 20_261_122;
 
 /// Compares the modules for WASI and for browsers with the native program.
-pub fn wasm() -> Result<()> {
-    compare(Profile::Dev, &[Frontend::Wasi, Frontend::Web])
+pub fn check_wasm_builds() -> Result<()> {
+    compare_with_native(Profile::Dev, &[Frontend::Wasi, Frontend::Web])
 }
 
 /// Compares the launcher with the native program.
-pub fn launcher() -> Result<()> {
-    compare(Profile::Dev, &[Frontend::Launcher])
+pub fn check_launcher() -> Result<()> {
+    compare_with_native(Profile::Dev, &[Frontend::Launcher])
 }
 
 /// Compares the release builds of all front ends with the native program.
-pub fn shipped() -> Result<()> {
-    compare(Profile::Dist, &[Frontend::Launcher, Frontend::Wasi, Frontend::Web])
+pub fn check_release_builds() -> Result<()> {
+    compare_with_native(Profile::Dist, &[Frontend::Launcher, Frontend::Wasi, Frontend::Web])
 }
 
 /// A build that must print the same output as the native program.
@@ -58,34 +58,34 @@ impl Frontend {
 
     fn build(self, profile: Profile) -> Result<PathBuf> {
         match self {
-            Self::Launcher => Ok(launcher::build(profile)?.join(launcher::NAMES[0])),
-            Self::Wasi => build::wasi(profile),
+            Self::Launcher => Ok(launcher::build(profile)?.join(launcher::PROGRAM_NAMES[0])),
+            Self::Wasi => build::wasi_module(profile),
             Self::Web => {
                 let module = build::web_module(profile, Exports::All)?;
                 let dir = module.with_file_name("nodejs");
-                build::glue(&module, BindgenTarget::Node, &dir)?;
+                build::generate_js_bindings(&module, BindgenTarget::Node, &dir)?;
                 Ok(dir.join("rmq_web.js"))
             }
         }
     }
 }
 
-fn compare(profile: Profile, frontends: &[Frontend]) -> Result<()> {
-    let native = build::native("rmq", profile)?;
+fn compare_with_native(profile: Profile, frontends: &[Frontend]) -> Result<()> {
+    let native = build::native_binary("rmq", profile)?;
     let builds =
         frontends.iter().map(|frontend| Ok((*frontend, frontend.build(profile)?))).collect::<Result<Vec<_>>>()?;
     let dir = build::target().join("parity").join(profile.name());
-    let streams = Run { dir: dir.join("streams"), cases: streams::cases()? };
+    let streams = ParityRun { dir: dir.join("streams"), cases: streams::post_render_cases()? };
     // The web module does not export `post-render`.
     let with_streams: Vec<_> = builds.iter().filter(|(frontend, _)| *frontend != Frontend::Web).cloned().collect();
-    process::step("third-party manifests", || streams.compare(&native, &with_streams))?;
-    let seed = seed()?;
-    let run = Run { dir: dir.join("values"), cases: all_cases(seed)? };
-    process::step("values", || run.compare(&native, &builds))
+    process::timed_step("third-party manifests", || streams.compare(&native, &with_streams))?;
+    let seed = seed_from_env()?;
+    let run = ParityRun { dir: dir.join("values"), cases: all_cases(seed)? };
+    process::timed_step("values", || run.compare(&native, &builds))
         .with_context(|| format!("random cases of RMQ_PARITY_SEED={seed}"))
 }
 
-fn seed() -> Result<u64> {
+fn seed_from_env() -> Result<u64> {
     match std::env::var("RMQ_PARITY_SEED") {
         Ok(seed) => seed.parse().with_context(|| format!("RMQ_PARITY_SEED is not a number: {seed}")),
         Err(_) => Ok(SEED),
@@ -94,49 +94,49 @@ fn seed() -> Result<u64> {
 
 /// Returns a case for each example values file, followed by the random cases for this seed.
 fn all_cases(seed: u64) -> Result<Vec<Case>> {
-    let mut cases = examples(&process::project_root().join("examples"))?;
+    let mut cases = read_example_cases(&process::project_root().join("examples"))?;
     println!(
         "    {} examples, {} random cases that render and {} that fail (RMQ_PARITY_SEED={seed})",
         cases.len(),
-        generate::RENDERING,
-        generate::FAILING
+        generate::VALID_CASE_COUNT,
+        generate::INVALID_CASE_COUNT
     );
-    cases.extend(generate::cases(seed)?);
+    cases.extend(generate::random_cases(seed)?);
     Ok(cases)
 }
 
-fn examples(dir: &Path) -> Result<Vec<Case>> {
+fn read_example_cases(dir: &Path) -> Result<Vec<Case>> {
     let mut paths: Vec<PathBuf> = match std::fs::read_dir(dir) {
         Ok(entries) => entries.map(|entry| Ok(entry?.path())).collect::<Result<_>>()?,
         Err(_) => Vec::new(),
     };
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
     paths.sort();
-    paths.iter().map(|path| example(path)).collect()
+    paths.iter().map(|path| read_example_case(path)).collect()
 }
 
-fn example(path: &Path) -> Result<Case> {
+fn read_example_case(path: &Path) -> Result<Case> {
     let name = path.file_stem().unwrap_or_default().to_string_lossy();
     let text = std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
     Ok(Case::from_values(format!("example-{name}"), text))
 }
 
 /// A set of cases, and the directory for their inputs and outputs.
-struct Run {
+struct ParityRun {
     dir: PathBuf,
     cases: Vec<Case>,
 }
 
-impl Run {
+impl ParityRun {
     /// Runs every case with the native program and with these builds, and fails on any difference.
     fn compare(&self, native: &Path, builds: &[(Frontend, PathBuf)]) -> Result<()> {
-        self.prepare()?;
+        self.write_case_files()?;
         let expected = self.run_processes("native", native)?;
         self.check_expectations(&expected)?;
         for (frontend, build) in builds {
             let actual = self.run_frontend(*frontend, build)?;
             self.check_equal(frontend.name(), &expected, &actual)?;
-            outputs::check_comparison(&actual)?;
+            outputs::self_test_comparison(&actual)?;
             println!("    {} cases, the same bytes natively and from {}", self.cases.len(), frontend.name());
         }
         Ok(())
@@ -145,25 +145,25 @@ impl Run {
     fn run_frontend(&self, frontend: Frontend, build: &Path) -> Result<Outputs> {
         match frontend {
             Frontend::Launcher => self.run_processes(frontend.name(), build),
-            Frontend::Wasi | Frontend::Web => self.node(frontend.name(), build),
+            Frontend::Wasi | Frontend::Web => self.run_in_node(frontend.name(), build),
         }
     }
 
     /// Writes the files of every case, and cases.json for the Node.js runner.
-    fn prepare(&self) -> Result<()> {
+    fn write_case_files(&self) -> Result<()> {
         if self.dir.is_dir() {
             std::fs::remove_dir_all(&self.dir)?;
         }
         for case in &self.cases {
             case.write(&self.case_dir(case))?;
         }
-        let list: Vec<Value> = self.cases.iter().map(|case| self.entry(case)).collect();
+        let list: Vec<Value> = self.cases.iter().map(|case| self.case_to_json(case)).collect();
         Ok(std::fs::write(self.dir.join("cases.json"), Value::from(list).to_string())?)
     }
 
-    fn entry(&self, case: &Case) -> Value {
+    fn case_to_json(&self, case: &Case) -> Value {
         let dir = self.case_dir(case);
-        json!({"id": case.id, "folder": dir, "args": case.args(), "request": case.request()})
+        json!({"id": case.id, "folder": dir, "args": case.args(), "request": case.web_request()})
     }
 
     fn case_dir(&self, case: &Case) -> PathBuf {
@@ -173,13 +173,13 @@ impl Run {
     fn run_processes(&self, frontend: &str, program: &Path) -> Result<Outputs> {
         let dir = self.dir.join(frontend);
         std::fs::create_dir_all(&dir)?;
-        let run = |case: &Case| Ok((case.id.clone(), self.process(program, case, &dir)?));
+        let run = |case: &Case| Ok((case.id.clone(), self.run_process(program, case, &dir)?));
         self.cases.iter().map(run).collect()
     }
 
-    fn process(&self, program: &Path, case: &Case, out: &Path) -> Result<Output> {
+    fn run_process(&self, program: &Path, case: &Case, out: &Path) -> Result<Output> {
         let dir = self.case_dir(case);
-        let stdin = File::open(dir.join(STDIN))?;
+        let stdin = File::open(dir.join(STDIN_FILE_NAME))?;
         let output = Command::new(program).args(case.args()).current_dir(&dir).env_clear().stdin(stdin).output()?;
         let code = output.status.code().map_or_else(|| output.status.to_string(), |code| code.to_string());
         for (kind, bytes) in [("stdout", &output.stdout), ("stderr", &output.stderr)] {
@@ -188,7 +188,7 @@ impl Run {
         Ok(Output { stdout: output.stdout, stderr: output.stderr, code: code.into_bytes() })
     }
 
-    fn node(&self, frontend: &str, build: &Path) -> Result<Outputs> {
+    fn run_in_node(&self, frontend: &str, build: &Path) -> Result<Outputs> {
         let dir = self.dir.join(frontend);
         std::fs::create_dir_all(&dir)?;
         let script = process::project_root().join("tests/parity/run.mjs");
@@ -209,32 +209,32 @@ impl Run {
     /// Fails if a case has an unexpected outcome, even if all builds agree on it.
     fn check_expectations(&self, outputs: &Outputs) -> Result<()> {
         let unexpected: Vec<String> =
-            self.cases.iter().filter_map(|case| unexpected(case, outputs.get(&case.id))).collect();
-        report(&unexpected, "cases have an unexpected outcome")
+            self.cases.iter().filter_map(|case| describe_unexpected_outcome(case, outputs.get(&case.id))).collect();
+        report_failures(&unexpected, "cases have an unexpected outcome")
     }
 
     fn check_equal(&self, frontend: &str, expected: &Outputs, actual: &Outputs) -> Result<()> {
-        let differences = outputs::differences(expected, actual);
-        report(
+        let differences = outputs::describe_differences(expected, actual);
+        report_failures(
             &differences,
             &format!("differences between the native program and {frontend}, in {}", self.dir.display()),
         )
     }
 }
 
-fn unexpected(case: &Case, output: Option<&Output>) -> Option<String> {
+fn describe_unexpected_outcome(case: &Case, output: Option<&Output>) -> Option<String> {
     let Some(output) = output else { return Some(format!("{}: no output", case.id)) };
     let code = String::from_utf8_lossy(&output.code);
     let is_expected = match case.expect {
-        Expect::Renders => code == "0" && !output.stdout.is_empty(),
-        Expect::Fails => code == "2" && output.stdout.is_empty() && !output.stderr.is_empty(),
+        ExpectedOutcome::Renders => code == "0" && !output.stdout.is_empty(),
+        ExpectedOutcome::Fails => code == "2" && output.stdout.is_empty() && !output.stderr.is_empty(),
     };
     let stderr_start = || String::from_utf8_lossy(&output.stderr).chars().take(300).collect::<String>();
     (!is_expected).then(|| format!("{}: expected {:?}, exit code {code}: {}", case.id, case.expect, stderr_start()))
 }
 
 /// Prints the first 20 failures, and fails if there are any.
-fn report(lines: &[String], what: &str) -> Result<()> {
+fn report_failures(lines: &[String], what: &str) -> Result<()> {
     for line in lines.iter().take(20) {
         eprintln!("    {line}");
     }

@@ -29,10 +29,10 @@ pub type Outputs = BTreeMap<String, Output>;
 
 /// Reads `ID.stdout`, `ID.stderr` and `ID.code` for each case from a directory.
 pub fn read(dir: &Path, cases: &[Case]) -> Result<Outputs> {
-    cases.iter().map(|case| Ok((case.id.clone(), read_one(dir, &case.id)?))).collect()
+    cases.iter().map(|case| Ok((case.id.clone(), read_case_output(dir, &case.id)?))).collect()
 }
 
-fn read_one(dir: &Path, id: &str) -> Result<Output> {
+fn read_case_output(dir: &Path, id: &str) -> Result<Output> {
     let file = |kind: &str| {
         let path = dir.join(format!("{id}.{kind}"));
         std::fs::read(&path).with_context(|| format!("no output at {}", path.display()))
@@ -41,16 +41,16 @@ fn read_one(dir: &Path, id: &str) -> Result<Output> {
 }
 
 /// Returns one line per difference. A case that is missing on either side counts as a difference.
-pub fn differences(expected: &Outputs, actual: &Outputs) -> Vec<String> {
+pub fn describe_differences(expected: &Outputs, actual: &Outputs) -> Vec<String> {
     let unknown = actual.keys().filter(|id| !expected.contains_key(*id)).map(|id| format!("{id}: unknown case"));
     let different = expected.iter().flat_map(|(id, expected)| match actual.get(id) {
         None => vec![format!("{id}: no output")],
-        Some(actual) => differences_of(id, expected, actual),
+        Some(actual) => describe_case_differences(id, expected, actual),
     });
     different.chain(unknown).collect()
 }
 
-fn differences_of(id: &str, expected: &Output, actual: &Output) -> Vec<String> {
+fn describe_case_differences(id: &str, expected: &Output, actual: &Output) -> Vec<String> {
     let parts = [
         ("stdout", &expected.stdout, &actual.stdout),
         ("stderr", &expected.stderr, &actual.stderr),
@@ -58,30 +58,32 @@ fn differences_of(id: &str, expected: &Output, actual: &Output) -> Vec<String> {
     ];
     let different = parts.into_iter().filter(|(_, expected, actual)| expected != actual);
     different
-        .map(|(part, expected, actual)| format!("{id}: {part} differs: {}", first_difference(expected, actual)))
+        .map(|(part, expected, actual)| {
+            format!("{id}: {part} differs: {}", describe_first_difference(expected, actual))
+        })
         .collect()
 }
 
-fn first_difference(expected: &[u8], actual: &[u8]) -> String {
+fn describe_first_difference(expected: &[u8], actual: &[u8]) -> String {
     let equal = expected.iter().zip(actual).take_while(|(expected, actual)| expected == actual).count();
     let excerpt = |bytes: &[u8]| String::from_utf8_lossy(&bytes[equal..bytes.len().min(equal + 60)]).into_owned();
     format!("byte {equal}, wanted {:?}, got {:?}", excerpt(expected), excerpt(actual))
 }
 
 /// Tests the comparison: alters stdout, stderr and the exit code in turn, and expects exactly one difference each time.
-pub fn check_comparison(outputs: &Outputs) -> Result<()> {
+pub fn self_test_comparison(outputs: &Outputs) -> Result<()> {
     let (id, output) = outputs.iter().max_by_key(|(_, output)| output.stdout.len()).context("there are no outputs")?;
     for part in 0..3 {
         let mut altered = output.clone();
-        alter(altered.parts_mut()[part]);
-        let seen = differences(outputs, &outputs.clone().into_iter().chain([(id.clone(), altered)]).collect());
+        corrupt_one_byte(altered.parts_mut()[part]);
+        let seen = describe_differences(outputs, &outputs.clone().into_iter().chain([(id.clone(), altered)]).collect());
         anyhow::ensure!(seen.len() == 1, "an injected difference in {id} was detected {} times: {seen:?}", seen.len());
     }
     Ok(())
 }
 
 /// Flips one bit in the middle, or appends a byte if the output is empty.
-fn alter(bytes: &mut Vec<u8>) {
+fn corrupt_one_byte(bytes: &mut Vec<u8>) {
     let middle = bytes.len() / 2;
     match bytes.get_mut(middle) {
         Some(byte) => *byte ^= 1,
@@ -103,16 +105,16 @@ mod tests {
         let expected = outputs(&[("a", "same"), ("b", "kind: Job"), ("c", "")]);
         let actual = outputs(&[("a", "same"), ("b", "kind: Pod"), ("d", "")]);
         assert_eq!(
-            differences(&expected, &actual),
+            describe_differences(&expected, &actual),
             ["b: stdout differs: byte 6, wanted \"Job\", got \"Pod\"", "c: no output", "d: unknown case",]
         );
-        assert!(differences(&expected, &expected).is_empty());
+        assert!(describe_differences(&expected, &expected).is_empty());
     }
 
     #[test]
     fn detects_injected_differences() {
-        check_comparison(&outputs(&[("a", "text"), ("b", "")])).unwrap();
-        check_comparison(&outputs(&[("empty", "")])).unwrap();
-        assert!(check_comparison(&Outputs::new()).is_err());
+        self_test_comparison(&outputs(&[("a", "text"), ("b", "")])).unwrap();
+        self_test_comparison(&outputs(&[("empty", "")])).unwrap();
+        assert!(self_test_comparison(&Outputs::new()).is_err());
     }
 }

@@ -6,11 +6,11 @@ use super::case::Case;
 use crate::process;
 
 /// The suffix of the case id and the arguments, for each way in which an input is processed.
-const VARIANTS: [(&str, &[&str]); 2] =
+const POST_RENDER_VARIANTS: [(&str, &[&str]); 2] =
     [("plain", &["post-render"]), ("hardened", &["post-render", "--harden", "-n", "prod"])];
 
 /// Returns the cases for each `NAME.yaml` in tests/data/streams. Skips golden outputs, which have two extensions.
-pub fn cases() -> Result<Vec<Case>> {
+pub fn post_render_cases() -> Result<Vec<Case>> {
     let dir = process::project_root().join("tests/data/streams");
     let mut cases = Vec::new();
     for entry in std::fs::read_dir(&dir)? {
@@ -19,9 +19,10 @@ pub fn cases() -> Result<Vec<Case>> {
         let Some(name) = name.strip_suffix(".yaml").filter(|name| !name.contains('.')) else { continue };
         let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
         cases.extend(
-            VARIANTS.map(|(variant, words)| Case::from_manifests(format!("{name}-{variant}"), text.clone(), words)),
+            POST_RENDER_VARIANTS
+                .map(|(variant, words)| Case::from_manifests(format!("{name}-{variant}"), text.clone(), words)),
         );
     }
-    ensure!(cases.len() >= VARIANTS.len(), "no manifests in {}", dir.display());
+    ensure!(cases.len() >= POST_RENDER_VARIANTS.len(), "no manifests in {}", dir.display());
     Ok(cases)
 }

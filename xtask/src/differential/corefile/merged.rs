@@ -12,22 +12,22 @@ use rmq::pipeline;
 use rmq::values::Input;
 use serde_json::{Map, Value};
 
-use super::super::answer::UNSEEN;
+use super::super::answer::NEEDS_IMPORTS_RESULT;
 use crate::tools::go_oracle;
 
-const VALUES: &str = "\
+const CLUSTER_VALUES: &str = "\
 external: {type: nodePort, advertise: name, domain: mq.example}
 nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]
 ";
 const STRATEGIES: [Strategy; 3] = [Strategy::Hosts, Strategy::Zone, Strategy::Rewrite];
 /// The number of Corefiles to merge into.
-const COUNT: usize = 2_000;
+const COREFILE_COUNT: usize = 2_000;
 
 /// Merges with every strategy, and compares the parsed Corefile before and after.
 pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<()> {
-    let cluster = cluster().context("the test cluster is invalid")?;
+    let cluster = test_cluster_endpoints().context("the test cluster is invalid")?;
     let mut pairs = Vec::new();
-    for text in seeds.iter().chain(inputs).take(COUNT) {
+    for text in seeds.iter().chain(inputs).take(COREFILE_COUNT) {
         for strategy in STRATEGIES {
             let places = SourceMap::from_plain_text(Sources::new().add("Corefile", text.as_str()));
             let merged = merge::merge(&cluster, text, &places, MergeAction::Put(strategy), None).value;
@@ -37,10 +37,10 @@ pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<
     let before: Vec<&str> = pairs.iter().map(|(before, ..)| *before).collect();
     let after: Vec<&str> = pairs.iter().map(|(_, after, _)| after.as_str()).collect();
     let answers =
-        go_oracle::read_corefiles(oracle, &before)?.into_iter().zip(go_oracle::read_corefiles(oracle, &after)?);
+        go_oracle::parse_corefiles(oracle, &before)?.into_iter().zip(go_oracle::parse_corefiles(oracle, &after)?);
     let mut failures = 0;
     for ((text, merged, strategy), (before, after)) in pairs.iter().zip(answers) {
-        if before.as_str() != Some(UNSEEN) && !is_as_planned(&before, &after, *strategy) {
+        if before.as_str() != Some(NEEDS_IMPORTS_RESULT) && !is_expected_merge(&before, &after, *strategy) {
             if failures < 3 {
                 eprintln!("    {strategy:?} of {text:?}\n      is {merged:?}\n      read as {after}");
             }
@@ -49,18 +49,18 @@ pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<
     }
     println!("    {} merged: {failures} wrong", pairs.len());
     ensure!(failures == 0, "{failures} merged Corefiles are not parsed as planned");
-    ensure!(pairs.len() * 5 > COUNT, "only {} merges succeeded", pairs.len());
+    ensure!(pairs.len() * 5 > COREFILE_COUNT, "only {} merges succeeded", pairs.len());
     Ok(())
 }
 
-fn cluster() -> Option<Access> {
+fn test_cluster_endpoints() -> Option<Access> {
     let mut sources = Sources::new();
-    let input = Input::File(sources.add("values.yaml", VALUES));
+    let input = Input::File(sources.add("values.yaml", CLUSTER_VALUES));
     pipeline::access(&sources, &[input], &RequestedRelease::default()).value
 }
 
 /// Returns whether the merge added the expected tokens to the right directive or block, and changed nothing else.
-fn is_as_planned(before: &Value, after: &Value, strategy: Strategy) -> bool {
+fn is_expected_merge(before: &Value, after: &Value, strategy: Strategy) -> bool {
     let (Some(before), Some(after)) = (before.as_array(), after.as_array()) else { return false };
     if strategy == Strategy::Zone {
         let is_cluster_zone =
@@ -76,15 +76,15 @@ fn is_as_planned(before: &Value, after: &Value, strategy: Strategy) -> bool {
     let (mut old_block, mut new_block) = (block_tokens(old_block), block_tokens(new_block));
     let old_tokens = old_block.remove(name).unwrap_or_default();
     let Some(new_tokens) = new_block.remove(name) else { return false };
-    let new = count(&new_tokens) - count(&old_tokens);
+    let new = token_count(&new_tokens) - token_count(&old_tokens);
     before.len() == after.len()
         && old_block == new_block
         && is_subsequence(&old_tokens, &new_tokens)
-        && new == added_tokens(strategy, count(&old_tokens))
+        && new == added_token_count(strategy, token_count(&old_tokens))
 }
 
 /// Returns the number of tokens that a merge adds for six host names, including a new `hosts` block if there was none.
-fn added_tokens(strategy: Strategy, before: usize) -> usize {
+fn added_token_count(strategy: Strategy, before: usize) -> usize {
     match strategy {
         Strategy::Rewrite => 6 * 7,
         _ if before == 0 => 6 * 2 + "hosts { ttl 60 fallthrough }".split(' ').count(),
@@ -92,7 +92,7 @@ fn added_tokens(strategy: Strategy, before: usize) -> usize {
     }
 }
 
-fn count(tokens: &Value) -> usize {
+fn token_count(tokens: &Value) -> usize {
     tokens.as_array().map_or(0, Vec::len)
 }
 

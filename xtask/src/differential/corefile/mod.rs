@@ -5,17 +5,17 @@ mod merged;
 
 use anyhow::{Result, ensure};
 
-use super::answer::{self, REFUSED, UNSEEN};
+use super::answer::{self, INVALID_RESULT, NEEDS_IMPORTS_RESULT};
 use super::mutate::Random;
 use crate::process;
 use crate::tools::go_oracle;
 
 /// A fixed seed, so that every run tests the same inputs.
 const SEED: u64 = 6;
-const COUNT: usize = 10_000;
+const MUTATED_INPUT_COUNT: usize = 10_000;
 
 /// Fragments to insert, chosen to exercise the parser's edge cases.
-const FRAGMENTS: [&str; 40] = [
+const MUTATION_FRAGMENTS: [&str; 40] = [
     "{",
     "}",
     " { ",
@@ -64,28 +64,28 @@ pub fn run() -> Result<()> {
     let cases = casebook::read(&process::project_root().join("tests/corefile/cases.txt"))?;
     let seeds: Vec<String> = cases.into_iter().map(|case| case.text).collect();
     let mut random = Random::new(SEED);
-    let texts: Vec<String> = (0..COUNT).map(|_| mutated_input(&seeds, &mut random)).collect();
+    let texts: Vec<String> = (0..MUTATED_INPUT_COUNT).map(|_| mutated_input(&seeds, &mut random)).collect();
     let borrowed: Vec<&str> = texts.iter().map(String::as_str).collect();
     let (mut rejected, mut undecided, mut failures) = (0, 0, Vec::new());
-    for (text, theirs) in texts.iter().zip(go_oracle::read_corefiles(&oracle, &borrowed)?) {
-        let ours = answer::answer(text);
-        rejected += usize::from(theirs.as_str() == Some(REFUSED));
-        undecided += usize::from(theirs.as_str() == Some(UNSEEN));
-        if !answer::is_same(text, &ours, &theirs) {
+    for (text, theirs) in texts.iter().zip(go_oracle::parse_corefiles(&oracle, &borrowed)?) {
+        let ours = answer::parse_to_json(text);
+        rejected += usize::from(theirs.as_str() == Some(INVALID_RESULT));
+        undecided += usize::from(theirs.as_str() == Some(NEEDS_IMPORTS_RESULT));
+        if !answer::parsers_agree(text, &ours, &theirs) {
             failures.push((text, ours, theirs));
         }
     }
     println!(
-        "    {COUNT} mutated inputs: {rejected} rejected by both, {undecided} depend on files, {} wrong",
+        "    {MUTATED_INPUT_COUNT} mutated inputs: {rejected} rejected by both, {undecided} depend on files, {} wrong",
         failures.len()
     );
     for (text, ours, theirs) in failures.iter().take(5) {
         eprintln!("    {text:?}\n      ours   {ours}\n      theirs {theirs}");
     }
     ensure!(failures.is_empty(), "{} Corefiles are parsed differently by CoreDNS", failures.len());
-    ensure!(undecided * 20 < COUNT, "{undecided} inputs are inconclusive, because they import files");
+    ensure!(undecided * 20 < MUTATED_INPUT_COUNT, "{undecided} inputs are inconclusive, because they import files");
     ensure!(
-        rejected * 10 > COUNT && rejected * 10 < COUNT * 9,
+        rejected * 10 > MUTATED_INPUT_COUNT && rejected * 10 < MUTATED_INPUT_COUNT * 9,
         "{rejected} inputs are rejected; expected between 10 % and 90 %"
     );
     merged::run(&oracle, &seeds, &texts)
@@ -95,12 +95,12 @@ pub fn run() -> Result<()> {
 fn mutated_input(seeds: &[String], random: &mut Random) -> String {
     let seed = |random: &mut Random| random.choose(seeds).cloned().unwrap_or_default();
     let mut text = seed(random);
-    if random.below(4) == 0 {
+    if random.next_below(4) == 0 {
         let other = seed(random);
         let (head, tail) = (random_offset(&text, random), random_offset(&other, random));
         text = text.get(..head).unwrap_or_default().to_owned() + other.get(tail..).unwrap_or_default();
     }
-    for _ in 0..=random.below(4) {
+    for _ in 0..=random.next_below(4) {
         text = mutate(&text, random);
     }
     text
@@ -114,13 +114,13 @@ fn random_offset(text: &str, random: &mut Random) -> usize {
 
 fn mutate(text: &str, random: &mut Random) -> String {
     let start = random_offset(text, random);
-    let fragment = random.choose(&FRAGMENTS).copied().unwrap_or_default();
+    let fragment = random.choose(&MUTATION_FRAGMENTS).copied().unwrap_or_default();
     let mut text = text.to_owned();
-    match random.below(10) {
+    match random.next_below(10) {
         0 => return text.replace('\n', "\r\n"),
         1 => text.truncate(start),
         2 => {
-            let removed: usize = text.chars().skip(random.below(text.len())).take(2).map(char::len_utf8).sum();
+            let removed: usize = text.chars().skip(random.next_below(text.len())).take(2).map(char::len_utf8).sum();
             if text.is_char_boundary(start + removed) {
                 text.replace_range(start..start + removed, "");
             }
@@ -135,9 +135,9 @@ fn mutate(text: &str, random: &mut Random) -> String {
 /// Removes a random line, or duplicates it at a random position.
 fn mutate_lines(text: &str, random: &mut Random) -> String {
     let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
-    let (from, to) = (random.below(lines.len()), random.below(lines.len()));
+    let (from, to) = (random.next_below(lines.len()), random.next_below(lines.len()));
     let Some(line) = lines.get(from).copied() else { return text.to_owned() };
-    if random.below(2) == 0 {
+    if random.next_below(2) == 0 {
         lines.remove(from);
     } else {
         lines.insert(to, line);
@@ -147,7 +147,7 @@ fn mutate_lines(text: &str, random: &mut Random) -> String {
 
 /// Replaces a random space with a newline, or the reverse.
 fn mutate_whitespace(text: &str, random: &mut Random) -> String {
-    let (from, to) = if random.below(2) == 0 { (' ', '\n') } else { ('\n', ' ') };
+    let (from, to) = if random.next_below(2) == 0 { (' ', '\n') } else { ('\n', ' ') };
     let offsets: Vec<usize> = text.match_indices(from).map(|(offset, _)| offset).collect();
     let Some(offset) = random.choose(&offsets).copied() else { return text.to_owned() };
     let mut text = text.to_owned();

@@ -12,9 +12,9 @@ use crate::{cache, process};
 pub use pin::pin;
 
 /// The version of Kubernetes, without the `v`.
-const KUBERNETES: &str = "1.37.2";
-const ETCD: &str = "3.7.0";
-const COREDNS: &str = "1.15.0";
+const KUBERNETES_VERSION: &str = "1.37.2";
+const ETCD_VERSION: &str = "3.7.0";
+const COREDNS_VERSION: &str = "1.15.0";
 
 /// The program names that main.go dispatches on.
 pub const PROGRAMS: [&str; 6] =
@@ -22,10 +22,10 @@ pub const PROGRAMS: [&str; 6] =
 
 /// Builds the programs unless they are cached, and returns their directory.
 pub fn build() -> Result<PathBuf> {
-    let sources = sources();
+    let sources = source_dir();
     let read = |name: &str| std::fs::read_to_string(sources.join(name)).with_context(|| format!("cannot read {name}"));
     let module = read("go.mod")?;
-    for pinned in requirements() {
+    for pinned in go_mod_requirements() {
         ensure!(module.contains(&format!("\t{pinned}\n")), "go.mod lacks `{pinned}`: run `cargo xtask judges pin`");
     }
     let recipe = [
@@ -37,30 +37,30 @@ pub fn build() -> Result<PathBuf> {
         PROGRAMS.concat(),
         go::version()?,
     ];
-    let recipe: Vec<&str> = recipe.iter().map(String::as_str).chain([go::UNOPTIMISED]).collect();
-    cache::keyed("kubernetes", &recipe, |dir| {
-        process::step(&format!("go build Kubernetes {KUBERNETES}"), || compile(&sources, dir))
+    let recipe: Vec<&str> = recipe.iter().map(String::as_str).chain([go::UNOPTIMISED_GCFLAGS]).collect();
+    cache::get_or_build("kubernetes", &recipe, |dir| {
+        process::timed_step(&format!("go build Kubernetes {KUBERNETES_VERSION}"), || compile(&sources, dir))
     })
 }
 
 /// Returns the source directory of the binary.
-pub fn sources() -> PathBuf {
+pub fn source_dir() -> PathBuf {
     process::project_root().join("tests/tools/kubernetes")
 }
 
 /// Returns the `require` lines of go.mod that pin the versions.
-fn requirements() -> [String; 3] {
+fn go_mod_requirements() -> [String; 3] {
     [
-        format!("github.com/coredns/coredns v{COREDNS}"),
-        format!("go.etcd.io/etcd/server/v3 v{ETCD}"),
-        format!("k8s.io/kubernetes v{KUBERNETES}"),
+        format!("github.com/coredns/coredns v{COREDNS_VERSION}"),
+        format!("go.etcd.io/etcd/server/v3 v{ETCD_VERSION}"),
+        format!("k8s.io/kubernetes v{KUBERNETES_VERSION}"),
     ]
 }
 
 fn compile(sources: &Path, dir: &Path) -> Result<()> {
-    let mut go = go::reproducible("build");
-    go.args([go::UNOPTIMISED, "-ldflags", &link_flags(), "-o"]).arg(dir.join("kubernetes")).arg(".");
-    process::run_long("go build", go.current_dir(sources))?;
+    let mut go = go::reproducible_command("build");
+    go.args([go::UNOPTIMISED_GCFLAGS, "-ldflags", &link_flags(), "-o"]).arg(dir.join("kubernetes")).arg(".");
+    process::run_with_progress("go build", go.current_dir(sources))?;
     for program in PROGRAMS {
         std::os::unix::fs::symlink("kubernetes", dir.join(program))?;
     }
@@ -70,7 +70,9 @@ fn compile(sources: &Path, dir: &Path) -> Result<()> {
 /// Stamps the version as upstream releases do, because clients such as Helm query the API server for it.
 fn link_flags() -> String {
     let package = "k8s.io/component-base/version";
-    let mut numbers = KUBERNETES.split('.');
+    let mut numbers = KUBERNETES_VERSION.split('.');
     let [major, minor] = [numbers.next(), numbers.next()].map(Option::unwrap_or_default);
-    format!("-s -w -X {package}.gitVersion=v{KUBERNETES} -X {package}.gitMajor={major} -X {package}.gitMinor={minor}")
+    format!(
+        "-s -w -X {package}.gitVersion=v{KUBERNETES_VERSION} -X {package}.gitMajor={major} -X {package}.gitMinor={minor}"
+    )
 }

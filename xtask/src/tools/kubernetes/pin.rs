@@ -9,51 +9,52 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 
-use super::{KUBERNETES, requirements, sources};
+use super::{KUBERNETES_VERSION, go_mod_requirements, source_dir};
 use crate::process;
 use crate::tools::go;
 
 /// The output of `go mod download -json`.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct Downloaded {
+struct GoModDownload {
     go_mod: PathBuf,
 }
 
 /// Writes go.mod for the pinned versions, then runs `go mod tidy` to complete it and go.sum.
 pub fn pin() -> Result<()> {
-    let published = published()?;
-    let module = sources().join("go.mod");
-    std::fs::write(&module, go_mod(&published)?).with_context(|| format!("cannot write {}", module.display()))?;
-    process::run_long("go mod tidy", go::reproducible("mod").arg("tidy").current_dir(sources()))
+    let published = fetch_upstream_go_mod()?;
+    let module = source_dir().join("go.mod");
+    std::fs::write(&module, generate_go_mod(&published)?)
+        .with_context(|| format!("cannot write {}", module.display()))?;
+    process::run_with_progress("go mod tidy", go::reproducible_command("mod").arg("tidy").current_dir(source_dir()))
 }
 
 /// Returns the go.mod that Kubernetes is published with.
-fn published() -> Result<String> {
+fn fetch_upstream_go_mod() -> Result<String> {
     let mut go = Command::new("go");
-    go.args(["mod", "download", "-json", &format!("k8s.io/kubernetes@v{KUBERNETES}")]);
+    go.args(["mod", "download", "-json", &format!("k8s.io/kubernetes@v{KUBERNETES_VERSION}")]);
     // Run outside any module, so that the outdated go.mod has no effect.
     let downloaded = process::output(go.env("GOTOOLCHAIN", "local").current_dir(std::env::temp_dir()))?;
-    let Downloaded { go_mod } = serde_json::from_slice(&downloaded)?;
+    let GoModDownload { go_mod } = serde_json::from_slice(&downloaded)?;
     std::fs::read_to_string(&go_mod).with_context(|| format!("cannot read {}", go_mod.display()))
 }
 
-fn go_mod(published: &str) -> Result<String> {
+fn generate_go_mod(published: &str) -> Result<String> {
     let version = published.lines().find(|line| line.starts_with("go ")).context("no line `go VERSION`")?;
-    let libraries: Vec<&str> = published.lines().filter_map(library).collect();
-    ensure!(!libraries.is_empty(), "Kubernetes {KUBERNETES} has no libraries of its own");
-    let (_, minor_and_patch) = KUBERNETES.split_once('.').context("a version without a dot")?;
+    let libraries: Vec<&str> = published.lines().filter_map(parse_staging_module).collect();
+    ensure!(!libraries.is_empty(), "Kubernetes {KUBERNETES_VERSION} has no libraries of its own");
+    let (_, minor_and_patch) = KUBERNETES_VERSION.split_once('.').context("a version without a dot")?;
     let replace = |library: &&str| format!("\t{library} => {library} v0.{minor_and_patch}\n");
     let require = |line: &String| format!("\t{line}\n");
     Ok(format!(
         "module rmq.test/kubernetes\n\n{version}\n\nrequire (\n{})\n\nreplace (\n{})\n",
-        requirements().iter().map(require).collect::<String>(),
+        go_mod_requirements().iter().map(require).collect::<String>(),
         libraries.iter().map(replace).collect::<String>(),
     ))
 }
 
 /// Returns the module that a `replace` line redirects to the `staging` directory.
-fn library(line: &str) -> Option<&str> {
+fn parse_staging_module(line: &str) -> Option<&str> {
     let (module, dir) = line.trim().trim_start_matches("replace ").split_once(" => ")?;
     dir.starts_with("./staging/").then_some(module)
 }
@@ -66,14 +67,14 @@ mod tests {
     fn only_libraries_of_the_repository_are_replaced() {
         let published = "module k8s.io/kubernetes\n\ngo 1.99.0\n\nreplace (\n\tk8s.io/api => ./staging/src/k8s.io/api\n\
                          \texample.test/a => example.test/b v1.0.0\n)\n\nreplace k8s.io/kms => ./staging/src/k8s.io/kms\n";
-        let made = go_mod(published).unwrap();
+        let made = generate_go_mod(published).unwrap();
         let (_, replaced) = made.split_once("replace (\n").unwrap();
-        let version = KUBERNETES.replacen("1.", "0.", 1);
+        let version = KUBERNETES_VERSION.replacen("1.", "0.", 1);
         assert_eq!(
             replaced,
             format!("\tk8s.io/api => k8s.io/api v{version}\n\tk8s.io/kms => k8s.io/kms v{version}\n)\n")
         );
         assert!(made.contains("\ngo 1.99.0\n"));
-        assert!(go_mod("module k8s.io/kubernetes\n\ngo 1.99.0\n").is_err());
+        assert!(generate_go_mod("module k8s.io/kubernetes\n\ngo 1.99.0\n").is_err());
     }
 }

@@ -44,10 +44,10 @@ java -Xmx1g "-Drmq.logback.configurationFile=$ROCKETMQ_HOME/conf/rmq.tools.logba
 
 /// Returns the archive.
 pub fn archive(jdk: &Path) -> Result<PathBuf> {
-    let jars = rocketmq::servers(VERSION)?;
+    let jars = rocketmq::fetch_server_jars(VERSION)?;
     let recipe = [include_str!("image.rs"), &jdk.to_string_lossy(), &jars.to_string_lossy()];
-    let directory = cache::keyed("node-images", &recipe, |directory| {
-        process::step("build the images of real nodes", || build(directory, jdk, &jars))
+    let directory = cache::get_or_build("node-images", &recipe, |directory| {
+        process::timed_step("build the images of real nodes", || build(directory, jdk, &jars))
     })?;
     Ok(directory.join("images.tar"))
 }

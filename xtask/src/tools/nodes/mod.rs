@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::kubernetes;
 use crate::{cache, process};
 
-const RUNTIME: [&str; 5] = [
+const RUNTIME_CONDA_PACKAGES: [&str; 5] = [
     "kubernetes-server=1.34.3",
     "kubernetes-node=1.34.3",
     "kubernetes-client=1.34.3",
@@ -22,28 +22,29 @@ const RUNTIME: [&str; 5] = [
 ];
 
 /// The conda package of JDK 8, the Java version in the official RocketMQ image.
-const JDK: &str = "openjdk=8.0.472";
+const JDK_CONDA_PACKAGE: &str = "openjdk=8.0.472";
 
 /// Downloads everything that the cache lacks.
 pub fn fetch() -> Result<()> {
-    tools().map(drop)
+    fetch_node_tools().map(drop)
 }
 
 /// Downloads the node programs, and returns their paths as the JSON for `NodeTools` in tests/e2e/src/tools.rs.
-pub fn tools() -> Result<Value> {
-    let runtime = conda("node-runtime", &RUNTIME)?;
+pub fn fetch_node_tools() -> Result<Value> {
+    let runtime = create_conda_env("node-runtime", &RUNTIME_CONDA_PACKAGES)?;
     Ok(json!({
-        "programs": [runtime.join("bin"), containerd()?.join("usr/bin")],
+        "programs": [runtime.join("bin"), download_containerd()?.join("usr/bin")],
         "cniPlugins": runtime.join("lib/cni"),
-        "images": image::archive(&conda("jdk-8", &["--no-deps", JDK])?)?,
+        "images": image::archive(&create_conda_env("jdk-8", &["--no-deps", JDK_CONDA_PACKAGE])?)?,
         "sandboxImage": image::SANDBOX,
     }))
 }
 
 /// Returns a directory with links to the control plane programs, in the same Kubernetes version as the kubelet.
-pub fn control_plane() -> Result<PathBuf> {
-    let (released, built) = (conda("node-runtime", &RUNTIME)?.join("bin"), kubernetes::build()?);
-    cache::keyed("node-control-plane", &[&released.to_string_lossy(), &built.to_string_lossy()], |directory| {
+pub fn link_control_plane() -> Result<PathBuf> {
+    let (released, built) =
+        (create_conda_env("node-runtime", &RUNTIME_CONDA_PACKAGES)?.join("bin"), kubernetes::build()?);
+    cache::get_or_build("node-control-plane", &[&released.to_string_lossy(), &built.to_string_lossy()], |directory| {
         for program in kubernetes::PROGRAMS {
             let source = if program.starts_with("kube") { &released } else { &built };
             std::os::unix::fs::symlink(source.join(program), directory.join(program))?;
@@ -53,21 +54,21 @@ pub fn control_plane() -> Result<PathBuf> {
 }
 
 /// Returns a conda environment with these packages.
-fn conda(name: &str, packages: &[&str]) -> Result<PathBuf> {
-    let directory = cache::keyed(name, packages, |directory| {
+fn create_conda_env(name: &str, packages: &[&str]) -> Result<PathBuf> {
+    let directory = cache::get_or_build(name, packages, |directory| {
         let mut create = Command::new("micromamba");
         create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--root-prefix"]);
         create.arg(cache::root()?.join("conda")).arg("--prefix").arg(directory.join("env"));
         // runc finds its libraries by an absolute path.
-        create.arg("--relocate-prefix").arg(cache::destination(directory).join("env")).args(packages);
-        process::step(&format!("download {}", packages.join(" ")), || process::output(&mut create).map(drop))
+        create.arg("--relocate-prefix").arg(cache::final_directory(directory).join("env")).args(packages);
+        process::timed_step(&format!("download {}", packages.join(" ")), || process::output(&mut create).map(drop))
     })?;
     Ok(directory.join("env"))
 }
 
-fn containerd() -> Result<PathBuf> {
+fn download_containerd() -> Result<PathBuf> {
     let release = std::fs::read_to_string("/etc/os-release")?;
-    cache::keyed("containerd", &[&release], |directory| {
+    cache::get_or_build("containerd", &[&release], |directory| {
         process::output(Command::new("apt-get").args(["download", "containerd"]).current_dir(directory))?;
         let package = first_file(directory)?;
         process::output(Command::new("dpkg-deb").arg("--extract").arg(&package).arg(directory))?;

@@ -31,7 +31,7 @@ pub(crate) struct Response {
 }
 
 /// Adds files to `sources`, stripping terminal output that was pasted with them. Returns notices about what it strips.
-pub(super) fn add_pasted(files: Vec<File>, sources: &mut Sources) -> (Vec<SourceId>, Diagnostics) {
+pub(super) fn add_pasted_files(files: Vec<File>, sources: &mut Sources) -> (Vec<SourceId>, Diagnostics) {
     let mut notices = Diagnostics::new();
     let add = |file: File| {
         let (source, diagnostics) = documents::add_pasted(sources, file.name, file.text);
@@ -42,7 +42,7 @@ pub(super) fn add_pasted(files: Vec<File>, sources: &mut Sources) -> (Vec<Source
 }
 
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
-    let (files, notices) = add_pasted(request.files, sources);
+    let (files, notices) = add_pasted_files(request.files, sources);
     let mut result = pipeline::lint(sources, &files);
     if result.left.is_empty() {
         result.findings.extend(notices);

@@ -51,11 +51,17 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     let diagram = Diagram::from_cluster(&cluster, &report.diagnostics);
     let diagram = if request.examples { diagram.with_example_nodes() } else { diagram };
     let options = SvgOptions { width: request.width, language: request.language, is_alone: false };
-    Report::ok(draw_and_assess(diagram, Setup::from(&cluster), options, request.without)).prepend(report.diagnostics)
+    Report::ok(draw_with_failure_outcome(diagram, Setup::from(&cluster), options, request.without))
+        .prepend(report.diagnostics)
 }
 
 /// Draws a diagram, and reports the outcome when the nodes and Pods in `without` fail.
-pub(crate) fn draw_and_assess(diagram: Diagram, setup: Setup, options: SvgOptions, without: Vec<String>) -> Response {
+pub(crate) fn draw_with_failure_outcome(
+    diagram: Diagram,
+    setup: Setup,
+    options: SvgOptions,
+    without: Vec<String>,
+) -> Response {
     let model = setup.model();
     let label = |name: &String| diagram.label(name, options.language).or_else(|| model.has(name).then(|| name.clone()));
     // The user may have edited the input since selecting these names.

@@ -13,8 +13,8 @@ use rmq::pipeline;
 use rmq::values::Input;
 use serde::Deserialize;
 
-use super::lint::add_pasted;
-use super::map::{Response, draw_and_assess};
+use super::lint::add_pasted_files;
+use super::map::{Response, draw_with_failure_outcome};
 use crate::request::File;
 
 #[derive(Debug, Deserialize)]
@@ -31,7 +31,7 @@ pub(crate) struct Request {
 
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     // Discard the notices about pasted terminal output: the web UI's `lint` call already reports them.
-    let (files, _) = add_pasted(request.files, sources);
+    let (files, _) = add_pasted_files(request.files, sources);
     let options = SvgOptions { width: request.width, language: request.language, is_alone: false };
     let survey = pipeline::survey(sources, &files);
     if let Some(mut survey) = survey.value {
@@ -48,7 +48,7 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
         let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
         let diagram = with_connectivity(diagram, sources, &inputs);
         let setup = pipeline::setup(sources, &inputs, &RequestedRelease::default()).value;
-        return Report::ok(draw_and_assess(
+        return Report::ok(draw_with_failure_outcome(
             diagram,
             setup.unwrap_or_else(|| survey.model.into()),
             options,
@@ -63,7 +63,7 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     if let Some(cluster) = value {
         let setup = pipeline::setup(sources, &values, &RequestedRelease::default()).value;
         let setup = setup.unwrap_or_else(|| Setup::from(&cluster));
-        return Report::ok(draw_and_assess(
+        return Report::ok(draw_with_failure_outcome(
             with_connectivity(Diagram::from_cluster(&cluster, &diagnostics), sources, &values),
             setup,
             options,

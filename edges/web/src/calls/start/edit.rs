@@ -6,7 +6,7 @@ use rmq::values::editor;
 use rmq::yaml::{Entry, Mapping, Node, Value};
 use serde::{Deserialize, Deserializer, Serialize};
 
-use super::{Step, path};
+use super::{PathSegment, to_field_path};
 use crate::response::Range;
 use crate::utf16::Utf16Index;
 
@@ -14,9 +14,9 @@ use crate::utf16::Utf16Index;
 #[serde(deny_unknown_fields)]
 pub(crate) struct Request {
     text: String,
-    path: Vec<Step>,
+    path: Vec<PathSegment>,
     /// If absent, the key is removed. An explicit `null` is written as a value.
-    #[serde(default, deserialize_with = "deserialize_present")]
+    #[serde(default, deserialize_with = "deserialize_as_some")]
     value: Option<serde_json::Value>,
 }
 
@@ -33,12 +33,12 @@ struct Change {
     insert: String,
 }
 
-fn deserialize_present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<serde_json::Value>, D::Error> {
+fn deserialize_as_some<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<serde_json::Value>, D::Error> {
     serde_json::Value::deserialize(deserializer).map(Some)
 }
 
 pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
-    let edits = editor::edit(&request.text, &path(request.path), request.value.map(node));
+    let edits = editor::edit(&request.text, &to_field_path(request.path), request.value.map(json_to_node));
     Report::from(edits).map(|edits| {
         let utf16 = Utf16Index::new(&request.text);
         let changes = edits.into_iter().map(|(bytes, insert)| Change { range: utf16.range(&bytes), insert }).collect();
@@ -46,7 +46,7 @@ pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
     })
 }
 
-fn node(value: serde_json::Value) -> Node {
+fn json_to_node(value: serde_json::Value) -> Node {
     use serde_json::Value as Json;
     Node::generated(match value {
         Json::Null => Value::Null,
@@ -57,11 +57,11 @@ fn node(value: serde_json::Value) -> Node {
             (None, None) => Value::Float(number.as_f64().unwrap_or_default()),
         },
         Json::String(text) => Value::String(text),
-        Json::Array(items) => Value::Sequence(items.into_iter().map(node).collect()),
+        Json::Array(items) => Value::Sequence(items.into_iter().map(json_to_node).collect()),
         Json::Object(entries) => {
             let mut mapping = Mapping::new();
             for (key, value) in entries {
-                mapping.insert(Entry { key, key_location: None, value: node(value) });
+                mapping.insert(Entry { key, key_location: None, value: json_to_node(value) });
             }
             Value::Mapping(mapping)
         }

@@ -5,7 +5,7 @@ use rmq::diagnostic::source::Sources;
 use rmq::values::editor;
 use serde::{Deserialize, Serialize};
 
-use super::{Step, path};
+use super::{PathSegment, to_field_path};
 use crate::response::Range;
 use crate::utf16::Utf16Index;
 
@@ -13,7 +13,7 @@ use crate::utf16::Utf16Index;
 #[serde(deny_unknown_fields)]
 pub(crate) struct Request {
     text: String,
-    path: Vec<Step>,
+    path: Vec<PathSegment>,
 }
 
 #[derive(Debug, Serialize)]
@@ -24,7 +24,7 @@ pub(crate) struct Response {
 
 pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
     let utf16 = Utf16Index::new(&request.text);
-    let bytes = editor::locate(&request.text, &path(request.path));
+    let bytes = editor::locate(&request.text, &to_field_path(request.path));
     let place = bytes.map(|bytes| utf16.range(&bytes));
     Report::ok(Response { place })
 }

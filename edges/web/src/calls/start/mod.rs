@@ -11,16 +11,16 @@ use serde::Deserialize;
 /// One segment of a field path.
 #[derive(Debug, Deserialize)]
 #[serde(untagged)]
-pub(crate) enum Step {
+pub(crate) enum PathSegment {
     /// A list index.
     Index(usize),
     /// A mapping key.
     Key(String),
 }
 
-pub(crate) fn path(steps: Vec<Step>) -> FieldPath {
+pub(crate) fn to_field_path(steps: Vec<PathSegment>) -> FieldPath {
     steps.into_iter().fold(FieldPath::root(), |path, step| match step {
-        Step::Index(index) => path.index(index),
-        Step::Key(name) => path.key(name),
+        PathSegment::Index(index) => path.index(index),
+        PathSegment::Key(name) => path.key(name),
     })
 }

@@ -62,13 +62,13 @@ struct Object {
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
     pipeline::render(sources, &inputs, &release, &request.only).try_map(|manifests| {
-        let output = print(&manifests, request.format)?;
-        let objects = if request.format == Format::Yaml { objects(&manifests.objects) } else { Vec::new() };
+        let output = format_manifests(&manifests, request.format)?;
+        let objects = if request.format == Format::Yaml { locate_objects(&manifests.objects) } else { Vec::new() };
         Ok(Response { output, objects })
     })
 }
 
-fn print(manifests: &Manifests, format: Format) -> Result<String, Diagnostics> {
+fn format_manifests(manifests: &Manifests, format: Format) -> Result<String, Diagnostics> {
     match format {
         Format::Yaml => Ok(manifest::yaml(&manifests.objects)),
         Format::Json => manifest::json(&manifests.objects),
@@ -76,13 +76,13 @@ fn print(manifests: &Manifests, format: Format) -> Result<String, Diagnostics> {
     }
 }
 
-fn objects(rendered: &[Rendered]) -> Vec<Object> {
+fn locate_objects(rendered: &[Rendered]) -> Vec<Object> {
     let mut from = 0;
     let locate = |document: &Rendered| {
         let to = from + manifest::pieces(std::slice::from_ref(document)).map(utf16_len).sum::<usize>();
         let range = Range { from, to };
         from = to;
-        object(document, range)
+        describe_object(document, range)
     };
     rendered.iter().map(locate).collect()
 }
@@ -91,7 +91,7 @@ fn utf16_len(text: &str) -> usize {
     if text.is_ascii() { text.len() } else { text.encode_utf16().count() }
 }
 
-fn object(rendered: &Rendered, range: Range) -> Object {
+fn describe_object(rendered: &Rendered, range: Range) -> Object {
     Object {
         kind: rendered.kind,
         name: rendered.name.clone(),

@@ -18,7 +18,7 @@ const ACL_2_SINCE: Version = Version::new(5, 3, 0);
 
 const NO_AUTHENTICATION_PROVIDER: HarmfulSetting = HarmfulSetting {
     line: "authenticationEnabled=true",
-    applies: |file| may_be_at_least(file, ACL_2_SINCE) && file.lacks("authenticationMetadataProvider"),
+    applies: |file| may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authenticationMetadataProvider"),
     severity: Severity::Error,
     code: CODE,
     message: "the broker ends when it starts, or lets nobody in: `authenticationMetadataProvider` is missing",
@@ -27,7 +27,7 @@ const NO_AUTHENTICATION_PROVIDER: HarmfulSetting = HarmfulSetting {
 
 const NO_AUTHORIZATION_PROVIDER: HarmfulSetting = HarmfulSetting {
     line: "authorizationEnabled=true",
-    applies: |file| may_be_at_least(file, ACL_2_SINCE) && file.lacks("authorizationMetadataProvider"),
+    applies: |file| may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authorizationMetadataProvider"),
     severity: Severity::Error,
     code: CODE,
     message: "nobody may send or read: `authorizationMetadataProvider` is missing",

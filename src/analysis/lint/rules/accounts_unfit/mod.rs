@@ -19,14 +19,14 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// The first version whose brokers sign their requests to each other.
-const MIN_VERSION: Version = Version::new(5, 3, 0);
+const MIN_ACL_VERSION: Version = Version::new(5, 3, 0);
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    if cluster.version.value < MIN_VERSION
+    if cluster.version.value < MIN_ACL_VERSION
         && let Some(acl) = cluster.acl.as_ref()
     {
         diagnostics.push(
-            acl.error(CODE, msg!("`acl` needs RocketMQ {} or later, and this is {}", MIN_VERSION, *cluster.version))
+            acl.error(CODE, msg!("`acl` needs RocketMQ {} or later, and this is {}", MIN_ACL_VERSION, *cluster.version))
                 .note("before, a broker with accounts refuses the other brokers of its group: after a failover topics are missing")
                 .help("set `version: 5.5.0`, or take `acl.enabled` out"),
         );

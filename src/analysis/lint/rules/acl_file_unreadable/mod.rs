@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, acl_without_effect, default_login};
-use crate::analysis::discovery::{ConfigText, Locator};
+use crate::analysis::discovery::{ConfigLocator, ConfigText};
 use crate::analysis::lint::kind::is_acl_file;
 use crate::analysis::lint::shared::acl::{mounted_acl_file, reads_acl_file};
 use crate::cluster::Role;
@@ -19,14 +19,14 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Global(check_acl_files)], suppresses: &[] };
 
 /// RocketMQ requires user names and passwords to be longer than this.
-const MAX_REJECTED_LENGTH: usize = 6;
+const MAX_REJECTED_CREDENTIAL_LENGTH: usize = 6;
 
 /// The permissions that are valid in an ACL file. RocketMQ reads any other permission as `DENY`.
 const PERMISSIONS: [&str; 5] = ["PUB", "SUB", "PUB|SUB", "SUB|PUB", "DENY"];
 
 fn check_acl_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mounted = context
-        .with_role(Role::Broker)
+        .servers_with_role(Role::Broker)
         .filter(|server| reads_acl_file(server))
         .filter_map(|server| mounted_acl_file(context, server));
     let unmounted =
@@ -43,7 +43,7 @@ fn check_acl_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 /// **Invariant:** no finding contains a password.
 pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
     let (Some(file_location), text) = (file.text.location, &file.text) else { return Diagnostics::new() };
-    let locator = Locator::new(sources, file);
+    let locator = ConfigLocator::new(sources, file);
     let node = match yaml::parse(file_location.source, text, Span::new(0, text.len()), Duplicates::LastWins) {
         Ok(node) => node,
         Err(errors) => return errors.iter().map(|error| syntax_error(&locator, error)).collect(),
@@ -60,7 +60,8 @@ pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
         let (name, password) = (field(account, "accessKey"), field(account, "secretKey"));
 
         let location = locate(account.get("accessKey").unwrap_or(account));
-        let credentials = check_length(&name, &password).or_else(|| default_login::check_acl_user(&name, &password));
+        let credentials =
+            check_credential_length(&name, &password).or_else(|| default_login::check_acl_user(&name, &password));
         let whitelist = acl_without_effect::check_user_whitelist(&name, &field(account, "whiteRemoteAddress"));
         for finding in [credentials, whitelist].into_iter().flatten() {
             diagnostics.push(finding.at(location));
@@ -77,19 +78,19 @@ pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
     diagnostics
 }
 
-fn check_length(name: &str, password: &str) -> Option<Diagnostic> {
-    (name.len() <= MAX_REJECTED_LENGTH || password.len() <= MAX_REJECTED_LENGTH).then(|| {
+fn check_credential_length(name: &str, password: &str) -> Option<Diagnostic> {
+    (name.len() <= MAX_REJECTED_CREDENTIAL_LENGTH || password.len() <= MAX_REJECTED_CREDENTIAL_LENGTH).then(|| {
         let message = msg!(
             "the broker ends when it starts: name and password of `{}` must both have more than {} letters",
             name,
-            MAX_REJECTED_LENGTH
+            MAX_REJECTED_CREDENTIAL_LENGTH
         );
         Diagnostic::error(CODE, message).help("give the account a longer one")
     })
 }
 
 /// Reports a YAML error at its line, without showing the line: it can hold a password.
-fn syntax_error(locator: &Locator, error: &Diagnostic) -> Diagnostic {
+fn syntax_error(locator: &ConfigLocator, error: &Diagnostic) -> Diagnostic {
     let message = match error.said.first().filter(|cause| cause.args().is_empty() && !cause.contains(['`', '\'', '"']))
     {
         Some(cause) => msg!("the broker exits at startup because its ACL file is not valid YAML: {}", cause),

@@ -1,7 +1,7 @@
 //! An ACL configuration that does not restrict access.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::acl::mounted_acl_file;
 use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
 use crate::diagnostic::{Code, Diagnostic, Severity, msg};
@@ -12,12 +12,12 @@ pub(crate) const CODE: Code = Code { number: 703, name: "acl-without-effect" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Server(BROKERS, check_acl_disabled), Check::Setting(&ACL_ENABLE_REMOVED)],
+    manifests: &[Check::Server(BROKER_ROLES, check_acl_disabled), Check::Setting(&ACL_ENABLE_REMOVED)],
     suppresses: &[],
 };
 
 /// The whitelist patterns that match every address.
-const ANY_ADDRESS: [&str; 3] = ["*", "*.*.*.*", "*:*:*:*:*:*:*:*"];
+const WILDCARD_ADDRESSES: [&str; 3] = ["*", "*.*.*.*", "*:*:*:*:*:*:*:*"];
 
 const ACL_ENABLE_REMOVED: HarmfulSetting = HarmfulSetting {
     line: "aclEnable=true",
@@ -30,7 +30,7 @@ const ACL_ENABLE_REMOVED: HarmfulSetting = HarmfulSetting {
 
 /// Detects a mounted ACL file without `aclEnable`. An explicit `aclEnable=false` is deliberate, and is not reported.
 fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let is_unset = server.settings.lacks("aclEnable") && server.settings.lacks("authenticationEnabled");
+    let is_unset = server.settings.lacks_key("aclEnable") && server.settings.lacks_key("authenticationEnabled");
     let mount = server.container.mounts.iter().find(|mount| is_unset && mount.path.contains("plain_acl"))?;
     let message = msg!(
         "this broker takes messages from everybody: without `aclEnable`, nobody reads `{}`",
@@ -46,7 +46,7 @@ fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<
 
 /// Reports a wildcard in `globalWhiteRemoteAddresses`. Called by the `acl-file-unreadable` rule, which parses the file.
 pub(super) fn check_global_whitelist(address: &str) -> Option<Diagnostic> {
-    ANY_ADDRESS.contains(&address).then(|| {
+    WILDCARD_ADDRESSES.contains(&address).then(|| {
         let message = msg!("everybody may send and read, without an account: `{}` is every address", address);
         Diagnostic::error(CODE, message).help("take it out, and name single addresses where clients have no account")
     })
@@ -54,7 +54,7 @@ pub(super) fn check_global_whitelist(address: &str) -> Option<Diagnostic> {
 
 /// Reports a wildcard in the `whiteRemoteAddress` of one ACL user. Called by the `acl-file-unreadable` rule.
 pub(super) fn check_user_whitelist(user: &str, address: &str) -> Option<Diagnostic> {
-    ANY_ADDRESS.contains(&address).then(|| {
+    WILDCARD_ADDRESSES.contains(&address).then(|| {
         let message = msg!("nobody needs the password of `{}`: `whiteRemoteAddress` lets every address in", user);
         Diagnostic::error(CODE, message).help("leave `whiteRemoteAddress` empty")
     })

@@ -1,14 +1,14 @@
 //! A broker Pod that no workload controller owns.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::k8s::view::WorkloadKind;
 
 pub(crate) const CODE: Code = Code { number: 319, name: "bare-pod" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Server(BROKERS, check_owner)], suppresses: &[] };
+    Rule { code: CODE, model: None, manifests: &[Check::Server(BROKER_ROLES, check_owner)], suppresses: &[] };
 
 fn check_owner(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let message = "nobody starts this broker again when its node is gone: it is a Pod without a workload";

@@ -2,8 +2,8 @@
 //! network.
 
 use super::{Check, LintContext, Rule, Server, Settings, inside_address};
-use crate::analysis::lint::settings::{Completeness, is_unexpanded};
-use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::settings::{Completeness, has_placeholder};
+use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::hosts::{is_placeholder, pod_name_problem, service_name_problem};
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::{Code, Diagnostic, msg};
@@ -14,9 +14,9 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
     manifests: &[
-        Check::Server(BROKERS, check_dns_name),
-        Check::Server(BROKERS, check_shared_address),
-        Check::Server(BROKERS, check_missing_node_address),
+        Check::Server(BROKER_ROLES, check_dns_name),
+        Check::Server(BROKER_ROLES, check_shared_address),
+        Check::Server(BROKER_ROLES, check_missing_node_address),
     ],
     suppresses: &[],
 };
@@ -47,7 +47,7 @@ fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> O
         let config = &server.settings;
         let host = config
             .value("brokerIP1")
-            .filter(|host| !host.is_empty() && !is_unexpanded(host) && config.completeness != Completeness::PerPod)?;
+            .filter(|host| !host.is_empty() && !has_placeholder(host) && config.completeness != Completeness::PerPod)?;
         Some(format!("{host}:{}", config.value_or("listenPort", "10911")?))
     };
     let (advertised, brokers) = (address(server)?, context.in_namespace(server.namespace(), Role::Broker));
@@ -61,7 +61,7 @@ fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> O
 
 /// Reports an unset `brokerIP1` with the host network or a `hostPort`: external clients need the node's address there.
 fn check_missing_node_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    if !server.settings.lacks("brokerIP1") {
+    if !server.settings.lacks_key("brokerIP1") {
         return None;
     }
     if let Some(field) = server.pod.host_network() {

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule =
 /// Reports a broker in a Deployment that has a persistent store but no `brokerName`. The `broker-in-deployment` rule
 /// calls this, and reports the result instead of its own finding.
 pub(super) fn check_broker_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let uses_pod_name = server.settings.lacks("brokerName")
+    let uses_pod_name = server.settings.lacks_key("brokerName")
         && server.program().is_some()
         && !server.has_custom_scripts()
         && server.is_kind(WorkloadKind::Deployment)

@@ -11,8 +11,8 @@ use super::{
     version_unfit,
 };
 use crate::analysis::discovery::FileId;
-use crate::analysis::lint::settings::{Completeness, is_unexpanded};
-use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::settings::{Completeness, has_placeholder};
+use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::name_servers::name_server_list;
 use crate::cluster::Role;
 use crate::cluster::model::{Group, Model};
@@ -26,8 +26,8 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Model(check_model)),
     manifests: &[
-        Check::Server(BROKERS, check_daemon_set),
-        Check::Server(BROKERS, check_indirect_configs),
+        Check::Server(BROKER_ROLES, check_daemon_set),
+        Check::Server(BROKER_ROLES, check_image_or_script_configs),
         Check::Global(check_unmounted_files),
     ],
     suppresses: &[
@@ -81,27 +81,28 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
     let name = server
         .settings
         .get("brokerName")
-        .filter(|name| server.is_kind(WorkloadKind::DaemonSet) && !is_unexpanded(&name.value))?;
+        .filter(|name| server.is_kind(WorkloadKind::DaemonSet) && !has_placeholder(&name.value))?;
     let is_single_node = server.pod.at(&FieldPath::from(["nodeSelector", "kubernetes.io/hostname"])).is_some();
     let message =
         msg!("each node starts a broker `{}`, and they push each other out of the name servers", name.value.trim());
     let help = "leave `brokerName` out: each broker is then called like its Pod or its node";
     let location = name.value.location.or_else(|| server.command_location());
-    (server.settings.is_complete() && !server.settings.is_elected() && !is_single_node)
+    (server.settings.is_complete() && !server.settings.has_master_election() && !is_single_node)
         .then(|| Diagnostic::error(CODE, message).at(location).help(help))
 }
 
 /// Reports a duplicate broker name and ID in configs that come from the image or from a script. `check_model` covers
 /// mounted files that are read unmodified.
-fn check_indirect_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let identity = |server: &Server<'a>| {
         let (config, uses_image_config) = (&server.settings, server.part.files().contains(&FileId::SHIPPED));
-        let is_scripted = matches!(config.completeness, Completeness::Scripted(Some(_))) && !config.is_elected();
+        let is_scripted =
+            matches!(config.completeness, Completeness::Scripted(Some(_))) && !config.has_master_election();
         if !uses_image_config && !is_scripted {
             return None;
         }
         let id = config.value_or("brokerId", "0")?;
-        let has_name_server_sidecar = context.has_in_pod(server, Role::NameServer);
+        let has_name_server_sidecar = context.pod_has_role(server, Role::NameServer);
         (!has_name_server_sidecar)
             .then(|| Some((config.value("brokerName")?.to_owned(), id.to_owned(), name_server_list(server)?.list)))?
     };
@@ -123,7 +124,7 @@ fn check_indirect_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) ->
 fn check_unmounted_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     for map in &context.unmounted {
         let mut seen = BTreeSet::new();
-        for file in map.files.iter().filter(|file| file.role == Role::Broker && !file.is_elected()) {
+        for file in map.files.iter().filter(|file| file.role == Role::Broker && !file.has_master_election()) {
             let (Some(name), Some(id)) = (file.get("brokerName"), file.value("brokerId")) else { continue };
             if !seen.insert((file.value("brokerClusterName"), name.value.trim(), id)) {
                 let message =

@@ -34,11 +34,11 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 ///
 /// The `unknown-broker-key` rule also calls this, for known keys in config files that the cluster model does not cover.
 pub(super) fn check_config_value(key: &Key, value: &Fact<String>, version: Option<Version>) -> Option<Diagnostic> {
-    let is_trimmed = key.is_text() && version.is_none_or(Version::trims_text_values);
+    let is_trimmed = key.is_string_or_enum() && version.is_none_or(Version::trims_text_values);
     let problem = check_value(key, if is_trimmed { value.trim() } else { value }).err()?;
     let severity = if matches!(problem, ValueProblem::BoolCase(_)) { Severity::Warning } else { Severity::Error };
     let message = msg!("`{}` is not read as it is written: {}", key.name, describe_expected(problem));
-    Some(value.finding(severity, CODE, message).note(consequence(problem)).help(help(problem)))
+    Some(value.finding(severity, CODE, message).note(describe_consequence(problem)).help(help_for_problem(problem)))
 }
 
 /// Returns an "expected ..." phrase that describes what a valid value looks like.
@@ -62,7 +62,7 @@ pub(crate) fn describe_expected(problem: ValueProblem) -> Message {
     }
 }
 
-fn consequence(problem: ValueProblem) -> &'static str {
+fn describe_consequence(problem: ValueProblem) -> &'static str {
     match problem {
         ValueProblem::BoolCase(_) => "RocketMQ reads it, but every tool shows it in lower case",
         ValueProblem::NotBool => "RocketMQ reads it as `false`, without a word in its log",
@@ -76,7 +76,7 @@ fn consequence(problem: ValueProblem) -> &'static str {
     }
 }
 
-fn help(problem: ValueProblem) -> &'static str {
+fn help_for_problem(problem: ValueProblem) -> &'static str {
     match problem {
         ValueProblem::BoolCase(_) | ValueProblem::NotBool => "write `true` or `false`",
         ValueProblem::ControlCharacter(_) => "write it in one line",

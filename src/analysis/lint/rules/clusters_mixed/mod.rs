@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Check, LintContext, Rule};
-use crate::analysis::lint::settings::is_unexpanded;
+use crate::analysis::lint::settings::has_placeholder;
 use crate::analysis::lint::shared::name_servers::name_server_list;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
@@ -15,7 +15,9 @@ pub(super) const RULE: Rule =
 
 fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut clusters = BTreeMap::new();
-    for server in context.with_role(Role::Broker).filter(|server| !context.has_in_pod(server, Role::NameServer)) {
+    for server in
+        context.servers_with_role(Role::Broker).filter(|server| !context.pod_has_role(server, Role::NameServer))
+    {
         let (Some(cluster), Some(name_servers)) = (server.settings.get("brokerClusterName"), name_server_list(server))
         else {
             continue;
@@ -28,7 +30,7 @@ fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>
         );
         let name = cluster.value.trim();
         let first = *clusters.entry(list_key).or_insert(name);
-        if first != name && !is_unexpanded(name) && !is_unexpanded(first) {
+        if first != name && !has_placeholder(name) && !has_placeholder(first) {
             let message = msg!(
                 "clients of `{}` and of `{}` get the brokers of both: the two share their name servers",
                 name,

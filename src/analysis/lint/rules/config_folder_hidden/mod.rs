@@ -2,18 +2,22 @@
 
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::volume::{Mount, VolumeSource};
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 321, name: "config-folder-hidden" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Mount(SERVERS, check_mount)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Mount(SERVER_ROLES, check_hidden_conf_directory)],
+    suppresses: &[],
+};
 
 /// Reports a mount that hides a file in `conf` that the server needs to start: the logging config of RocketMQ 4, or the
 /// default config of a proxy.
-fn check_mount(context: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+fn check_hidden_conf_directory(context: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     let version = server.settings.version?;
     if mount.sub_path.is_some() {
         return None;

@@ -5,7 +5,7 @@ use super::{
     name_server_address,
 };
 use crate::analysis::lint::settings::Completeness;
-use crate::analysis::lint::shared::config_keys::newest_key;
+use crate::analysis::lint::shared::config_keys::newest_key_definition;
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 use crate::rocketmq::keys::{ConfigFile, Table};
@@ -32,7 +32,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// The prefixes of shell and template placeholders.
-const PLACEHOLDERS: [&str; 2] = ["$", "{{"];
+const PLACEHOLDER_PREFIXES: [&str; 2] = ["$", "{{"];
 
 /// Straight quotes, and what word processors and input methods replace them with.
 const QUOTES: [char; 14] = ['"', '\'', '“', '”', '„', '‘', '’', '‚', '«', '»', '「', '」', '＂', '＇'];
@@ -67,7 +67,7 @@ fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> 
     let is_advertised = key == "brokerIP1";
     // A value that is invalid for its type is reported by `broker-value-type`.
     let is_accepted = || {
-        newest_key(file.file_kind(), key)
+        newest_key_definition(file.file_kind(), key)
             .is_none_or(|key| broker_value_type::check_config_value(&key, &entry.value, file.version).is_none())
     };
     let stray_text = if is_advertised { Severity::Error } else { Severity::Warning };
@@ -83,7 +83,7 @@ fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> 
             msg!("`{}` is ignored: it is part of the value of `{}`", second, key),
             "give each key a line of its own",
         ),
-        _ if PLACEHOLDERS.iter().any(|opening| value.contains(opening)) => (
+        _ if PLACEHOLDER_PREFIXES.iter().any(|opening| value.contains(opening)) => (
             Severity::Error,
             msg!("the value of `{}` contains a variable or a command, which RocketMQ does not expand", key),
             "let a script write the file when the Pod starts, or write the value itself",

@@ -4,7 +4,7 @@ use super::{Check, LintContext, Rule, Server, Suppression, default_login, name_s
 use crate::analysis::discovery::volume::{self, FileSource, Mount, VolumeSource, absolute, is_literal_path};
 use crate::analysis::discovery::{Config, FileId};
 use crate::analysis::lint::shared::acl::{mounted_acl_file, reads_acl_file};
-use crate::analysis::lint::shared::{BROKERS, SERVERS};
+use crate::analysis::lint::shared::{BROKER_ROLES, SERVER_ROLES};
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::view::Container;
@@ -16,10 +16,10 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
     manifests: &[
-        Check::Server(BROKERS, check_acl_file),
-        Check::Server(SERVERS, check_command),
-        Check::Global(check_unmounted),
-        Check::Mount(SERVERS, check_directory_mount),
+        Check::Server(BROKER_ROLES, check_acl_file),
+        Check::Server(SERVER_ROLES, check_config_argument),
+        Check::Global(check_unmounted_broker_config),
+        Check::Mount(SERVER_ROLES, check_directory_mount),
     ],
     suppresses: &[Suppression::AtLocation(name_server_address::CODE)],
 };
@@ -29,7 +29,7 @@ fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
     if !reads_acl_file(server) || !server.settings.is_complete() {
         return None;
     }
-    let directory = format!("{}/conf", server.home()?);
+    let directory = format!("{}/conf", server.rocketmq_home()?);
     let is_mounted = server.container.mounts.iter().any(|mount| {
         mount.path == directory || mount.path.strip_prefix(&directory).is_some_and(|file| file.contains("acl"))
     });
@@ -50,7 +50,7 @@ fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
 }
 
 /// Detects a server that reads a missing file, or that ignores the file mounted for it.
-fn check_command(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+fn check_config_argument(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_proxy = server.role == Role::Proxy;
     let option = if is_proxy { "-pc" } else { "-c" };
     let mounted = server
@@ -61,7 +61,7 @@ fn check_command(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagn
         .or_else(|| broker_conf_mount_path(server));
     // Without `-pc`, a proxy reads the default file in its installation directory.
     let is_default_path =
-        |path: &String| server.home().is_none_or(|home| *path == format!("{home}/conf/rmq-proxy.json"));
+        |path: &String| server.rocketmq_home().is_none_or(|home| *path == format!("{home}/conf/rmq-proxy.json"));
     let mounted = mounted.filter(|path| !is_proxy || !is_default_path(path));
     let reads_none =
         server.program().is_some_and(|program| program.config_path().is_none()) && !server.has_custom_scripts();
@@ -108,7 +108,7 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
     let is_missing = match volume::file_at(&server.workload.volumes, &server.container.mounts, &path) {
         // The path is not on a volume, but the image may contain the file, or a script may create it.
         FileSource::Image => {
-            let home = server.home()?;
+            let home = server.rocketmq_home()?;
             let may_be_in_image = path.starts_with(&format!("{home}/")) && !path.starts_with(&format!("{home}/bin/"));
             !server.part.can_read_mounted && !may_be_in_image
         }
@@ -126,7 +126,7 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
             volume.source == VolumeSource::EmptyDir
                 && !server.has_init_containers()
                 && server.shell_script().is_none()
-                && server.home().is_some()
+                && server.rocketmq_home().is_some()
         }
     };
     is_missing.then_some(path)
@@ -146,12 +146,12 @@ fn mounted_path(context: &LintContext<'_>, server: &Server<'_>, file: FileId) ->
 }
 
 /// Detects a broker config that no container mounts, while a broker runs without one.
-fn check_unmounted(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let lacks_config = |server: &&Server<'_>| {
         let reads_custom_config = server.part.config != Config::None && !server.part.files().contains(&FileId::SHIPPED);
         !reads_custom_config && server.part.mounted.is_empty() && server.program().is_some()
     };
-    let declared = context.with_role(Role::Broker).filter(lacks_config).flat_map(|server| {
+    let declared = context.servers_with_role(Role::Broker).filter(lacks_config).flat_map(|server| {
         let is_unused = |volume: &&volume::Volume| {
             let mut mounts = server.pod.all_containers().flat_map(Container::volume_mounts);
             !mounts.any(|mount| mount.get("name").and_then(Node::as_str) == Some(&volume.name))

@@ -5,7 +5,7 @@
 //!   `authMode: acl`.
 
 use super::{Check, LintContext, ModelCheck, Rule, Server};
-use crate::analysis::lint::shared::dashboards::{DASHBOARDS, is_exposed};
+use crate::analysis::lint::shared::dashboards::{DASHBOARD_ROLES, is_exposed};
 use crate::cluster::model::Model;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics};
 
@@ -14,7 +14,7 @@ pub(crate) const CODE: Code = Code { number: 701, name: "console-without-login" 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Server(DASHBOARDS, check_host_ports)],
+    manifests: &[Check::Server(DASHBOARD_ROLES, check_host_ports)],
     suppresses: &[],
 };
 

@@ -1,8 +1,8 @@
 //! Default credentials of the RocketMQ Dashboard, or the example users of RocketMQ's ACL file.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::discovery::entries_of;
-use crate::analysis::lint::shared::dashboards::{DASHBOARDS, is_exposed};
+use crate::analysis::discovery::file_entries;
+use crate::analysis::lint::shared::dashboards::{DASHBOARD_ROLES, is_exposed};
 use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 707, name: "default-login" };
@@ -10,7 +10,10 @@ pub(crate) const CODE: Code = Code { number: 707, name: "default-login" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Server(DASHBOARDS, check_missing_users_file), Check::Server(DASHBOARDS, check_users_file)],
+    manifests: &[
+        Check::Server(DASHBOARD_ROLES, check_missing_users_file),
+        Check::Server(DASHBOARD_ROLES, check_users_file),
+    ],
     suppresses: &[],
 };
 
@@ -37,7 +40,7 @@ fn check_missing_users_file(context: &LintContext<'_>, server: &Server<'_>) -> O
 
 fn check_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let file = context.inventory.files_in(server.part)?.into_iter().find(|file| file.key == "users.properties")?;
-    let users = entries_of(context.sources, file);
+    let users = file_entries(context.sources, file);
     let user = users.iter().find(|user| user.key.value == "admin" && user.value.split(',').next() == Some("admin"))?;
     Some(
         user.value

@@ -4,9 +4,9 @@ use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::shell::{self, Terminator};
 use crate::analysis::discovery::volume::Mount;
 use crate::analysis::discovery::{LaunchMethod, Program, is_shell, java_size};
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::analysis::lint::shared::memory::GIB;
-use crate::analysis::lint::shared::programs::{find_broken_call, rocketmq_home};
+use crate::analysis::lint::shared::programs::{find_wrong_program_path, rocketmq_home};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
 use crate::diagnostic::{Code, Diagnostic, Message, msg};
@@ -18,15 +18,15 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
     manifests: &[
-        Check::Mount(SERVERS, check_sub_path),
-        Check::Server(SERVERS, check_initial_heap),
-        Check::Mount(SERVERS, check_hidden_programs),
-        Check::Server(SERVERS, check_program_path),
-        Check::Server(SERVERS, check_missing_command),
-        Check::Server(SERVERS, check_background),
-        Check::Server(SERVERS, check_blocked_by_other_server),
-        Check::Server(SERVERS, check_unsplit_command),
-        Check::Server(SERVERS, check_options),
+        Check::Mount(SERVER_ROLES, check_sub_path),
+        Check::Server(SERVER_ROLES, check_initial_heap),
+        Check::Mount(SERVER_ROLES, check_hidden_programs),
+        Check::Server(SERVER_ROLES, check_program_path),
+        Check::Server(SERVER_ROLES, check_missing_command),
+        Check::Server(SERVER_ROLES, check_backgrounded_server),
+        Check::Server(SERVER_ROLES, check_blocked_by_other_server),
+        Check::Server(SERVER_ROLES, check_unsplit_command),
+        Check::Server(SERVER_ROLES, check_options),
     ],
     suppresses: &[],
 };
@@ -36,10 +36,10 @@ type CliOption = (&'static str, &'static str, bool);
 
 const COMMON_OPTIONS: [CliOption; 2] = [("-h", "--help", false), ("-n", "--namesrvAddr", true)];
 
-const PRINT_OPTIONS: [CliOption; 3] =
+const PRINT_AND_EXIT_OPTIONS: [CliOption; 3] =
     [("-h", "--help", false), ("-p", "--printConfigItem", false), ("-m", "--printImportantConfig", false)];
 
-fn finding(message: impl Into<Message>, location: Option<Location>, help: impl Into<Message>) -> Diagnostic {
+fn error_finding(message: impl Into<Message>, location: Option<Location>, help: impl Into<Message>) -> Diagnostic {
     Diagnostic::error(CODE, message).at(location).help(help)
 }
 
@@ -79,7 +79,7 @@ fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
 }
 
 fn check_hidden_programs(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
-    let home = server.home()?;
+    let home = server.rocketmq_home()?;
     let rest = home.strip_prefix(&mount.path)?;
     let message = "the container ends at once: this volume hides the programs of its image";
     let help = "mount it at the folder of the store, such as `/home/rocketmq/store`";
@@ -91,7 +91,7 @@ fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     let args = server.container_spec.command_line();
     let message = msg!(
         "the container ends at once: its image has no program `{}`",
-        find_broken_call(server, &home, &program.word, server.shell_script(), args)?
+        find_wrong_program_path(server, &home, &program.word, server.shell_script(), args)?
     );
     let help = msg!("write `sh {}`: containers start in `{}/bin`", program.word, home.replace('?', "VERSION"));
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
@@ -106,15 +106,15 @@ fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     let is_bare_shell = matches!(environment.words.as_slice(), [only] if is_shell(only));
     let help = "set the command, such as `[sh, mqnamesrv]` or `[sh, mqbroker, -c, FILE]`";
     (server.container.start.is_idle || is_bare_shell || (needs_command && environment.words.is_empty())).then(|| {
-        finding(msg!("no {} runs here: nothing starts it", server.role.as_str()), server.command_location(), help)
+        error_finding(msg!("no {} runs here: nothing starts it", server.role.as_str()), server.command_location(), help)
     })
 }
 
-fn check_background(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+fn check_backgrounded_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     shell::read(server.shell_script()?).commands.last().filter(|command| command.end == Terminator::Background)?;
     let name = server.program().map_or("it", |program| program.word.as_str());
     let message = msg!("the container ends as soon as `{}` has begun, again and again: nothing waits for it", name);
-    Some(finding(message, server.command_location(), "take the `&` at the end away"))
+    Some(error_finding(message, server.command_location(), "take the `&` at the end away"))
 }
 
 fn check_blocked_by_other_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
@@ -123,7 +123,7 @@ fn check_blocked_by_other_server(_: &LintContext<'_>, server: &Server<'_>) -> Op
         start.programs.first().filter(|first| first.range.start < program.range.start && first.role != program.role)?;
     let line = start.line.as_ref().filter(|line| line.is_plain && !line.has_background)?;
     let message = msg!("no {} runs here: `{}` stands before it and never ends", server.role.as_str(), first.word);
-    Some(finding(message, server.argument_location(&line.text), "give each server a container of its own"))
+    Some(error_finding(message, server.argument_location(&line.text), "give each server a container of its own"))
 }
 
 /// Reports a whole command line in one `command` item. Only `sh -c` splits a string into arguments.
@@ -135,7 +135,11 @@ fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     let program = args.iter().find(|arg| !is_shell(arg))?;
     let message = "the container exits at startup: a whole command line is used as the name of the program";
     (program.trim().contains(' ') && !program.starts_with('-')).then(|| {
-        finding(message, program.location, "write each word as an item of the list, or put `sh` and `-c` in front")
+        error_finding(
+            message,
+            program.location,
+            "write each word as an item of the list, or put `sh` and `-c` in front",
+        )
     })
 }
 
@@ -143,11 +147,11 @@ fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
 fn role_options(role: Role) -> &'static [CliOption] {
     const CONFIG: CliOption = ("-c", "--configFile", true);
     match role {
-        Role::Broker => &[CONFIG, PRINT_OPTIONS[1], PRINT_OPTIONS[2]],
+        Role::Broker => &[CONFIG, PRINT_AND_EXIT_OPTIONS[1], PRINT_AND_EXIT_OPTIONS[2]],
         Role::Proxy => {
             &[("-bc", "--brokerConfigPath", true), ("-pc", "--proxyConfigPath", true), ("-pm", "--proxyMode", true)]
         }
-        _ => &[CONFIG, PRINT_OPTIONS[1]],
+        _ => &[CONFIG, PRINT_AND_EXIT_OPTIONS[1]],
     }
 }
 
@@ -157,7 +161,7 @@ fn check_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic>
     let program =
         server.program().filter(|program| program.call != LaunchMethod::Wrapped && !program.is_broker_with_proxy())?;
     let arg = first_exiting_option(program)?;
-    let is_printing = PRINT_OPTIONS.iter().any(|option| matches_option(option, arg))
+    let is_printing = PRINT_AND_EXIT_OPTIONS.iter().any(|option| matches_option(option, arg))
         && role_options(program.role).iter().any(|option| matches_option(option, arg));
     let message = if is_printing || matches_option(&COMMON_OPTIONS[0], arg) {
         msg!("the container ends at once: with `{}`, `{}` only prints something", arg, program.word)
@@ -166,7 +170,7 @@ fn check_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic>
         let option = arg.split('=').next().unwrap_or_default();
         msg!("the container ends at once: `{}` has no option `{}`", program.word, option)
     };
-    Some(finding(message, server.argument_location(arg), "take it out"))
+    Some(error_finding(message, server.argument_location(arg), "take it out"))
 }
 
 fn matches_option((short, long, _): &CliOption, arg: &str) -> bool {
@@ -180,7 +184,7 @@ fn first_exiting_option(program: &Program) -> Option<&str> {
         let name = arg.split_once('=').map_or(arg, |(name, _)| name);
         match options().find(|option| matches_option(option, name)) {
             _ if !arg.starts_with('-') || arg == "-" => {}
-            Some(option) if PRINT_OPTIONS.contains(option) => return Some(arg),
+            Some(option) if PRINT_AND_EXIT_OPTIONS.contains(option) => return Some(arg),
             Some((.., has_value)) if *has_value && name == arg => drop(args.next()),
             Some(_) => {}
             // A prefix of a long option is accepted, and a value may directly follow a short option.

@@ -7,8 +7,8 @@
 use super::{Check, LintContext, ModelCheck, Rule, Server, Settings};
 use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::harmful_setting::{V5, may_be_at_least};
-use crate::analysis::lint::shared::memory::{expected_usage, format_mebibytes, limit, minimum_usage};
-use crate::analysis::lint::shared::{BROKERS, per_pod_configs};
+use crate::analysis::lint::shared::memory::{expected_usage, format_mebibytes, memory_limit, minimum_usage};
+use crate::analysis::lint::shared::{BROKER_ROLES, per_pod_configs};
 use crate::cluster::Role;
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::model::{Container, Model};
@@ -19,7 +19,7 @@ pub(crate) const CODE: Code = Code { number: 306, name: "heap-above-limit" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Server(BROKERS, check_transient_store_pool)],
+    manifests: &[Check::Server(BROKER_ROLES, check_transient_store_pool)],
     suppresses: &[],
 };
 
@@ -27,7 +27,9 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     diagnostics.extend(model.containers.iter().filter_map(check_topics_job).collect());
     for Container { name, memory, .. } in &model.containers {
         let Some(jvm) = &memory.jvm else { continue };
-        let Some(limit) = limit(&memory.resources).filter(|limit| limit.value < expected_usage(jvm)) else { continue };
+        let Some(limit) = memory_limit(&memory.resources).filter(|limit| limit.value < expected_usage(jvm)) else {
+            continue;
+        };
         let sum = if jvm.direct.is_some() { "heap, direct memory and" } else { "heap and" };
         // Only findings for values name the container. For manifests, the location identifies it, and identical
         // messages can be grouped in the report.
@@ -61,7 +63,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// limit, but never goes below a minimum.
 fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagnostic> {
     let required = (JVM_OVERHEAD_MIB + MIN_HEAP_MIB) << 20;
-    let limit = limit(&memory.resources).filter(|limit| name == Role::Topics.section() && limit.value < required)?;
+    let limit =
+        memory_limit(&memory.resources).filter(|limit| name == Role::Topics.section() && limit.value < required)?;
     let message = msg!("the topics Job runs a JVM that needs {}, so it can be OOMKilled", format_mebibytes(required));
     Some(limit.warning(CODE, message).help(msg!("raise `{}` to 128Mi, or remove it", limit.field)))
 }
@@ -71,7 +74,7 @@ fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagno
 fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let direct = server.container.memory.jvm.as_ref()?.direct.as_ref()?.value;
     let finding = |file: &Settings| {
-        let pool = file.enabled_entry("transientStorePoolEnable").filter(|_| has_pool(file))?;
+        let pool = file.enabled_entry("transientStorePoolEnable").filter(|_| allocates_transient_pool(file))?;
         let number = |key, default| file.value_or(key, default)?.parse::<u64>().ok();
         let size =
             number("transientStorePoolSize", "5")?.saturating_mul(number("mappedFileSizeCommitLog", "1073741824")?);
@@ -99,7 +102,7 @@ fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) ->
 
 /// Returns true if the broker allocates an enabled transient store pool. A fixed slave does not, nor does 4.x with
 /// `SYNC_FLUSH`. Source: `isTransientStorePoolEnable` in RocketMQ 4.9.7, 5.0.0 and 5.1.0.
-fn has_pool(file: &Settings) -> bool {
+fn allocates_transient_pool(file: &Settings) -> bool {
     let is_static_slave = file.value("brokerRole") == Some("SLAVE") && !file.is_on("enableControllerMode");
     !is_static_slave && (may_be_at_least(file, V5) || file.value("flushDiskType") != Some("SYNC_FLUSH"))
 }

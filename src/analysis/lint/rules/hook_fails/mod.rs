@@ -2,9 +2,9 @@
 
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::{is_shell, pre_stop_command};
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::analysis::lint::shared::ports::probe_failure_effect;
-use crate::analysis::lint::shared::programs::{find_broken_call, rocketmq_home};
+use crate::analysis::lint::shared::programs::{find_wrong_program_path, rocketmq_home};
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::yaml::Node;
 
@@ -13,22 +13,27 @@ pub(crate) const CODE: Code = Code { number: 329, name: "hook-fails" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Probe(check_probe), Check::Server(SERVERS, check_hook)],
+    manifests: &[Check::Probe(check_probe), Check::Server(SERVER_ROLES, check_hook)],
     suppresses: &[],
 };
 
 pub(super) fn check_probe(_: &LintContext<'_>, server: &Server<'_>, name: &str, probe: &Node) -> Option<Diagnostic> {
     let (exec, home) = (probe.get("exec")?, rocketmq_home(server)?);
     let args = exec.items("command");
-    let call =
-        find_broken_call(server, &home, "mqadmin", shell_script(args.iter().filter_map(Node::as_str)), args.iter())?;
+    let call = find_wrong_program_path(
+        server,
+        &home,
+        "mqadmin",
+        shell_script(args.iter().filter_map(Node::as_str)),
+        args.iter(),
+    )?;
     let message = msg!("{}: `{}` is not in this image", probe_failure_effect(name), call);
     Some(Diagnostic::error(CODE, message).at(exec.location).help("ask the port instead, with `tcpSocket`"))
 }
 
 fn check_hook(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (exec, home) = (server.container_spec.pre_stop()?.get("exec")?, rocketmq_home(server)?);
-    let call = find_broken_call(
+    let call = find_wrong_program_path(
         server,
         &home,
         "mqshutdown",

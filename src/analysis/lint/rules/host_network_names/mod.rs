@@ -1,7 +1,7 @@
 //! A Pod on the host network that cannot resolve the Service name of its name servers.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::lint::settings::is_unexpanded;
+use crate::analysis::lint::settings::has_placeholder;
 use crate::analysis::lint::shared::hosts::{is_ip_address, is_loopback};
 use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, name_server_list};
 use crate::diagnostic::{Code, Diagnostic};
@@ -24,7 +24,7 @@ fn check_dns_policy(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         !host.is_empty()
             && !is_ip_address(host)
             && !is_loopback(host)
-            && !is_unexpanded(host)
+            && !has_placeholder(host)
             && (!host.contains('.') || host.contains(".svc"))
     };
     let needs_cluster_dns = name_server_list(server)?.list.split([';', ',']).map(str::trim).any(is_cluster_name);

@@ -2,7 +2,7 @@
 
 use super::{Check, Rule, Server};
 use crate::analysis::discovery::{Image, Variable};
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::rocketmq::Version;
@@ -13,7 +13,10 @@ pub(crate) const CODE: Code = Code { number: 323, name: "ignored-variable" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Variable(SERVERS, check_server), Check::Variable(&[Role::Console], check_dashboard)],
+    manifests: &[
+        Check::Variable(SERVER_ROLES, check_server_variable),
+        Check::Variable(&[Role::Console], check_dashboard_variable),
+    ],
     suppresses: &[],
 };
 
@@ -25,7 +28,7 @@ const ROCKETMQ_KEYWORDS: [&str; 6] = ["BROKER", "NAMESRV", "NAME_SERVER", "NAMES
 /// The environment variables that the JVM or the start scripts of official images read.
 const KNOWN_VARIABLES: &str = "NAMESRV_ADDR JAVA_OPT JAVA_OPT_EXT ROCKETMQ_HOME ROCKETMQ_VERSION JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS";
 
-fn check_server(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
+fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
     let (name, upper) = (variable.name.as_str(), variable.name.to_ascii_uppercase());
     let is_read = KNOWN_VARIABLES.split(' ').any(|known| known == name)
         || (name == "HEAP_OPTS" && server.version().is_none_or(Version::has_fixed_heap));
@@ -56,7 +59,7 @@ fn check_server(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> 
 }
 
 /// The dashboard image reads `JAVA_OPTS`. Without a name server address, it connects to 127.0.0.1.
-fn check_dashboard(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
+fn check_dashboard_variable(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
     let sets_name_servers = variable.name == "JAVA_OPT" && variable.text().contains("namesrv.addr");
     let is_configured =
         server.environment.get("JAVA_OPTS").or_else(|| server.environment.get("NAMESRV_ADDR")).is_some();

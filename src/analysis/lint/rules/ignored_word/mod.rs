@@ -2,7 +2,7 @@
 
 use super::{Check, LintContext, Rule, Server, Suppression, config_not_read};
 use crate::analysis::discovery::refers_to;
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 322, name: "ignored-word" };
@@ -11,9 +11,9 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
     manifests: &[
-        Check::Server(SERVERS, check_shell_arguments),
-        Check::Server(SERVERS, check_positional_settings),
-        Check::Server(SERVERS, check_unexpanded_variables),
+        Check::Server(SERVER_ROLES, check_shell_arguments),
+        Check::Server(SERVER_ROLES, check_positional_settings),
+        Check::Server(SERVER_ROLES, check_unexpanded_variables),
     ],
     suppresses: &[Suppression::AtLocation(config_not_read::CODE)],
 };

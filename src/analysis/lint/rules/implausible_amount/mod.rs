@@ -19,7 +19,7 @@ const MAX_PLAUSIBLE_CPUS: u64 = 256;
 /// No node has more CPUs than this, so a Pod with a larger request can never be scheduled.
 const MAX_SCHEDULABLE_CPUS: u64 = 10_000;
 
-const MIN_PLAUSIBLE_MEMORY: u64 = 1 << 20;
+const MIN_PLAUSIBLE_MEMORY_BYTES: u64 = 1 << 20;
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for container in &model.containers {
@@ -28,7 +28,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         // Without a request, the limit is also the request.
         let limits = resources.limits.iter().map(|limit| (limit, !resources.requests.contains_key(limit.0)));
         for ((name, amount), is_request) in requests.chain(limits) {
-            let Some((meaning, help)) = problem(name, amount) else { continue };
+            let Some((meaning, help)) = describe_implausible_amount(name, amount) else { continue };
             let message = msg!("`{}: {}` means {}", name, amount.value, meaning);
             // A cluster works without the dashboard, but not without these roles.
             let is_essential = matches!(container.role, Role::NameServer | Role::Broker | Role::Controller);
@@ -43,7 +43,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn problem(name: &str, amount: &Fact<Quantity>) -> Option<(Message, Message)> {
+fn describe_implausible_amount(name: &str, amount: &Fact<Quantity>) -> Option<(Message, Message)> {
     let number = amount.units();
     match name {
         "cpu" if number > MAX_PLAUSIBLE_CPUS => {
@@ -51,7 +51,7 @@ fn problem(name: &str, amount: &Fact<Quantity>) -> Option<(Message, Message)> {
             let millicores = amount.value.as_str().trim_end_matches('M').parse().unwrap_or(number);
             Some((msg!("{} processors", number), msg!("write `{}m` for thousandths of a processor", millicores)))
         }
-        "memory" if number < MIN_PLAUSIBLE_MEMORY => {
+        "memory" if number < MIN_PLAUSIBLE_MEMORY_BYTES => {
             Some((msg!("{} bytes", number), msg!("write a suffix, such as `{}Mi`", number)))
         }
         _ => None,

@@ -20,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-const IGNORED_BY_DLEDGER: &[(&str, &str)] = &[
+const KEYS_IGNORED_BY_DLEDGER: &[(&str, &str)] = &[
     ("flushDiskType", "a message is acknowledged when a majority has it, and each member flushes every 10 ms"),
     ("haListenPort", "members replicate through the Raft port"),
     ("transientStorePoolEnable", "only the commit log of the other modes uses it"),
@@ -48,7 +48,9 @@ const INTERVAL_WITH_SYNC_FLUSH: HarmfulSetting = HarmfulSetting {
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let dledger_brokers = model.brokers.iter().filter(|brokers| brokers.has_mode(Mode::Dledger));
     for entry in dledger_brokers.filter_map(|brokers| brokers.config.as_ref().ok()).flatten() {
-        let Some((key, reason)) = IGNORED_BY_DLEDGER.iter().find(|(key, _)| *key == entry.key.value) else { continue };
+        let Some((key, reason)) = KEYS_IGNORED_BY_DLEDGER.iter().find(|(key, _)| *key == entry.key.value) else {
+            continue;
+        };
         diagnostics.push(
             entry
                 .key

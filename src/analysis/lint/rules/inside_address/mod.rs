@@ -28,7 +28,7 @@ fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> 
     let exposure = service.external_exposure()?;
     let server = context.backends(service).find(|server| server.is_broker() && !server.workload.is_on_host_network)?;
     let (port, listen_port) = client_port(context, server, service)?;
-    if let Some((address, severity)) = internal_address(context, server) {
+    if let Some((address, severity)) = describe_internal_address(context, server) {
         let message =
             msg!("no client outside reaches the broker: name servers tell them {}, and port {}", address, listen_port);
         let help = match exposure.as_str() {
@@ -60,7 +60,7 @@ fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service
         return None;
     }
     let addresses: Vec<(Message, Severity)> =
-        brokers.iter().map(|broker| internal_address(context, broker)).collect::<Option<_>>()?;
+        brokers.iter().map(|broker| describe_internal_address(context, broker)).collect::<Option<_>>()?;
     let message =
         msg!("clients outside reach the name server, and then no broker: they are told {}", addresses.first()?.0);
     let help = "open each broker too, and set `brokerIP1` to its address outside; if all clients are inside, close this Service";
@@ -82,13 +82,13 @@ fn client_port<'s>(
 }
 
 /// Describes the advertised address if only Pods can reach it. The severity is a warning if that is uncertain.
-fn internal_address(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Message, Severity)> {
+fn describe_internal_address(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Message, Severity)> {
     match server.settings.value("brokerIP1") {
         _ if server.workload.is_on_host_network => None,
-        _ if server.settings.lacks("brokerIP1") => Some(("the address of its Pod".into(), Severity::Error)),
+        _ if server.settings.lacks_key("brokerIP1") => Some(("the address of its Pod".into(), Severity::Error)),
         Some(name) if name.contains(".svc") => Some((format!("`{name}`").into(), Severity::Error)),
         // External clients may have the name of the Service in their hosts files.
-        Some(name) if context.service(None, name).is_some() && !server.is_rendered() => {
+        Some(name) if context.service(None, name).is_some() && !server.is_rendered_by_rmq() => {
             Some((format!("`{name}`").into(), Severity::Warning))
         }
         _ => None,

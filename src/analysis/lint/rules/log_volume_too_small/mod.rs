@@ -13,10 +13,10 @@ pub(crate) const CODE: Code = Code { number: 603, name: "log-volume-too-small" }
 pub(super) const RULE: Rule =
     Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
 
-const MIN_SIZE: u64 = 64 << 20;
+const MIN_LOG_VOLUME_BYTES: u64 = 64 << 20;
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    for size in model.log_volumes.iter().filter(|size| ***size < MIN_SIZE) {
+    for size in model.log_volumes.iter().filter(|size| ***size < MIN_LOG_VOLUME_BYTES) {
         diagnostics.push(
             size.error(CODE, msg!("a log volume of {} has no room for its log files", format_mebibytes(**size)))
                 .note("log files are kept up to half of it, and above it the kubelet evicts the Pod")

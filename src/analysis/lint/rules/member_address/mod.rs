@@ -1,8 +1,8 @@
 //! A Raft peer or controller address that is missing or unreachable.
 
 use super::{Check, LintContext, Rule, Server, Settings};
-use crate::analysis::lint::settings::is_unexpanded;
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::settings::has_placeholder;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::analysis::lint::shared::hosts::{is_loopback, pod_name_problem, service_name_problem};
 use crate::analysis::lint::shared::raft::{peer_list, split_peers};
 use crate::diagnostic::{Code, Diagnostic, Severity, msg};
@@ -13,7 +13,7 @@ pub(crate) const CODE: Code = Code { number: 415, name: "member-address" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::File(check_missing_controllers), Check::Server(SERVERS, check_addresses)],
+    manifests: &[Check::File(check_missing_controllers), Check::Server(SERVER_ROLES, check_addresses)],
     suppresses: &[],
 };
 
@@ -23,7 +23,7 @@ fn check_missing_controllers(file: &Settings) -> Option<Diagnostic> {
     }
     let mode = file.enabled_entry("enableControllerMode")?;
     let message = "this broker never takes a message: it waits for controllers, and `controllerAddr` names none";
-    (file.lacks("controllerAddr") && file.version.is_none_or(Version::is_v5)).then(|| {
+    (file.lacks_key("controllerAddr") && file.version.is_none_or(Version::is_v5)).then(|| {
         mode.value
             .error(CODE, message)
             .help("add `controllerAddr` with `HOST:PORT` of each controller, and `;` between them")
@@ -35,7 +35,7 @@ fn check_addresses<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option
     let peer_addresses =
         peer_list(file).map(|(_, peers)| (peers, split_peers(peers).map(|(_, address)| address).collect::<Vec<_>>()));
     let controllers =
-        file.get("controllerAddr").filter(|list| file.is_on("enableControllerMode") && !is_unexpanded(&list.value));
+        file.get("controllerAddr").filter(|list| file.is_on("enableControllerMode") && !has_placeholder(&list.value));
     let (list, addresses) =
         peer_addresses.or_else(|| controllers.map(|list| (list, list.value.split(';').collect())))?;
     let is_single_peer = addresses.len() == 1 && list.key.value != "controllerAddr";
@@ -43,7 +43,7 @@ fn check_addresses<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option
         let (host, _) = address.trim().rsplit_once(':')?;
         if is_loopback(host) {
             let may_be_local =
-                is_single_peer || context.in_same_pod(server).count() > 1 || server.workload.is_on_host_network;
+                is_single_peer || context.servers_in_pod(server).count() > 1 || server.workload.is_on_host_network;
             return (!may_be_local).then(|| {
                 (
                     Severity::Error,

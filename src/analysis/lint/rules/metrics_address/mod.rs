@@ -1,7 +1,7 @@
 //! A metrics exporter that binds to a `brokerIP1` that the Pod does not have.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::harmful_setting::may_be_at_least;
 use crate::analysis::lint::shared::hosts::{is_ip_address, is_loopback};
 use crate::diagnostic::{Code, Diagnostic};
@@ -10,7 +10,7 @@ use crate::rocketmq::Version;
 pub(crate) const CODE: Code = Code { number: 517, name: "metrics-address" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Server(BROKERS, check_bind_address)], suppresses: &[] };
+    Rule { code: CODE, model: None, manifests: &[Check::Server(BROKER_ROLES, check_bind_address)], suppresses: &[] };
 
 fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let file = &server.settings;
@@ -26,7 +26,7 @@ fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
         "the broker ends when it starts: it opens the port for metrics at `brokerIP1`, which its Pod does not have";
     (is_external
         && may_be_at_least(file, Version::new(5, 1, 0))
-        && file.lacks("metricsPromExporterHost")
+        && file.lacks_key("metricsPromExporterHost")
         && !server.workload.is_on_host_network)
         .then(|| kind.value.error(CODE, message).help("add `metricsPromExporterHost=0.0.0.0`"))
 }

@@ -9,7 +9,7 @@ pub(crate) const CODE: Code = Code { number: 411, name: "modes-exclude" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Setting(&BOTH_MODES)],
+    manifests: &[Check::Setting(&CONTROLLER_MODE_WITH_DLEDGER)],
     suppresses: &[
         Suppression::InFile(dledger_message_loss::CODE),
         Suppression::InFile(raft_group_size::CODE),
@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
     ],
 };
 
-const BOTH_MODES: HarmfulSetting = HarmfulSetting {
+const CONTROLLER_MODE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
     line: "enableControllerMode=true",
     applies: |file| may_be_at_least(file, V5) && file.is_on("enableDLegerCommitLog"),
     severity: Severity::Error,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, Server, Settings};
 use crate::analysis::discovery::{NodeConstraint, Service, Workload};
-use crate::analysis::lint::settings::{Completeness, is_unexpanded};
+use crate::analysis::lint::settings::{Completeness, has_placeholder};
 use crate::analysis::lint::shared::hosts::{DnsName, Problem, is_loopback, is_placeholder, pod_name_problem};
 use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, NameServerList, name_server_list};
 use crate::cluster::Role;
@@ -22,8 +22,8 @@ pub(super) const RULE: Rule = Rule {
     manifests: &[
         Check::Server(NAME_SERVER_CLIENTS, check_missing_list),
         Check::Server(NAME_SERVER_CLIENTS, check_list),
-        Check::Global(check_unattached_files),
-        Check::Workload(check_operator_list),
+        Check::Global(check_unused_config_files),
+        Check::Workload(check_operator_name_servers),
     ],
     suppresses: &[],
 };
@@ -53,7 +53,7 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
             "no client finds this broker: it is told no name server"
         }
         Role::Console
-            if !context.has_in_pod(server, Role::NameServer)
+            if !context.pod_has_role(server, Role::NameServer)
                 && server.container.mounts.is_empty()
                 && !server.container.start.has_command
                 && !server.is_operator_console() =>
@@ -69,12 +69,12 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
 fn check_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let NameServerList { list, location } = name_server_list(server)?;
     let address_problems = || {
-        addresses(&list).filter(|address| !is_unexpanded(address)).find_map(|address| {
+        split_addresses(&list).filter(|address| !has_placeholder(address)).find_map(|address| {
             let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
             address_problem(context, server, host, port.parse().unwrap_or(ports::NAME_SERVER))
         })
     };
-    Some(finding(
+    Some(problem_to_finding(
         syntax_problem(server.role, &list)
             .or_else(address_problems)
             .or_else(|| incomplete_list_problem(context, server, &list))?,
@@ -82,29 +82,29 @@ fn check_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diag
     ))
 }
 
-fn check_unattached_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+fn check_unused_config_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let check = |file: &Settings| {
         let list = &file.get("namesrvAddr")?.value;
-        Some(finding(syntax_problem(file.role, list)?, list.location))
+        Some(problem_to_finding(syntax_problem(file.role, list)?, list.location))
     };
     findings.extend(context.unattached_files().filter_map(check));
 }
 
-fn check_operator_list(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
+fn check_operator_name_servers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
     let (operated, list) = (workload.operated.as_ref()?, object.get("spec")?.get("nameServers")?);
     let (severity, message, help) = syntax_problem(operated.role, list.as_str()?)?;
     Some(Diagnostic::new(severity, CODE, message).at(list.location).help(help))
 }
 
-fn error(message: impl Into<Message>, help: impl Into<Message>) -> Problem {
+fn error_problem(message: impl Into<Message>, help: impl Into<Message>) -> Problem {
     (Severity::Error, message.into(), help.into())
 }
 
-fn finding((severity, message, help): Problem, location: Option<Location>) -> Diagnostic {
+fn problem_to_finding((severity, message, help): Problem, location: Option<Location>) -> Diagnostic {
     Diagnostic::new(severity, CODE, message).at(location).help(help)
 }
 
-fn addresses(list: &str) -> impl Iterator<Item = &str> {
+fn split_addresses(list: &str) -> impl Iterator<Item = &str> {
     list.split(';').map(str::trim).filter(|address| !address.is_empty())
 }
 
@@ -114,13 +114,13 @@ fn syntax_problem(role: Role, list: &str) -> Option<Problem> {
         return None;
     }
     if list.contains(',') && role != Role::Console {
-        return Some(error(
+        return Some(error_problem(
             msg!("no name server is found: `{}` is one address for RocketMQ, which parts them at `;`", list),
             help,
         ));
     }
     if list.contains("://") || list.starts_with(['"', '\'']) {
-        return Some(error(
+        return Some(error_problem(
             "the list of name servers contains a URL scheme or quotes, so no name server is reached",
             help,
         ));
@@ -129,10 +129,10 @@ fn syntax_problem(role: Role, list: &str) -> Option<Problem> {
     list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()).find_map(|address| {
         match address.rsplit_once(':') {
             _ if is_placeholder(address.split(':').next()?) => {
-                Some(error(msg!("no name server is found: `{}` is no address", address), help))
+                Some(error_problem(msg!("no name server is found: `{}` is no address", address), help))
             }
             None if role == Role::Broker => {
-                Some(error(msg!("the broker ends when it starts: `{}` has no port", address), help))
+                Some(error_problem(msg!("the broker ends when it starts: `{}` has no port", address), help))
             }
             _ if !seen.insert(address) => Some((
                 Severity::Warning,
@@ -147,7 +147,7 @@ fn syntax_problem(role: Role, list: &str) -> Option<Problem> {
 /// Detects a broker that lists some Pods of a name server StatefulSet, but not all.
 fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list: &str) -> Option<Problem> {
     let name = |address| DnsName::parse(context, server.namespace(), str::rsplit_once(address, ':')?.0);
-    let names: Vec<DnsName<'_>> = addresses(list).map(name).collect::<Option<_>>()?;
+    let names: Vec<DnsName<'_>> = split_addresses(list).map(name).collect::<Option<_>>()?;
     if !server.is_broker() {
         return None;
     }
@@ -164,7 +164,7 @@ fn partial_registration_problem(listed: u32, count: u32) -> Option<Problem> {
         listed,
         count
     );
-    (listed < count).then(|| error(message, "list each name server by its own name, with `;` between them"))
+    (listed < count).then(|| error_problem(message, "list each name server by its own name, with `;` between them"))
 }
 
 fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &str, port: u16) -> Option<Problem> {
@@ -178,9 +178,9 @@ fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &st
         };
         let is_on_node =
             server.workload.is_on_host_network && (name_servers.is_empty() || name_servers.iter().any(may_share_node));
-        let is_local = context.has_in_pod(server, Role::NameServer) || is_on_node;
+        let is_local = context.pod_has_role(server, Role::NameServer) || is_on_node;
         let message = msg!("no name server answers at `{}`: none runs in this Pod", host);
-        return (!is_local).then(|| error(message, "write the name of the Service of the name servers"));
+        return (!is_local).then(|| error_problem(message, "write the name of the Service of the name servers"));
     }
     let name = DnsName::parse(context, server.namespace(), host)?;
     if let Some((severity, reason, help)) = pod_name_problem(context, server, host) {
@@ -205,13 +205,13 @@ fn service_problem(
 ) -> Option<Problem> {
     if !service.is_headless && name.pod.is_none() && !service.ports.iter().any(|service_port| service_port.port == port)
     {
-        return Some(error(
+        return Some(error_problem(
             msg!("the Service `{}` has no port {}", service.identity.name, port),
             "write the port of the Service behind its name",
         ));
     }
     let (name_servers, others): (Vec<_>, Vec<_>) =
-        context.backends(service).partition(|other| context.has_in_pod(other, Role::NameServer));
+        context.backends(service).partition(|other| context.pod_has_role(other, Role::NameServer));
     if let Some(other) = others.first()
         && service.is_headless
         && name.pod.is_none()
@@ -221,7 +221,7 @@ fn service_problem(
             service.identity.name,
             other.workload.identity
         );
-        return Some(error(message, "select by a label that only one of them has"));
+        return Some(error_problem(message, "select by a label that only one of them has"));
     }
     let selected =
         name_servers.iter().filter(|other| other.role == Role::NameServer && service.ordinal(other.workload).is_none());
@@ -235,7 +235,7 @@ fn service_problem(
 }
 
 /// Returns true for a name server of another cluster that `namesrv.join` lists.
-fn is_joined(server: &Server<'_>, host: &str) -> bool {
+fn is_joined_name_server(server: &Server<'_>, host: &str) -> bool {
     let variables = server.pod.init_containers().flat_map(Container::env);
     let lists = variables.filter(|variable| variable.get("name").is_some_and(|name| name.as_str() == Some("JOINED")));
     let mut addresses = lists.filter_map(|variable| variable.get("value")?.as_str()).flat_map(str::split_whitespace);
@@ -250,7 +250,7 @@ fn missing_service_problem<'a>(
     name: &DnsName<'_>,
     host: &str,
 ) -> Option<Problem> {
-    if is_joined(server, host) {
+    if is_joined_name_server(server, host) {
         return None;
     }
     let (name_servers, named) =
@@ -269,12 +269,12 @@ fn missing_service_problem<'a>(
         }
         if context.backends(service).next().is_none() {
             let message = msg!("no name server answers at `{}`: the selector of this Service fits no Pod", host);
-            return Some(error(message, "repeat the labels of the Pods of the name servers there"));
+            return Some(error_problem(message, "repeat the labels of the Pods of the name servers there"));
         }
     }
     let correct = namesake.or_else(|| context.inventory.services_of(local?.workload).next());
     match (correct, local) {
-        (Some(correct), _) => Some(error(
+        (Some(correct), _) => Some(error_problem(
             msg!("`{}` leads to no name server of these manifests", host),
             msg!("the Service of the name servers is `{}`", correct.identity),
         )),
@@ -287,7 +287,7 @@ fn missing_service_problem<'a>(
         {
             partial_registration_problem(1, name_server.workload.count())
         }
-        (None, Some(_)) if !context.inventory.services.is_empty() && named.is_none() => Some(error(
+        (None, Some(_)) if !context.inventory.services.is_empty() && named.is_none() => Some(error_problem(
             msg!("no name server answers at `{}`: there is no Service of this name", host),
             "add a Service in front of the name servers, and call it so",
         )),

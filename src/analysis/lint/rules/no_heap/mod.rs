@@ -2,7 +2,7 @@
 
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::Variable;
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::analysis::lint::shared::memory::GIB;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::rocketmq::Version;
@@ -10,7 +10,7 @@ use crate::rocketmq::Version;
 pub(crate) const CODE: Code = Code { number: 326, name: "no-heap" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Server(SERVERS, check_heap_size)], suppresses: &[] };
+    Rule { code: CODE, model: None, manifests: &[Check::Server(SERVER_ROLES, check_heap_size)], suppresses: &[] };
 
 fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let environment = server.environment;
@@ -34,7 +34,7 @@ fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
         && !environment.has_more
         && !environment.variables.iter().any(may_set_heap);
     // A container can run several servers. Report only the first.
-    let first = context.in_same_pod(server).find(|other| other.runs_in(server.container_spec))?;
+    let first = context.servers_in_pod(server).find(|other| other.runs_in(server.container_spec))?;
     if !is_official || !is_started || !is_unset || !std::ptr::eq(first, server) || server.scripts.mention(&["Xmx"]) {
         return None;
     }

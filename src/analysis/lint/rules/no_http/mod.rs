@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 /// Reports an Ingress to a broker or name server. An Ingress forwards HTTP, which only proxies and dashboards serve.
 fn check_ingress(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_only_container =
-        context.in_same_pod(server).all(|other| other.role == server.role) && server.pod.containers().len() == 1;
+        context.servers_in_pod(server).all(|other| other.role == server.role) && server.pod.containers().len() == 1;
     let may_serve_http = server.program().is_some_and(Program::is_broker_with_proxy)
         || server.container.ports.iter().any(|(_, port)| port.value == 8080);
     if !is_only_container || may_serve_http {

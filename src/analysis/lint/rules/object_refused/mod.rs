@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::Service;
 use crate::analysis::discovery::volume::Mount;
-use crate::analysis::lint::settings::is_unexpanded;
+use crate::analysis::lint::settings::has_placeholder;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::schema;
@@ -103,7 +103,7 @@ fn check_name(
 
 /// Older versions of `helm template` print `RELEASE-NAME` if they are given no release name.
 fn is_placeholder(text: &str) -> bool {
-    !text.contains(char::is_control) && (is_unexpanded(text) || text.contains("RELEASE-NAME") || text.contains("__"))
+    !text.contains(char::is_control) && (has_placeholder(text) || text.contains("RELEASE-NAME") || text.contains("__"))
 }
 
 fn is_dns_label(text: &str) -> bool {

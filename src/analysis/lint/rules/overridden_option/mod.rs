@@ -1,13 +1,13 @@
 //! A heap size in `JAVA_OPT`, which RocketMQ's start script overrides.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::diagnostic::{Code, Diagnostic};
 
 pub(crate) const CODE: Code = Code { number: 324, name: "overridden-option" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Server(SERVERS, check_java_opt)], suppresses: &[] };
+    Rule { code: CODE, model: None, manifests: &[Check::Server(SERVER_ROLES, check_java_opt)], suppresses: &[] };
 
 /// Reports a heap size in `JAVA_OPT`. RocketMQ's start scripts append their own heap options, and the last option wins.
 fn check_java_opt(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {

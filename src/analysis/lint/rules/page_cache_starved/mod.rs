@@ -4,7 +4,7 @@
 //! - Kubernetes documentation, "Resource Management for Pods and Containers".
 
 use super::{ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::{expected_usage, format_mebibytes, limit};
+use crate::analysis::lint::shared::memory::{expected_usage, format_mebibytes, memory_limit};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::diagnostic::{Code, Diagnostics, msg};
@@ -16,7 +16,7 @@ pub(super) const RULE: Rule =
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for container in model.containers.iter().filter(|container| container.role == Role::Broker) {
-        let Some((limit, jvm)) = limit(&container.memory.resources).zip(container.memory.jvm.as_ref()) else {
+        let Some((limit, jvm)) = memory_limit(&container.memory.resources).zip(container.memory.jvm.as_ref()) else {
             continue;
         };
         let required = expected_usage(jvm);

@@ -4,9 +4,9 @@
 //! - Kubernetes documentation, "ConfigMaps": they are not meant for confidential data.
 
 use super::{Check, LintContext, ModelCheck, Rule};
-use crate::analysis::discovery::is_rendered;
+use crate::analysis::discovery::is_rendered_by_rmq;
 use crate::analysis::lint::kind::{SECRET_KEY_VARIABLE, is_acl_file};
-use crate::analysis::lint::settings::is_unexpanded;
+use crate::analysis::lint::settings::has_placeholder;
 use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{Cluster, ConfigEntry, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
@@ -70,11 +70,11 @@ fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) 
         let mut values = text.lines().filter_map(|line| {
             line.trim_start_matches([' ', '-']).trim_start_matches("rocketmq.config.").strip_prefix("secretKey")
         });
-        values.any(|value| !value.trim_matches([' ', ':', '=', '"', '\'', '\r']).is_empty() && !is_unexpanded(value))
+        values.any(|value| !value.trim_matches([' ', ':', '=', '"', '\'', '\r']).is_empty() && !has_placeholder(value))
     };
     let mounted = context.inventory.config_maps.iter().flat_map(|map| {
         // In the `users.yml` that `rmq` renders, each `secretKey` is a reference to a Secret.
-        let has_references = context.object(&map.place).is_some_and(is_rendered);
+        let has_references = context.object(&map.place).is_some_and(is_rendered_by_rmq);
         map.entries.iter().filter(move |file| !(has_references && file.key == "users.yml"))
     });
     let unmounted = context
@@ -83,13 +83,14 @@ fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) 
         .flat_map(|config_map| &config_map.map.entries)
         .filter(|file| file.key == SECRET_KEY_VARIABLE || is_acl_file(&file.text));
     for file in mounted.chain(unmounted) {
-        let is_login = file.key == "users.properties" && file.settings().iter().any(|user| !is_unexpanded(&user.value));
+        let is_login =
+            file.key == "users.properties" && file.settings().iter().any(|user| !has_placeholder(&user.value));
         if is_login || has_secret_key(&file.text) || (file.key == SECRET_KEY_VARIABLE && !file.text.trim().is_empty()) {
             let message = msg!("`{}` holds a password in plain text", file.key);
             findings.push(file.text.warning(CODE, message).help("keep it in a Secret, and take it from there"));
         }
     }
-    let proxies = context.with_role(Role::Proxy).map(|server| &server.settings);
+    let proxies = context.servers_with_role(Role::Proxy).map(|server| &server.settings);
     let lines =
         proxies.chain(context.unmounted.iter().flat_map(|config_map| &config_map.files)).flat_map(|file| file.iter());
     findings.extend(lines.filter_map(|entry| check_entry(ModelSource::Manifests, entry)));

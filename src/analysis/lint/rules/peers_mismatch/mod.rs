@@ -19,7 +19,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         if model.road == ModelSource::Manifests && lists_additional_peers(peers, members) {
             continue;
         }
-        let Some((severity, problem)) = list_problem(peers, members) else { continue };
+        let Some((severity, problem)) = peer_list_problem(peers, members) else { continue };
         diagnostics.push(
             peers
                 .finding(severity, CODE, msg!("the peers of {} do not fit its members: {}", label, problem))
@@ -38,7 +38,7 @@ fn lists_additional_peers(peers: &str, members: &[Member]) -> bool {
     ids.len() > members.len() && members.iter().all(|member| ids.contains(&member.id.as_str()))
 }
 
-fn list_problem(peers: &str, members: &[Member]) -> Option<(Severity, Message)> {
+fn peer_list_problem(peers: &str, members: &[Member]) -> Option<(Severity, Message)> {
     let peers: Vec<&str> = peers.split(';').map(str::trim).collect();
     if peers.len() != members.len() {
         return Some((Severity::Error, msg!("expected {} peers, found {}", members.len(), peers.len())));

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Check, LintContext, ModelCheck, Rule, node_port_out_of_range};
-use crate::analysis::discovery::{ObjectPath, Service, ServicePort, is_rendered};
+use crate::analysis::discovery::{ObjectPath, Service, ServicePort, is_rendered_by_rmq};
 use crate::cluster::node_ports::{MIN_PORT_STEP, NodePort, auxiliary_ports, node_ports};
 use crate::cluster::{Cluster, Fact, Metrics};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
@@ -41,7 +41,7 @@ fn check_node_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             cause
                 .error(CODE, msg!("`{}` and `{}` have the same node port {}", other.owner, port.owner, port.port.value))
                 .label(other.port.location, msg!("the ports of `{}`", other.owner))
-                .note(allocation_note(other, &port))
+                .note(describe_port_allocation(other, &port))
                 .help(help),
         );
         return;
@@ -106,7 +106,7 @@ fn check_broker_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn allocation_note(first: &NodePort, second: &NodePort) -> Message {
+fn describe_port_allocation(first: &NodePort, second: &NodePort) -> Message {
     if first.rule == second.rule {
         return first.rule.clone();
     }
@@ -134,7 +134,7 @@ fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let is_relevant = |service: &&Service| {
         let has_port = service.ports.iter().any(|port| matches!(port.port, ports::NAME_SERVER | ports::BROKER));
         // Skip Services that `rmq` rendered: their values may set another node port range, and are checked against it.
-        let is_rendered = context.object(&service.place).is_some_and(is_rendered);
+        let is_rendered = context.object(&service.place).is_some_and(is_rendered_by_rmq);
         !is_rendered && (selecting.contains(&service.place) || (has_port && !context.inventory.parts.is_empty()))
     };
     for service in context.inventory.services.iter().filter(is_relevant) {

@@ -18,11 +18,11 @@ pub(super) const RULE: Rule = Rule {
 
 /// A probe must give a broker more than this many seconds to start. This limit and the one for large stores are
 /// heuristics, because recovery time grows with the store.
-const MIN_SECONDS: u64 = 60;
+const MIN_STARTUP_SECONDS: u64 = 60;
 
-const MIN_SECONDS_FOR_LARGE_STORE: u64 = 300;
+const LARGE_STORE_STARTUP_SECONDS: u64 = 300;
 
-const LARGE_STORE: u64 = 500 << 30;
+const LARGE_STORE_BYTES: u64 = 500 << 30;
 
 /// Commands that make an `exec` probe depend on an open port, unlike `pgrep` or `test -f`.
 const NETWORK_TOOLS: [&str; 8] = ["mqadmin", "nc", "ncat", "netstat", "ss", "curl", "wget", "telnet"];
@@ -42,9 +42,9 @@ fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Optio
         return None;
     }
     let volume = context.inventory.store_of(server.part).ok().and_then(|(_, volume)| volume);
-    let is_large = volume.and_then(|volume| volume.claim_size.as_ref()).is_some_and(|size| **size >= LARGE_STORE);
-    let seconds = deadline(probe)?;
-    if seconds > if is_large { MIN_SECONDS_FOR_LARGE_STORE } else { MIN_SECONDS } {
+    let is_large = volume.and_then(|volume| volume.claim_size.as_ref()).is_some_and(|size| **size >= LARGE_STORE_BYTES);
+    let seconds = probe_deadline_seconds(probe)?;
+    if seconds > if is_large { LARGE_STORE_STARTUP_SECONDS } else { MIN_STARTUP_SECONDS } {
         return None;
     }
     let message = msg!(
@@ -71,7 +71,7 @@ fn needs_open_port(probe: &Node) -> bool {
 }
 
 /// Returns the seconds from the start of the container to the last failure that a probe tolerates.
-fn deadline(probe: &Node) -> Option<u64> {
+fn probe_deadline_seconds(probe: &Node) -> Option<u64> {
     // Kubernetes treats a probe field that is 0 as unset, and uses the default.
     let number = |field, default: u64| match probe.get(field).and_then(Node::scalar_to_string) {
         Some(text) => text.parse().ok().map(|number| if number == 0 { default } else { number }),

@@ -45,7 +45,7 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
             "set `\"useEndpointPortFromRequest\": true` in the file of the proxy",
         )
     } else if is_target("remotingListenPort", ports::PROXY_REMOTING)
-        && (!is_same_port || uses_image_config(server) || file.lacks("remotingAccessAddr"))
+        && (!is_same_port || uses_image_config(server) || file.lacks_key("remotingAccessAddr"))
     {
         (
             msg!("clients outside that speak remoting are sent to port {} of the Pod, which they do not reach", target),

@@ -17,7 +17,7 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
 
 /// The first version whose proxies work behind a port mapping and can disconnect their clients immediately.
-const MIN_VERSION: Version = Version::new(5, 2, 0);
+const MIN_PROXY_VERSION: Version = Version::new(5, 2, 0);
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     if !model.containers.iter().any(|container| container.role == Role::Proxy) {
@@ -39,10 +39,13 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 fn check_version(road: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnostics) {
     let Ok(version) = &brokers.version else { return };
-    if road == ModelSource::Values && version.value < MIN_VERSION {
+    if road == ModelSource::Values && version.value < MIN_PROXY_VERSION {
         diagnostics.push(
             version
-                .error(CODE, msg!("`proxy` needs RocketMQ {} or later, and this is {}", MIN_VERSION, version.value))
+                .error(
+                    CODE,
+                    msg!("`proxy` needs RocketMQ {} or later, and this is {}", MIN_PROXY_VERSION, version.value),
+                )
                 .note(
                     "RocketMQ 4 has no proxy, and when an older one restarts, consumers get nothing for half a minute",
                 )

@@ -18,7 +18,7 @@ pub(crate) const CODE: Code = Code { number: 401, name: "raft-group-size" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Global(check_unattached_files)],
+    manifests: &[Check::Global(check_unused_config_files)],
     suppresses: &[],
 };
 
@@ -97,7 +97,7 @@ fn check_controller_count(road: ModelSource, count: &Fact<u32>) -> Option<Diagno
 }
 
 /// Reports two-peer Raft groups in config files that no Pod reads. `check_model` covers the files that Pods read.
-fn check_unattached_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+fn check_unused_config_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut seen = BTreeSet::new();
     let lists = context.unattached_files().filter_map(peer_list);
     for (_, peers) in lists.filter(|(_, peers)| split_peers(peers).count() == 2 && seen.insert(peers.value.as_str())) {

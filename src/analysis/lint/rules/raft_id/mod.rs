@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, Server, Settings, Suppression, broker_address, member_address};
 use crate::analysis::discovery::Config;
-use crate::analysis::lint::settings::{Completeness, is_unexpanded};
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::settings::{Completeness, has_placeholder};
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::analysis::lint::shared::raft::{peer_list, split_peers};
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
@@ -19,8 +19,8 @@ pub(super) const RULE: Rule = Rule {
         Check::File(check_unlisted_id),
         Check::File(check_duplicate_address),
         Check::File(check_missing_id),
-        Check::Server(SERVERS, check_peer_count),
-        Check::Server(SERVERS, check_shared_id),
+        Check::Server(SERVER_ROLES, check_peer_count),
+        Check::Server(SERVER_ROLES, check_shared_id),
         Check::Server(&[Role::Controller], check_controller_config),
     ],
     suppresses: &[Suppression::InFile(broker_address::CODE), Suppression::AtLocation(member_address::CODE)],
@@ -34,7 +34,7 @@ fn check_unlisted_id(file: &Settings) -> Option<Diagnostic> {
     let (id_key, peers) = peer_list(file)?;
     let id = file
         .get(id_key)
-        .filter(|id| !is_unexpanded(&id.value) && split_peers(peers).all(|(name, _)| name != id.value.trim()))?;
+        .filter(|id| !has_placeholder(&id.value) && split_peers(peers).all(|(name, _)| name != id.value.trim()))?;
     let message = msg!("this member ends when it starts: `{}` is not in `{}`", id.value.trim(), peers.key.value);
     Some(id.value.error(CODE, message).help("write the id under which the list has this member"))
 }
@@ -49,7 +49,7 @@ fn check_duplicate_address(file: &Settings) -> Option<Diagnostic> {
 fn check_missing_id(file: &Settings) -> Option<Diagnostic> {
     let group = file.enabled_entry("enableDLegerCommitLog")?;
     let message = "the broker ends when it starts: `dLegerSelfId` is missing";
-    file.lacks("dLegerSelfId")
+    file.lacks_key("dLegerSelfId")
         .then(|| group.value.error(CODE, message).help("add the id of this member, such as `dLegerSelfId=n0`"))
 }
 
@@ -67,7 +67,7 @@ fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (file, count) = (&server.settings, server.workload.count());
     let id_key = peer_list(file).map_or("jRaftServerId", |(id_key, _)| id_key);
-    let id = file.get(id_key).filter(|id| count > 1 && !is_unexpanded(&id.value) && !id.value.contains('_'))?;
+    let id = file.get(id_key).filter(|id| count > 1 && !has_placeholder(&id.value) && !id.value.contains('_'))?;
     let message = msg!("all {} members start as `{}`, and no majority ever forms", count, id.value.trim());
     let help = "give each Pod a file of its own, such as `-c /etc/rocketmq/$(POD_NAME).conf`";
     matches!(file.completeness, Completeness::Complete | Completeness::Scripted(Some(_)))

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Global(check_versions)], suppresses: &[] };
 
 /// Each removed API version, the Kubernetes version that removed it, and its replacement.
-const REMOVED: [(&str, &str, &str); 9] = [
+const REMOVED_API_VERSIONS: [(&str, &str, &str); 9] = [
     ("extensions/v1beta1", "1.16", "apps/v1"),
     ("apps/v1beta1", "1.16", "apps/v1"),
     ("apps/v1beta2", "1.16", "apps/v1"),
@@ -34,7 +34,7 @@ fn check_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
             .is_none_or(|name| namespaces.contains(&Some(name)) || namespaces.contains(&None));
         let is_relevant = is_in_namespace && !namespaces.is_empty() && identity.kind != "PodSecurityPolicy";
         let Some((name, removed_in, replacement)) =
-            REMOVED.iter().find(|(name, ..)| is_relevant && version.value == *name)
+            REMOVED_API_VERSIONS.iter().find(|(name, ..)| is_relevant && version.value == *name)
         else {
             continue;
         };

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check_role_and_id(file: &Settings) -> Option<Diagnostic> {
-    if file.role != Role::Broker || !file.is_complete() || file.is_elected() {
+    if file.role != Role::Broker || !file.is_complete() || file.has_master_election() {
         return None;
     }
     let (role, id) = (file.get("brokerRole"), file.get("brokerId"));

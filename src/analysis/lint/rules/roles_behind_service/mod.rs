@@ -11,7 +11,7 @@ pub(crate) const CODE: Code = Code { number: 514, name: "roles-behind-service" }
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Service(check_mixed_backends), Check::Global(check_empty_selection)],
+    manifests: &[Check::Service(check_mixed_backends), Check::Global(check_selector_without_pods)],
     suppresses: &[],
 };
 
@@ -38,7 +38,7 @@ fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> 
 
 /// Detects a Service that is named after a workload or its `serviceName` but selects no server, while no other Service
 /// selects that workload. `name-server-address` covers name servers.
-fn check_empty_selection(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+fn check_selector_without_pods(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     for server in context.servers.iter().filter(|server| server.role != Role::NameServer) {
         let workload = server.workload;
         // Skip a workload whose selector does not match its own Pod template: `selector-mismatch` reports it.

@@ -1,14 +1,14 @@
 //! A `HorizontalPodAutoscaler` that targets brokers, controllers or name servers.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic};
 
 pub(crate) const CODE: Code = Code { number: 317, name: "scaled-by-load" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Server(SERVERS, check_autoscaler)], suppresses: &[] };
+    Rule { code: CODE, model: None, manifests: &[Check::Server(SERVER_ROLES, check_autoscaler)], suppresses: &[] };
 
 fn check_autoscaler(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let message = match server.role {

@@ -39,7 +39,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                     "when that node dies, several copies of a message are gone at once"
                 })
                 .help(model.road.select_message(
-                    values_help(model.nodes.len() >= **replicas as usize),
+                    anti_affinity_help(model.nodes.len() >= **replicas as usize),
                     "with a node for each, add a required pod anti-affinity on kubernetes.io/hostname; `rmq post-render --harden` adds it unless the Pods are pinned to one node",
                 )),
         );
@@ -47,7 +47,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the help text for values files. With too few nodes, required anti-affinity would leave a replica Pending.
-fn values_help(has_enough_nodes: bool) -> &'static str {
+fn anti_affinity_help(has_enough_nodes: bool) -> &'static str {
     if has_enough_nodes {
         "set `broker.antiAffinity: required`"
     } else {
@@ -70,7 +70,8 @@ fn check_controllers(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnos
     let is_spread = workload.has_any_anti_affinity(workload)
         || workload.is_on_host_network
         || server.pod.get("topologySpreadConstraints").is_some();
-    let count = workload.replicas.as_ref().filter(|count| count.value > 2 && !is_spread && !server.is_rendered())?;
+    let count =
+        workload.replicas.as_ref().filter(|count| count.value > 2 && !is_spread && !server.is_rendered_by_rmq())?;
     let message = "one node can take most controllers along, and then no master is elected: nothing keeps them apart";
     Some(count.warning(CODE, message).help("add a pod anti-affinity on `kubernetes.io/hostname`"))
 }

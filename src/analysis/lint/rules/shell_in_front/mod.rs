@@ -2,7 +2,7 @@
 
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::{has_shutdown_hook, pre_stop_command, shell};
-use crate::analysis::lint::shared::{BROKERS, SERVERS};
+use crate::analysis::lint::shared::{BROKER_ROLES, SERVER_ROLES};
 use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 327, name: "shell-in-front" };
@@ -10,12 +10,15 @@ pub(crate) const CODE: Code = Code { number: 327, name: "shell-in-front" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Server(SERVERS, check_lingering_shell), Check::Server(BROKERS, check_signal_forwarding)],
+    manifests: &[
+        Check::Server(SERVER_ROLES, check_shell_outlives_server),
+        Check::Server(BROKER_ROLES, check_signal_forwarding),
+    ],
     suppresses: &[],
 };
 
 /// Detects a script that ends in `tail` or `sleep`, so the container outlives its server.
-fn check_lingering_shell(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+fn check_shell_outlives_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     if server.program().is_none_or(|program| program.is_last) {
         return None;
     }
@@ -42,7 +45,7 @@ fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Op
         // The operator's image starts with `brokerStart.sh`.
         (None, None) => {
             server.image()?.reference.contains("apacherocketmq/rocketmq-broker")
-                || (server.environment.get("NODE_ROLE").is_some() && server.home().is_some())
+                || (server.environment.get("NODE_ROLE").is_some() && server.rocketmq_home().is_some())
         }
     };
     let execs_java = |line: &str| line.contains("exec ") && line.to_ascii_lowercase().contains("java");
@@ -52,7 +55,7 @@ fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Op
         || forwards_signals
         || is_unknown
         || has_shutdown_hook(&server.container_spec)
-        || check_lingering_shell(context, server).is_some()
+        || check_shell_outlives_server(context, server).is_some()
     {
         return None;
     }

@@ -5,7 +5,7 @@
 
 use super::{Check, LintContext, ModelCheck, Rule, Server};
 use crate::analysis::lint::settings::Completeness;
-use crate::analysis::lint::shared::{BROKERS, data_loss_severity};
+use crate::analysis::lint::shared::{BROKER_ROLES, data_loss_severity};
 use crate::cluster::model::{Model, ModelSource};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 use crate::values::{Mode, PersistenceType};
@@ -15,7 +15,7 @@ pub(crate) const CODE: Code = Code { number: 601, name: "storage-ephemeral" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Server(BROKERS, check_scripted_store_path)],
+    manifests: &[Check::Server(BROKER_ROLES, check_scripted_store_path)],
     suppresses: &[],
 };
 
@@ -89,7 +89,7 @@ fn check_scripted_store_path(context: &LintContext<'_>, server: &Server<'_>) -> 
     let is_scripted = matches!(server.settings.completeness, Completeness::Scripted(Some(_)))
         && context.inventory.store_of(server.part).is_err();
     let is_moved = server.scripts.mention(&["storePath", "user.home", "su ", "gosu", "ln -s"]);
-    let is_known = |key| server.settings.lacks(key) || server.settings.value(key).is_some();
+    let is_known = |key| server.settings.lacks_key(key) || server.settings.value(key).is_some();
     if !is_scripted || is_moved {
         return None;
     }

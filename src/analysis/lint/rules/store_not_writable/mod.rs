@@ -17,7 +17,7 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Global(check_stores)], suppresses: &[] };
 
 /// The storage classes of cloud providers that provision block devices.
-const DISK_CLASSES: &str =
+const BLOCK_STORAGE_CLASSES: &str =
     "gp2 gp3 standard-rwo premium-rwo managed-csi managed-premium alicloud-disk-essd alicloud-disk-ssd csi-disk";
 
 /// The PVCs and storage classes in the input.
@@ -30,7 +30,7 @@ struct Storage<'a> {
 
 /// Why a new volume belongs to root.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Cause {
+enum RootOwnershipCause {
     HostPath,
     DiskClass,
     /// The storage class is not in the input, but it is the default class or its name suggests a block device.
@@ -42,7 +42,7 @@ fn check_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     for Object { identity, node, .. } in context.objects() {
         storage.add(context, identity, node);
     }
-    let servers = context.with_role(Role::Broker).chain(context.with_role(Role::Controller));
+    let servers = context.servers_with_role(Role::Broker).chain(context.servers_with_role(Role::Controller));
     findings.extend(servers.filter_map(|server| check_store(context, &storage, server)));
 }
 
@@ -59,8 +59,8 @@ fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server
     if server.pod.init_containers().flat_map(Container::volume_mounts).any(|mount| is_named(mount, &volume.name)) {
         return None;
     }
-    let cause = storage.cause(server, volume)?;
-    let help: Message = if cause == Cause::HostPath {
+    let cause = storage.root_ownership_cause(server, volume)?;
+    let help: Message = if cause == RootOwnershipCause::HostPath {
         msg!("add an init container that runs `chown {} DIRECTORY` as root", user)
     } else {
         if server.pod.security_context("fsGroup").and_then(Node::scalar_to_string).is_some() {
@@ -69,15 +69,15 @@ fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server
         "set `securityContext: {fsGroup: 3000}` for the Pod".into()
     };
     let is_template = volume.source == VolumeSource::Claim(None);
-    let is_certain =
-        !server.has_init_containers() && (cause == Cause::HostPath || (cause == Cause::DiskClass && is_template));
+    let is_certain = !server.has_init_containers()
+        && (cause == RootOwnershipCause::HostPath || (cause == RootOwnershipCause::DiskClass && is_template));
     let (severity, message) = if is_certain {
         (Severity::Error, msg!("the {} exits at startup: its volume belongs to root", server.role.as_str()))
     } else {
         // Skip workloads that `rmq` rendered: it omits `fsGroup` only where the platform assigns one. Also skip
         // workloads with a ready Pod, which proves that the volume is writable.
         let ready = server.object.get("status").and_then(|status| status.get("readyReplicas")?.scalar_to_string());
-        if server.is_rendered() || ready.is_some_and(|count| count != "0") {
+        if server.is_rendered_by_rmq() || ready.is_some_and(|count| count != "0") {
             return None;
         }
         let message =
@@ -105,10 +105,11 @@ impl<'a> Storage<'a> {
         }
     }
 
-    fn cause(&self, server: &Server<'_>, volume: &Volume) -> Option<Cause> {
+    fn root_ownership_cause(&self, server: &Server<'_>, volume: &Volume) -> Option<RootOwnershipCause> {
         let claim = match &volume.source {
             VolumeSource::HostPath(_) => {
-                return (server.host_path_type(&volume.name) == Some("DirectoryOrCreate")).then_some(Cause::HostPath);
+                return (server.host_path_type(&volume.name) == Some("DirectoryOrCreate"))
+                    .then_some(RootOwnershipCause::HostPath);
             }
             VolumeSource::Claim(None) => {
                 let mut templates = server.object.get("spec")?.items("volumeClaimTemplates").iter();
@@ -125,8 +126,8 @@ impl<'a> Storage<'a> {
         let annotation = FieldPath::from(["metadata", "annotations", "volume.beta.kubernetes.io/storage-class"]);
         let class = [claim.at(&annotation), spec.get("storageClassName")].into_iter().flatten().find_map(Node::as_str);
         let declared = self.classes.get(class.unwrap_or_default()).copied();
-        if class.is_some_and(|class| !class.is_empty() && (declared == Some(true) || is_disk_class(class))) {
-            return Some(Cause::DiskClass);
+        if class.is_some_and(|class| !class.is_empty() && (declared == Some(true) || is_block_storage_class(class))) {
+            return Some(RootOwnershipCause::DiskClass);
         }
         // A shared file system or an existing PersistentVolume has whatever owner its administrator chose.
         let is_shared = spec.items("accessModes").iter().any(|mode| mode.as_str() == Some("ReadWriteMany"));
@@ -135,10 +136,10 @@ impl<'a> Storage<'a> {
         }
         let suggests_disk =
             |class: &str| class == "default" || BLOCK_PROVISIONERS.iter().any(|keyword| class.contains(keyword));
-        class.is_none_or(suggests_disk).then_some(Cause::LikelyDisk)
+        class.is_none_or(suggests_disk).then_some(RootOwnershipCause::LikelyDisk)
     }
 }
 
-fn is_disk_class(class: &str) -> bool {
-    DISK_CLASSES.split(' ').any(|known| known == class)
+fn is_block_storage_class(class: &str) -> bool {
+    BLOCK_STORAGE_CLASSES.split(' ').any(|known| known == class)
 }

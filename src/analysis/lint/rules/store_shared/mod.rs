@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Check, LintContext, Rule, Server, Suppression, broker_in_deployment};
 use crate::analysis::discovery::volume::{Mount, POD_NAME_PLACEHOLDER, Volume, VolumeSource};
-use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::view::WorkloadKind;
@@ -14,7 +14,7 @@ pub(crate) const CODE: Code = Code { number: 605, name: "store-shared" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Server(BROKERS, check_workload_pods), Check::Global(check_across_workloads)],
+    manifests: &[Check::Server(BROKER_ROLES, check_workload_pods), Check::Global(check_across_workloads)],
     suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],
 };
 
@@ -53,7 +53,7 @@ fn check_workload_pods(context: &LintContext<'_>, server: &Server<'_>) -> Option
 
 fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut owners = BTreeMap::new();
-    for server in context.with_role(Role::Broker).filter(|server| server.settings.is_complete()) {
+    for server in context.servers_with_role(Role::Broker).filter(|server| server.settings.is_complete()) {
         let Some((volume, mount)) = shared_store(context, server) else { continue };
         let volume_key = match (&volume.source, &server.workload.node) {
             (VolumeSource::Claim(Some(name)), _) => format!("{:?} {name}", server.namespace()),

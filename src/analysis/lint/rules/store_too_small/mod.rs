@@ -24,10 +24,10 @@ pub(super) const RULE: Rule = Rule {
 
 /// The number of commit log files that a PVC must fit. RocketMQ deletes whole files, and never the current one. The PVC
 /// also needs room for one file that consumers still read, and for the consume queues and the index.
-const MIN_FILES: u64 = 3;
+const MIN_COMMIT_LOG_FILES: u64 = 3;
 
 /// The default of `mappedFileSizeCommitLog`.
-const DEFAULT_FILE_SIZE: u64 = 1 << 30;
+const DEFAULT_COMMIT_LOG_BYTES: u64 = 1 << 30;
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
@@ -40,7 +40,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Returns the finding for a PVC that is too small for the commit log files of this config.
 fn check_size(road: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> Option<Diagnostic> {
-    let minimum = file_size(config).saturating_mul(MIN_FILES);
+    let minimum = commit_log_file_size(config).saturating_mul(MIN_COMMIT_LOG_FILES);
     if **size >= minimum {
         return None;
     }
@@ -49,7 +49,7 @@ fn check_size(road: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> Op
         size.warning(CODE, msg!("a broker fills a volume of {} and then takes no more messages", formatted))
             .note(msg!(
                 "RocketMQ never deletes its current commit log file, which grows to {}, so a full volume stays full",
-                format_size(file_size(config))
+                format_size(commit_log_file_size(config))
             ))
             .help(road.select_message(
                 msg!("set `broker.persistence.size: {}` or more", minimum),
@@ -58,9 +58,9 @@ fn check_size(road: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> Op
     )
 }
 
-fn file_size(config: &[ConfigEntry]) -> u64 {
+fn commit_log_file_size(config: &[ConfigEntry]) -> u64 {
     let entry = config.iter().rfind(|entry| entry.key.value == "mappedFileSizeCommitLog");
-    entry.and_then(|entry| entry.value.trim().parse().ok()).unwrap_or(DEFAULT_FILE_SIZE)
+    entry.and_then(|entry| entry.value.trim().parse().ok()).unwrap_or(DEFAULT_COMMIT_LOG_BYTES)
 }
 
 /// Checks the PVC size of brokers that the RocketMQ Operator manages. The operator builds broker.conf from the

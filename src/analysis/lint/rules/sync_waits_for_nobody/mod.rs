@@ -1,8 +1,8 @@
 //! A master that acknowledges messages without a slave, or waits for a slave that does not exist.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::lint::shared::BROKERS;
-use crate::analysis::lint::shared::brokers::{is_slave, namespace_configs};
+use crate::analysis::lint::shared::BROKER_ROLES;
+use crate::analysis::lint::shared::brokers::{broker_configs_in_namespace, is_slave};
 use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, V5, may_be_at_least};
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, Severity};
@@ -14,9 +14,9 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
     manifests: &[
-        Check::Server(BROKERS, check_missing_slave),
+        Check::Server(BROKER_ROLES, check_missing_slave),
         Check::Setting(&SYNC_MASTER_ON_V5),
-        Check::Server(BROKERS, check_controller_acknowledgement),
+        Check::Server(BROKER_ROLES, check_controller_acknowledgement),
     ],
     suppresses: &[],
 };
@@ -25,8 +25,8 @@ const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
     line: "brokerRole=SYNC_MASTER",
     applies: |file| {
         file.version.is_some_and(|version| version >= V5)
-            && !file.is_elected()
-            && (file.lacks("inSyncReplicas") || file.number("inSyncReplicas") == Some(1))
+            && !file.has_master_election()
+            && (file.lacks_key("inSyncReplicas") || file.number("inSyncReplicas") == Some(1))
     },
     severity: Severity::Warning,
     code: CODE,
@@ -35,7 +35,7 @@ const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
 };
 
 fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let (config, configs) = (&server.settings, namespace_configs(context, server, "SYNC_MASTER")?);
+    let (config, configs) = (&server.settings, broker_configs_in_namespace(context, server, "SYNC_MASTER")?);
     let has_slave = configs.iter().any(|file| {
         file.value("brokerName") == config.value("brokerName") && (is_slave(file) || file.number("brokerId") > Some(0))
     });
@@ -69,6 +69,6 @@ fn check_controller_acknowledgement(_: &LintContext<'_>, server: &Server<'_>) ->
     (may_be_at_least(file, V5)
         && is_default("allAckInSyncStateSet", "false")
         && is_default("inSyncReplicas", "1")
-        && !server.is_rendered())
+        && !server.is_rendered_by_rmq())
     .then(|| mode.value.warning(CODE, message).help("add `allAckInSyncStateSet=true`"))
 }

@@ -2,14 +2,14 @@
 
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::pre_stop_command;
-use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::yaml::Value;
 
 pub(crate) const CODE: Code = Code { number: 328, name: "time-to-stop" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Server(BROKERS, check_grace_period)], suppresses: &[] };
+    Rule { code: CODE, model: None, manifests: &[Check::Server(BROKER_ROLES, check_grace_period)], suppresses: &[] };
 
 const DEFAULT_GRACE_SECONDS: i64 = 30;
 

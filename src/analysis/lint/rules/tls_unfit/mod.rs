@@ -21,14 +21,15 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// The first version whose proxies reload a renewed certificate.
-const MIN_VERSION: Version = Version::new(5, 4, 0);
+const MIN_TLS_VERSION: Version = Version::new(5, 4, 0);
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(tls) = &cluster.tls else { return };
-    let finding = if cluster.version.value < MIN_VERSION {
-        tls.error(CODE, msg!("`tls` needs RocketMQ {} or later, and this is {}", MIN_VERSION, *cluster.version)).note(
-            "older proxies never reload a renewed certificate, so clients refuse them once the old one has expired",
-        )
+    let finding = if cluster.version.value < MIN_TLS_VERSION {
+        tls.error(CODE, msg!("`tls` needs RocketMQ {} or later, and this is {}", MIN_TLS_VERSION, *cluster.version))
+            .note(
+                "older proxies never reload a renewed certificate, so clients refuse them once the old one has expired",
+            )
     } else if *cluster.mode == Mode::Dledger {
         tls.error(CODE, "`tls` does not work with `mode: dledger`")
             .note("the members of a Raft group connect to each other without TLS")

@@ -7,9 +7,9 @@ use crate::diagnostic::{Code, Severity};
 pub(crate) const CODE: Code = Code { number: 333, name: "topics-by-mistake" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Setting(&AUTO_CREATE)], suppresses: &[] };
+    Rule { code: CODE, model: None, manifests: &[Check::Setting(&AUTO_CREATE_TOPICS)], suppresses: &[] };
 
-const AUTO_CREATE: HarmfulSetting = HarmfulSetting {
+const AUTO_CREATE_TOPICS: HarmfulSetting = HarmfulSetting {
     line: "autoCreateTopicEnable=true",
     applies: |_| true,
     severity: Severity::Info,

@@ -7,13 +7,13 @@ use std::collections::BTreeSet;
 
 use super::{Check, LintContext, ModelCheck, Rule, Settings, broker_value_type};
 use crate::analysis::lint::shared::config_keys::{
-    ignored_severity, intended_key, is_same_key, key_prefix, newest_key, redacted_key,
+    ignored_key_severity, intended_key, is_same_key, key_prefix, newest_key_definition, redacted_key,
 };
 use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{ConfigEntry, KnownKeys, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity, msg};
 use crate::rocketmq::Version;
-use crate::rocketmq::keys::{self, Absence, ConfigFile, Table, rename};
+use crate::rocketmq::keys::{self, Absence, ConfigFile, Table, find_rename};
 
 pub(crate) const CODE: Code = Code { number: 302, name: "unknown-broker-key" };
 
@@ -36,9 +36,9 @@ const CONFIG_FILES: [(ConfigFile, &str); 4] = [
 
 /// The version that renamed `mapedFileSize…` to `mappedFileSize…`. No other key was removed between 4.2.0 and the
 /// oldest version for which `rmq` has a list of keys.
-const MAPPED_RENAMED_IN: Version = Version::new(4, 5, 2);
+const MAPPED_KEY_RENAME_VERSION: Version = Version::new(4, 5, 2);
 
-const REMOVE_HELP: &str = "remove the key";
+const REMOVE_KEY_HELP: &str = "remove the key";
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
@@ -51,14 +51,14 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let is_unknown = |entry: &&ConfigEntry| !is_known(&entry.key);
         for entry in config.iter().filter(is_unknown).take(MAX_FINDINGS) {
             diagnostics.push(match model.road {
-                ModelSource::Values => values_finding(*keys, **version, entry),
-                ModelSource::Manifests => manifests_finding(*keys, **version, entry, config),
+                ModelSource::Values => finding_for_values(*keys, **version, entry),
+                ModelSource::Manifests => finding_for_manifests(*keys, **version, entry, config),
             });
         }
     }
 }
 
-fn finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
+fn base_unknown_key_finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
     let (key, table) = (redacted_key(&entry.key, &entry.value), keys.table.version());
     let message = msg!("`{}` is no broker key of RocketMQ {}", key, table);
     if keys.exact {
@@ -67,8 +67,8 @@ fn finding(severity: Severity, keys: KnownKeys, version: Version, entry: &Config
     entry.key.warning(CODE, message).note(msg!("no key list for {}; checked against {}", version, table))
 }
 
-fn values_finding(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
-    let finding = finding(Severity::Error, keys, version, entry)
+fn finding_for_values(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
+    let finding = base_unknown_key_finding(Severity::Error, keys, version, entry)
         .note("RocketMQ ignores keys that it does not know, without a word in its log");
     finding.help(match (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key)) {
         (Some(absence), None) => {
@@ -79,10 +79,10 @@ fn values_finding(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Dia
     })
 }
 
-fn manifests_finding(keys: KnownKeys, version: Version, entry: &ConfigEntry, config: &[ConfigEntry]) -> Diagnostic {
+fn finding_for_manifests(keys: KnownKeys, version: Version, entry: &ConfigEntry, config: &[ConfigEntry]) -> Diagnostic {
     let (absence, intended) = (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key));
-    let severity = ignored_severity(ConfigFile::Broker, intended.or(Some(&entry.key)), entry, config);
-    finding(severity, keys, version, entry).help(match (absence, intended) {
+    let severity = ignored_key_severity(ConfigFile::Broker, intended.or(Some(&entry.key)), entry, config);
+    base_unknown_key_finding(severity, keys, version, entry).help(match (absence, intended) {
         (_, Some(name)) => Message::suggestion(name),
         (Some(Absence::Until(first)), None) => msg!("remove the key, or upgrade to RocketMQ {} or later", first),
         (_, None) => "remove the key".into(),
@@ -91,10 +91,10 @@ fn manifests_finding(keys: KnownKeys, version: Version, entry: &ConfigEntry, con
 
 /// Returns the key to write instead: the name that this version has for it, or the correct spelling.
 fn replacement_key(keys: KnownKeys, key: &str) -> Option<&'static str> {
-    if let Some(rename) = rename(ConfigFile::Broker, key) {
+    if let Some(rename) = find_rename(ConfigFile::Broker, key) {
         return [rename.old, rename.new].into_iter().find(|name| keys.table.broker_key(name).is_some());
     }
-    if keys.table.absence(ConfigFile::Broker, key).is_some() || must_not_be_renamed(key) {
+    if keys.table.absence(ConfigFile::Broker, key).is_some() || has_legacy_maped_spelling(key) {
         return None;
     }
     intended_key(keys.table, ConfigFile::Broker, key)
@@ -102,7 +102,7 @@ fn replacement_key(keys: KnownKeys, key: &str) -> Option<&'static str> {
 
 /// Up to 4.4, `mapped` was spelt `maped`. Correcting such a key would activate it, and a broker whose existing files
 /// have another size does not start.
-fn must_not_be_renamed(key: &str) -> bool {
+fn has_legacy_maped_spelling(key: &str) -> bool {
     key.starts_with("mapedFileSize")
 }
 
@@ -122,19 +122,25 @@ fn check_line(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
         return None;
     }
     if name.starts_with("mapedFileSize")
-        || (name.starts_with("mappedFileSizeCo") && settings.version.is_some_and(|version| version < MAPPED_RENAMED_IN))
+        || (name.starts_with("mappedFileSizeCo")
+            && settings.version.is_some_and(|version| version < MAPPED_KEY_RENAME_VERSION))
     {
         return check_mapped_spelling(settings.version, entry);
     }
     // A name server with an embedded controller has one file for both.
     let is_embedded = settings.get("enableControllerInNamesrv").is_some();
-    let embedded =
-        || [ConfigFile::NameServer, ConfigFile::Controller].into_iter().find_map(|file| newest_key(file, name));
-    let Some(key) = newest_key(file, name).or_else(|| is_embedded.then(embedded)?) else {
-        return if is_relaxed_proxy_key(settings, name) { None } else { Some(unknown_key_finding(settings, entry)) };
+    let embedded = || {
+        [ConfigFile::NameServer, ConfigFile::Controller].into_iter().find_map(|file| newest_key_definition(file, name))
+    };
+    let Some(key) = newest_key_definition(file, name).or_else(|| is_embedded.then(embedded)?) else {
+        return if proxy_accepts_key_spelling(settings, name) {
+            None
+        } else {
+            Some(unknown_key_finding(settings, entry))
+        };
     };
     check_renamed(settings, entry)
-        .or_else(|| check_other_version(settings, entry))
+        .or_else(|| check_key_version_support(settings, entry))
         .or_else(|| broker_value_type::check_config_value(&key, &entry.value, settings.version))
 }
 
@@ -158,19 +164,19 @@ fn check_unread_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>)
 }
 
 fn check_mapped_spelling(version: Option<Version>, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let (key, is_old) = (redacted_key(&entry.key, &entry.value), must_not_be_renamed(&entry.key));
+    let (key, is_old) = (redacted_key(&entry.key, &entry.value), has_legacy_maped_spelling(&entry.key));
     let message = match version {
-        Some(version) if version < MAPPED_RENAMED_IN && is_old => return None,
-        Some(version) if version < MAPPED_RENAMED_IN => {
-            msg!("`{}` is ignored: it was added in RocketMQ {}", key, MAPPED_RENAMED_IN)
+        Some(version) if version < MAPPED_KEY_RENAME_VERSION && is_old => return None,
+        Some(version) if version < MAPPED_KEY_RENAME_VERSION => {
+            msg!("`{}` is ignored: it was added in RocketMQ {}", key, MAPPED_KEY_RENAME_VERSION)
         }
-        _ => msg!("`{}` is ignored: it was removed in RocketMQ {}", key, MAPPED_RENAMED_IN),
+        _ => msg!("`{}` is ignored: it was removed in RocketMQ {}", key, MAPPED_KEY_RENAME_VERSION),
     };
-    Some(entry.key.warning(CODE, message).help(REMOVE_HELP))
+    Some(entry.key.warning(CODE, message).help(REMOVE_KEY_HELP))
 }
 
 /// Up to 5.3.3, a proxy ignores case, `_` and `-` in its keys.
-fn is_relaxed_proxy_key(settings: &Settings, name: &str) -> bool {
+fn proxy_accepts_key_spelling(settings: &Settings, name: &str) -> bool {
     let is_early =
         settings.role == Role::Proxy && settings.version.is_none_or(|version| version < Version::new(5, 4, 0));
     let table = settings.version.and_then(|version| keys::for_version(version).table()).or_else(|| Table::all().last());
@@ -181,7 +187,7 @@ fn is_relaxed_proxy_key(settings: &Settings, name: &str) -> bool {
 
 /// Reports a key that this version reads under another name. An unknown version counts as a current one.
 fn check_renamed(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let (key, rename) = (entry.key.as_str(), keys::rename(settings.file_kind(), &entry.key)?);
+    let (key, rename) = (entry.key.as_str(), keys::find_rename(settings.file_kind(), &entry.key)?);
     let (message, name) = match settings.version.is_none_or(|version| version >= rename.since) {
         true if key == rename.old => {
             (msg!("`{}` is ignored: RocketMQ {} renamed it to `{}`", key, rename.since, rename.new), rename.new)
@@ -191,18 +197,19 @@ fn check_renamed(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic>
         }
         _ => return None,
     };
-    let help = if settings.get(name).is_some() { REMOVE_HELP.into() } else { msg!("write `{}`", name) };
+    let help = if settings.get(name).is_some() { REMOVE_KEY_HELP.into() } else { msg!("write `{}`", name) };
     Some(entry.key.warning(CODE, message).help(help))
 }
 
 /// Reports a key that only other versions have.
-fn check_other_version(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+fn check_key_version_support(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (file, key, version) = (settings.file_kind(), entry.key.as_str(), settings.version?);
     let table = keys::for_version(version)
         .table()
         .or_else(|| Table::all().find(|oldest| oldest.version().major == version.major))?;
     // `versions-apart` reports a server that does not exist in this version.
-    if table.key(file, key).is_some() || is_relaxed_proxy_key(settings, key) || table.keys(file).next().is_none() {
+    if table.key(file, key).is_some() || proxy_accepts_key_spelling(settings, key) || table.keys(file).next().is_none()
+    {
         return None;
     }
     if let Some(exact) = table.keys(file).find(|known| known.name.eq_ignore_ascii_case(key)) {
@@ -217,7 +224,7 @@ fn check_other_version(settings: &Settings, entry: &ConfigEntry) -> Option<Diagn
         ),
         Absence::Since(last) => {
             let acl = "use ACL 2.0: set `authenticationEnabled`, `authorizationEnabled` and their providers";
-            let help = if key == "enableACL" && settings.is_on(key) { acl } else { REMOVE_HELP };
+            let help = if key == "enableACL" && settings.is_on(key) { acl } else { REMOVE_KEY_HELP };
             (msg!("`{}` is ignored: it was removed in RocketMQ {}", key, last), help.into())
         }
     };
@@ -225,7 +232,7 @@ fn check_other_version(settings: &Settings, entry: &ConfigEntry) -> Option<Diagn
 }
 
 fn wrong_case_finding(settings: &Settings, entry: &ConfigEntry, name: &str) -> Diagnostic {
-    let severity = ignored_severity(settings.file_kind(), Some(name), entry, settings);
+    let severity = ignored_key_severity(settings.file_kind(), Some(name), entry, settings);
     let message = msg!("`{}` is ignored: keys are case-sensitive", entry.key.value);
     entry.key.finding(severity, CODE, message).help(msg!("write `{}`", name))
 }
@@ -237,10 +244,12 @@ fn unknown_key_finding(settings: &Settings, entry: &ConfigEntry) -> Diagnostic {
     if let Some(name) = intended.filter(|name| name.eq_ignore_ascii_case(key)) {
         return wrong_case_finding(settings, entry, name);
     }
-    if let Some((other, server_name)) = CONFIG_FILES.iter().find(|(other, _)| newest_key(*other, key).is_some()) {
+    if let Some((other, server_name)) =
+        CONFIG_FILES.iter().find(|(other, _)| newest_key_definition(*other, key).is_some())
+    {
         // Name servers and controllers often get a copy of the broker's config file.
         let is_copy = *other == ConfigFile::Broker && matches!(settings.role, Role::NameServer | Role::Controller);
-        let severity = ignored_severity(*other, (!is_copy).then_some(key), entry, settings);
+        let severity = ignored_key_severity(*other, (!is_copy).then_some(key), entry, settings);
         let message = msg!("`{}` is ignored here: only the {} reads it", key, Message::from(*server_name));
         return entry.key.finding(severity, CODE, message).help("move it to the config file of that server");
     }
@@ -250,6 +259,6 @@ fn unknown_key_finding(settings: &Settings, entry: &ConfigEntry) -> Diagnostic {
     } else {
         msg!("`{}` is ignored: it contains a character that no key has", redacted)
     };
-    let finding = entry.key.finding(ignored_severity(file, intended, entry, settings), CODE, message);
-    finding.help(intended.map_or_else(|| REMOVE_HELP.into(), Message::suggestion))
+    let finding = entry.key.finding(ignored_key_severity(file, intended, entry, settings), CODE, message);
+    finding.help(intended.map_or_else(|| REMOVE_KEY_HELP.into(), Message::suggestion))
 }

@@ -21,7 +21,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-const MESSAGE: &str = "brokers can move to other nodes, and clients are still sent to the old addresses";
+const UNPINNED_ADDRESS_MESSAGE: &str =
+    "brokers can move to other nodes, and clients are still sent to the old addresses";
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
@@ -32,7 +33,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             cluster
                 .external
                 .exposure
-                .error(CODE, MESSAGE)
+                .error(CODE, UNPINNED_ADDRESS_MESSAGE)
                 .note("with `external.type: hostNetwork` only what runs on a node answers at its address")
                 .help("set `broker.persistence.type: local`, so that a broker stays on the node of its address"),
         );
@@ -41,7 +42,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             cluster
                 .external
                 .advertise
-                .warning(CODE, MESSAGE)
+                .warning(CODE, UNPINNED_ADDRESS_MESSAGE)
                 .note("when a node dies, clients outside lose its broker, even if Kubernetes starts it again on another node")
                 .help("set `broker.persistence.type: local`, so that each broker stays on the node of its address, or give all `nodes` one address that moves to a live node"),
         );

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
 
 /// A setting, and its effect on a replicated broker group.
-struct Risk {
+struct RiskySetting {
     key: &'static str,
     matches_value: fn(&str) -> bool,
     severity: Severity,
@@ -24,50 +24,50 @@ struct Risk {
     note: &'static str,
 }
 
-const RISKS: &[Risk] = &[
-    Risk {
+const RISKY_SETTINGS: &[RiskySetting] = &[
+    RiskySetting {
         key: "asyncLearner",
         matches_value: is_on,
         severity: Severity::Error,
         message: "`{}: {}` makes brokers that never take over",
         note: "a learner copies messages, but never counts as complete",
     },
-    Risk {
+    RiskySetting {
         key: "duplicationEnable",
         matches_value: is_on,
         severity: Severity::Error,
         message: "`{}: {}` acknowledges messages that no other broker has",
         note: "the master then waits for nobody, and what it alone has is lost with it",
     },
-    Risk {
+    RiskySetting {
         key: "syncFromLastFile",
         matches_value: is_on,
         severity: Severity::Error,
         message: "`{}: {}` makes replicas without older messages",
         note: "a new replica copies the last file only, and the older messages are gone when it becomes master",
     },
-    Risk {
+    RiskySetting {
         key: "messageStorePlugIn",
         matches_value: |value| value.contains("Tiered"),
         severity: Severity::Warning,
         message: "`{}: {}` was never tried on a group with copies",
         note: "replicas write to the tiered storage too, as if they were the master (apache/rocketmq issue 8066)",
     },
-    Risk {
+    RiskySetting {
         key: "popConsumerKVServiceEnable",
         matches_value: is_on,
         severity: Severity::Warning,
         message: "`{}: {}` keeps what consumers are working on in one broker only",
         note: "it is not copied, so after a change of master these messages come again or late (apache/rocketmq issue 9957)",
     },
-    Risk {
+    RiskySetting {
         key: "rocksdbCQDoubleWriteEnable",
         matches_value: is_on,
         severity: Severity::Warning,
         message: "`{}: {}` was never tried on a group with copies",
         note: "queues in RocksDB were not looked at after a change of master",
     },
-    Risk {
+    RiskySetting {
         key: "storeType",
         matches_value: |value| value.contains("RocksDB"),
         severity: Severity::Warning,
@@ -92,6 +92,6 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn find_risk(entry: &ConfigEntry) -> Option<&'static Risk> {
-    RISKS.iter().find(|risk| risk.key == entry.key.value && (risk.matches_value)(&entry.value))
+fn find_risk(entry: &ConfigEntry) -> Option<&'static RiskySetting> {
+    RISKY_SETTINGS.iter().find(|risk| risk.key == entry.key.value && (risk.matches_value)(&entry.value))
 }

@@ -6,7 +6,7 @@
 
 use super::{Check, LintContext, ModelCheck, Rule, Server};
 use crate::analysis::discovery::{Program, Workload};
-use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
@@ -18,7 +18,7 @@ pub(crate) const CODE: Code = Code { number: 708, name: "vulnerable-version" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Workload(check_operator_image), Check::Server(SERVERS, check_server_image)],
+    manifests: &[Check::Workload(check_operator_image), Check::Server(SERVER_ROLES, check_server_image)],
     suppresses: &[],
 };
 

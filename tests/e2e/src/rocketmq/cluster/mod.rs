@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, bail, ensure};
 use serde::Deserialize;
 
-use super::remoting::{Code, Request, Response};
+use super::remoting::{Request, RequestCode, Response};
 
 /// The timeout of one request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
@@ -23,18 +23,18 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 const MASTER_ID: u64 = 0;
 
 /// Consumer offsets by `TOPIC@GROUP` and queue.
-pub type Offsets = BTreeMap<String, BTreeMap<u32, i64>>;
+pub type ConsumerOffsets = BTreeMap<String, BTreeMap<u32, i64>>;
 
 /// The brokers that share a `brokerName`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Group {
+pub struct BrokerGroup {
     /// The advertised `host:port` of each broker, by broker ID.
     pub members: BTreeMap<u64, String>,
     /// Brokers that are registered with a negative ID, because they have not joined their group yet.
     pub unassigned: Vec<String>,
 }
 
-impl Group {
+impl BrokerGroup {
     fn from_brokers(brokers: BTreeMap<i64, String>) -> Self {
         let mut group = Self::default();
         for (id, address) in brokers {
@@ -52,7 +52,7 @@ impl Group {
     }
 }
 
-impl fmt::Display for Group {
+impl fmt::Display for BrokerGroup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let members: Vec<String> = self.members.iter().map(|(id, address)| format!("{id}={address}")).collect();
         f.write_str(&members.join(" "))?;
@@ -63,12 +63,12 @@ impl fmt::Display for Group {
 /// The broker groups that one name server reports, by `brokerName`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClusterView {
-    pub groups: BTreeMap<String, Group>,
+    pub groups: BTreeMap<String, BrokerGroup>,
 }
 
 impl ClusterView {
     /// Returns the group with this name. It is empty if no broker has registered.
-    pub fn group(&self, name: &str) -> Group {
+    pub fn group(&self, name: &str) -> BrokerGroup {
         self.groups.get(name).cloned().unwrap_or_default()
     }
 }
@@ -99,30 +99,30 @@ impl<'a> Cluster<'a> {
 
     /// Sends a request to a broker at its advertised address.
     pub fn request(&self, address: &str, request: &Request) -> Result<Response> {
-        request.send(self.address(address)?, REQUEST_TIMEOUT).with_context(|| format!("broker {address}"))
+        request.send(self.resolve_address(address)?, REQUEST_TIMEOUT).with_context(|| format!("broker {address}"))
     }
 
     /// Returns counters and settings of a running broker.
-    pub fn runtime(&self, address: &str) -> Result<BTreeMap<String, String>> {
+    pub fn broker_runtime_stats(&self, address: &str) -> Result<BTreeMap<String, String>> {
         #[derive(Deserialize)]
         struct Body {
             table: BTreeMap<String, String>,
         }
-        Ok(self.request(address, &Request::new(Code::BrokerRuntime))?.body::<Body>()?.table)
+        Ok(self.request(address, &Request::new(RequestCode::BrokerRuntime))?.body::<Body>()?.table)
     }
 
     /// Returns a broker's consumer offsets.
-    pub fn offsets(&self, address: &str) -> Result<Offsets> {
+    pub fn consumer_offsets(&self, address: &str) -> Result<ConsumerOffsets> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
         struct Body {
-            offset_table: Offsets,
+            offset_table: ConsumerOffsets,
         }
-        Ok(self.request(address, &Request::new(Code::AllConsumerOffsets))?.body::<Body>()?.offset_table)
+        Ok(self.request(address, &Request::new(RequestCode::AllConsumerOffsets))?.body::<Body>()?.offset_table)
     }
 
     /// Queries one name server for all broker groups.
-    pub fn view(name_server: SocketAddr) -> Result<ClusterView> {
+    pub fn query_name_server(name_server: SocketAddr) -> Result<ClusterView> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
         struct Body {
@@ -134,13 +134,13 @@ impl<'a> Cluster<'a> {
         struct Brokers {
             broker_addrs: BTreeMap<i64, String>,
         }
-        let body: Body = Request::new(Code::ClusterInfo).send(name_server, REQUEST_TIMEOUT)?.body()?;
-        let group = |(name, brokers): (String, Brokers)| (name, Group::from_brokers(brokers.broker_addrs));
+        let body: Body = Request::new(RequestCode::ClusterInfo).send(name_server, REQUEST_TIMEOUT)?.body()?;
+        let group = |(name, brokers): (String, Brokers)| (name, BrokerGroup::from_brokers(brokers.broker_addrs));
         Ok(ClusterView { groups: body.broker_addr_table.into_iter().map(group).collect() })
     }
 
     /// Returns the broker groups in a topic's route, according to one name server.
-    pub fn route(name_server: SocketAddr, topic: &str) -> Result<Vec<String>> {
+    pub fn topic_route(name_server: SocketAddr, topic: &str) -> Result<Vec<String>> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
         struct Body {
@@ -152,7 +152,7 @@ impl<'a> Cluster<'a> {
         struct Queues {
             broker_name: String,
         }
-        let request = Request::new(Code::TopicRoute).with("topic", topic);
+        let request = Request::new(RequestCode::TopicRoute).with_field("topic", topic);
         let body: Body = request.send(name_server, REQUEST_TIMEOUT)?.body()?;
         Ok(body.queue_datas.into_iter().map(|queues| queues.broker_name).collect())
     }
@@ -160,7 +160,7 @@ impl<'a> Cluster<'a> {
     /// Waits until all name servers report the same master for a broker group, other than the address `former`.
     pub fn wait_for_leader(&self, group: &str, former: Option<&str>, timeout: Duration) -> Result<String> {
         let other = former.map_or_else(String::new, |former| format!(" other than {former}"));
-        self.wait(&format!("{group} has a leader{other}"), timeout, |views| {
+        self.poll_name_servers(&format!("{group} has a leader{other}"), timeout, |views| {
             let leader = views.first()?.group(group).leader()?.to_owned();
             let is_new = former != Some(leader.as_str());
             let agree = views.iter().all(|view| view.group(group).leader() == Some(leader.as_str()));
@@ -169,8 +169,8 @@ impl<'a> Cluster<'a> {
     }
 
     /// Waits until all name servers report the same `count` brokers for a group, including a master.
-    pub fn wait_for_members(&self, group: &str, count: usize, timeout: Duration) -> Result<Group> {
-        self.wait(&format!("{group} has {count} members and a leader"), timeout, |views| {
+    pub fn wait_for_members(&self, group: &str, count: usize, timeout: Duration) -> Result<BrokerGroup> {
+        self.poll_name_servers(&format!("{group} has {count} members and a leader"), timeout, |views| {
             let members = views.first()?.group(group);
             let agree = views.iter().all(|view| view.group(group) == members);
             (agree && members.members.len() == count && members.leader().is_some()).then_some(members)
@@ -178,26 +178,31 @@ impl<'a> Cluster<'a> {
     }
 
     /// Polls all name servers until the closure returns a value. On timeout, the error shows their last responses.
-    pub fn wait<T>(&self, what: &str, timeout: Duration, extract: impl Fn(&[ClusterView]) -> Option<T>) -> Result<T> {
+    pub fn poll_name_servers<T>(
+        &self,
+        what: &str,
+        timeout: Duration,
+        extract: impl Fn(&[ClusterView]) -> Option<T>,
+    ) -> Result<T> {
         ensure!(!self.name_servers.is_empty(), "there is no name server to ask whether {what}");
         let begin = Instant::now();
         loop {
             let responses: Vec<Result<ClusterView>> =
-                self.name_servers.iter().map(|server| Self::view(*server)).collect();
+                self.name_servers.iter().map(|server| Self::query_name_server(*server)).collect();
             let views: Vec<ClusterView> = responses.iter().filter_map(|view| view.as_ref().ok().cloned()).collect();
             if let Some(extract) = (views.len() == responses.len()).then(|| extract(&views)).flatten() {
                 return Ok(extract);
             }
             if begin.elapsed() > timeout {
                 let last: Vec<String> =
-                    self.name_servers.iter().zip(&responses).map(|(at, view)| line(*at, view)).collect();
+                    self.name_servers.iter().zip(&responses).map(|(at, view)| describe_response(*at, view)).collect();
                 bail!("it took longer than {} s until {what}; seen last:\n{}", timeout.as_secs(), last.join("\n"));
             }
             thread::sleep(POLL_INTERVAL);
         }
     }
 
-    fn address(&self, text: &str) -> Result<SocketAddr> {
+    fn resolve_address(&self, text: &str) -> Result<SocketAddr> {
         let (host, port) = text.rsplit_once(':').with_context(|| format!("{text} is no address with a port"))?;
         let port = port.parse().with_context(|| format!("{text} ends in no port"))?;
         let ip = host.parse().ok().or_else(|| (self.resolve)(host));
@@ -205,7 +210,7 @@ impl<'a> Cluster<'a> {
     }
 }
 
-fn line(name_server: SocketAddr, view: &Result<ClusterView>) -> String {
+fn describe_response(name_server: SocketAddr, view: &Result<ClusterView>) -> String {
     match view {
         Ok(view) => format!("  {name_server} tells {view}"),
         Err(error) => format!("  {name_server} tells nothing: {error:#}"),

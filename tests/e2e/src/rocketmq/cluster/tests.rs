@@ -6,7 +6,7 @@ use std::net::TcpListener;
 use super::*;
 
 /// Starts a mock name server that returns these broker tables in order, and then repeats the last one.
-fn name_server(responses: &'static [&'static str]) -> SocketAddr {
+fn start_mock_name_server(responses: &'static [&'static str]) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
     thread::spawn(move || {
@@ -25,36 +25,39 @@ fn name_server(responses: &'static [&'static str]) -> SocketAddr {
     address
 }
 
-const SHORT: Duration = Duration::from_millis(300);
-const LONG: Duration = Duration::from_secs(20);
+const SHORT_TIMEOUT: Duration = Duration::from_millis(300);
+const LONG_TIMEOUT: Duration = Duration::from_secs(20);
 
 #[test]
 fn a_leader_is_awaited_until_all_name_servers_agree() {
-    let servers = [name_server(&["{}", r#"{0:"h:1"}"#]), name_server(&[r#"{0:"h:2"}"#, "{}", r#"{0:"h:1"}"#])];
+    let servers = [
+        start_mock_name_server(&["{}", r#"{0:"h:1"}"#]),
+        start_mock_name_server(&[r#"{0:"h:2"}"#, "{}", r#"{0:"h:1"}"#]),
+    ];
     let cluster = Cluster::new(&servers, &|_| None);
-    assert_eq!(cluster.wait_for_leader("b", None, LONG).unwrap(), "h:1");
+    assert_eq!(cluster.wait_for_leader("b", None, LONG_TIMEOUT).unwrap(), "h:1");
 }
 
 #[test]
 fn the_former_leader_is_not_accepted() {
-    let servers = [name_server(&[r#"{0:"h:1",2:"h:2"}"#, r#"{0:"h:2"}"#])];
+    let servers = [start_mock_name_server(&[r#"{0:"h:1",2:"h:2"}"#, r#"{0:"h:2"}"#])];
     let cluster = Cluster::new(&servers, &|_| None);
-    assert_eq!(cluster.wait_for_leader("b", Some("h:1"), LONG).unwrap(), "h:2");
+    assert_eq!(cluster.wait_for_leader("b", Some("h:1"), LONG_TIMEOUT).unwrap(), "h:2");
 }
 
 #[test]
 fn members_count_only_with_a_leader() {
-    let servers = [name_server(&[r#"{1:"h:1",2:"h:2"}"#, r#"{0:"h:1",2:"h:2"}"#])];
+    let servers = [start_mock_name_server(&[r#"{1:"h:1",2:"h:2"}"#, r#"{0:"h:1",2:"h:2"}"#])];
     let cluster = Cluster::new(&servers, &|_| None);
-    assert_eq!(cluster.wait_for_members("b", 2, LONG).unwrap().leader(), Some("h:1"));
+    assert_eq!(cluster.wait_for_members("b", 2, LONG_TIMEOUT).unwrap().leader(), Some("h:1"));
 }
 
 #[test]
 fn timeout_error_shows_the_last_responses() {
     let gone = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
-    let servers = [name_server(&[r#"{0:"h:1",3:"h:2"}"#]), gone];
+    let servers = [start_mock_name_server(&[r#"{0:"h:1",3:"h:2"}"#]), gone];
     let cluster = Cluster::new(&servers, &|_| None);
-    let error = cluster.wait_for_members("b", 3, SHORT).unwrap_err().to_string();
+    let error = cluster.wait_for_members("b", 3, SHORT_TIMEOUT).unwrap_err().to_string();
     for want in ["b has 3 members and a leader", "tells b: 0=h:1 3=h:2", "tells nothing"] {
         assert!(error.contains(want), "{want}: {error}");
     }
@@ -63,10 +66,10 @@ fn timeout_error_shows_the_last_responses() {
 #[test]
 fn a_host_name_is_resolved_by_the_caller() {
     let cluster = Cluster::new(&[], &|host| (host == "broker").then(|| "10.0.0.7".parse().unwrap()));
-    assert_eq!(cluster.address("broker:10911").unwrap().to_string(), "10.0.0.7:10911");
-    assert_eq!(cluster.address("10.0.0.8:1").unwrap().to_string(), "10.0.0.8:1");
+    assert_eq!(cluster.resolve_address("broker:10911").unwrap().to_string(), "10.0.0.7:10911");
+    assert_eq!(cluster.resolve_address("10.0.0.8:1").unwrap().to_string(), "10.0.0.8:1");
     for (text, want) in [("other:1", "host name other"), ("broker", "no address"), ("broker:x", "no port")] {
-        let error = cluster.address(text).unwrap_err().to_string();
+        let error = cluster.resolve_address(text).unwrap_err().to_string();
         assert!(error.contains(want), "{want}: {error}");
     }
 }

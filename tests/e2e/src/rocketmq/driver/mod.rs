@@ -18,11 +18,11 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::deadline::Deadline;
-use replies::{AcknowledgedSince, ConsumerStats, Drained, MixedWorkload, ProducerStats, Status};
+use replies::{AcknowledgedSince, ConsumerStats, MixedWorkload, ProducerStats, Status, TopicContents};
 
 pub mod replies;
 
-const LOGBACK: &str = include_str!("../../../java/logback.xml");
+const LOGBACK_CONFIG: &str = include_str!("../../../java/logback.xml");
 
 /// JVM options for a small client on any supported JDK.
 const JVM_OPTIONS: [&str; 7] = [
@@ -77,7 +77,7 @@ pub struct Driver {
 type ReplyChannels = Arc<Mutex<Option<BTreeMap<u64, Sender<Value>>>>>;
 
 /// A command that was sent to the Java test client and awaits its reply.
-pub struct Pending<'a> {
+pub struct PendingReply<'a> {
     driver: &'a Driver,
     command: String,
     reply: Receiver<Value>,
@@ -89,8 +89,8 @@ impl Driver {
     /// `command` must run `java` in the client's container. The driver's arguments are appended to it.
     pub fn start(mut command: Command, options: &Options) -> Result<Self> {
         std::fs::create_dir_all(options.dir)?;
-        std::fs::write(options.dir.join("logback.xml"), LOGBACK)?;
-        command.args(arguments(options)?).stdin(Stdio::piped()).stdout(Stdio::piped());
+        std::fs::write(options.dir.join("logback.xml"), LOGBACK_CONFIG)?;
+        command.args(java_arguments(options)?).stdin(Stdio::piped()).stdout(Stdio::piped());
         command.stderr(File::create(options.dir.join("stderr.log"))?);
         let mut child = command.spawn().with_context(|| format!("cannot start the driver by {command:?}"))?;
         let input = child.stdin.take().context("the driver has no stdin")?;
@@ -99,30 +99,30 @@ impl Driver {
         let readers = Arc::clone(&waiting);
         thread::spawn(move || dispatch_replies(BufReader::new(output), &readers));
         let driver = Self { child, input: Mutex::new((0, input)), waiting, dir: options.dir.to_owned() };
-        driver.call::<Status>("status", START_TIMEOUT).context("the driver does not start")?;
+        driver.run_command::<Status>("status", START_TIMEOUT).context("the driver does not start")?;
         Ok(driver)
     }
 
     /// Sends `count` messages sequentially. The timeout covers all of them.
     pub fn send(&self, topic: &str, count: u32, pause: Duration, timeout: Duration) -> Result<ProducerStats> {
-        self.call(&format!("send {topic} {count} {}", pause.as_millis()), timeout)
+        self.run_command(&format!("send {topic} {count} {}", pause.as_millis()), timeout)
     }
 
     /// Starts sending continuously. `poll` overrides the producer's route refresh interval.
-    pub fn produce(&self, topic: &str, pause: Duration, poll: Option<Duration>) -> Result<ProducerStats> {
+    pub fn start_producing(&self, topic: &str, pause: Duration, poll: Option<Duration>) -> Result<ProducerStats> {
         let poll = poll.map_or_else(String::new, |poll| format!(" {}", poll.as_millis()));
         // Use the long startup timeout, because the first producer has to load the client library.
-        self.call(&format!("produce {topic} start {}{poll}", pause.as_millis()), START_TIMEOUT)
+        self.run_command(&format!("produce {topic} start {}{poll}", pause.as_millis()), START_TIMEOUT)
     }
 
-    /// Stops the producer that [`Self::produce`] started.
+    /// Stops the producer that [`Self::start_producing`] started.
     pub fn stop_producing(&self, topic: &str) -> Result<ProducerStats> {
-        self.call(&format!("produce {topic} stop"), STOP_TIMEOUT)
+        self.run_command(&format!("produce {topic} stop"), STOP_TIMEOUT)
     }
 
     /// Counts the messages that were acknowledged at or after an instant.
     pub fn acknowledged_since(&self, topic: &str, since: SystemTime) -> Result<AcknowledgedSince> {
-        self.call(&format!("acknowledged {topic} {}", milliseconds(since)?), COMMAND_TIMEOUT)
+        self.run_command(&format!("acknowledged {topic} {}", unix_millis(since)?), COMMAND_TIMEOUT)
     }
 
     /// Waits until `count` messages have been acknowledged since an instant.
@@ -154,15 +154,15 @@ impl Driver {
     }
 
     /// Starts a consumer in this consumer group.
-    pub fn consume(&self, topic: &str, group: &str) -> Result<ConsumerStats> {
-        let start = || self.call(&format!("consume {topic} {group} start"), STOP_TIMEOUT);
+    pub fn start_consuming(&self, topic: &str, group: &str) -> Result<ConsumerStats> {
+        let start = || self.run_command(&format!("consume {topic} {group} start"), STOP_TIMEOUT);
         // On a busy machine, loading the library can exceed the 3 s timeout of the first request, so retry once.
         start().or_else(|_| start())
     }
 
     /// Starts a consumer that hangs after its first messages.
     pub fn consume_and_hang(&self, topic: &str, group: &str) -> Result<ConsumerStats> {
-        self.call(&format!("consume {topic} {group} hang"), STOP_TIMEOUT)
+        self.run_command(&format!("consume {topic} {group} hang"), STOP_TIMEOUT)
     }
 
     /// Waits until a consumer has received `count` distinct messages.
@@ -179,45 +179,45 @@ impl Driver {
         }
     }
 
-    /// Stops the consumer that [`Self::consume`] started. The driver then writes the received IDs to a file.
+    /// Stops the consumer that [`Self::start_consuming`] started. The driver then writes the received IDs to a file.
     pub fn stop_consuming(&self, topic: &str, group: &str) -> Result<ConsumerStats> {
-        self.call(&format!("consume {topic} {group} stop"), STOP_TIMEOUT)
+        self.run_command(&format!("consume {topic} {group} stop"), STOP_TIMEOUT)
     }
 
     /// Reads every queue of a topic from start to end. A failing broker is retried until `timeout`.
-    pub fn drain(&self, topic: &str, timeout: Duration) -> Result<Drained> {
-        self.call(&format!("drain {topic} {}", timeout.as_secs()), timeout + Duration::from_mins(1))
+    pub fn read_whole_topic(&self, topic: &str, timeout: Duration) -> Result<TopicContents> {
+        self.run_command(&format!("drain {topic} {}", timeout.as_secs()), timeout + Duration::from_mins(1))
     }
 
     /// Starts producing and consuming each of these message types, on a topic that is named after the type.
     pub fn start_mixed_workload(&self, kinds: &[&str]) -> Result<MixedWorkload> {
-        self.call(&format!("mixture start {}", kinds.join(",")), STOP_TIMEOUT)
+        self.run_command(&format!("mixture start {}", kinds.join(",")), STOP_TIMEOUT)
     }
 
     /// Stops producing the mixed message types, and waits until all messages are consumed or `timeout` expires.
     pub fn stop_mixed_workload(&self, timeout: Duration) -> Result<MixedWorkload> {
-        self.call(&format!("mixture stop {}", timeout.as_secs()), 3 * timeout)
+        self.run_command(&format!("mixture stop {}", timeout.as_secs()), 3 * timeout)
     }
 
     /// Returns the state of the running producers and consumers.
     pub fn status(&self) -> Result<Status> {
-        self.call("status", COMMAND_TIMEOUT)
+        self.run_command("status", COMMAND_TIMEOUT)
     }
 
     /// Shuts the driver down gracefully.
     pub fn quit(mut self) -> Result<()> {
-        self.call::<Value>("quit", STOP_TIMEOUT)?;
+        self.run_command::<Value>("quit", STOP_TIMEOUT)?;
         let status = self.child.wait()?;
         ensure!(status.success(), "the driver ended with {status}");
         Ok(())
     }
 
-    fn call<T: DeserializeOwned>(&self, command: &str, timeout: Duration) -> Result<T> {
-        self.begin(command)?.wait(timeout)
+    fn run_command<T: DeserializeOwned>(&self, command: &str, timeout: Duration) -> Result<T> {
+        self.send_command(command)?.wait(timeout)
     }
 
     /// Sends a command without waiting for its reply.
-    pub fn begin(&self, command: &str) -> Result<Pending<'_>> {
+    pub fn send_command(&self, command: &str) -> Result<PendingReply<'_>> {
         let (sender, reply) = mpsc::channel();
         let mut input = lock(&self.input);
         input.0 += 1;
@@ -226,7 +226,7 @@ impl Driver {
             waiting.insert(id, sender);
         }
         writeln!(input.1, "{id} {command}").with_context(|| self.exit_message(command))?;
-        Ok(Pending { driver: self, command: command.to_owned(), reply })
+        Ok(PendingReply { driver: self, command: command.to_owned(), reply })
     }
 
     fn exit_message(&self, command: &str) -> String {
@@ -245,7 +245,7 @@ impl Drop for Driver {
     }
 }
 
-impl Pending<'_> {
+impl PendingReply<'_> {
     /// Waits for the reply.
     pub fn wait<T: DeserializeOwned>(self, timeout: Duration) -> Result<T> {
         let Self { driver, command, reply } = self;
@@ -276,7 +276,7 @@ fn dispatch_replies(output: impl BufRead, waiting: &ReplyChannels) {
     *lock(waiting) = None;
 }
 
-fn arguments(options: &Options) -> Result<Vec<OsString>> {
+fn java_arguments(options: &Options) -> Result<Vec<OsString>> {
     let logback = options.dir.join("logback.xml");
     let property = |name: &str, value: &Path| {
         let mut argument = OsString::from(format!("-D{name}="));
@@ -310,7 +310,7 @@ fn arguments(options: &Options) -> Result<Vec<OsString>> {
     Ok(arguments)
 }
 
-fn milliseconds(instant: SystemTime) -> Result<u64> {
+fn unix_millis(instant: SystemTime) -> Result<u64> {
     Ok(u64::try_from(instant.duration_since(SystemTime::UNIX_EPOCH)?.as_millis())?)
 }
 

@@ -57,13 +57,13 @@ impl ProducerStats {
 #[derive(Clone, Debug, Deserialize)]
 pub struct MixedWorkload {
     /// The statistics by message type.
-    pub kinds: BTreeMap<String, KindStats>,
+    pub kinds: BTreeMap<String, MessageTypeStats>,
 }
 
 /// The send and delivery statistics of one message type.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct KindStats {
+pub struct MessageTypeStats {
     /// The number of acknowledged messages.
     pub acknowledged: u64,
     /// The number of acknowledged messages that were never delivered.
@@ -78,7 +78,7 @@ pub struct KindStats {
     pub errors: BTreeMap<String, u64>,
 }
 
-impl fmt::Display for KindStats {
+impl fmt::Display for MessageTypeStats {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { acknowledged, lost, twice, disordered, longest_ms, errors } = self;
         write!(out, "{acknowledged} acknowledged, {lost} lost, {twice} twice, {disordered} out of order, ")?;
@@ -105,7 +105,7 @@ pub struct ConsumerStats {
 /// The result of reading a whole topic.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Drained {
+pub struct TopicContents {
     /// The file with the queue position and ID of every message.
     pub file: PathBuf,
     /// The number of messages whose body differs from the one that was sent.

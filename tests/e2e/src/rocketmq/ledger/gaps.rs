@@ -30,16 +30,16 @@ impl Gap {
 ///
 /// The time before the first acknowledgement is client startup, and does not count. The time after the last one counts:
 /// a producer that stops before it recovers has seen an ongoing outage.
-pub fn longest(acknowledged: &[u64], started: u64, stopped: u64) -> Gap {
-    intervals(acknowledged, started, stopped).into_iter().max_by_key(Gap::length).unwrap_or_default()
+pub fn find_longest_gap(acknowledged: &[u64], started: u64, stopped: u64) -> Gap {
+    intervals_between_acks(acknowledged, started, stopped).into_iter().max_by_key(Gap::length).unwrap_or_default()
 }
 
 /// Returns, for each fault, the longest interval without acknowledgements (gap) that is attributed to it.
 ///
 /// A gap is attributed to every fault that occurs during it or, if there is none, to the last fault before it.
-pub fn gaps(acknowledged: &[u64], started: u64, stopped: u64, faults: &[Fault]) -> Vec<Gap> {
+pub fn longest_gap_per_fault(acknowledged: &[u64], started: u64, stopped: u64, faults: &[Fault]) -> Vec<Gap> {
     let mut longest = vec![Gap::default(); faults.len()];
-    for gap in intervals(acknowledged, started, stopped) {
+    for gap in intervals_between_acks(acknowledged, started, stopped) {
         let falls_into = |fault: &Fault| (gap.begin..gap.end).contains(&fault.at);
         let latest = faults.iter().filter(|fault| fault.at <= gap.begin).map(|fault| fault.at).max();
         let is_free = !faults.iter().any(falls_into);
@@ -54,7 +54,7 @@ pub fn gaps(acknowledged: &[u64], started: u64, stopped: u64, faults: &[Fault]) 
 }
 
 /// Returns the intervals between consecutive acknowledgements, up to the time at which the producer stopped.
-fn intervals(acknowledged: &[u64], started: u64, stopped: u64) -> Vec<Gap> {
+fn intervals_between_acks(acknowledged: &[u64], started: u64, stopped: u64) -> Vec<Gap> {
     let mut edges = acknowledged.to_vec();
     edges.retain(|at| (started..=stopped).contains(at));
     edges.sort_unstable();

@@ -13,7 +13,7 @@ use anyhow::{Context, Result};
 
 /// The position of a message in a topic.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Position {
+pub struct QueuePosition {
     /// The name of the broker group.
     pub broker: String,
     /// The queue ID within the broker group.
@@ -22,7 +22,7 @@ pub struct Position {
     pub offset: u64,
 }
 
-impl std::fmt::Display for Position {
+impl std::fmt::Display for QueuePosition {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{} queue {} offset {}", self.broker, self.queue, self.offset)
     }
@@ -30,50 +30,50 @@ impl std::fmt::Display for Position {
 
 /// A message that a broker acknowledged.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Acknowledged {
+pub struct AckedMessage {
     pub id: String,
     /// The position that the broker returned.
-    pub position: Position,
+    pub position: QueuePosition,
     /// The time of the acknowledgement, in Unix milliseconds.
     pub at: u64,
 }
 
 /// A message that was read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Read {
-    pub position: Position,
+pub struct ReadMessage {
+    pub position: QueuePosition,
     pub id: String,
 }
 
 /// Parses a producer's journal: a tab-separated file with one line for each acknowledged message.
-pub fn acknowledged(file: &Path) -> Result<Vec<Acknowledged>> {
-    records(file, |fields| {
+pub fn parse_acked_messages(file: &Path) -> Result<Vec<AckedMessage>> {
+    parse_tsv_file(file, |fields| {
         let [id, broker, queue, offset, at] = fields else { return None };
-        let position = position(broker, queue, offset)?;
-        Some(Acknowledged { id: (*id).to_owned(), position, at: at.parse().ok()? })
+        let position = parse_position(broker, queue, offset)?;
+        Some(AckedMessage { id: (*id).to_owned(), position, at: at.parse().ok()? })
     })
 }
 
 /// Returns the IDs of acknowledged messages that are missing from a consumer's file of received IDs.
-pub fn never_received(acknowledged: &[Acknowledged], received: &Path) -> Result<Vec<String>> {
-    let ids: BTreeSet<String> = records(received, |fields| Some(fields.concat()))?.into_iter().collect();
+pub fn never_received_ids(acknowledged: &[AckedMessage], received: &Path) -> Result<Vec<String>> {
+    let ids: BTreeSet<String> = parse_tsv_file(received, |fields| Some(fields.concat()))?.into_iter().collect();
     let missing = acknowledged.iter().filter(|message| !ids.contains(&message.id));
     Ok(missing.map(|message| message.id.clone()).collect())
 }
 
 /// Parses the file in which the Java test client lists every message that it read from a topic.
-pub fn drained(file: &Path) -> Result<Vec<Read>> {
-    records(file, |fields| {
+pub fn parse_read_messages(file: &Path) -> Result<Vec<ReadMessage>> {
+    parse_tsv_file(file, |fields| {
         let [broker, queue, offset, id] = fields else { return None };
-        Some(Read { position: position(broker, queue, offset)?, id: (*id).to_owned() })
+        Some(ReadMessage { position: parse_position(broker, queue, offset)?, id: (*id).to_owned() })
     })
 }
 
-fn position(broker: &str, queue: &str, offset: &str) -> Option<Position> {
-    Some(Position { broker: broker.to_owned(), queue: queue.parse().ok()?, offset: offset.parse().ok()? })
+fn parse_position(broker: &str, queue: &str, offset: &str) -> Option<QueuePosition> {
+    Some(QueuePosition { broker: broker.to_owned(), queue: queue.parse().ok()?, offset: offset.parse().ok()? })
 }
 
-fn records<T>(file: &Path, record: impl Fn(&[&str]) -> Option<T>) -> Result<Vec<T>> {
+fn parse_tsv_file<T>(file: &Path, record: impl Fn(&[&str]) -> Option<T>) -> Result<Vec<T>> {
     let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
     // A test client that was killed or is still writing may leave an incomplete last line.
     let complete_lines = text.rfind('\n').and_then(|end| text.get(..end)).unwrap_or_default();

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-use super::{Acknowledged, Position, Read};
+use super::{AckedMessage, QueuePosition, ReadMessage};
 
 /// The maximum number of affected messages that an error lists as examples.
 const MAX_EXAMPLES: usize = 5;
@@ -16,13 +16,13 @@ pub struct Reconciliation {
     /// The number of distinct messages that were read.
     pub read: usize,
     /// Acknowledged messages that cannot be read.
-    pub lost: Vec<Acknowledged>,
+    pub lost: Vec<AckedMessage>,
     /// Acknowledged messages that retention has deleted: their offset is below the queue's minimum offset.
-    pub deleted: Vec<Acknowledged>,
+    pub deleted: Vec<AckedMessage>,
     /// Positions that were acknowledged for more than one message, with the message IDs.
-    pub duplicate_positions: BTreeMap<Position, Vec<String>>,
+    pub duplicate_positions: BTreeMap<QueuePosition, Vec<String>>,
     /// Messages that were read, but not at their acknowledged position.
-    pub misplaced: Vec<Acknowledged>,
+    pub misplaced: Vec<AckedMessage>,
     /// The number of messages that were read more than once.
     pub read_again: usize,
     /// The number of messages that were stored although the producer received no acknowledgement.
@@ -31,8 +31,12 @@ pub struct Reconciliation {
 
 impl Reconciliation {
     /// Compares acknowledged with read messages. `min_offsets` has each queue's minimum offset, by broker group and ID.
-    pub fn new(acknowledged: &[Acknowledged], read: &[Read], min_offsets: &BTreeMap<(String, u32), u64>) -> Self {
-        let mut positions_by_id: BTreeMap<&str, BTreeSet<&Position>> = BTreeMap::new();
+    pub fn new(
+        acknowledged: &[AckedMessage],
+        read: &[ReadMessage],
+        min_offsets: &BTreeMap<(String, u32), u64>,
+    ) -> Self {
+        let mut positions_by_id: BTreeMap<&str, BTreeSet<&QueuePosition>> = BTreeMap::new();
         for read in read {
             positions_by_id.entry(&read.id).or_default().insert(&read.position);
         }
@@ -85,8 +89,8 @@ impl Reconciliation {
     }
 }
 
-fn duplicate_positions(acknowledged: &[Acknowledged]) -> BTreeMap<Position, Vec<String>> {
-    let mut ids: BTreeMap<Position, Vec<String>> = BTreeMap::new();
+fn duplicate_positions(acknowledged: &[AckedMessage]) -> BTreeMap<QueuePosition, Vec<String>> {
+    let mut ids: BTreeMap<QueuePosition, Vec<String>> = BTreeMap::new();
     for message in acknowledged {
         ids.entry(message.position.clone()).or_default().push(message.id.clone());
     }

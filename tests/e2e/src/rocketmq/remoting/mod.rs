@@ -26,7 +26,7 @@ const RESPONSE_FLAG: u32 = 1;
 
 /// RocketMQ's request codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Code {
+pub enum RequestCode {
     /// Commits a consumer group's offset in a queue.
     UpdateConsumerOffset = 15,
     /// Creates or updates a topic on one broker.
@@ -62,19 +62,19 @@ pub enum Code {
 /// A remoting request.
 #[derive(Clone, Debug)]
 pub struct Request {
-    code: Code,
+    code: RequestCode,
     fields: BTreeMap<&'static str, String>,
     body: Vec<u8>,
 }
 
 impl Request {
     /// Creates a request without header fields or body.
-    pub fn new(code: Code) -> Self {
+    pub fn new(code: RequestCode) -> Self {
         Self { code, fields: BTreeMap::new(), body: Vec::new() }
     }
 
     /// Adds a header field.
-    pub fn with(mut self, name: &'static str, value: impl std::fmt::Display) -> Self {
+    pub fn with_field(mut self, name: &'static str, value: impl std::fmt::Display) -> Self {
         self.fields.insert(name, value.to_string());
         self
     }
@@ -95,12 +95,12 @@ impl Request {
 
     /// Tries plaintext first, and then TLS if the server closes the connection.
     fn exchange(&self, address: SocketAddr, deadline: Instant) -> Result<Response> {
-        let response = match self.send_plaintext(address, remaining(deadline)?)? {
+        let response = match self.send_plaintext(address, time_until(deadline)?)? {
             Some(response) => response,
-            None => tls::exchange(address, &self.frame()?, remaining(deadline)?)?,
+            None => tls::exchange(address, &self.encode_frame()?, time_until(deadline)?)?,
         };
         ensure!(
-            response.opaque == OPAQUE && response.flag & RESPONSE_FLAG != 0,
+            response.opaque == REQUEST_ID && response.flag & RESPONSE_FLAG != 0,
             "the answer belongs to another question"
         );
         if response.code != 0 {
@@ -113,10 +113,10 @@ impl Request {
     /// Sends the request without TLS. Returns `None` if the server closes the connection.
     pub fn send_plaintext(&self, address: SocketAddr, timeout: Duration) -> Result<Option<Response>> {
         let deadline = Instant::now() + timeout;
-        let mut stream = TcpStream::connect_timeout(&address, remaining(deadline)?)?;
-        stream.set_write_timeout(Some(remaining(deadline)?))?;
-        stream.write_all(&self.frame()?)?;
-        stream.set_read_timeout(Some(remaining(deadline)?))?;
+        let mut stream = TcpStream::connect_timeout(&address, time_until(deadline)?)?;
+        stream.set_write_timeout(Some(time_until(deadline)?))?;
+        stream.write_all(&self.encode_frame()?)?;
+        stream.set_read_timeout(Some(time_until(deadline)?))?;
         match stream.peek(&mut [0]) {
             Ok(0) => return Ok(None),
             Err(error) if error.kind() == ErrorKind::ConnectionReset => return Ok(None),
@@ -125,12 +125,12 @@ impl Request {
         Response::read(&mut DeadlineStream { stream, deadline }).map(Some)
     }
 
-    fn frame(&self) -> Result<Vec<u8>> {
+    fn encode_frame(&self) -> Result<Vec<u8>> {
         let header = RequestHeader {
             code: self.code as i32,
             language: "OTHER",
             version: 0,
-            opaque: OPAQUE,
+            opaque: REQUEST_ID,
             flag: 0,
             ext_fields: &self.fields,
         };
@@ -145,7 +145,7 @@ impl Request {
 }
 
 /// The request ID. It can be constant, because each connection carries one request.
-const OPAQUE: i32 = 1;
+const REQUEST_ID: i32 = 1;
 
 /// A TCP stream whose reads fail after a deadline.
 struct DeadlineStream {
@@ -155,7 +155,7 @@ struct DeadlineStream {
 
 impl Read for DeadlineStream {
     fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
-        let remaining = remaining(self.deadline).map_err(std::io::Error::other)?;
+        let remaining = time_until(self.deadline).map_err(std::io::Error::other)?;
         self.stream.set_read_timeout(Some(remaining))?;
         self.stream.read(buffer)
     }
@@ -213,9 +213,9 @@ impl Response {
     }
 
     fn read(stream: &mut impl Read) -> Result<Self> {
-        let length = read_number(stream)?;
+        let length = read_u32(stream)?;
         ensure!((4..=MAX_FRAME_BYTES).contains(&length), "an answer of {length} bytes is no answer");
-        let header_length = read_number(stream)? & HEADER_LENGTH_MASK;
+        let header_length = read_u32(stream)? & HEADER_LENGTH_MASK;
         let Some(body_length) = (length - 4).checked_sub(header_length) else {
             bail!("the header of {header_length} bytes is longer than the answer of {length}");
         };
@@ -225,7 +225,7 @@ impl Response {
     }
 }
 
-fn read_number(stream: &mut impl Read) -> Result<u32> {
+fn read_u32(stream: &mut impl Read) -> Result<u32> {
     let bytes = read_bytes(stream, 4)?;
     Ok(bytes.iter().fold(0, |number, byte| number << 8 | u32::from(*byte)))
 }
@@ -236,7 +236,7 @@ fn read_bytes(stream: &mut impl Read, count: u32) -> Result<Vec<u8>> {
     Ok(bytes)
 }
 
-fn remaining(deadline: Instant) -> Result<Duration> {
+fn time_until(deadline: Instant) -> Result<Duration> {
     let remaining = deadline.saturating_duration_since(Instant::now());
     ensure!(!remaining.is_zero(), "no answer in time");
     Ok(remaining)

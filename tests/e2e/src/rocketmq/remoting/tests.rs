@@ -7,7 +7,7 @@ use super::*;
 
 const TIMEOUT: Duration = Duration::from_millis(500);
 
-fn frame(header: &str, body: &str) -> Vec<u8> {
+fn encode_frame(header: &str, body: &str) -> Vec<u8> {
     let length = |text: &str| u32::try_from(text.len()).unwrap();
     let mut frame = (4 + length(header) + length(body)).to_be_bytes().to_vec();
     frame.extend(length(header).to_be_bytes());
@@ -16,7 +16,7 @@ fn frame(header: &str, body: &str) -> Vec<u8> {
 }
 
 /// Sends a request to a mock server that replies with these chunks. Returns the result and the received request.
-fn ask(chunks: Vec<Vec<u8>>) -> (Result<Response>, String) {
+fn send_to_mock_server(chunks: Vec<Vec<u8>>) -> (Result<Response>, String) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
     let server = thread::spawn(move || {
@@ -29,15 +29,16 @@ fn ask(chunks: Vec<Vec<u8>>) -> (Result<Response>, String) {
         }
         String::from_utf8_lossy(request.get(8..count).unwrap()).into_owned()
     });
-    let response = Request::new(Code::ClusterInfo).with("topic", "T").with_body(b"!".to_vec()).send(address, TIMEOUT);
+    let response =
+        Request::new(RequestCode::ClusterInfo).with_field("topic", "T").with_body(b"!".to_vec()).send(address, TIMEOUT);
     (response, server.join().unwrap())
 }
 
 #[test]
 fn a_chunked_response_is_reassembled() {
-    let bytes = frame(r#"{"code":0,"opaque":1,"flag":1}"#, r"{0:1}");
+    let bytes = encode_frame(r#"{"code":0,"opaque":1,"flag":1}"#, r"{0:1}");
     let (first, second) = bytes.split_at(6);
-    let (response, request) = ask(vec![first.to_vec(), second.to_vec()]);
+    let (response, request) = send_to_mock_server(vec![first.to_vec(), second.to_vec()]);
     let response = response.unwrap();
     assert_eq!(response.body::<BTreeMap<String, u32>>().unwrap()["0"], 1);
     assert!(request.starts_with(r#"{"code":106,"#), "{request}");
@@ -48,15 +49,15 @@ fn a_chunked_response_is_reassembled() {
 fn invalid_responses_are_reported() {
     let refusal = r#"{"code":17,"opaque":1,"flag":1,"remark":"no topic\n at x"}"#;
     let cases = [
-        (frame(refusal, ""), "refused with code 17: no topic"),
-        (frame(r#"{"code":0,"opaque":2,"flag":1}"#, ""), "another question"),
-        (frame(r#"{"code":0,"opaque":1,"flag":0}"#, ""), "another question"),
+        (encode_frame(refusal, ""), "refused with code 17: no topic"),
+        (encode_frame(r#"{"code":0,"opaque":2,"flag":1}"#, ""), "another question"),
+        (encode_frame(r#"{"code":0,"opaque":1,"flag":0}"#, ""), "another question"),
         (b"HTTP/1.1 400 Bad Request".to_vec(), "is no answer"),
         (vec![0, 0, 0, 8, 0, 0, 0, 200], "longer than the answer"),
         (vec![0, 0], "closed in the middle"),
     ];
     for (bytes, want) in cases {
-        let error = format!("{:#}", ask(vec![bytes]).0.unwrap_err());
+        let error = format!("{:#}", send_to_mock_server(vec![bytes]).0.unwrap_err());
         assert!(error.contains("for ClusterInfo") && error.contains(want), "{want}: {error}");
     }
 }
@@ -65,13 +66,13 @@ fn invalid_responses_are_reported() {
 fn an_unresponsive_server_times_out() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let begin = Instant::now();
-    let error = Request::new(Code::ClusterInfo).send(listener.local_addr().unwrap(), TIMEOUT).unwrap_err();
+    let error = Request::new(RequestCode::ClusterInfo).send(listener.local_addr().unwrap(), TIMEOUT).unwrap_err();
     assert!(begin.elapsed() < 4 * TIMEOUT, "{error:#}");
 }
 
 #[test]
 fn an_error_response_keeps_its_code() {
-    let (response, _) = ask(vec![frame(r#"{"code":17,"opaque":1,"flag":1}"#, "")]);
+    let (response, _) = send_to_mock_server(vec![encode_frame(r#"{"code":17,"opaque":1,"flag":1}"#, "")]);
     let error = response.unwrap_err();
     assert_eq!(error.downcast_ref::<ErrorResponse>().map(|refused| refused.code), Some(17));
 }

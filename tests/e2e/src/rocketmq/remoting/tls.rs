@@ -11,7 +11,7 @@ use super::Response;
 
 /// Sends a frame over TLS, without verifying the server's certificate.
 pub(super) fn exchange(address: SocketAddr, frame: &[u8], timeout: Duration) -> Result<Response> {
-    let mut client = client(address, timeout);
+    let mut client = openssl_client_command(address, timeout);
     let mut child = client.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
     let mut request = child.stdin.take().context("a client without stdin")?;
     let response = request.write_all(frame).map_err(Into::into);
@@ -22,7 +22,7 @@ pub(super) fn exchange(address: SocketAddr, frame: &[u8], timeout: Duration) -> 
     response
 }
 
-fn client(address: SocketAddr, timeout: Duration) -> Command {
+fn openssl_client_command(address: SocketAddr, timeout: Duration) -> Command {
     let mut command = Command::new("timeout");
     command.arg(timeout.as_secs_f32().to_string());
     command.args(["openssl", "s_client", "-quiet", "-no_ign_eof", "-connect", &address.to_string()]);

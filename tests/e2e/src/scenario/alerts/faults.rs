@@ -9,37 +9,37 @@ use anyhow::{Context, Result, ensure};
 use nix::sys::statvfs::statvfs;
 use serde_json::Value;
 
-use super::super::faults::leader;
-use super::super::harness::{GROUP, Harness, boot};
+use super::super::faults::await_master;
+use super::super::harness::{GROUP, Harness, await_cluster_ready};
 use super::super::proxies;
 use super::super::traffic::{ClientKind, Traffic, create_topic};
-use super::MONITORED;
+use super::MONITORED_VALUES_ARGS;
 use crate::kubelet::pods::PodHandle;
-use crate::kubelet::volumes::node_path;
+use crate::kubelet::volumes::node_disk_path;
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::prometheus::{Alert, Prometheus};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::sandbox::tmpfs;
+use crate::sandbox::mount_tmpfs;
 
 /// The tmpfs options of each broker's disk.
-const DISK: &str = "size=512m";
+const DISK_TMPFS_OPTIONS: &str = "size=512m";
 
 /// The disk usage to fill up to: above the alert's threshold, and below the ratio at which a broker rejects writes.
-const FULL_RATIO: f64 = 0.87;
+const DISK_FULL_RATIO: f64 = 0.87;
 
 const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
 /// How long a healthy cluster is watched: longer than any alert's `for` (ten minutes, shortened tenfold) plus a scrape.
-const QUIET_TIME: Duration = Duration::from_secs(66);
+const NO_ALERT_PERIOD: Duration = Duration::from_secs(66);
 const FIRING_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// The name and severity of an expected alert.
-type Expected = (&'static str, &'static str);
+type ExpectedAlert = (&'static str, &'static str);
 
 /// The alerts expected when one server of each kind is down, a disk is almost full, and consumers hang or leave.
-const SINGLE_FAULTS: &[Expected] = &[
+const SINGLE_FAULT_ALERTS: &[ExpectedAlert] = &[
     ("RocketMQConsumersBehind", "critical"),
     ("RocketMQConsumersGone", "critical"),
     ("RocketMQControllerMissing", "warning"),
@@ -47,61 +47,67 @@ const SINGLE_FAULTS: &[Expected] = &[
     ("RocketMQDiskAlmostFull", "critical"),
     ("RocketMQProxyFailing", "critical"),
 ];
-const ONE_COPY: &[Expected] = &[("RocketMQCopyMissing", "critical"), ("RocketMQSendsRefused", "critical")];
-const NO_MASTER: &[Expected] = &[("RocketMQNoMaster", "critical")];
-const ALL_DOWN: &[Expected] = &[("RocketMQNotScraped", "critical")];
+const REPLICAS_DOWN_ALERTS: &[ExpectedAlert] =
+    &[("RocketMQCopyMissing", "critical"), ("RocketMQSendsRefused", "critical")];
+const NO_MASTER_ALERTS: &[ExpectedAlert] = &[("RocketMQNoMaster", "critical")];
+const ALL_DOWN_ALERTS: &[ExpectedAlert] = &[("RocketMQNotScraped", "critical")];
 
 pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let mut release = Release::prepare(&harness.testbed, "alerts", &MONITORED, |_| Ok(()))?;
-    let disks = disks(&release)?;
-    disks.iter().try_for_each(|(_, dir)| tmpfs(dir, DISK))?;
-    Assertion::ApiServer.attribute(release.apply(&release.objects))?;
+    let mut release = Release::prepare(&harness.testbed, "alerts", &MONITORED_VALUES_ARGS, |_| Ok(()))?;
+    let disks = broker_volume_dirs(&release)?;
+    disks.iter().try_for_each(|(_, dir)| mount_tmpfs(dir, DISK_TMPFS_OPTIONS))?;
+    Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
     release.applied = Instant::now();
-    boot(&release, measured)?;
+    await_cluster_ready(&release, measured)?;
     proxies::await_ready(&release)?;
-    let mut watch =
-        Watch { prometheus: Assertion::Alerts.attribute(Prometheus::start(&release))?, allowed: Vec::new() };
+    let mut watch = AlertWatcher {
+        prometheus: Assertion::Alerts.attribute_error(Prometheus::start(&release))?,
+        allowed: Vec::new(),
+    };
     let traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     let (driver, topic) = (traffic.driver(), create_topic(&release, GROUP, TOPIC_TIMEOUT)?);
-    driver.produce(&topic, Duration::from_millis(20), None)?;
-    driver.consume(&topic, "leaving")?;
-    watch.is_quiet(QUIET_TIME)?;
+    driver.start_producing(&topic, Duration::from_millis(20), None)?;
+    driver.start_consuming(&topic, "leaving")?;
+    watch.check_no_unexpected_alerts(NO_ALERT_PERIOD)?;
 
     log_progress("consumers hang and leave, a disk fills, a proxy, a controller and a replica are down");
-    let (_, master) = leader(&release, GROUP)?;
+    let (_, master) = await_master(&release, GROUP)?;
     let replicas: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.name != master.name).collect();
     let [first, second] = replicas.as_slice() else { anyhow::bail!("{} replicas", replicas.len()) };
     driver.consume_and_hang(&topic, "hanging")?;
     driver.stop_consuming(&topic, "leaving")?;
-    fill(&disks.iter().find(|(pod, _)| *pod == second.name).context("a broker without a disk")?.1)?;
+    fill_disk(&disks.iter().find(|(pod, _)| *pod == second.name).context("a broker without a disk")?.1)?;
     for component in ["proxy", "controller"] {
-        take_down(release.pods(component).first().with_context(|| format!("no {component} runs"))?);
+        kill_without_restart(release.pods(component).first().with_context(|| format!("no {component} runs"))?);
     }
-    take_down(first);
-    watch.await_firing(SINGLE_FAULTS, measured)?;
+    kill_without_restart(first);
+    watch.await_firing(SINGLE_FAULT_ALERTS, measured)?;
 
     log_progress("the second replica is down");
-    take_down(second);
-    watch.await_firing(ONE_COPY, measured)?;
+    kill_without_restart(second);
+    watch.await_firing(REPLICAS_DOWN_ALERTS, measured)?;
 
     log_progress("the master is down");
-    take_down(&master);
-    watch.await_firing(NO_MASTER, measured)?;
+    kill_without_restart(&master);
+    watch.await_firing(NO_MASTER_ALERTS, measured)?;
 
     log_progress("everything is down");
-    ["proxy", "controller"].iter().flat_map(|component| release.pods(component)).for_each(|pod| take_down(&pod));
-    watch.await_firing(ALL_DOWN, measured)?;
+    ["proxy", "controller"]
+        .iter()
+        .flat_map(|component| release.pods(component))
+        .for_each(|pod| kill_without_restart(&pod));
+    watch.await_firing(ALL_DOWN_ALERTS, measured)?;
     harness.testbed.force_drain_namespace(&release.namespace)
 }
 
-fn take_down(pod: &PodHandle) {
+fn kill_without_restart(pod: &PodHandle) {
     pod.block_restart();
     pod.kill();
 }
 
 /// Returns each broker's Pod name and volume directory.
-fn disks(release: &Release) -> Result<Vec<(String, PathBuf)>> {
+fn broker_volume_dirs(release: &Release) -> Result<Vec<(String, PathBuf)>> {
     let prefix = format!("{}-{GROUP}-", release.namespace);
     let volumes = release.objects.iter().filter(|object| object["kind"] == "PersistentVolume");
     let mut disks = Vec::new();
@@ -111,7 +117,7 @@ fn disks(release: &Release) -> Result<Vec<(String, PathBuf)>> {
         let name = text("/metadata/name")?;
         let node = text("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0")?;
         if let Some(ordinal) = name.strip_prefix(&prefix).and_then(|rest| rest.strip_suffix("-store")) {
-            let dir = node_path(&release.testbed.scratch, node, text("/spec/local/path")?);
+            let dir = node_disk_path(&release.testbed.scratch, node, text("/spec/local/path")?);
             disks.push((format!("{GROUP}-{ordinal}"), dir));
         }
     }
@@ -120,53 +126,53 @@ fn disks(release: &Release) -> Result<Vec<(String, PathBuf)>> {
 }
 
 /// Writes a filler file until the disk is full enough to trigger the disk usage alert.
-fn fill(dir: &Path) -> Result<()> {
+fn fill_disk(dir: &Path) -> Result<()> {
     let mut file = std::fs::File::create(dir.join("somebody-elses-backup"))?;
     let chunk = vec![0; 1 << 20];
-    while usage(dir)? < FULL_RATIO {
+    while disk_usage_ratio(dir)? < DISK_FULL_RATIO {
         file.write_all(&chunk)?;
     }
     Ok(())
 }
 
 #[expect(clippy::cast_precision_loss, reason = "a ratio of blocks")]
-fn usage(dir: &Path) -> Result<f64> {
+fn disk_usage_ratio(dir: &Path) -> Result<f64> {
     let disk = statvfs(dir)?;
     Ok(1.0 - disk.blocks_free() as f64 / disk.blocks() as f64)
 }
 
 /// A running Prometheus, and the alerts that the faults injected so far allow to fire.
-struct Watch {
+struct AlertWatcher {
     prometheus: Prometheus,
-    allowed: Vec<Expected>,
+    allowed: Vec<ExpectedAlert>,
 }
 
-impl Watch {
+impl AlertWatcher {
     /// Returns the firing alerts. Fails if an alert fires that no injected fault explains.
-    fn firing(&self) -> Result<BTreeSet<Alert>> {
-        let firing = self.prometheus.firing()?;
+    fn firing_alerts(&self) -> Result<BTreeSet<Alert>> {
+        let firing = self.prometheus.firing_alerts()?;
         let is_allowed = |alert: &Alert| self.allowed.contains(&(&alert.name, &alert.severity));
         let unexpected: Vec<&Alert> = firing.iter().filter(|alert| !is_allowed(alert)).collect();
         Assertion::Alerts.check(unexpected.is_empty(), || format!("fires without a fault: {unexpected:?}"))?;
         Ok(firing)
     }
 
-    fn is_quiet(&self, time: Duration) -> Result<()> {
+    fn check_no_unexpected_alerts(&self, time: Duration) -> Result<()> {
         let begin = Instant::now();
         while begin.elapsed() < time {
-            self.firing()?;
+            self.firing_alerts()?;
             std::thread::sleep(Duration::from_secs(1));
         }
         Ok(())
     }
 
     /// Adds the `expected` alerts to the allowed alerts, and waits until each of them has fired.
-    fn await_firing(&mut self, expected: &[Expected], measured: &mut Measurements) -> Result<()> {
+    fn await_firing(&mut self, expected: &[ExpectedAlert], measured: &mut Measurements) -> Result<()> {
         let begin = Instant::now();
         self.allowed.extend(expected);
         let mut missing = expected.to_vec();
         let fired = wait_for("alert", FIRING_TIMEOUT, || {
-            let firing = self.firing()?;
+            let firing = self.firing_alerts()?;
             missing.retain(|(name, severity)| {
                 let found = firing.iter().find(|alert| alert.name == *name && alert.severity == *severity);
                 if let Some(alert) = found {
@@ -178,6 +184,6 @@ impl Watch {
             });
             Ok(missing.is_empty().then_some(()))
         });
-        Assertion::Alerts.attribute(fired.with_context(|| format!("missing: {missing:?}")))
+        Assertion::Alerts.attribute_error(fired.with_context(|| format!("missing: {missing:?}")))
     }
 }

@@ -10,90 +10,90 @@ use serde_json::Value;
 
 use super::harness::{GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario};
+use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::process::wait_for;
-use crate::prometheus::{Prometheus, rules};
+use crate::prometheus::{Prometheus, extract_rule_file};
 use crate::release::Release;
-use crate::report::assertion::{Assertion, Failed};
+use crate::report::assertion::{Assertion, AssertionFailure};
 use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
-pub const SERIES: Scenario = Scenario {
+pub const SERIES_SCENARIO: Scenario = Scenario {
     name: "series",
     about: "a live scrape has every series that alerts and panels query, each panel has data, and a nonexistent series \
             is detected",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Prometheus],
-    run: series,
+    run: run_series_scenario,
 };
 
 pub const SCENARIO: Scenario = Scenario {
     name: "alerts",
     about: "a real Prometheus fires no alert for a healthy monitored.yaml, and fires each alert for its own fault",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Prometheus],
     run: faults::run,
 };
 
-const MONITORED: [&str; 4] = ["-f", "examples/monitored.yaml", "-f", "tests/e2e/values/monitored.yaml"];
+const MONITORED_VALUES_ARGS: [&str; 4] = ["-f", "examples/monitored.yaml", "-f", "tests/e2e/values/monitored.yaml"];
 
 /// The `--set` values of the smallest cluster that exports every Prometheus series.
-const SMALL: &str =
+const SMALL_CLUSTER_VALUES: &str =
     "mode=standalone,broker.replicas=1,namesrv.replicas=1,proxy.replicas=1,console.enabled=false,toolbox.enabled=false";
 
 /// The time to wait for metric data. A `rate()` has no result until Prometheus has scraped twice.
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(30);
 
-fn series(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_series_scenario(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let arguments = [&MONITORED[..], &["--set", SMALL]].concat();
-    let release = Assertion::ApiServer.attribute(Release::install(&harness.testbed, "series", &arguments))?;
+    let arguments = [&MONITORED_VALUES_ARGS[..], &["--set", SMALL_CLUSTER_VALUES]].concat();
+    let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "series", &arguments))?;
     await_groups(&release, &[GROUP], 1, measured)?;
-    let prometheus = Assertion::Alerts.attribute(Prometheus::start(&release))?;
+    let prometheus = Assertion::Alerts.attribute_error(Prometheus::start(&release))?;
     let traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     // Render controller mode too: it has additional alert rules, which query the same series as standalone mode.
     let all = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
-    let mut queries = panels(&release.objects)?;
-    queries.extend(alerts(&all)?);
-    have_series(&prometheus, &queries, SCRAPE_TIMEOUT)?;
-    have_data(&prometheus, &panels(&release.objects)?)?;
-    measured.notes.push(format!("{} series in {} queries", names(&queries).len(), queries.len()));
-    detects_missing_series(&prometheus, &queries)?;
+    let mut queries = panel_queries(&release.objects)?;
+    queries.extend(alert_queries(&all)?);
+    await_all_series(&prometheus, &queries, SCRAPE_TIMEOUT)?;
+    await_panel_data(&prometheus, &panel_queries(&release.objects)?)?;
+    measured.notes.push(format!("{} series in {} queries", metric_names(&queries).len(), queries.len()));
+    check_missing_series_detected(&prometheus, &queries)?;
     drop(traffic);
     harness.delete_release(&release)
 }
 
 /// Negative control: renames a metric in the queries, and checks that the series is then reported as missing.
-fn detects_missing_series(prometheus: &Prometheus, queries: &[String]) -> Result<()> {
+fn check_missing_series_detected(prometheus: &Prometheus, queries: &[String]) -> Result<()> {
     let renamed: Vec<String> = queries.iter().map(|query| query.replace("_lag_messages{", "_lag{")).collect();
     ensure!(renamed != queries, "no query has the series that is to be renamed");
-    let result = have_series(prometheus, &renamed, Duration::ZERO);
-    let failed = result.as_ref().err().and_then(Failed::assertion_of);
+    let result = await_all_series(prometheus, &renamed, Duration::ZERO);
+    let failed = result.as_ref().err().and_then(AssertionFailure::assertion_of);
     Assertion::Series
         .check(failed == Some(Assertion::Series), || "a series that does not exist is not missed".to_owned())
 }
 
 /// Waits until there is a sample of every series that the queries name.
-fn have_series(prometheus: &Prometheus, queries: &[String], limit: Duration) -> Result<()> {
-    let names = names(queries);
+fn await_all_series(prometheus: &Prometheus, queries: &[String], limit: Duration) -> Result<()> {
+    let names = metric_names(queries);
     let mut missing = names.clone();
     let series_result = wait_for("sample of every series", limit, || {
         missing.retain(|name| prometheus.query(name).map_or(true, |series_result| series_result.is_empty()));
         Ok(missing.is_empty().then_some(()))
     });
-    Assertion::Series.attribute(series_result.with_context(|| format!("missing: {missing:?}")))
+    Assertion::Series.attribute_error(series_result.with_context(|| format!("missing: {missing:?}")))
 }
 
-fn have_data(prometheus: &Prometheus, panels: &[String]) -> Result<()> {
+fn await_panel_data(prometheus: &Prometheus, panels: &[String]) -> Result<()> {
     for panel in panels {
         let data = wait_for("data", SCRAPE_TIMEOUT, || Ok((!prometheus.query(panel)?.is_empty()).then_some(())));
-        Assertion::Series.attribute(data.with_context(|| panel.clone()))?;
+        Assertion::Series.attribute_error(data.with_context(|| panel.clone()))?;
     }
     Ok(())
 }
 
 /// Returns the metric names in the queries. Each name precedes a `{`.
-fn names(queries: &[String]) -> BTreeSet<String> {
+fn metric_names(queries: &[String]) -> BTreeSet<String> {
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let pieces =
         queries.iter().flat_map(|query| query.split_inclusive('{').filter_map(|piece| piece.strip_suffix('{')));
@@ -102,7 +102,7 @@ fn names(queries: &[String]) -> BTreeSet<String> {
 }
 
 /// Returns the query of every panel in the rendered Grafana dashboards.
-fn panels(objects: &[Value]) -> Result<Vec<String>> {
+fn panel_queries(objects: &[Value]) -> Result<Vec<String>> {
     let dashboards = objects.iter().filter(|object| object["metadata"]["labels"]["grafana_dashboard"] == "1");
     let texts = dashboards.filter_map(|object| object["data"].as_object()).flat_map(|data| data.values());
     let mut queries = Vec::new();
@@ -117,8 +117,8 @@ fn panels(objects: &[Value]) -> Result<Vec<String>> {
 }
 
 /// Returns the query of every alert.
-fn alerts(objects: &[Value]) -> Result<Vec<String>> {
-    let rules = rules(objects)?;
+fn alert_queries(objects: &[Value]) -> Result<Vec<String>> {
+    let rules = extract_rule_file(objects)?;
     let groups = rules["groups"].as_array().context("rules without groups")?;
     let rules = groups.iter().flat_map(|group| group["rules"].as_array().into_iter().flatten());
     Ok(rules.filter_map(|rule| rule["expr"].as_str()).map(str::to_owned).collect())

@@ -15,20 +15,20 @@ pub fn ensure_subset(rendered: &[Value], live: &[Value]) -> Result<()> {
 pub fn differences(rendered: &Value, live: &Value) -> Vec<String> {
     let mut mismatches = Vec::new();
     let name = format!("{} {}", rendered["kind"], rendered["metadata"]["name"]);
-    walk(rendered, live, &name, &mut mismatches);
+    collect_mismatches(rendered, live, &name, &mut mismatches);
     mismatches
 }
 
-fn walk(rendered: &Value, live: &Value, path: &str, mismatches: &mut Vec<String>) {
+fn collect_mismatches(rendered: &Value, live: &Value, path: &str, mismatches: &mut Vec<String>) {
     match (rendered, live) {
         (Value::Object(fields), Value::Object(_)) => {
             for (key, value) in fields {
-                walk(value, &live[key], &format!("{path}.{key}"), mismatches);
+                collect_mismatches(value, &live[key], &format!("{path}.{key}"), mismatches);
             }
         }
         (Value::Array(items), Value::Array(others)) if items.len() == others.len() => {
             for (index, (item, other)) in items.iter().zip(others).enumerate() {
-                walk(item, other, &format!("{path}[{index}]"), mismatches);
+                collect_mismatches(item, other, &format!("{path}[{index}]"), mismatches);
             }
         }
         _ if rendered == live => {}
@@ -41,7 +41,7 @@ fn walk(rendered: &Value, live: &Value, path: &str, mismatches: &mut Vec<String>
 /// Fields that controllers add in between are ignored.
 pub fn ensure_same(before: &[Value], after: &[Value]) -> Result<()> {
     for (before, after) in before.iter().zip(after) {
-        let (before, after) = (applied(before), applied(after));
+        let (before, after) = (without_server_fields(before), without_server_fields(after));
         let changed = differences(&before, &after);
         ensure!(changed.is_empty(), "the second apply has changed something:\n{}", changed.join("\n"));
     }
@@ -50,7 +50,7 @@ pub fn ensure_same(before: &[Value], after: &[Value]) -> Result<()> {
 
 /// Returns an object without its status, its `resourceVersion`, and the `managedFields` entries of non-apply
 /// operations.
-fn applied(object: &Value) -> Value {
+fn without_server_fields(object: &Value) -> Value {
     let mut object = object.clone();
     if let Some(fields) = object.as_object_mut() {
         fields.remove("status");

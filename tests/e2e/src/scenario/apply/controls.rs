@@ -13,26 +13,26 @@ const NAMESPACE: &str = "controls";
 /// Checks that a modified live object, an unknown field and a Pod Security violation are each detected.
 pub fn check(testbed: &Testbed) -> Result<()> {
     testbed.create_namespace(NAMESPACE)?;
-    let objects = manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &["-f", "examples/minimal.yaml"])?;
+    let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &["-f", "examples/minimal.yaml"])?;
     super::apply(testbed.client(), &objects)?;
     let statefulset = find(&objects, "StatefulSet", "rocketmq-broker")?;
     let mut volumes = statefulset["spec"]["template"]["spec"]["volumes"].as_array().into_iter().flatten();
     let config =
         volumes.find(|volume| volume["name"] == "config").and_then(|volume| volume["configMap"]["name"].as_str());
-    difference(testbed, find(&objects, "ConfigMap", config.context("the brokers have no config volume")?)?)?;
-    unknown_field(testbed, statefulset)?;
-    warning(testbed, statefulset)?;
+    check_drift_detected(testbed, find(&objects, "ConfigMap", config.context("the brokers have no config volume")?)?)?;
+    check_unknown_field_rejected(testbed, statefulset)?;
+    check_pod_security_warning(testbed, statefulset)?;
     testbed.drain_namespace(NAMESPACE)
 }
 
-fn difference(testbed: &Testbed, config: &Value) -> Result<()> {
+fn check_drift_detected(testbed: &Testbed, config: &Value) -> Result<()> {
     testbed.client().patch(config, "", &json!({"data": {"rocketmq-broker-0.conf": "listenPort=1\n"}}))?;
-    let found = differences(config, &testbed.client().read(config)?);
+    let found = differences(config, &testbed.client().get_live(config)?);
     ensure!(found.len() == 1, "a planted difference was seen as {found:?}");
     Ok(())
 }
 
-fn unknown_field(testbed: &Testbed, statefulset: &Value) -> Result<()> {
+fn check_unknown_field_rejected(testbed: &Testbed, statefulset: &Value) -> Result<()> {
     let mut broken = statefulset.clone();
     broken["spec"]["replicaz"] = json!(3);
     let rejected = super::kubectl_apply(testbed, &[broken]).err().context("an unknown field was taken")?;
@@ -40,7 +40,7 @@ fn unknown_field(testbed: &Testbed, statefulset: &Value) -> Result<()> {
     Ok(())
 }
 
-fn warning(testbed: &Testbed, statefulset: &Value) -> Result<()> {
+fn check_pod_security_warning(testbed: &Testbed, statefulset: &Value) -> Result<()> {
     let mut loose = statefulset.clone();
     loose["metadata"]["name"] = json!("loose");
     loose["spec"]["template"]["spec"]["containers"][0]["securityContext"] = json!({});

@@ -18,7 +18,7 @@ use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Value, json};
 
 use super::harness::Harness;
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::control_plane::client::{ApiError, Client};
 use crate::manifest;
 use crate::release::Release;
@@ -30,15 +30,15 @@ pub const SCENARIO: Scenario = Scenario {
     name: "apply",
     about: "the API server accepts every example and hardened manifest; one example in five is also applied twice and \
             updated",
-    extent: Extent::Always,
+    tier: RunTier::Always,
     tools: &[],
     run: |harness, measured| run(harness, measured, 5),
 };
 
-pub const THOROUGH: Scenario = Scenario {
+pub const ALL_EXAMPLES_SCENARIO: Scenario = Scenario {
     name: "apply-all",
     about: "`apply`, with every example applied twice to a non-empty namespace and updated",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run: |harness, measured| run(harness, measured, 1),
 };
@@ -48,24 +48,25 @@ fn run(harness: &mut Harness, measured: &mut Measurements, sample: usize) -> Res
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
-    let examples = examples(testbed)?;
+    let examples = example_paths(testbed)?;
     for (index, example) in examples.iter().enumerate() {
         let stem = example.trim_start_matches("examples/").trim_end_matches(".yaml");
-        let mut accepted = in_empty_namespace(testbed, example, &format!("empty-{sample}-{stem}"));
+        let mut accepted = apply_to_empty_namespace(testbed, example, &format!("empty-{sample}-{stem}"));
         if index % sample == 0 {
-            accepted = accepted.and_then(|()| in_used_namespace(testbed, example, &format!("used-{sample}-{stem}")));
+            accepted =
+                accepted.and_then(|()| apply_to_used_namespace(testbed, example, &format!("used-{sample}-{stem}")));
         }
-        Assertion::ApiServer.attribute(accepted.with_context(|| example.clone()))?;
+        Assertion::ApiServer.attribute_error(accepted.with_context(|| example.clone()))?;
     }
     measured.notes.push(format!("{} examples", examples.len()));
-    let hardened = Assertion::ApiServer.attribute(streams::check(testbed))?;
+    let hardened = Assertion::ApiServer.attribute_error(streams::check(testbed))?;
     measured.notes.push(format!("{hardened} objects of hardened streams of others"));
-    Assertion::ApiServer.attribute(controls::check(testbed))?;
+    Assertion::ApiServer.attribute_error(controls::check(testbed))?;
     testbed.restore_nodes()
 }
 
 /// Returns the paths of all examples, relative to the repository root.
-pub fn examples(testbed: &Testbed) -> Result<Vec<String>> {
+pub fn example_paths(testbed: &Testbed) -> Result<Vec<String>> {
     let entries = std::fs::read_dir(testbed.tools.project.join("examples"))?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<PathBuf>>>()?;
     let names = paths.iter().filter_map(|path| path.file_name()?.to_str());
@@ -76,29 +77,29 @@ pub fn examples(testbed: &Testbed) -> Result<Vec<String>> {
 }
 
 /// Applies an example to an empty namespace with `kubectl`, as a user would.
-fn in_empty_namespace(testbed: &Testbed, example: &str, namespace: &str) -> Result<()> {
-    let mut objects = manifest::render(&testbed.tools, Release::NAME, namespace, &["-f", example])?;
+fn apply_to_empty_namespace(testbed: &Testbed, example: &str, namespace: &str) -> Result<()> {
+    let mut objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, namespace, &["-f", example])?;
     testbed.create_namespace_for(&objects, namespace)?;
     objects.extend(manifest::render(
         &testbed.tools,
-        Release::NAME,
+        Release::DEFAULT_NAME,
         namespace,
         &["-f", example, "--only", "smoke-test"],
     )?);
     kubectl_apply(testbed, &objects)?;
-    compare::ensure_subset(&objects, &live(testbed.client(), &objects)?)?;
+    compare::ensure_subset(&objects, &read_live_objects(testbed.client(), &objects)?)?;
     testbed.drain_namespace(namespace)
 }
 
-fn in_used_namespace(testbed: &Testbed, example: &str, namespace: &str) -> Result<()> {
-    let objects = manifest::render(&testbed.tools, Release::NAME, namespace, &["-f", example])?;
+fn apply_to_used_namespace(testbed: &Testbed, example: &str, namespace: &str) -> Result<()> {
+    let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, namespace, &["-f", example])?;
     testbed.create_namespace_for(&objects, namespace)?;
     create_unrelated_objects(testbed, namespace)?;
     apply(testbed.client(), &objects)?;
-    let once = live(testbed.client(), &objects)?;
+    let once = read_live_objects(testbed.client(), &objects)?;
     compare::ensure_subset(&objects, &once)?;
     apply(testbed.client(), &objects)?;
-    compare::ensure_same(&once, &live(testbed.client(), &objects)?)?;
+    compare::ensure_same(&once, &read_live_objects(testbed.client(), &objects)?)?;
     upgrade::check(testbed, namespace, example, &objects)?;
     testbed.drain_namespace(namespace)
 }
@@ -152,6 +153,6 @@ fn kubectl_apply(testbed: &Testbed, objects: &[Value]) -> Result<()> {
 }
 
 /// Returns the live versions of the objects.
-fn live(client: &Client, objects: &[Value]) -> Result<Vec<Value>> {
-    objects.iter().map(|object| client.read(object)).collect()
+fn read_live_objects(client: &Client, objects: &[Value]) -> Result<Vec<Value>> {
+    objects.iter().map(|object| client.get_live(object)).collect()
 }

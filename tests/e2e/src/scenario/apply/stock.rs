@@ -11,46 +11,46 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::harness::Harness;
-use crate::scenario::{Extent, Scenario};
+use crate::scenario::{RunTier, Scenario};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "stock-node-ports",
     about: "with the default node port range, the API server rejects the Services of three-nodes.yaml as rmq predicts, \
             and accepts by-address.yaml",
-    extent: Extent::Always,
+    tier: RunTier::Always,
     tools: &[],
     run,
 };
 
 const NAMESPACE: &str = "default";
-const REASON: &str = "The range of valid ports is 30000-32767";
+const PORT_RANGE_ERROR: &str = "The range of valid ports is 30000-32767";
 
 fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
     let settings = Settings { name: "stock-plane", port: 7443, node_ports: Settings::DEFAULT_NODE_PORTS };
     let control_plane = ControlPlane::start(&testbed.tools.kubernetes, &testbed.scratch, settings)?;
-    let render = |example| manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &["-f", example]);
+    let render = |example| manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &["-f", example]);
     let three_nodes = render("examples/three-nodes.yaml")?;
     let expected: BTreeSet<String> =
-        three_nodes.iter().filter(|object| is_out_of_range(object)).map(manifest::display_name).collect();
+        three_nodes.iter().filter(|object| has_invalid_node_port(object)).map(manifest::display_name).collect();
     Assertion::ApiServer.check(!expected.is_empty(), || "three-nodes.yaml has no port outside".to_owned())?;
-    let rejected = rejected(&control_plane, &three_nodes)?;
+    let rejected = apply_and_list_rejected(&control_plane, &three_nodes)?;
     Assertion::ApiServer.check(rejected == expected, || format!("refused are {rejected:?}, not {expected:?}"))?;
-    Assertion::ApiServer.attribute(check_rmq_findings(harness))?;
-    let by_address = self::rejected(&control_plane, &render("examples/by-address.yaml")?)?;
+    Assertion::ApiServer.attribute_error(check_rmq_findings(harness))?;
+    let by_address = self::apply_and_list_rejected(&control_plane, &render("examples/by-address.yaml")?)?;
     Assertion::ApiServer.check(by_address.is_empty(), || format!("by-address.yaml: refused are {by_address:?}"))
 }
 
 /// Applies the objects, deletes them again, and returns the Services that were rejected.
-fn rejected(control_plane: &ControlPlane, objects: &[Value]) -> Result<BTreeSet<String>> {
+fn apply_and_list_rejected(control_plane: &ControlPlane, objects: &[Value]) -> Result<BTreeSet<String>> {
     let rejected = super::apply_collecting_rejections(&control_plane.client, objects)?;
-    let other = rejected.iter().find(|(_, reason)| !reason.contains(REASON));
+    let other = rejected.iter().find(|(_, reason)| !reason.contains(PORT_RANGE_ERROR));
     ensure!(other.is_none(), "refused for another reason: {other:?}");
     objects.iter().try_for_each(|object| control_plane.client.delete(object, &json!({})))?;
     Ok(rejected.into_keys().collect())
 }
 
-fn is_out_of_range(object: &Value) -> bool {
+fn has_invalid_node_port(object: &Value) -> bool {
     let ports = object["spec"]["ports"].as_array().into_iter().flatten();
     ports.filter_map(|port| port["nodePort"].as_u64()).any(|port| !(30_000..=32_767).contains(&port))
 }
@@ -58,10 +58,10 @@ fn is_out_of_range(object: &Value) -> bool {
 /// Checks that `rmq` prints a hint for the example's wider node port range, and an error for the default range.
 fn check_rmq_findings(harness: &Harness) -> Result<()> {
     let tools = &harness.testbed.tools;
-    let hint = manifest::findings(tools, &["-f", "examples/three-nodes.yaml"])?;
+    let hint = manifest::render_findings(tools, &["-f", "examples/three-nodes.yaml"])?;
     ensure!(hint.contains("RMQ506") && hint.contains("28000-32767"), "rmq does not tell the flag:\n{hint}");
     let range = ["-f", "examples/three-nodes.yaml", "--set", "external.nodePortRange=30000-32767"];
-    let refusal = manifest::findings(tools, &range)?;
+    let refusal = manifest::render_findings(tools, &range)?;
     ensure!(refusal.contains("error[RMQ503]"), "rmq does not refuse:\n{refusal}");
     Ok(())
 }

@@ -5,34 +5,34 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::process::output;
+use crate::process::capture_stdout;
 use crate::testbed::Testbed;
 
-const STREAMS: &str = "tests/data/streams";
+const MANIFESTS_DIR: &str = "tests/data/streams";
 
 /// The API group of the RocketMQ operator, whose CRDs are not installed.
-const OPERATOR_GROUP: &str = "apiVersion: rocketmq.apache.org/";
+const OPERATOR_API_PREFIX: &str = "apiVersion: rocketmq.apache.org/";
 
 /// Dry-runs every hardened manifest file, and returns the number of validated objects.
 pub fn check(testbed: &Testbed) -> Result<usize> {
     let mut count = 0;
     let mut namespaces = BTreeSet::new();
-    for path in hardened(&testbed.tools.project.join(STREAMS))? {
+    for path in hardened_manifest_paths(&testbed.tools.project.join(MANIFESTS_DIR))? {
         let stream = std::fs::read_to_string(&path)?;
-        let builtin = without_operators(&stream);
-        for namespace in named_namespaces(&builtin).filter(|namespace| *namespace != "default") {
+        let builtin = without_operator_resources(&stream);
+        for namespace in referenced_namespaces(&builtin).filter(|namespace| *namespace != "default") {
             if namespaces.insert(namespace.to_owned()) {
                 testbed.create_privileged_namespace(namespace)?;
             }
         }
         count += dry_run(testbed, &builtin).with_context(|| path.display().to_string())?;
-        rejects_misspelt_field(testbed, &builtin).with_context(|| path.display().to_string())?;
+        check_misspelt_field_rejected(testbed, &builtin).with_context(|| path.display().to_string())?;
     }
     namespaces.iter().try_for_each(|namespace| testbed.drain_namespace(namespace))?;
     Ok(count)
 }
 
-fn hardened(dir: &Path) -> Result<Vec<std::path::PathBuf>> {
+fn hardened_manifest_paths(dir: &Path) -> Result<Vec<std::path::PathBuf>> {
     let entries = std::fs::read_dir(dir).with_context(|| format!("cannot list {}", dir.display()))?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
     let mut found: Vec<_> =
@@ -43,7 +43,7 @@ fn hardened(dir: &Path) -> Result<Vec<std::path::PathBuf>> {
 }
 
 /// Removes the YAML documents that are custom resources of the operator.
-fn without_operators(stream: &str) -> String {
+fn without_operator_resources(stream: &str) -> String {
     let mut documents: Vec<String> = Vec::new();
     for line in stream.split_inclusive('\n') {
         match documents.last_mut() {
@@ -51,11 +51,11 @@ fn without_operators(stream: &str) -> String {
             _ => documents.push(line.to_owned()),
         }
     }
-    let is_custom_resource = |document: &String| document.lines().any(|line| line.starts_with(OPERATOR_GROUP));
+    let is_custom_resource = |document: &String| document.lines().any(|line| line.starts_with(OPERATOR_API_PREFIX));
     documents.into_iter().filter(|document| !is_custom_resource(document)).collect()
 }
 
-fn named_namespaces(stream: &str) -> impl Iterator<Item = &str> {
+fn referenced_namespaces(stream: &str) -> impl Iterator<Item = &str> {
     let acknowledged_during = stream.split("namespace: ").skip(1).chain(stream.split("\"namespace\": \"").skip(1));
     acknowledged_during
         .map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next().unwrap_or_default())
@@ -67,14 +67,14 @@ fn dry_run(testbed: &Testbed, stream: &str) -> Result<usize> {
     std::fs::write(&file, stream)?;
     let mut kubectl = testbed.kubectl();
     kubectl.args(["apply", "--server-side", "--dry-run=server", "--validate=strict", "--warnings-as-errors", "-f"]);
-    let printed = String::from_utf8(output(kubectl.arg(file))?)?;
+    let printed = String::from_utf8(capture_stdout(kubectl.arg(file))?)?;
     let count = printed.lines().filter(|line| line.contains("serverside-applied")).count();
     ensure!(count > 0, "kubectl says nothing of any object");
     Ok(count)
 }
 
 /// Negative control: the API server must reject a misspelt field.
-fn rejects_misspelt_field(testbed: &Testbed, stream: &str) -> Result<()> {
+fn check_misspelt_field_rejected(testbed: &Testbed, stream: &str) -> Result<()> {
     let broken = stream.replacen("seccompProfile:", "seccompProfiles:", 1);
     ensure!(broken != stream, "no pass has written a seccompProfile");
     let rejected = dry_run(testbed, &broken).err().context("a misspelt field was taken")?;
@@ -89,12 +89,12 @@ mod tests {
     #[test]
     fn only_operator_resources_are_removed() {
         let (ours, theirs) = ("---\nkind: Service\n", "---\r\napiVersion: rocketmq.apache.org/v1alpha1\r\n");
-        assert_eq!(without_operators(&format!("a: 1\n{theirs}{ours}{theirs}")), format!("a: 1\n{ours}"));
+        assert_eq!(without_operator_resources(&format!("a: 1\n{theirs}{ours}{theirs}")), format!("a: 1\n{ours}"));
     }
 
     #[test]
     fn namespaces_are_found_in_every_style() {
         let stream = "  namespace: a\n metadata: {namespace: b-c, name: x}\n\"namespace\": \"d\"}\n";
-        assert_eq!(named_namespaces(stream).collect::<Vec<_>>(), ["a", "b-c", "d"]);
+        assert_eq!(referenced_namespaces(stream).collect::<Vec<_>>(), ["a", "b-c", "d"]);
     }
 }

@@ -20,18 +20,18 @@ pub fn check(testbed: &Testbed, namespace: &str, example: &str, objects: &[Value
     let mut before = objects.to_vec();
     for change in changes {
         arguments.extend(["--set", change]);
-        let after = manifest::render(&testbed.tools, Release::NAME, namespace, &arguments)?;
+        let after = manifest::render(&testbed.tools, Release::DEFAULT_NAME, namespace, &arguments)?;
         ensure!(before != after, "--set {change} changes nothing");
         super::apply(testbed.client(), &after).with_context(|| format!("--set {change}"))?;
-        super::compare::ensure_subset(&after, &super::live(testbed.client(), &after)?)?;
-        ensure_stable(&before, &after).with_context(|| format!("--set {change}"))?;
+        super::compare::ensure_subset(&after, &super::read_live_objects(testbed.client(), &after)?)?;
+        ensure_names_ports_unchanged(&before, &after).with_context(|| format!("--set {change}"))?;
         before = after;
     }
     Ok(())
 }
 
 /// Fails if an object disappears or changes its ports or selector. Jobs are exempt: a changed Job gets a new name.
-fn ensure_stable(before: &[Value], after: &[Value]) -> Result<()> {
+fn ensure_names_ports_unchanged(before: &[Value], after: &[Value]) -> Result<()> {
     let name = |object: &Value| format!("{} {}", object["kind"], object["metadata"]["name"]);
     let after: BTreeMap<String, &Value> = after.iter().map(|object| (name(object), object)).collect();
     for object in before.iter().filter(|object| object["kind"] != "Job") {

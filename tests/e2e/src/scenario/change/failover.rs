@@ -16,12 +16,12 @@ const RESUME_TIME: Duration = Duration::from_secs(15);
 /// Kills the master, notes whether a replica is elected and producers resume, and restarts the old master.
 ///
 /// Producers need not resume: with `acknowledge: twoCopies`, a group of two brokers rejects sends while one is down.
-pub fn test(release: &Release, traffic: &mut Traffic, members: usize, notes: &mut Vec<String>) -> Result<()> {
+pub fn test_failover(release: &Release, traffic: &mut Traffic, members: usize, notes: &mut Vec<String>) -> Result<()> {
     if members < 2 || !has_elections(release) {
         notes.push("failover: not tested, this cluster has none".to_owned());
         return Ok(());
     }
-    let (address, master) = faults::leader(release, GROUP)?;
+    let (address, master) = faults::await_master(release, GROUP)?;
     traffic.record_fault(&format!("kill -9 {}, the master", master.name))?;
     let killed = Instant::now();
     master.block_restart();

@@ -10,10 +10,10 @@ use super::apply::apply_collecting_rejections;
 use super::harness::{GROUP, Harness, await_groups};
 use super::plan::Plan;
 use super::traffic::{ClientKind, Traffic};
-use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest;
 use crate::options::OnRejection;
-use crate::process::output;
+use crate::process::capture_stdout;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -21,7 +21,7 @@ use crate::report::measured::Measurements;
 pub const SCENARIO: Scenario = Scenario {
     name: "change",
     about: "changes a cluster from one values file to another under load: rollout, pause, loss and failover",
-    extent: Extent::Named,
+    tier: RunTier::Named,
     tools: &[ROCKETMQ_5],
     run,
 };
@@ -35,26 +35,26 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let [old, new] = files.map(|file| file.canonicalize().with_context(|| file.display().to_string()));
     let files = [old?, new?];
     measured.notes.push(format!("rmq plan: {}", Plan::run(&testbed.tools, &files, &[])?.summary));
-    let small = manifest::small_values(&testbed.tools).display().to_string();
+    let small = manifest::small_values_path(&testbed.tools).display().to_string();
     let [old, new] = files.map(|file| {
         // The user's values file comes last, so that it overrides the reduced resource sizes of the test cluster.
         let arguments = ["-f", &small, "-f", &file.display().to_string()];
-        let objects = manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &arguments)?;
+        let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &arguments)?;
         let release = Release::from_objects(testbed, NAMESPACE, objects);
         release.create_volume_directories().map(|()| release)
     });
     let (old, new) = (old?, new?);
     testbed.create_namespace_for(&[&old.objects[..], &new.objects].concat(), NAMESPACE)?;
-    Assertion::ApiServer.attribute(old.apply(&old.objects))?;
+    Assertion::ApiServer.attribute_error(old.apply(&old.objects))?;
     let groups: Vec<_> = old.objects.iter().filter(|object| manifest::is_broker_group(object)).collect();
     let names: Vec<&str> = groups.iter().filter_map(|group| group["metadata"]["name"].as_str()).collect();
-    await_groups(&old, &names, members(groups.first().context("no brokers")?)?, measured)?;
-    in_sync(&old)?;
+    await_groups(&old, &names, replica_count(groups.first().context("no brokers")?)?, measured)?;
+    await_replicas_in_sync(&old)?;
 
     let mut traffic = Traffic::start(&old, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
-    let mut rehearsal = Rehearsal { traffic, rejected: harness.inputs.rejected, notes: &mut measured.notes };
+    traffic.commit_idle_consumer_offset(GROUP)?;
+    let mut rehearsal = ChangeRehearsal { traffic, rejected: harness.inputs.rejected, notes: &mut measured.notes };
     let changed = rehearsal.run(&old, &new);
     let settled = rehearsal.traffic.verify(measured);
     measured.notes.extend(measured.given_again.map(|count| format!("{count} messages were read twice")));
@@ -66,17 +66,17 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// A trial of a values change on a cluster under load, with the observations collected for the report.
-struct Rehearsal<'a, 'b> {
+struct ChangeRehearsal<'a, 'b> {
     traffic: Traffic<'a>,
     rejected: OnRejection,
     notes: &'b mut Vec<String>,
 }
 
-impl Rehearsal<'_, '_> {
+impl ChangeRehearsal<'_, '_> {
     /// Applies the change and tests failover. A failed change is rolled back, so that the messages can be read.
     fn run(&mut self, old: &Release, new: &Release) -> Result<()> {
         match self.roll_out(new, "change") {
-            Ok(members) => failover::test(new, &mut self.traffic, members, self.notes),
+            Ok(members) => failover::test_failover(new, &mut self.traffic, members, self.notes),
             Err(error) => {
                 if let Err(error) = self.roll_out(old, "rollback") {
                     self.notes.push(format!("rollback failed: {error:#}"));
@@ -90,7 +90,7 @@ impl Rehearsal<'_, '_> {
     fn roll_out(&mut self, release: &Release, step: &str) -> Result<usize> {
         self.traffic.record_fault(&format!("the {step} is applied"))?;
         self.apply(release)?;
-        let followed = rollout::follow(release)?;
+        let followed = rollout::watch_rollout(release)?;
         let sending = self.traffic.await_progress();
         let rollout = match &followed {
             Ok(took) => format!("finishes after {} s", took.as_secs()),
@@ -98,9 +98,9 @@ impl Rehearsal<'_, '_> {
         };
         let works = if sending.is_ok() { "works" } else { "fails" };
         self.notes.push(format!("{step}: the rollout {rollout}; sending {works} afterwards"));
-        Assertion::Rollout.attribute(followed.map_err(anyhow::Error::msg))?;
+        Assertion::Rollout.attribute_error(followed.map_err(anyhow::Error::msg))?;
         sending?;
-        in_sync(release)
+        await_replicas_in_sync(release)
     }
 
     fn apply(&mut self, release: &Release) -> Result<()> {
@@ -111,8 +111,8 @@ impl Rehearsal<'_, '_> {
             if let (OnRejection::Orphan, Some(set)) = (self.rejected, release.objects.iter().find(is_match)) {
                 let mut kubectl = release.testbed.kubectl();
                 kubectl.args(["-n", NAMESPACE, "delete", "statefulset", "--cascade=orphan"]);
-                output(kubectl.args(set["metadata"]["name"].as_str()))?;
-                Assertion::ApiServer.attribute(client.apply(set))?;
+                capture_stdout(kubectl.args(set["metadata"]["name"].as_str()))?;
+                Assertion::ApiServer.attribute_error(client.apply(set))?;
                 self.notes.push(format!("{name} is deleted with --cascade=orphan and created again"));
             }
         }
@@ -122,16 +122,16 @@ impl Rehearsal<'_, '_> {
 }
 
 /// Waits until all replicas of the first broker group are registered and in sync, and returns their number.
-fn in_sync(release: &Release) -> Result<usize> {
+fn await_replicas_in_sync(release: &Release) -> Result<usize> {
     let brokers = release.testbed.client().get("apps/v1", "StatefulSet", Some(&release.namespace), GROUP)?;
-    let members = members(&brokers)?;
+    let members = replica_count(&brokers)?;
     faults::await_healthy(release, GROUP, members).map(|()| members)
 }
 
 /// Applies a change while a client produces and consumes, and waits until all rollouts are complete.
 ///
 /// The messages are verified even if a rollout fails.
-pub fn under_load(
+pub fn apply_under_load(
     release: &Release,
     what: &str,
     measured: &mut Measurements,
@@ -139,17 +139,17 @@ pub fn under_load(
 ) -> Result<()> {
     let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
-    traffic.commit_idle_offset(GROUP)?;
+    traffic.commit_idle_consumer_offset(GROUP)?;
     traffic.record_fault(what)?;
     change()?;
-    let rolled_out = Assertion::Rollout.attribute(faults::await_all_rollouts(release)).and_then(|()| {
-        in_sync(release)?;
+    let rolled_out = Assertion::Rollout.attribute_error(faults::await_all_rollouts(release)).and_then(|()| {
+        await_replicas_in_sync(release)?;
         traffic.await_progress()
     });
     rolled_out.and(traffic.verify(measured))
 }
 
-fn members(group: &Value) -> Result<usize> {
+fn replica_count(group: &Value) -> Result<usize> {
     let replicas = group["spec"]["replicas"].as_u64().context("a group without a number of members")?;
     Ok(usize::try_from(replicas)?)
 }

@@ -19,15 +19,15 @@ const STALL_TIMEOUT: Duration = Duration::from_secs(90);
 const ROLLOUT_TIMEOUT: Duration = Duration::from_mins(10);
 
 /// The test kubelet has no images for these components.
-const NOT_RUN: [&str; 2] = ["console", "exporter"];
+const COMPONENTS_WITHOUT_IMAGES: [&str; 2] = ["console", "exporter"];
 
 /// Returns how long the rollout took, or the state in which it stalled.
-pub fn follow(release: &Release) -> Result<Result<Duration, String>> {
+pub fn watch_rollout(release: &Release) -> Result<Result<Duration, String>> {
     let begin = Instant::now();
     let mut stall = Deadline::new(STALL_TIMEOUT);
     let (mut states, mut milestones) = (pod_states(release), BTreeSet::new());
     loop {
-        release.testbed.kubelet.check()?;
+        release.testbed.kubelet.ensure_no_failures()?;
         let pending = pending_workloads(release)?;
         if pending.is_empty() {
             return Ok(Ok(begin.elapsed()));
@@ -83,11 +83,13 @@ fn pending_workloads(release: &Release) -> Result<Vec<String>> {
     for kind in ["StatefulSet", "Deployment"] {
         for mut workload in release.testbed.client().list("apps/v1", kind, Some(&release.namespace))? {
             let component = &workload["metadata"]["labels"]["app.kubernetes.io/component"];
-            if !NOT_RUN.iter().any(|name| component == name) {
+            if !COMPONENTS_WITHOUT_IMAGES.iter().any(|name| component == name) {
                 // The API server omits `kind` from the items of a list response, and the display name needs it.
                 workload["kind"] = kind.into();
-                pending
-                    .extend(progress(&workload).map(|text| format!("{}: {text}", manifest::display_name(&workload))));
+                pending.extend(
+                    describe_incomplete_rollout(&workload)
+                        .map(|text| format!("{}: {text}", manifest::display_name(&workload))),
+                );
             }
         }
     }
@@ -95,7 +97,7 @@ fn pending_workloads(release: &Release) -> Result<Vec<String>> {
 }
 
 /// Returns the progress of a workload, or `None` if its rollout is complete.
-fn progress(workload: &Value) -> Option<String> {
+fn describe_incomplete_rollout(workload: &Value) -> Option<String> {
     let count = |pointer: &str| workload.pointer(pointer).and_then(Value::as_u64).unwrap_or_default();
     let expected = count("/spec/replicas");
     let partition = count("/spec/updateStrategy/rollingUpdate/partition");
@@ -127,11 +129,14 @@ mod tests {
 
     #[test]
     fn a_rollout_is_complete_when_exactly_the_wanted_pods_are_updated_and_available() {
-        assert_eq!(progress(&workload(0, [2, 3, 3, 3])), None);
-        assert_eq!(progress(&workload(2, [2, 3, 1, 3])), None);
-        assert_eq!(progress(&workload(0, [2, 3, 1, 2])).unwrap(), "3 of 3 Pods, 1 updated, 2 available");
+        assert_eq!(describe_incomplete_rollout(&workload(0, [2, 3, 3, 3])), None);
+        assert_eq!(describe_incomplete_rollout(&workload(2, [2, 3, 1, 3])), None);
+        assert_eq!(
+            describe_incomplete_rollout(&workload(0, [2, 3, 1, 2])).unwrap(),
+            "3 of 3 Pods, 1 updated, 2 available"
+        );
         for status in [[1, 3, 3, 3], [2, 4, 3, 3], [2, 3, 2, 3], [2, 3, 3, 2]] {
-            assert!(progress(&workload(0, status)).is_some(), "{status:?}");
+            assert!(describe_incomplete_rollout(&workload(0, status)).is_some(), "{status:?}");
         }
     }
 }

@@ -20,37 +20,37 @@ const FIRST_MESSAGE_TIMEOUT: Duration = Duration::from_secs(12);
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// How many messages a client sends after its first acknowledged message.
-const MESSAGES: u32 = 20;
+const MESSAGE_COUNT: u32 = 20;
 
 /// Checks that the brokers acknowledge the messages of an in-cluster client.
-pub(super) fn inside_sends(context: &mut CheckContext) -> Result<()> {
-    let client = Traffic::join(context.release, &context.topic, &ClientKind::Inside)?;
-    let journal = send(client.driver(), &context.topic)?;
+pub(super) fn check_internal_client_sends(context: &mut CheckContext) -> Result<()> {
+    let client = Traffic::connect_to_topic(context.release, &context.topic, &ClientKind::Inside)?;
+    let journal = send_test_messages(client.driver(), &context.topic)?;
     context.inside = Some((client, journal));
     Ok(())
 }
 
 /// Checks that the brokers acknowledge the messages of an external client, which uses node addresses and a hosts file.
-pub(super) fn outside_sends(context: &mut CheckContext) -> Result<()> {
-    let client = Traffic::join(context.release, &context.topic, &outside(context)?)?;
-    send(client.driver(), &context.topic).map(drop)
+pub(super) fn check_external_client_sends(context: &mut CheckContext) -> Result<()> {
+    let client = Traffic::connect_to_topic(context.release, &context.topic, &external_client_kind(context)?)?;
+    send_test_messages(client.driver(), &context.topic).map(drop)
 }
 
 /// In controller mode, checks that consumer offsets are replicated to every broker while a consumer runs.
-pub(super) fn offsets_are_replicated(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_offsets_replicated(context: &mut CheckContext) -> Result<()> {
     if context.release.pods("controller").is_empty() {
         return Ok(());
     }
     let (client, _) = context.inside.as_mut().context("no client inside")?;
-    client.await_consumed(MESSAGES)?;
-    client.commit_idle_offset(GROUP)
+    client.await_consumed(MESSAGE_COUNT)?;
+    client.commit_idle_consumer_offset(GROUP)
 }
 
 /// Returns an external client that is configured as `rmq` instructs: node `i` exposes name server `i` and broker `i`.
-fn outside(context: &CheckContext) -> Result<ClientKind> {
+fn external_client_kind(context: &CheckContext) -> Result<ClientKind> {
     let (mut name_servers, mut hosts) = (Vec::new(), String::new());
     for ((_, address), number) in NODES.iter().zip(0..context.release.pods("namesrv").len()) {
-        let port = context.node_port(&format!("{}-namesrv-{number}", Release::NAME))?;
+        let port = context.node_port(&format!("{}-namesrv-{number}", Release::DEFAULT_NAME))?;
         name_servers.push(format!("{address}:{port}"));
     }
     for ((_, address), pod) in NODES.iter().zip(context.brokers()) {
@@ -60,7 +60,7 @@ fn outside(context: &CheckContext) -> Result<ClientKind> {
 }
 
 /// Sends until one message is acknowledged, then a batch that must not fail. Returns the file that lists the batch.
-fn send(driver: &Driver, topic: &str) -> Result<PathBuf> {
+fn send_test_messages(driver: &Driver, topic: &str) -> Result<PathBuf> {
     let begin = Instant::now();
     loop {
         let sent = driver.send(topic, 1, Duration::ZERO, COMMAND_TIMEOUT)?;
@@ -71,8 +71,9 @@ fn send(driver: &Driver, topic: &str) -> Result<PathBuf> {
             bail!("nothing was acknowledged within {FIRST_MESSAGE_TIMEOUT:?}; the last try: {}", sent.summary());
         }
     }
-    let sent =
-        driver.send(topic, MESSAGES, Duration::from_millis(5), COMMAND_TIMEOUT).context("after the first message")?;
-    ensure!(sent.acknowledged == u64::from(MESSAGES), "{}", sent.summary());
+    let sent = driver
+        .send(topic, MESSAGE_COUNT, Duration::from_millis(5), COMMAND_TIMEOUT)
+        .context("after the first message")?;
+    ensure!(sent.acknowledged == u64::from(MESSAGE_COUNT), "{}", sent.summary());
     Ok(sent.file)
 }

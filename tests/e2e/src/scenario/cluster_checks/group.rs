@@ -5,8 +5,8 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 
 use super::CheckContext;
-use crate::rocketmq::cluster::{Cluster, Group};
-use crate::rocketmq::remoting::{Code, Request};
+use crate::rocketmq::cluster::{BrokerGroup, Cluster};
+use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::scenario::controllers::broker_ids;
 use crate::scenario::harness::GROUP;
 use crate::scenario::{faults, traffic};
@@ -24,42 +24,43 @@ const REJOIN_TIMEOUT: Duration = Duration::from_secs(20);
 const SYNC_TIMEOUT: Duration = Duration::from_secs(25);
 
 /// The settings of tests/e2e/values/small.yaml. They differ from RocketMQ's defaults, so an ignored key is detected.
-const SETTINGS: [(&str, &str); 3] =
+const EXPECTED_BROKER_SETTINGS: [(&str, &str); 3] =
     [("mappedFileSizeCommitLog", "16777216"), ("maxHashSlotNum", "10000"), ("maxIndexNum", "20000")];
 
 /// Waits until at least one name server reports all brokers of the group, including a master.
-pub(super) fn one_leader(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_master_elected(context: &mut CheckContext) -> Result<()> {
     let members = context.members;
-    context.release.cluster(|cluster| {
-        cluster.wait(&format!("{GROUP} has {members} members and a leader"), ELECTION_TIMEOUT, |views| {
+    context.release.with_admin_client(|cluster| {
+        cluster.poll_name_servers(&format!("{GROUP} has {members} members and a leader"), ELECTION_TIMEOUT, |views| {
             let groups = views.iter().map(|view| view.group(GROUP));
-            let is_complete = |group: &Group| group.members.len() == members && group.leader().is_some();
+            let is_complete = |group: &BrokerGroup| group.members.len() == members && group.leader().is_some();
             groups.into_iter().any(|group| is_complete(&group)).then_some(())
         })
     })
 }
 
 /// Checks that all name servers report the same brokers.
-pub(super) fn name_servers_agree(context: &mut CheckContext) -> Result<()> {
-    let all =
-        context.release.cluster(|cluster| cluster.wait_for_members(GROUP, context.members, REGISTRATION_TIMEOUT))?;
+pub(super) fn check_name_servers_agree(context: &mut CheckContext) -> Result<()> {
+    let all = context
+        .release
+        .with_admin_client(|cluster| cluster.wait_for_members(GROUP, context.members, REGISTRATION_TIMEOUT))?;
     ensure!(all.members.len() == context.members, "{all}");
     Ok(())
 }
 
 /// Checks that the broker group has a master. This check runs after a broker Pod was stopped.
-pub(super) fn has_leader(context: &mut CheckContext) -> Result<()> {
-    faults::leader(context.release, GROUP).map(drop)
+pub(super) fn check_has_master(context: &mut CheckContext) -> Result<()> {
+    faults::await_master(context.release, GROUP).map(drop)
 }
 
 /// Checks that the brokers have kept their IDs after all controllers and one broker were replaced.
 ///
 /// A broker that has lost its identity file rejoins with a new ID.
-pub(super) fn same_broker_ids(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_broker_ids_kept(context: &mut CheckContext) -> Result<()> {
     if context.broker_ids_before.is_empty() {
         return Ok(());
     }
-    context.release.cluster(|cluster| cluster.wait_for_members(GROUP, context.members, REJOIN_TIMEOUT))?;
+    context.release.with_admin_client(|cluster| cluster.wait_for_members(GROUP, context.members, REJOIN_TIMEOUT))?;
     let actual = broker_ids(context.release)?;
     ensure!(
         actual == context.broker_ids_before,
@@ -70,14 +71,14 @@ pub(super) fn same_broker_ids(context: &mut CheckContext) -> Result<()> {
 }
 
 /// Checks that each running broker reports the config settings of the values file.
-pub(super) fn settings_apply(context: &mut CheckContext) -> Result<()> {
-    context.release.cluster(|cluster| {
+pub(super) fn check_settings_applied(context: &mut CheckContext) -> Result<()> {
+    context.release.with_admin_client(|cluster| {
         let server = cluster.name_servers().first().copied();
         let Some(server) = server else { return Ok(()) };
-        for address in Cluster::view(server)?.group(GROUP).members.values() {
-            let response = cluster.request(address, &Request::new(Code::BrokerConfig))?;
+        for address in Cluster::query_name_server(server)?.group(GROUP).members.values() {
+            let response = cluster.request(address, &Request::new(RequestCode::BrokerConfig))?;
             let text = response.text()?;
-            for (key, want) in SETTINGS {
+            for (key, want) in EXPECTED_BROKER_SETTINGS {
                 let actual = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
                 ensure!(actual == Some(want), "{address} has {key}={}, expected {want}", actual.unwrap_or("nothing"));
             }
@@ -87,7 +88,7 @@ pub(super) fn settings_apply(context: &mut CheckContext) -> Result<()> {
 }
 
 /// Creates a topic, and checks that it is replicated to every broker.
-pub(super) fn topic_synced(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_topic_replicated(context: &mut CheckContext) -> Result<()> {
     context.topic = traffic::create_topic(context.release, GROUP, SYNC_TIMEOUT)?;
     Ok(())
 }
@@ -99,7 +100,7 @@ mod tests {
     #[test]
     fn the_settings_are_those_of_the_values() {
         let values = include_str!("../../../values/small.yaml");
-        for (key, value) in SETTINGS {
+        for (key, value) in EXPECTED_BROKER_SETTINGS {
             assert!(values.contains(&format!("    {key}: {value}\n")), "{key}");
         }
     }

@@ -47,30 +47,30 @@ type Check = (Assertion, fn(&mut CheckContext) -> Result<()>);
 
 /// All checks, in order.
 const CHECKS: &[Check] = &[
-    (Assertion::Started, start::all_started),
+    (Assertion::Started, start::check_brokers_scheduled),
     (Assertion::Services, |context| services::check_pod_services(context.release)),
-    (Assertion::DnsName, names::all_resolve),
-    (Assertion::User, start::user_writes),
-    (Assertion::Boot, start::ports_open),
-    (Assertion::OneLeader, group::one_leader),
-    (Assertion::NameServers, group::name_servers_agree),
-    (Assertion::Ready, start::all_ready),
-    (Assertion::ConfigKeys, group::settings_apply),
-    (Assertion::TopicSynced, group::topic_synced),
-    (Assertion::InsideSends, clients::inside_sends),
-    (Assertion::OutsideSends, clients::outside_sends),
-    (Assertion::PositionsKept, clients::offsets_are_replicated),
-    (Assertion::Ready, stop::controllers_replaced),
-    (Assertion::CleanStop, stop::clean_stop),
-    (Assertion::DnsName, names::successor_resolves),
-    (Assertion::OneLeader, group::has_leader),
-    (Assertion::Persistence, group::same_broker_ids),
-    (Assertion::Persistence, stop::messages_persist),
+    (Assertion::DnsName, names::check_all_names_resolve),
+    (Assertion::User, start::check_store_writable),
+    (Assertion::Boot, start::check_ports_open),
+    (Assertion::OneLeader, group::check_master_elected),
+    (Assertion::NameServers, group::check_name_servers_agree),
+    (Assertion::Ready, start::check_pods_ready),
+    (Assertion::ConfigKeys, group::check_settings_applied),
+    (Assertion::TopicSynced, group::check_topic_replicated),
+    (Assertion::InsideSends, clients::check_internal_client_sends),
+    (Assertion::OutsideSends, clients::check_external_client_sends),
+    (Assertion::PositionsKept, clients::check_offsets_replicated),
+    (Assertion::Ready, stop::replace_controller_pods),
+    (Assertion::CleanStop, stop::check_clean_shutdown),
+    (Assertion::DnsName, names::check_replacement_pod_resolves),
+    (Assertion::OneLeader, group::check_has_master),
+    (Assertion::Persistence, group::check_broker_ids_kept),
+    (Assertion::Persistence, stop::check_messages_persist),
 ];
 
 /// Runs all checks, and stops at the first failure.
 pub fn run(release: &Release, measured: &mut Measurements) -> Result<()> {
-    let set = manifest::find(&release.objects, "StatefulSet", &format!("{}-broker", Release::NAME))?;
+    let set = manifest::find(&release.objects, "StatefulSet", &format!("{}-broker", Release::DEFAULT_NAME))?;
     let members = set["spec"]["replicas"].as_u64().context("a StatefulSet without replicas")?;
     let mut context = CheckContext {
         release,
@@ -84,8 +84,8 @@ pub fn run(release: &Release, measured: &mut Measurements) -> Result<()> {
     for (assertion, check) in CHECKS {
         let begin = Instant::now();
         // Check the testbed first, so that a failure of the simulated kubelet is not blamed on the RocketMQ cluster.
-        Assertion::Kubelet.attribute(release.testbed.check())?;
-        assertion.attribute(check(&mut context))?;
+        Assertion::Kubelet.attribute_error(release.testbed.ensure_healthy())?;
+        assertion.attribute_error(check(&mut context))?;
         log_progress(&format!("{assertion} holds ({:.1} s)", begin.elapsed().as_secs_f64()));
     }
     Ok(())
@@ -97,7 +97,7 @@ impl CheckContext<'_> {
     }
 
     /// Returns the value of a key in a broker's applied config file.
-    fn setting(&self, pod: &str, key: &str) -> Result<&str> {
+    fn broker_setting(&self, pod: &str, key: &str) -> Result<&str> {
         let file = format!("{pod}.conf");
         let text = self.release.objects.iter().find_map(|object| object["data"][&file].as_str());
         let text = text.with_context(|| format!("no file for {pod}"))?;
@@ -113,7 +113,7 @@ impl CheckContext<'_> {
     }
 
     /// Returns the live objects of a kind in the release's namespace.
-    fn live(&self, api_version: &str, kind: &str) -> Result<Vec<Value>> {
+    fn list_live_objects(&self, api_version: &str, kind: &str) -> Result<Vec<Value>> {
         self.release.testbed.client().list(api_version, kind, Some(&self.release.namespace))
     }
 }

@@ -21,29 +21,29 @@ const RESOLVE_TIMEOUT: Duration = Duration::from_secs(20);
 const PUBLISH_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The key that lists the Raft peers, as `id-host:port;id-host:port`.
-const PEERS: &str = "dLegerPeers";
+const RAFT_PEERS_KEY: &str = "dLegerPeers";
 
 /// The broker config keys that contain Pod host names.
-const KEYS: [&str; 4] = [PEERS, "namesrvAddr", "controllerAddr", "brokerIP2"];
+const HOST_NAME_KEYS: [&str; 4] = [RAFT_PEERS_KEY, "namesrvAddr", "controllerAddr", "brokerIP2"];
 
 /// Checks that every host name in the brokers' config files resolves to its Pod.
-pub(super) fn all_resolve(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_all_names_resolve(context: &mut CheckContext) -> Result<()> {
     for pod in context.brokers() {
-        published_before_ready(context, &pod)?;
+        check_published_before_ready(context, &pod)?;
     }
-    for (name, pod) in names(context)? {
-        resolves(context, &name, &pod)?;
+    for (name, pod) in configured_host_names(context)? {
+        await_name_resolves(context, &name, &pod)?;
     }
     Ok(())
 }
 
 /// Checks that the host names of the deleted broker Pod resolve to its replacement Pod.
-pub(super) fn successor_resolves(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_replacement_pod_resolves(context: &mut CheckContext) -> Result<()> {
     let stopped = context.stopped.as_ref().context("no Pod was stopped")?;
     let pod = super::super::faults::await_replacement(context.release, stopped)?;
-    published_before_ready(context, &pod)?;
-    for (name, _) in names(context)?.iter().filter(|(_, target)| target.uid == pod.uid) {
-        resolves(context, name, &pod)?;
+    check_published_before_ready(context, &pod)?;
+    for (name, _) in configured_host_names(context)?.iter().filter(|(_, target)| target.uid == pod.uid) {
+        await_name_resolves(context, name, &pod)?;
     }
     Ok(())
 }
@@ -51,10 +51,10 @@ pub(super) fn successor_resolves(context: &mut CheckContext) -> Result<()> {
 /// Waits until a Pod is published in an `EndpointSlice`. Fails if that happens only after the Pod is ready.
 ///
 /// If the Pod is already ready at the first check, the order is unknown and is not checked.
-fn published_before_ready(context: &CheckContext, pod: &PodHandle) -> Result<()> {
+fn check_published_before_ready(context: &CheckContext, pod: &PodHandle) -> Result<()> {
     let was_ready = pod.snapshot().is_ready;
     wait_for(&format!("published name of {}", pod.name), PUBLISH_TIMEOUT, || {
-        let is_published = is_published(context, pod)?;
+        let is_published = is_in_endpoint_slice(context, pod)?;
         // Read readiness after the endpoints: without `publishNotReadyAddresses`, a Pod is ready before it is listed.
         let in_time = was_ready || !pod.snapshot().is_ready;
         ensure!(in_time, "{} is ready, and nobody could resolve its name before", pod.name);
@@ -62,9 +62,9 @@ fn published_before_ready(context: &CheckContext, pod: &PodHandle) -> Result<()>
     })
 }
 
-fn is_published(context: &CheckContext, pod: &PodHandle) -> Result<bool> {
+fn is_in_endpoint_slice(context: &CheckContext, pod: &PodHandle) -> Result<bool> {
     let address = pod.snapshot().address.with_context(|| format!("{} has no address", pod.name))?.to_string();
-    for slice in context.live("discovery.k8s.io/v1", "EndpointSlice")? {
+    for slice in context.list_live_objects("discovery.k8s.io/v1", "EndpointSlice")? {
         let service = slice["metadata"]["labels"]["kubernetes.io/service-name"].as_str().unwrap_or_default();
         let endpoints = slice["endpoints"].as_array().into_iter().flatten();
         let mut ready = endpoints.filter(|endpoint| endpoint["conditions"]["ready"] == true);
@@ -75,13 +75,13 @@ fn is_published(context: &CheckContext, pod: &PodHandle) -> Result<bool> {
     Ok(false)
 }
 
-fn resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> Result<()> {
+fn await_name_resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> Result<()> {
     let mut last = String::new();
     let service = service_address(context, pod)?;
     let found = wait_for("such answer", RESOLVE_TIMEOUT, || {
         let address = pod.snapshot().address.as_ref().map(Ipv4Addr::to_string);
         // On a busy machine, a single query may time out.
-        let response = dns::query(&qualify(context, name), "A");
+        let response = dns::query(&to_fqdn(context, name), "A");
         last = format!("{response:?}");
         let is_match = |found: &[String]| found.len() == 1 && (found.first() == address.as_ref() || found == service);
         Ok(response.is_ok_and(|found| is_match(&found)).then_some(()))
@@ -91,13 +91,13 @@ fn resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> Result<()> {
 
 /// Returns the cluster IP of the Service named after a Pod. The list is empty if there is no such Service.
 fn service_address(context: &CheckContext, pod: &PodHandle) -> Result<Vec<String>> {
-    let services = context.live("v1", "Service")?;
+    let services = context.list_live_objects("v1", "Service")?;
     let matching = services.iter().filter(|service| service["metadata"]["name"] == pod.name);
     Ok(matching.filter_map(|service| service["spec"]["clusterIP"].as_str()).map(str::to_owned).collect())
 }
 
 /// Qualifies a short name as a Pod's DNS search list does.
-fn qualify(context: &CheckContext, name: &str) -> String {
+fn to_fqdn(context: &CheckContext, name: &str) -> String {
     if name.ends_with(dns::DOMAIN) {
         return name.to_owned();
     }
@@ -105,14 +105,17 @@ fn qualify(context: &CheckContext, name: &str) -> String {
 }
 
 /// Returns the host names in all brokers' config files, with the Pods to which they must resolve.
-fn names(context: &CheckContext) -> Result<BTreeMap<String, Arc<PodHandle>>> {
+fn configured_host_names(context: &CheckContext) -> Result<BTreeMap<String, Arc<PodHandle>>> {
     let mut names = BTreeMap::new();
     for pod in context.brokers() {
-        for key in KEYS {
-            let list = context.setting(&pod.name, key).unwrap_or_default();
+        for key in HOST_NAME_KEYS {
+            let list = context.broker_setting(&pod.name, key).unwrap_or_default();
             for address in list.split(';').filter(|address| !address.is_empty()) {
-                let address =
-                    if key == PEERS { address.split_once('-').map_or(address, |(_, rest)| rest) } else { address };
+                let address = if key == RAFT_PEERS_KEY {
+                    address.split_once('-').map_or(address, |(_, rest)| rest)
+                } else {
+                    address
+                };
                 let name = address.split(':').next().unwrap_or_default();
                 let target = name.split('.').next().unwrap_or_default();
                 names.insert(name.to_owned(), context.release.pod(target)?);

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 
 use super::CheckContext;
 use crate::kubelet::pods::PodHandle;
-use crate::process::{output, wait_for};
+use crate::process::{capture_stdout, wait_for};
 use crate::release::NAME_SERVER_PORT;
 use crate::report::assertion::Assertion;
 
@@ -25,10 +25,10 @@ const PORT_TIMEOUT: Duration = Duration::from_mins(2);
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The path of the broker's store.
-const STORE: &str = "/home/rocketmq/store";
+const STORE_PATH: &str = "/home/rocketmq/store";
 
 /// Checks that all broker Pods exist at the same time, each with a node and an IP address.
-pub(super) fn all_started(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_brokers_scheduled(context: &mut CheckContext) -> Result<()> {
     wait_for(&format!("address for each of {} brokers", context.members), SCHEDULING_TIMEOUT, || {
         let brokers = context.brokers();
         let placed = brokers.iter().filter(|pod| pod.snapshot().address.is_some()).count();
@@ -37,21 +37,21 @@ pub(super) fn all_started(context: &mut CheckContext) -> Result<()> {
 }
 
 /// Checks that the user of each broker container can write to the store directory.
-pub(super) fn user_writes(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_store_writable(context: &mut CheckContext) -> Result<()> {
     for pod in context.brokers() {
         let what = format!("answer from the container of {}", pod.name);
-        let can_write = wait_for(&what, EXEC_TIMEOUT, || Ok(can_write(&pod)))?;
-        Assertion::User.check(can_write, || format!("the user of {} cannot write to {STORE}", pod.name))?;
+        let can_write = wait_for(&what, EXEC_TIMEOUT, || Ok(can_write_store(&pod)))?;
+        Assertion::User.check(can_write, || format!("the user of {} cannot write to {STORE_PATH}", pod.name))?;
     }
     Ok(())
 }
 
 /// Returns whether the container's user can write to the store, or `None` while the container is not running.
-fn can_write(pod: &PodHandle) -> Option<bool> {
+fn can_write_store(pod: &PodHandle) -> Option<bool> {
     // Print nothing if the store directory is missing: it appears only once the root file system is built.
-    let script = format!("test -d {STORE} && if test -w {STORE}; then echo yes; else echo no; fi");
+    let script = format!("test -d {STORE_PATH} && if test -w {STORE_PATH}; then echo yes; else echo no; fi");
     let mut command = pod.snapshot().exec_handle?.exec(&["sh".to_owned(), "-c".to_owned(), script])?;
-    match output(&mut command).ok()?.as_slice() {
+    match capture_stdout(&mut command).ok()?.as_slice() {
         b"yes\n" => Some(true),
         b"no\n" => Some(false),
         _ => None,
@@ -59,13 +59,13 @@ fn can_write(pod: &PodHandle) -> Option<bool> {
 }
 
 /// Checks that each name server and broker accepts TCP connections.
-pub(super) fn ports_open(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_ports_open(context: &mut CheckContext) -> Result<()> {
     let mut all = Vec::new();
     for pod in context.release.pods("namesrv") {
         all.push((NAME_SERVER_PORT, pod));
     }
     for pod in context.brokers() {
-        all.push((context.setting(&pod.name, "listenPort")?.parse()?, pod));
+        all.push((context.broker_setting(&pod.name, "listenPort")?.parse()?, pod));
     }
     for (port, pod) in all {
         let address = pod.snapshot().address.with_context(|| format!("{} has no address", pod.name))?;
@@ -79,7 +79,7 @@ pub(super) fn ports_open(context: &mut CheckContext) -> Result<()> {
 }
 
 /// Checks that all broker, name server and controller Pods become ready.
-pub(super) fn all_ready(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_pods_ready(context: &mut CheckContext) -> Result<()> {
     wait_for("ready Pods", READY_TIMEOUT, || {
         let mut pods = context.brokers();
         pods.extend(["namesrv", "controller"].iter().flat_map(|component| context.release.pods(component)));

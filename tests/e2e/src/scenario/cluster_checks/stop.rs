@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::CheckContext;
 use crate::process::wait_for;
-use crate::rocketmq::audit::audit;
+use crate::rocketmq::audit::audit_topic;
 use crate::scenario::controllers::broker_ids;
 use crate::scenario::faults;
 use crate::scenario::harness::GROUP;
@@ -19,16 +19,16 @@ const GRACE_SECONDS: u32 = 25;
 const REPLACE_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The time for messages to become readable. A re-elected master first rebuilds its consume queues from the commit log.
-const AUDIT_TIMEOUT: Duration = Duration::from_secs(5);
+const READ_BACK_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Replaces all controller Pods, as a node upgrade does. Records the broker IDs, which the controllers must retain.
-pub(super) fn controllers_replaced(context: &mut CheckContext) -> Result<()> {
+pub(super) fn replace_controller_pods(context: &mut CheckContext) -> Result<()> {
     let controllers = context.release.pods("controller");
     if !controllers.is_empty() {
         context.broker_ids_before = broker_ids(context.release)?;
     }
     for pod in &controllers {
-        context.release.testbed.client().delete(&pod.object(), &json!({}))?;
+        context.release.testbed.client().delete(&pod.object_reference(), &json!({}))?;
     }
     for pod in &controllers {
         let successor = faults::await_replacement(context.release, pod)?;
@@ -40,18 +40,23 @@ pub(super) fn controllers_replaced(context: &mut CheckContext) -> Result<()> {
 /// Deletes a broker Pod, and checks that the broker exits on SIGTERM and closes its store.
 ///
 /// A replica is stopped if there is one, which saves the time of an election.
-pub(super) fn clean_stop(context: &mut CheckContext) -> Result<()> {
-    let (_, leader) = faults::leader(context.release, GROUP)?;
+pub(super) fn check_clean_shutdown(context: &mut CheckContext) -> Result<()> {
+    let (_, leader) = faults::await_master(context.release, GROUP)?;
     let follower = context.brokers().into_iter().rfind(|pod| pod.uid != leader.uid);
     let pod = follower.unwrap_or(leader);
     context.stopped = Some(pod.clone());
-    faults::stop(context.release, &pod, &json!({"gracePeriodSeconds": GRACE_SECONDS}), context.measured)
+    faults::delete_pod_gracefully(
+        context.release,
+        &pod,
+        &json!({"gracePeriodSeconds": GRACE_SECONDS}),
+        context.measured,
+    )
 }
 
 /// Checks that all previously acknowledged messages can still be read.
-pub(super) fn messages_persist(context: &mut CheckContext) -> Result<()> {
+pub(super) fn check_messages_persist(context: &mut CheckContext) -> Result<()> {
     let (client, journal) = context.inside.as_ref().context("no client has sent")?;
-    let audit = audit(client.driver(), &context.topic, std::slice::from_ref(journal), AUDIT_TIMEOUT)?;
+    let audit = audit_topic(client.driver(), &context.topic, std::slice::from_ref(journal), READ_BACK_TIMEOUT)?;
     ensure!(audit.reconciliation.acknowledged > 0, "the journal is empty");
     ensure!(audit.reconciliation.lost.is_empty(), "{}", audit.reconciliation.describe_lost());
     Ok(())

@@ -6,7 +6,7 @@ use super::Fixture;
 use super::server::Server;
 
 pub fn check(fixture: &Fixture) -> Result<()> {
-    let stock = fixture.stock("kubespray")?;
+    let stock = fixture.read_stock_corefile("kubespray")?;
     let hosts = fixture.rmq_output(&["hosts"], "")?;
     let twice = stock.replacen("    errors {\n", &format!("{hosts}    errors {{\n"), 1);
     ensure!(twice != stock, "the second hosts block has no place");
@@ -14,15 +14,15 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     for (name, text, reason) in
         [("twice", &twice, "this plugin can only be used once"), ("slashes", &comment, "Unknown directive")]
     {
-        let printed = Server::startup_error(fixture.testbed, name, &[("Corefile", text)])?;
+        let printed = Server::expect_startup_failure(fixture.testbed, name, &[("Corefile", text)])?;
         ensure!(printed.contains(reason), "{name}: CoreDNS says\n{printed}");
     }
-    without_fallthrough(fixture)
+    check_fallthrough_required(fixture)
 }
 
 /// Checks that unrelated names stop resolving if `fallthrough` is removed from the block that `rmq` adds.
-fn without_fallthrough(fixture: &Fixture) -> Result<()> {
-    let merged = fixture.rmq_output(&["merge", "-"], &fixture.stock("kubeadm")?)?;
+fn check_fallthrough_required(fixture: &Fixture) -> Result<()> {
+    let merged = fixture.rmq_output(&["merge", "-"], &fixture.read_stock_corefile("kubeadm")?)?;
     let closed = merged.replacen("        fallthrough\n", "", 1);
     ensure!(closed != merged, "the snippet has no line `fallthrough`:\n{merged}");
     let server = Server::start(fixture.testbed, "closed", &[("Corefile", &closed)], Some(fixture.upstream.address()))?;

@@ -13,7 +13,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 
 use super::harness::Harness;
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::manifest;
 use crate::process::wait_for;
 use crate::release::Release;
@@ -25,7 +25,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "coredns",
     about: "eight stock and two custom Corefiles resolve the merged broker names, and answer all other queries as \
             before",
-    extent: Extent::Always,
+    tier: RunTier::Always,
     tools: &[],
     run,
 };
@@ -50,7 +50,7 @@ struct BrokerName {
 
 fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let fixture = Fixture::new(harness)?;
-    let names = fixture.names()?;
+    let names = fixture.broker_names()?;
     invalid::check(&fixture)?;
     stock::check(&fixture, &names)?;
     custom::check(&fixture, &names)?;
@@ -68,11 +68,11 @@ impl<'a> Fixture<'a> {
             Ok(())
         })?;
         release.apply(&release.objects)?;
-        let upstream = Server::start(testbed, "upstream", &[("Corefile", UPSTREAM)], None)?;
+        let upstream = Server::start(testbed, "upstream", &[("Corefile", UPSTREAM_COREFILE)], None)?;
         Ok(Self { testbed, release, upstream })
     }
 
-    fn names(&self) -> Result<Vec<BrokerName>> {
+    fn broker_names(&self) -> Result<Vec<BrokerName>> {
         let name = |(member, (_, node)): (usize, (&str, &str))| {
             let name = format!("rocketmq-broker-{member}");
             let service = self.testbed.client().get("v1", "Service", Some(NAMESPACE), &name)?;
@@ -83,7 +83,7 @@ impl<'a> Fixture<'a> {
     }
 
     /// Starts CoreDNS with these config files, including `Corefile`, and waits until it has synced with the API server.
-    fn start(&self, name: &str, files: &[(&str, &str)]) -> Result<Server> {
+    fn start_coredns(&self, name: &str, files: &[(&str, &str)]) -> Result<Server> {
         let server = Server::start(self.testbed, name, files, Some(self.upstream.address()))?;
         wait_for(&format!("Service of the API server in CoreDNS {name}"), SYNC_TIMEOUT, || {
             let response = server.query("kubernetes.default.svc.cluster.local", "A").ok();
@@ -94,21 +94,21 @@ impl<'a> Fixture<'a> {
 
     /// Runs an `rmq coredns` command with the release's values, and returns its stdout.
     fn rmq_output(&self, args: &[&str], stdin: &str) -> Result<String> {
-        let values = self.release.arguments().iter().map(String::as_str);
+        let values = self.release.render_arguments().iter().map(String::as_str);
         let args: Vec<&str> =
             ["coredns"].into_iter().chain(args.iter().copied()).chain(["-n", NAMESPACE]).chain(values).collect();
         manifest::run_rmq(&self.testbed.tools, &args, stdin)
     }
 
     /// Reads a distribution's default Corefile from tests/data/coredns/stock.
-    fn stock(&self, name: &str) -> Result<String> {
+    fn read_stock_corefile(&self, name: &str) -> Result<String> {
         let path = self.testbed.tools.project.join(format!("tests/data/coredns/stock/{name}.corefile"));
         std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))
     }
 }
 
 /// The Corefile of the upstream resolver, which resolves only one name.
-const UPSTREAM: &str = "\
+const UPSTREAM_COREFILE: &str = "\
 www.upstream.example:53 {
     hosts {
         203.0.113.7 www.upstream.example

@@ -4,43 +4,43 @@ use std::net::Ipv4Addr;
 
 use anyhow::{Context, Result, ensure};
 
-use super::queries::{Resolution, ensure_healthy, ensure_resolution, ensure_same_answers, unrelated_answers};
+use super::queries::{Resolution, ensure_dns_healthy, ensure_resolution, ensure_same_answers, unrelated_answers};
 use super::server::Server;
 use super::{BrokerName, Fixture};
 use crate::report::assertion::Assertion;
 
 pub fn check(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
-    Assertion::DnsName.attribute(check_forwarding(fixture, names).context("NodeLocal DNSCache"))
+    Assertion::DnsName.attribute_error(check_forwarding(fixture, names).context("NodeLocal DNSCache"))
 }
 
 fn check_forwarding(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     // Use the Corefile of Alibaba Cloud ACK, because it logs every query, which shows what the cache forwards.
-    let rmq_output = fixture.rmq_output(&["merge", "-"], &fixture.stock("ack")?)?;
-    let central = fixture.start("central", &[("Corefile", &rmq_output)])?;
+    let rmq_output = fixture.rmq_output(&["merge", "-"], &fixture.read_stock_corefile("ack")?)?;
+    let central = fixture.start_coredns("central", &[("Corefile", &rmq_output)])?;
     ensure_resolution(&central, names, Resolution::Nodes)?;
-    let stock = fixture.stock("node-local-dns")?;
+    let stock = fixture.read_stock_corefile("node-local-dns")?;
     let start_cache = |name: &str, text: &str| {
         let central = central.address().to_string();
         let files = |cache_address: Ipv4Addr| {
             vec![("Corefile".to_owned(), fill_placeholders(text, &cache_address.to_string(), &central))]
         };
-        Server::start_at(fixture.testbed, name, &files, Some(fixture.upstream.address()))
+        Server::start_with_templates(fixture.testbed, name, &files, Some(fixture.upstream.address()))
     };
     let plain = start_cache("local", &stock)?;
     let before = unrelated_answers(&plain)?;
-    ensure_healthy(&before)?;
+    ensure_dns_healthy(&before)?;
     let query_line = |name: &str| format!("\"A IN {name}. ");
     let query_text = names.first().map(|broker| query_line(&broker.name)).context("no name")?;
-    let count_before = central.logged(&query_text);
+    let count_before = central.count_log_lines(&query_text);
     // The central CoreDNS resolves the brokers' names, but the unmodified cache does not forward those queries to it.
     ensure_resolution(&plain, names, Resolution::NxDomain).context("it must not know what CoreDNS was told")?;
-    ensure!(central.logged(&query_text) == count_before, "CoreDNS was asked, although nothing says so");
+    ensure!(central.count_log_lines(&query_text) == count_before, "CoreDNS was asked, although nothing says so");
     let merged = fixture.rmq_output(&["merge", "--nodelocaldns", "-"], &stock)?;
     let removed = fixture.rmq_output(&["merge", "--remove", "-"], &merged)?;
     ensure!(removed == stock, "the zone is not taken out as it was put in:\n{removed}");
     let forwarding = start_cache("local-told", &merged)?;
     ensure_resolution(&forwarding, names, Resolution::Nodes)?;
-    ensure!(central.logged(&query_text) > count_before, "the question has not gone through both");
+    ensure!(central.count_log_lines(&query_text) > count_before, "the question has not gone through both");
     ensure_same_answers(&before, &unrelated_answers(&forwarding)?)
 }
 

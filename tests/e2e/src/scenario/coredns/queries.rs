@@ -33,7 +33,7 @@ pub struct Answer {
 
 impl Answer {
     /// Parses the output of `dig +comments +answer`.
-    pub fn read(printed: &str) -> Result<Self> {
+    pub fn parse_dig_output(printed: &str) -> Result<Self> {
         let status = printed.lines().find_map(|line| line.split_once("status: ")?.1.split_once(','));
         let (status, _) = status.with_context(|| format!("no answer:\n{printed}"))?;
         let lines = printed.lines().filter(|line| !line.starts_with(';') && !line.is_empty());
@@ -61,7 +61,7 @@ pub fn ensure_same_answers(before: &[Answer], after: &[Answer]) -> Result<()> {
 }
 
 /// Fails unless the responses to the unrelated queries are those of a working cluster DNS.
-pub fn ensure_healthy(unrelated_answers: &[Answer]) -> Result<()> {
+pub fn ensure_dns_healthy(unrelated_answers: &[Answer]) -> Result<()> {
     let by = |name: &str| {
         UNRELATED_QUERIES.iter().position(|(asked, _)| *asked == name).and_then(|at| unrelated_answers.get(at))
     };
@@ -110,15 +110,15 @@ pub fn ensure_resolution(server: &Server, names: &[BrokerName], resolution: Reso
 }
 
 /// Fails unless the reverse lookup of a node address returns the broker's name exactly when `expected` is true.
-pub fn reverse_lookup(server: &Server, broker: &BrokerName, expected: bool) -> Result<()> {
-    let reverse = reverse(broker.node);
+pub fn check_reverse_lookup(server: &Server, broker: &BrokerName, expected: bool) -> Result<()> {
+    let reverse = reverse_dns_name(broker.node);
     let response = server.query(&reverse, "PTR")?;
     let is_ours = response.records.iter().any(|record| record.ends_with(&format!(" PTR {}.", broker.name)));
     ensure!(is_ours == expected, "{reverse}: {response:?}");
     Ok(())
 }
 
-fn reverse(address: Ipv4Addr) -> String {
+fn reverse_dns_name(address: Ipv4Addr) -> String {
     let [a, b, c, d] = address.octets();
     format!("{d}.{c}.{b}.{a}.in-addr.arpa")
 }

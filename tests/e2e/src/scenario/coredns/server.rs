@@ -8,16 +8,16 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 
 use super::queries::Answer;
-use crate::control_plane::TOKEN;
+use crate::control_plane::ADMIN_TOKEN;
 use crate::kubelet::container::Container;
 use crate::kubelet::image::Image;
 use crate::kubelet::runtime::{ContainerConfig, Identity, Mount};
 use crate::network::Host;
-use crate::process::{self, output, wait_for};
+use crate::process::{self, capture_stdout, wait_for};
 use crate::testbed::Testbed;
 
 const CONFIG_DIRECTORY: &str = "/etc/coredns";
-const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
+const SERVICE_ACCOUNT_DIR: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 /// The time for CoreDNS to start. Its `kubernetes` plugin waits up to 5 s for the API server, and a dozen CoreDNS
 /// instances start at once.
 const START_TIMEOUT: Duration = Duration::from_mins(1);
@@ -33,11 +33,11 @@ pub struct Server {
 impl Server {
     /// Starts CoreDNS with these config files, including `Corefile`, and waits until it responds.
     pub fn start(testbed: &Testbed, name: &str, files: &[(&str, &str)], upstream: Option<Ipv4Addr>) -> Result<Self> {
-        Self::start_at(testbed, name, &|_| owned(files), upstream)
+        Self::start_with_templates(testbed, name, &|_| to_owned_pairs(files), upstream)
     }
 
     /// Like [`Self::start`], with files that depend on the server's address.
-    pub fn start_at(
+    pub fn start_with_templates(
         testbed: &Testbed,
         name: &str,
         files: &dyn Fn(Ipv4Addr) -> Vec<(String, String)>,
@@ -55,8 +55,8 @@ impl Server {
     }
 
     /// Starts a CoreDNS that must exit at startup, and returns the tail of its log.
-    pub fn startup_error(testbed: &Testbed, name: &str, files: &[(&str, &str)]) -> Result<String> {
-        let mut server = Self::launch(testbed, name, &|_| owned(files), None)?;
+    pub fn expect_startup_failure(testbed: &Testbed, name: &str, files: &[(&str, &str)]) -> Result<String> {
+        let mut server = Self::launch(testbed, name, &|_| to_owned_pairs(files), None)?;
         wait_for(&format!("end of CoreDNS {name}"), START_TIMEOUT, || server.container.exit_code_if_exited())?;
         Ok(server.log_tail())
     }
@@ -77,8 +77,8 @@ impl Server {
         std::fs::write(network_files.join("hosts"), "127.0.0.1\tlocalhost\n")?;
         let resolv_conf = upstream.map(|address| format!("nameserver {address}\n")).unwrap_or_default();
         std::fs::write(network_files.join("resolv.conf"), resolv_conf)?;
-        std::fs::write(account.join("token"), TOKEN)?;
-        std::fs::copy(testbed.control_plane.certificate(), account.join("ca.crt"))
+        std::fs::write(account.join("token"), ADMIN_TOKEN)?;
+        std::fs::copy(testbed.control_plane.certificate_path(), account.join("ca.crt"))
             .context("no certificate of the API server")?;
         let mount =
             |source: &PathBuf, target: &str| Mount { source: source.clone(), target: target.into(), read_only: true };
@@ -91,7 +91,7 @@ impl Server {
             hostname: name.to_owned(),
             mounts: vec![
                 mount(&dir, CONFIG_DIRECTORY),
-                mount(&account, SERVICE_ACCOUNT),
+                mount(&account, SERVICE_ACCOUNT_DIR),
                 mount(&testbed.tools.kubernetes, &programs),
             ],
             network_files,
@@ -113,7 +113,7 @@ impl Server {
             image,
         };
         let log = testbed.scratch.path(&format!("coredns/{name}.log"));
-        let container = Container::start(host.namespace().as_ref(), &config, &log)?;
+        let container = Container::start(host.netns_path().as_ref(), &config, &log)?;
         Ok(Self { container, host, dir, log })
     }
 
@@ -122,7 +122,7 @@ impl Server {
     }
 
     /// Replaces the Corefile atomically.
-    pub fn replace(&self, corefile: &str) -> Result<()> {
+    pub fn replace_corefile(&self, corefile: &str) -> Result<()> {
         let new = self.dir.join("Corefile.new");
         std::fs::write(&new, corefile)?;
         std::fs::rename(&new, self.dir.join("Corefile")).context("cannot replace the Corefile")
@@ -132,12 +132,12 @@ impl Server {
     pub fn query(&self, name: &str, kind: &str) -> Result<Answer> {
         let mut dig = Command::new("dig");
         dig.arg(format!("@{}", self.address())).args(["+time=2", "+tries=3", "+noall", "+comments", "+answer"]);
-        let printed = output(dig.args(["-t", kind, name])).with_context(|| format!("{name} {kind}"))?;
-        Answer::read(&String::from_utf8_lossy(&printed))
+        let printed = capture_stdout(dig.args(["-t", kind, name])).with_context(|| format!("{name} {kind}"))?;
+        Answer::parse_dig_output(&String::from_utf8_lossy(&printed))
     }
 
     /// Counts the log lines that contain this text.
-    pub fn logged(&self, text: &str) -> usize {
+    pub fn count_log_lines(&self, text: &str) -> usize {
         process::tail(&self.log, usize::MAX).lines().filter(|line| line.contains(text)).count()
     }
 
@@ -146,6 +146,6 @@ impl Server {
     }
 }
 
-fn owned(files: &[(&str, &str)]) -> Vec<(String, String)> {
+fn to_owned_pairs(files: &[(&str, &str)]) -> Vec<(String, String)> {
     files.iter().map(|(path, text)| ((*path).to_owned(), (*text).to_owned())).collect()
 }

@@ -5,7 +5,8 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail, ensure};
 
 use super::queries::{
-    Answer, Resolution, ensure_healthy, ensure_resolution, ensure_same_answers, reverse_lookup, unrelated_answers,
+    Answer, Resolution, check_reverse_lookup, ensure_dns_healthy, ensure_resolution, ensure_same_answers,
+    unrelated_answers,
 };
 use super::{BrokerName, Fixture};
 use crate::parallel;
@@ -14,7 +15,7 @@ use crate::progress::log_progress;
 use crate::report::assertion::Assertion;
 
 /// A default Corefile, the merge strategies that work for it, and the strategies that `rmq` rejects, with error codes.
-struct Stock {
+struct StockCorefile {
     name: &'static str,
     strategies: &'static [&'static str],
     rejected: &'static [(&'static str, &'static str)],
@@ -22,50 +23,56 @@ struct Stock {
     reverse_lookup: bool,
 }
 
-const fn all_strategies(name: &'static str) -> Stock {
-    Stock { name, strategies: STRATEGIES, rejected: &[], reverse_lookup: true }
+const fn with_all_strategies(name: &'static str) -> StockCorefile {
+    StockCorefile { name, strategies: STRATEGIES, rejected: &[], reverse_lookup: true }
 }
 
-const fn without_hosts(name: &'static str) -> Stock {
-    Stock { strategies: &["zone", "rewrite"], rejected: &[("hosts", DEPENDS_ON_IMPORTS)], ..all_strategies(name) }
+const fn without_hosts_strategy(name: &'static str) -> StockCorefile {
+    StockCorefile {
+        strategies: &["zone", "rewrite"],
+        rejected: &[("hosts", DEPENDS_ON_IMPORTS_CODE)],
+        ..with_all_strategies(name)
+    }
 }
 
 /// The error code for a merge whose result would depend on files that the Corefile imports or reads.
-const DEPENDS_ON_IMPORTS: &str = "RMQ034";
-const UNSUPPORTED: &str = "RMQ038";
+const DEPENDS_ON_IMPORTS_CODE: &str = "RMQ034";
+const UNSUPPORTED_STRATEGY_CODE: &str = "RMQ038";
 
 const STRATEGIES: &[&str] = &["hosts", "zone", "rewrite"];
 
-const ALL: [Stock; 10] = [
-    all_strategies("kubeadm"),
+const STOCK_COREFILES: [StockCorefile; 10] = [
+    with_all_strategies("kubeadm"),
     // The `hosts` block of the k3s Corefile reads a file.
-    without_hosts("k3s"),
-    all_strategies("rke2"),
-    all_strategies("kubespray"),
-    all_strategies("ack"),
+    without_hosts_strategy("k3s"),
+    with_all_strategies("rke2"),
+    with_all_strategies("kubespray"),
+    with_all_strategies("ack"),
     // The AKS Corefile imports files, which may contain a `hosts` block.
-    without_hosts("aks"),
-    all_strategies("eks"),
-    all_strategies("tke"),
-    Stock { reverse_lookup: false, ..all_strategies("private-hosts") },
+    without_hosts_strategy("aks"),
+    with_all_strategies("eks"),
+    with_all_strategies("tke"),
+    StockCorefile { reverse_lookup: false, ..with_all_strategies("private-hosts") },
     // An imported file may contain a `hosts` block. `rewrite` fails too: the server block cannot resolve Services.
-    Stock {
+    StockCorefile {
         strategies: &["zone"],
-        rejected: &[("hosts", DEPENDS_ON_IMPORTS), ("rewrite", UNSUPPORTED)],
-        ..all_strategies("imports")
+        rejected: &[("hosts", DEPENDS_ON_IMPORTS_CODE), ("rewrite", UNSUPPORTED_STRATEGY_CODE)],
+        ..with_all_strategies("imports")
     },
 ];
 
 /// The additional file that the Corefile of k3s reads.
-const NODE_HOSTS: (&str, &str) = ("NodeHosts", "192.168.1.176 node1\n");
+const K3S_NODE_HOSTS_FILE: (&str, &str) = ("NodeHosts", "192.168.1.176 node1\n");
 
 pub fn check(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
-    Assertion::DnsName.attribute(parallel::try_map(&ALL, |stock| merged(fixture, names, stock).context(stock.name)))?;
-    Assertion::DnsName.attribute(check_reload(fixture, names).context("while CoreDNS runs"))
+    Assertion::DnsName.attribute_error(parallel::try_map(&STOCK_COREFILES, |stock| {
+        check_merge_strategies(fixture, names, stock).context(stock.name)
+    }))?;
+    Assertion::DnsName.attribute_error(check_reload(fixture, names).context("while CoreDNS runs"))
 }
 
-fn merged(fixture: &Fixture, names: &[BrokerName], stock: &Stock) -> Result<()> {
-    let text = fixture.stock(stock.name)?;
+fn check_merge_strategies(fixture: &Fixture, names: &[BrokerName], stock: &StockCorefile) -> Result<()> {
+    let text = fixture.read_stock_corefile(stock.name)?;
     for (strategy, code) in stock.rejected {
         let printed = match fixture.rmq_output(&["merge", "--strategy", strategy, "-"], &text) {
             Ok(merged) => bail!("{strategy} must be refused, and gave\n{merged}"),
@@ -83,17 +90,17 @@ fn merged(fixture: &Fixture, names: &[BrokerName], stock: &Stock) -> Result<()> 
 
 /// Runs the unmodified Corefile, in which the brokers' names must not resolve. Returns the baseline responses.
 fn check_baseline(fixture: &Fixture, names: &[BrokerName], name: &str, text: &str) -> Result<Vec<Answer>> {
-    let server = fixture.start(name, &[("Corefile", text), NODE_HOSTS])?;
+    let server = fixture.start_coredns(name, &[("Corefile", text), K3S_NODE_HOSTS_FILE])?;
     ensure_resolution(&server, names, Resolution::NxDomain)?;
     let before = unrelated_answers(&server)?;
-    ensure_healthy(&before)?;
+    ensure_dns_healthy(&before)?;
     Ok(before)
 }
 
 fn check_strategy(
     fixture: &Fixture,
     names: &[BrokerName],
-    stock: &Stock,
+    stock: &StockCorefile,
     strategy: &str,
     text: &str,
     before: &[Answer],
@@ -104,23 +111,24 @@ fn check_strategy(
     let removed = fixture.rmq_output(&["merge", "--remove", "-"], &merged)?;
     Assertion::Unchanged
         .check(removed == text, || format!("the lines are not taken out as they were put in:\n{removed}"))?;
-    let server = fixture.start(&format!("{}-{strategy}", stock.name), &[("Corefile", &merged), NODE_HOSTS])?;
+    let server =
+        fixture.start_coredns(&format!("{}-{strategy}", stock.name), &[("Corefile", &merged), K3S_NODE_HOSTS_FILE])?;
     ensure_resolution(&server, names, if strategy == "rewrite" { Resolution::Services } else { Resolution::Nodes })?;
     ensure_same_answers(before, &unrelated_answers(&server)?)?;
     let has_reverse = strategy == "hosts" && stock.reverse_lookup;
-    names.iter().try_for_each(|broker| reverse_lookup(&server, broker, has_reverse))
+    names.iter().try_for_each(|broker| check_reverse_lookup(&server, broker, has_reverse))
 }
 
 /// Tests live reloads. The only change to the Corefile is a reload interval of 2 s instead of 30 s.
 fn check_reload(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
-    let text = fixture.stock("kubeadm")?.replace("    reload\n", "    reload 2s 1s\n");
-    let server = fixture.start("live", &[("Corefile", &text)])?;
+    let text = fixture.read_stock_corefile("kubeadm")?.replace("    reload\n", "    reload 2s 1s\n");
+    let server = fixture.start_coredns("live", &[("Corefile", &text)])?;
     ensure_resolution(&server, names, Resolution::NxDomain)?;
     let before = unrelated_answers(&server)?;
     for (corefile, resolution) in
         [(fixture.rmq_output(&["merge", "-"], &text)?, Resolution::Nodes), (text, Resolution::NxDomain)]
     {
-        server.replace(&corefile)?;
+        server.replace_corefile(&corefile)?;
         // NXDOMAIN is cached for 30 s, but a reload clears the cache.
         wait_for("new Corefile", Duration::from_secs(15), || Ok(ensure_resolution(&server, names, resolution).ok()))
             .with_context(|| format!("{resolution:?}"))?;

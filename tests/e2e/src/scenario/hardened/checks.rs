@@ -15,9 +15,9 @@ use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::{Measurements, Seconds, Stop};
+use crate::report::measured::{ContainerStop, Measurements, Seconds};
 use crate::rocketmq::cluster::Cluster;
-use crate::rocketmq::remoting::{Code, Request};
+use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::scenario::apply::compare;
 use crate::scenario::faults;
 use crate::scenario::harness::{self, GROUP};
@@ -29,12 +29,13 @@ use crate::testbed::{NODES, Testbed};
 const SCHEDULING_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Settings from the brokers' config files, which must be in effect.
-const SETTINGS: [&str; 3] = ["fileReservedTime=96", "mappedFileSizeCommitLog=16777216", "maxHashSlotNum=10000"];
+const EXPECTED_BROKER_SETTINGS: [&str; 3] =
+    ["fileReservedTime=96", "mappedFileSizeCommitLog=16777216", "maxHashSlotNum=10000"];
 /// Keys that RocketMQ 4.9.7 does not read.
 const UNSUPPORTED_KEYS: [&str; 3] = ["storePathConsumerQueue=", "maxHashSlotsNum=", "enableControllerMode="];
 
 /// The UID of the RocketMQ image.
-const IMAGE_USER: u32 = 3000;
+const IMAGE_UID: u32 = 3000;
 
 /// A release of the third-party test chart in its own namespace, after `rmq post-render` has hardened it.
 pub struct HardenedChart {
@@ -48,9 +49,9 @@ pub struct HardenedChart {
 }
 
 /// Negative control: without hardening, all brokers are scheduled on the only available node.
-pub fn may_share_a_node(testbed: &Arc<Testbed>) -> Result<()> {
+pub fn check_brokers_share_node(testbed: &Arc<Testbed>) -> Result<()> {
     let namespace = "shared-node";
-    let original = stream::rendered(&Helm::v3(testbed)?, namespace, "broker.runAsRoot=true")?;
+    let original = stream::render_chart(&Helm::v3(testbed)?, namespace, "broker.runAsRoot=true")?;
     let release = Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &original)?);
     testbed.create_privileged_namespace(namespace)?;
     cordon_all_but_one(testbed)?;
@@ -59,14 +60,14 @@ pub fn may_share_a_node(testbed: &Arc<Testbed>) -> Result<()> {
         let mut broker_objects =
             objects.filter(|object| object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(GROUP)));
         let object = broker_objects.next().with_context(|| format!("no {kind} of brokers"))?;
-        Assertion::ApiServer.attribute(testbed.client().apply(object))?;
+        Assertion::ApiServer.attribute_error(testbed.client().apply(object))?;
     }
     let shared = wait_for("three brokers on one node", SCHEDULING_TIMEOUT, || {
         let brokers = release.pods("broker");
         Ok((brokers.len() == 3 && brokers.iter().all(|pod| pod.node == NODES[0].0)).then_some(()))
     });
-    Assertion::Placement.attribute(shared)?;
-    Assertion::Kubelet.attribute(testbed.check())?;
+    Assertion::Placement.attribute_error(shared)?;
+    Assertion::Kubelet.attribute_error(testbed.ensure_healthy())?;
     testbed.force_drain_namespace(namespace)?;
     testbed.restore_nodes()
 }
@@ -79,16 +80,16 @@ impl HardenedChart {
     /// Renders and hardens the chart, without applying it.
     pub fn new(testbed: &Arc<Testbed>, namespace: &str, user: &str, passes: Passes) -> Result<Self> {
         let helm = Helm::v4(testbed)?;
-        let original = stream::rendered(&helm, namespace, user)?;
-        let stream = stream::post_rendered(testbed, &original, passes)?;
-        let again = stream::post_rendered(testbed, &stream, passes)?;
+        let original = stream::render_chart(&helm, namespace, user)?;
+        let stream = stream::run_post_render(testbed, &original, passes)?;
+        let again = stream::run_post_render(testbed, &stream, passes)?;
         Assertion::Unchanged.check(stream == again, || "hardening twice is not the same as once".to_owned())?;
-        let other = stream::rendered(&helm, namespace, &format!("{user},broker.fileReservedTime=97"))?;
+        let other = stream::render_chart(&helm, namespace, &format!("{user},broker.fileReservedTime=97"))?;
         testbed.create_privileged_namespace(namespace)?;
         Ok(Self {
-            changed: stream::post_rendered(testbed, &other, passes)?,
+            changed: stream::run_post_render(testbed, &other, passes)?,
             release: Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &stream)?),
-            broker_user: if user.ends_with("=true") { 0 } else { IMAGE_USER },
+            broker_user: if user.ends_with("=true") { 0 } else { IMAGE_UID },
             stream,
         })
     }
@@ -96,9 +97,9 @@ impl HardenedChart {
     /// Runs the checks that need no running server while only one node is schedulable, and then uncordons all nodes.
     pub fn check_apply_and_placement(&self) -> Result<()> {
         cordon_all_but_one(&self.release.testbed)?;
-        self.run_check(Assertion::ApiServer, Self::applied_twice)?;
-        self.run_check(Assertion::Placement, Self::one_member_on_one_node)?;
-        self.run_check(Assertion::Rollout, Self::changed_file_restarts)?;
+        self.run_check(Assertion::ApiServer, Self::check_apply_idempotent)?;
+        self.run_check(Assertion::Placement, Self::check_anti_affinity)?;
+        self.run_check(Assertion::Rollout, Self::check_config_triggers_rollout)?;
         self.release.testbed.restore_nodes()
     }
 
@@ -106,27 +107,27 @@ impl HardenedChart {
     pub fn check_all(mut self, measured: &mut Measurements) -> Result<()> {
         self.check_apply_and_placement()?;
         self.release.applied = Instant::now();
-        harness::boot(&self.release, measured)?;
-        self.run_check(Assertion::Placement, Self::pods_on_distinct_nodes)?;
-        self.run_check(Assertion::User, Self::servers_are_restricted)?;
-        self.run_check(Assertion::ConfigKeys, Self::settings_apply)?;
+        harness::await_cluster_ready(&self.release, measured)?;
+        self.run_check(Assertion::Placement, Self::check_distinct_nodes)?;
+        self.run_check(Assertion::User, Self::check_privileges_dropped)?;
+        self.run_check(Assertion::ConfigKeys, Self::check_settings_applied)?;
         let traffic = Traffic::start(&self.release, GROUP, &ClientKind::Inside)?;
-        self.run_check(Assertion::OutsideSends, |chart| chart.outside_sends(traffic.topic()))?;
-        self.drain(traffic, measured)
+        self.run_check(Assertion::OutsideSends, |chart| chart.check_external_sends(traffic.topic()))?;
+        self.check_node_drain(traffic, measured)
     }
 
     fn run_check(&self, assertion: Assertion, check: impl FnOnce(&Self) -> Result<()>) -> Result<()> {
         let begin = Instant::now();
-        Assertion::Kubelet.attribute(self.release.testbed.check())?;
-        assertion.attribute(check(self))?;
+        Assertion::Kubelet.attribute_error(self.release.testbed.ensure_healthy())?;
+        assertion.attribute_error(check(self))?;
         log_progress(&format!("{assertion} holds ({:.1} s)", begin.elapsed().as_secs_f64()));
         Ok(())
     }
 
     /// Checks that the live objects match the rendered objects, and that a second apply changes nothing.
-    fn applied_twice(&self) -> Result<()> {
+    fn check_apply_idempotent(&self) -> Result<()> {
         let (testbed, objects) = (&self.release.testbed, &self.release.objects);
-        let live = || objects.iter().map(|object| testbed.client().read(object)).collect::<Result<Vec<Value>>>();
+        let live = || objects.iter().map(|object| testbed.client().get_live(object)).collect::<Result<Vec<Value>>>();
         stream::apply(testbed, &self.stream)?;
         let once = live()?;
         compare::ensure_subset(objects, &once)?;
@@ -135,9 +136,9 @@ impl HardenedChart {
     }
 
     /// Checks that, with one schedulable node, one broker is scheduled and anti-affinity keeps the other two Pending.
-    fn one_member_on_one_node(&self) -> Result<()> {
+    fn check_anti_affinity(&self) -> Result<()> {
         let waiting = wait_for("one broker with a node and two without", SCHEDULING_TIMEOUT, || {
-            self.release.testbed.check()?;
+            self.release.testbed.ensure_healthy()?;
             let placed = self.release.pods("broker");
             ensure!(placed.len() < 2, "{} brokers share {}", placed.len(), NODES[0].0);
             let reasons = pending_reasons(&self.release)?;
@@ -149,17 +150,18 @@ impl HardenedChart {
     }
 
     /// Checks that a change in a mounted config file changes the Pod template, which restarts the brokers.
-    fn changed_file_restarts(&self) -> Result<()> {
-        let dry_run = stream::would_apply(&self.release.testbed, &self.changed)?;
+    fn check_config_triggers_rollout(&self) -> Result<()> {
+        let dry_run = stream::dry_run_apply(&self.release.testbed, &self.changed)?;
         let dry_run = &find(&dry_run, "StatefulSet", GROUP)?["spec"]["template"];
-        let now = self.release.testbed.client().read(find(&self.release.objects, "StatefulSet", GROUP)?)?;
+        let now = self.release.testbed.client().get_live(find(&self.release.objects, "StatefulSet", GROUP)?)?;
         ensure!(*dry_run != now["spec"]["template"], "the brokers would go on with the old file");
         Ok(())
     }
 
-    fn pods_on_distinct_nodes(&self) -> Result<()> {
+    fn check_distinct_nodes(&self) -> Result<()> {
         for component in ["broker", "namesrv"] {
-            let mut nodes: Vec<String> = self.pods_of(component)?.iter().map(|pod| pod.node.clone()).collect();
+            let mut nodes: Vec<String> =
+                self.await_running_pods(component)?.iter().map(|pod| pod.node.clone()).collect();
             nodes.sort();
             ensure!(nodes == NODES.map(|(node, _)| node), "each {component} has its node: {}", nodes.join(", "));
         }
@@ -167,7 +169,7 @@ impl HardenedChart {
     }
 
     /// Waits for the three running Pods of a component. Name servers start sequentially.
-    fn pods_of(&self, component: &str) -> Result<Vec<Arc<PodHandle>>> {
+    fn await_running_pods(&self, component: &str) -> Result<Vec<Arc<PodHandle>>> {
         wait_for(&format!("three running Pods of {component}"), SCHEDULING_TIMEOUT, || {
             let pods = self.release.pods(component);
             Ok((pods.len() == 3 && pods.iter().all(|pod| pod.snapshot().is_running)).then_some(pods))
@@ -175,10 +177,10 @@ impl HardenedChart {
     }
 
     /// Checks each server's user and privileges in /proc.
-    fn servers_are_restricted(&self) -> Result<()> {
-        for (component, user) in [("namesrv", IMAGE_USER), ("broker", self.broker_user)] {
-            for pod in self.pods_of(component)? {
-                let process = pod.snapshot().exec_handle.and_then(|handle| handle.process()).context("no process")?;
+    fn check_privileges_dropped(&self) -> Result<()> {
+        for (component, user) in [("namesrv", IMAGE_UID), ("broker", self.broker_user)] {
+            for pod in self.await_running_pods(component)? {
+                let process = pod.snapshot().exec_handle.and_then(|handle| handle.main_pid()).context("no process")?;
                 let status = std::fs::read_to_string(format!("/proc/{process}/status"))?;
                 let mounts = std::fs::read_to_string(format!("/proc/{process}/mounts"))?;
                 let missing = missing_restrictions(&status, &mounts, user);
@@ -189,14 +191,15 @@ impl HardenedChart {
     }
 
     /// Checks that each broker has applied the settings in its config file, and has no unsupported key.
-    fn settings_apply(&self) -> Result<()> {
-        self.release.cluster(|cluster| {
+    fn check_settings_applied(&self) -> Result<()> {
+        self.release.with_admin_client(|cluster| {
             let server = cluster.name_servers().first().copied().context("no name server")?;
-            for address in Cluster::view(server)?.group(GROUP).members.values() {
-                let response = cluster.request(address, &Request::new(Code::BrokerConfig))?;
+            for address in Cluster::query_name_server(server)?.group(GROUP).members.values() {
+                let response = cluster.request(address, &Request::new(RequestCode::BrokerConfig))?;
                 let text = response.text()?;
                 let has = |start: &&str| text.lines().any(|line| line.starts_with(*start));
-                let unread = SETTINGS.into_iter().filter(|line| !text.lines().any(|found| found == *line));
+                let unread =
+                    EXPECTED_BROKER_SETTINGS.into_iter().filter(|line| !text.lines().any(|found| found == *line));
                 let wrong: Vec<String> = unread
                     .map(|line| format!("has not {line}"))
                     .chain(UNSUPPORTED_KEYS.into_iter().filter(has).map(|key| format!("was told {key}")))
@@ -208,28 +211,28 @@ impl HardenedChart {
     }
 
     /// Checks that an external client can produce through the advertised node ports.
-    fn outside_sends(&self, topic: &str) -> Result<()> {
+    fn check_external_sends(&self, topic: &str) -> Result<()> {
         let mut hosts = String::new();
         for pod in self.release.pods("broker") {
             writeln!(hosts, "{} {}", NODES[0].1, pod.name)?;
         }
         let port = &find(&self.release.objects, "Service", "rocketmq-namesrv-0")?["spec"]["ports"][0]["nodePort"];
         let from = ClientKind::Outside { name_servers: format!("{}:{port}", NODES[0].1), hosts };
-        let client = Traffic::join(&self.release, topic, &from)?;
+        let client = Traffic::connect_to_topic(&self.release, topic, &from)?;
         let sent = client.driver().send(topic, 20, Duration::ZERO, Duration::from_secs(30))?;
         ensure!(sent.acknowledged == 20, "{} of 20 were acknowledged: {}", sent.acknowledged, sent.summary());
         Ok(())
     }
 
     /// Drains the master's node under load. The PodDisruptionBudget must block the drain of a second node.
-    fn drain(&self, mut traffic: Traffic, measured: &mut Measurements) -> Result<()> {
+    fn check_node_drain(&self, mut traffic: Traffic, measured: &mut Measurements) -> Result<()> {
         let (release, testbed) = (&self.release, &self.release.testbed);
         traffic.await_progress()?;
-        let (_, leader) = faults::leader(release, GROUP)?;
+        let (_, leader) = faults::await_master(release, GROUP)?;
         let other = NODES.iter().map(|(node, _)| *node).find(|node| *node != leader.node).context("one node")?;
         traffic.record_fault(&format!("drain of the leader's {}", leader.node))?;
         let begin = Instant::now();
-        Assertion::CleanStop.attribute(kubectl_drain(testbed, &leader.node, "90s"))?;
+        Assertion::CleanStop.attribute_error(kubectl_drain(testbed, &leader.node, "90s"))?;
         check_clean_stop(release, &leader, begin.elapsed(), measured)?;
         traffic.await_progress()?;
         let rejected = kubectl_drain(testbed, other, "3s").err().map(|error| format!("{error:#}")).unwrap_or_default();
@@ -244,8 +247,8 @@ impl HardenedChart {
 fn check_clean_stop(release: &Release, pod: &PodHandle, took: Duration, measured: &mut Measurements) -> Result<()> {
     let termination = release.testbed.kubelet.last_termination(&pod.uid);
     let termination =
-        Assertion::CleanStop.attribute(termination.with_context(|| format!("{} has not ended", pod.name)))?;
-    measured.stops.push(Stop {
+        Assertion::CleanStop.attribute_error(termination.with_context(|| format!("{} has not ended", pod.name)))?;
+    measured.stops.push(ContainerStop {
         container: format!("{}/{}", termination.pod, termination.container),
         signal: "SIGTERM".to_owned(),
         exit_code: termination.exit_code,

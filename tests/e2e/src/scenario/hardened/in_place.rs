@@ -5,31 +5,31 @@ use std::time::{Duration, Instant};
 use anyhow::Result;
 
 use super::stream::{self, Passes};
-use super::{AS_IMAGE_USER, AS_ROOT};
+use super::{RUN_AS_NON_ROOT, RUN_AS_ROOT_VALUE};
 use crate::helm::{Helm, parse_objects};
-use crate::process::{output, wait_for};
+use crate::process::{capture_stdout, wait_for};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::rocketmq::audit::audit;
+use crate::rocketmq::audit::audit_topic;
 use crate::scenario::harness::{self, GROUP, Harness};
 use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::scenario::{Extent, Scenario, faults};
+use crate::scenario::{RunTier, Scenario, faults};
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "hardened-in-place",
     about: "a running third-party release is hardened: every server restarts, brokers keep their nodes, and no message \
             is lost",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[Tool::Helm],
     run,
 };
 
 const NAMESPACE: &str = "in-place";
 const EPHEMERAL_NAMESPACE: &str = "spared";
-const MESSAGES: u32 = 500;
+const MESSAGE_COUNT: u32 = 500;
 
 /// The rollout timeout. It is long because each of the three unhardened brokers ignores SIGTERM for 30 s.
 const ROLLOUT_TIMEOUT: &str = "--timeout=300s";
@@ -38,17 +38,17 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     measured.notes.push(check_ephemeral_store(harness)?);
     let testbed = &harness.testbed;
-    let original = stream::rendered(&Helm::v3(testbed)?, NAMESPACE, AS_ROOT)?;
-    let hardened = stream::post_rendered(testbed, &original, Passes::All)?;
+    let original = stream::render_chart(&Helm::v3(testbed)?, NAMESPACE, RUN_AS_ROOT_VALUE)?;
+    let hardened = stream::run_post_render(testbed, &original, Passes::All)?;
     testbed.create_privileged_namespace(NAMESPACE)?;
-    Assertion::ApiServer.attribute(stream::apply(testbed, &original))?;
+    Assertion::ApiServer.attribute_error(stream::apply(testbed, &original))?;
     let release = Release::from_objects(testbed, NAMESPACE, parse_objects(testbed, NAMESPACE, &original)?);
-    harness::boot(&release, measured)?;
+    harness::await_cluster_ready(&release, measured)?;
     let client = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
-    let sent = client.driver().send(client.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;
-    Assertion::InsideSends.check(sent.acknowledged == u64::from(MESSAGES), || sent.summary())?;
-    harden(&release, &hardened, measured)?;
-    let audit = audit(client.driver(), client.topic(), &[sent.file], Duration::from_mins(1))?;
+    let sent = client.driver().send(client.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
+    Assertion::InsideSends.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
+    roll_out_hardened(&release, &hardened, measured)?;
+    let audit = audit_topic(client.driver(), client.topic(), &[sent.file], Duration::from_mins(1))?;
     measured.record_reconciliation(&audit.reconciliation);
     Assertion::NothingLost.check(audit.reconciliation.lost.is_empty(), || audit.reconciliation.describe_lost())?;
     testbed.force_drain_namespace(NAMESPACE)
@@ -61,27 +61,27 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn check_ephemeral_store(harness: &Harness) -> Result<String> {
     let mut measured = Measurements::default();
     let testbed = &harness.testbed;
-    let chart = stream::rendered(&Helm::v3(testbed)?, EPHEMERAL_NAMESPACE, AS_IMAGE_USER)?;
+    let chart = stream::render_chart(&Helm::v3(testbed)?, EPHEMERAL_NAMESPACE, RUN_AS_NON_ROOT)?;
     let original = chart
         .replace("image: apache/rocketmq:", "image: registry.example/mq/rocketmq:")
         .replace("    storePathRootDir=/home/rocketmq/store\n", "")
         .replace("mountPath: /home/rocketmq/store", "mountPath: /data");
-    let hardened = stream::post_rendered(testbed, &original, Passes::All)?;
+    let hardened = stream::run_post_render(testbed, &original, Passes::All)?;
     testbed.create_privileged_namespace(EPHEMERAL_NAMESPACE)?;
-    Assertion::ApiServer.attribute(stream::apply(testbed, &original))?;
+    Assertion::ApiServer.attribute_error(stream::apply(testbed, &original))?;
     let release =
         Release::from_objects(testbed, EPHEMERAL_NAMESPACE, parse_objects(testbed, EPHEMERAL_NAMESPACE, &original)?);
-    harness::boot(&release, &mut measured)?;
+    harness::await_cluster_ready(&release, &mut measured)?;
     let brokers = || release.pods("broker").iter().map(|pod| pod.uid.clone()).collect::<Vec<_>>();
     let before = brokers();
     let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     // Hardening restarts the name servers. Clients keep their routes, but sending can still pause on a slow machine.
     traffic.max_gap = Duration::from_mins(1);
     traffic.await_progress()?;
-    Assertion::ApiServer.attribute(stream::apply(testbed, &hardened))?;
+    Assertion::ApiServer.attribute_error(stream::apply(testbed, &hardened))?;
     let mut kubectl = testbed.kubectl();
     kubectl.args(["-n", EPHEMERAL_NAMESPACE, "rollout", "status", ROLLOUT_TIMEOUT, "statefulset/rocketmq-namesrv"]);
-    Assertion::Ready.attribute(output(&mut kubectl))?;
+    Assertion::Ready.attribute_error(capture_stdout(&mut kubectl))?;
     Assertion::Unchanged.check(brokers() == before, || "brokers that lose their messages have restarted".to_owned())?;
     traffic.await_progress()?;
     traffic.verify(&mut measured)?;
@@ -93,18 +93,18 @@ fn check_ephemeral_store(harness: &Harness) -> Result<String> {
 }
 
 /// Applies the hardened manifests, and waits until every server Pod is replaced.
-fn harden(release: &Release, hardened: &str, measured: &mut Measurements) -> Result<()> {
+fn roll_out_hardened(release: &Release, hardened: &str, measured: &mut Measurements) -> Result<()> {
     let testbed = &release.testbed;
     let all = || [release.pods("namesrv"), release.pods("broker")].concat();
     let before = all();
     let begin = Instant::now();
-    Assertion::ApiServer.attribute(stream::apply(testbed, hardened))?;
+    Assertion::ApiServer.attribute_error(stream::apply(testbed, hardened))?;
     for set in ["statefulset/rocketmq-namesrv", "statefulset/rocketmq-broker"] {
         let mut kubectl = testbed.kubectl();
         kubectl.args(["-n", NAMESPACE, "rollout", "status", ROLLOUT_TIMEOUT, set]);
-        Assertion::Ready.attribute(output(&mut kubectl))?;
+        Assertion::Ready.attribute_error(capture_stdout(&mut kubectl))?;
     }
-    Assertion::Ready.attribute(wait_for("new servers", Duration::from_mins(1), || {
+    Assertion::Ready.attribute_error(wait_for("new servers", Duration::from_mins(1), || {
         let now = all();
         let is_new = now.iter().all(|pod| pod.snapshot().is_running && before.iter().all(|old| old.uid != pod.uid));
         Ok((now.len() == before.len() && is_new).then_some(()))

@@ -11,38 +11,38 @@ pub mod stream;
 use anyhow::{Context, Result, bail, ensure};
 
 use super::harness::Harness;
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::helm::Helm;
 use crate::progress::log_progress;
-use crate::report::assertion::{Assertion, Failed};
+use crate::report::assertion::{Assertion, AssertionFailure};
 use crate::report::measured::Measurements;
 use crate::tools::Tool;
 use checks::HardenedChart;
 use stream::Passes;
 
-pub const PLACED: Scenario = Scenario {
+pub const PLACEMENT_SCENARIO: Scenario = Scenario {
     name: "hardened-placed",
     about: "a third-party chart is unchanged without --harden; with it, applying is idempotent and brokers get \
             separate nodes",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[Tool::Helm],
-    run: placed,
+    run: run_placement_checks,
 };
 
 pub const SCENARIO: Scenario = Scenario {
     name: "hardened",
     about: "a hardened third-party chart runs with minimal privileges, and a drain stops only one broker, cleanly",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[Tool::Helm],
     run,
 };
 
-pub const LEFT_OUT: Scenario = Scenario {
+pub const OMIT_EACH_PASS: Scenario = Scenario {
     name: "hardened-all",
     about: "a hardened third-party chart with non-root brokers; then each pass is omitted, and its assertion must fail",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[Tool::Helm],
-    run: left_out,
+    run: run_omitting_each_pass,
 };
 
 /// Each hardening pass that affects the test chart, with the assertion that fails if the pass is omitted.
@@ -59,36 +59,36 @@ const PASS_ASSERTIONS: [(&str, Assertion); 7] = [
 ];
 
 /// The environment variable that names the only hardening pass to omit, for debugging.
-const FILTER_VARIABLE: &str = "RMQ_E2E_WITHOUT";
+const PASS_FILTER_ENV_VAR: &str = "RMQ_E2E_WITHOUT";
 
 /// The chart value that runs the brokers as root, like the third-party chart that the test chart imitates.
-const AS_ROOT: &str = "broker.runAsRoot=true";
-const AS_IMAGE_USER: &str = "broker.runAsRoot=false";
+const RUN_AS_ROOT_VALUE: &str = "broker.runAsRoot=true";
+const RUN_AS_NON_ROOT: &str = "broker.runAsRoot=false";
 
-fn placed(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
+fn run_placement_checks(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     for helm in Helm::all_versions(testbed)? {
-        let original = stream::rendered(&helm, "placed", AS_ROOT)?;
-        let passed = stream::post_rendered(testbed, &original, Passes::None)?;
+        let original = stream::render_chart(&helm, "placed", RUN_AS_ROOT_VALUE)?;
+        let passed = stream::run_post_render(testbed, &original, Passes::None)?;
         Assertion::Unchanged.check(original == passed, || format!("the stream of {} has changed", helm.name))?;
     }
-    checks::may_share_a_node(testbed)?;
-    HardenedChart::new(testbed, "placed", AS_ROOT, Passes::All)?.check_apply_and_placement()?;
+    checks::check_brokers_share_node(testbed)?;
+    HardenedChart::new(testbed, "placed", RUN_AS_ROOT_VALUE, Passes::All)?.check_apply_and_placement()?;
     testbed.force_drain_namespace("placed")
 }
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    check_all(harness, "classic", AS_ROOT, Passes::All, measured)?;
+    check_all(harness, "classic", RUN_AS_ROOT_VALUE, Passes::All, measured)?;
     harness.testbed.force_drain_namespace("classic")
 }
 
-fn left_out(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn run_omitting_each_pass(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let only = std::env::var(FILTER_VARIABLE).ok();
+    let only = std::env::var(PASS_FILTER_ENV_VAR).ok();
     if only.is_none() {
-        check_all(harness, "image-user", AS_IMAGE_USER, Passes::All, measured)
+        check_all(harness, "image-user", RUN_AS_NON_ROOT, Passes::All, measured)
             .context("the control, with every pass")?;
         harness.testbed.force_drain_namespace("image-user")?;
     }
@@ -96,7 +96,7 @@ fn left_out(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for (pass, assertion) in
         PASS_ASSERTIONS.into_iter().filter(|(pass, _)| only.as_ref().is_none_or(|only| only == pass))
     {
-        match fails_without(harness, pass, assertion) {
+        match check_fails_without_pass(harness, pass, assertion) {
             Ok(text) => measured.notes.push(text),
             Err(error) => survivors.push(format!("{error:#}")),
         }
@@ -106,14 +106,14 @@ fn left_out(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Hardens the chart with one pass omitted, and checks that the `expected` assertion then fails.
-fn fails_without(harness: &Harness, pass: &'static str, expected: Assertion) -> Result<String> {
+fn check_fails_without_pass(harness: &Harness, pass: &'static str, expected: Assertion) -> Result<String> {
     log_progress(&format!("without {pass} it must fail at {expected}"));
     let namespace = format!("no-{pass}");
-    let result = check_all(harness, &namespace, AS_ROOT, Passes::AllBut(pass), &mut Measurements::default());
+    let result = check_all(harness, &namespace, RUN_AS_ROOT_VALUE, Passes::AllBut(pass), &mut Measurements::default());
     harness.testbed.restore_nodes()?;
     harness.testbed.force_drain_namespace(&namespace)?;
     let Err(error) = result else { bail!("without {pass} every check passes, and {expected} must fail") };
-    if Failed::assertion_of(&error) != Some(expected) {
+    if AssertionFailure::assertion_of(&error) != Some(expected) {
         bail!("without {pass} it must fail at {expected}, and fails otherwise: {error:#}");
     }
     let text = format!("without {pass}: {error:#}");

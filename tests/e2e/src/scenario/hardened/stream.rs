@@ -7,7 +7,7 @@ use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
 use crate::helm::Helm;
-use crate::process::output;
+use crate::process::capture_stdout;
 use crate::release::Release;
 use crate::testbed::Testbed;
 
@@ -29,12 +29,12 @@ pub enum Passes {
 }
 
 /// Returns the chart as Helm renders it.
-pub fn rendered(helm: &Helm, namespace: &str, set: &str) -> Result<String> {
-    helm.run(&["template", Release::NAME, CHART, "-n", namespace, "--set", set])
+pub fn render_chart(helm: &Helm, namespace: &str, set: &str) -> Result<String> {
+    helm.run(&["template", Release::DEFAULT_NAME, CHART, "-n", namespace, "--set", set])
 }
 
 /// Runs `rmq post-render` on the manifests.
-pub fn post_rendered(testbed: &Testbed, stream: &str, passes: Passes) -> Result<String> {
+pub fn run_post_render(testbed: &Testbed, stream: &str, passes: Passes) -> Result<String> {
     let (file, config) = (testbed.scratch.path("stream.yaml"), testbed.scratch.path("passes.json"));
     std::fs::write(&file, stream)?;
     let mut rmq = Command::new(&testbed.tools.rmq);
@@ -61,7 +61,7 @@ pub fn apply(testbed: &Testbed, stream: &str) -> Result<()> {
 }
 
 /// Returns the objects that result from a server-side dry run.
-pub fn would_apply(testbed: &Testbed, stream: &str) -> Result<Vec<Value>> {
+pub fn dry_run_apply(testbed: &Testbed, stream: &str) -> Result<Vec<Value>> {
     let printed = kubectl_apply(testbed, stream, &["--dry-run=server", "-o", "json"])?;
     let mut list: Value = serde_json::from_slice(&printed).context("kubectl printed no JSON")?;
     list["items"].as_array_mut().map(std::mem::take).context("kubectl printed no list")
@@ -72,5 +72,5 @@ fn kubectl_apply(testbed: &Testbed, stream: &str, more: &[&str]) -> Result<Vec<u
     std::fs::write(&file, stream)?;
     let mut kubectl = testbed.kubectl();
     kubectl.args(["apply", "--validate=strict", "--warnings-as-errors"]).args(more).arg("-f").arg(file);
-    output(&mut kubectl)
+    capture_stdout(&mut kubectl)
 }

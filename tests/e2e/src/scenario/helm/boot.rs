@@ -13,27 +13,27 @@ use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::rocketmq::audit::audit;
-use crate::scenario::harness::{self, GROUP, Harness, THREE_NODES};
+use crate::rocketmq::audit::audit_topic;
+use crate::scenario::harness::{self, GROUP, Harness, THREE_NODES_ARGS};
 use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::scenario::{Extent, Scenario};
+use crate::scenario::{RunTier, Scenario};
 use crate::testbed::Testbed;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "helm-boot",
     about: "a cluster that Helm 3 or 4 installs starts, passes helm test, and keeps its messages when reinstalled",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[Tool::Helm],
     run,
 };
 
-const MESSAGES: u32 = 500;
+const MESSAGE_COUNT: u32 = 500;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     for helm in Helm::all_versions(&harness.testbed)? {
-        let release = Release::prepare(&harness.testbed, &format!("{}-boot", helm.name), THREE_NODES, |_| Ok(()))?;
+        let release = Release::prepare(&harness.testbed, &format!("{}-boot", helm.name), THREE_NODES_ARGS, |_| Ok(()))?;
         check_reinstall(&helm, release, measured).context(helm.name)?;
     }
     Ok(())
@@ -43,12 +43,19 @@ fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurement
     let testbed = Arc::clone(&release.testbed);
     install(helm, &mut release, measured)?;
     let namespace = release.namespace.clone();
-    Assertion::SmokeTest.attribute(helm.run(&["test", Release::NAME, "-n", &namespace, "--timeout", "4m"]))?;
-    let (topic, file) = send(&release)?;
+    Assertion::SmokeTest.attribute_error(helm.run(&[
+        "test",
+        Release::DEFAULT_NAME,
+        "-n",
+        &namespace,
+        "--timeout",
+        "4m",
+    ]))?;
+    let (topic, file) = send_test_messages(&release)?;
     uninstall(helm, &release)?;
     install(helm, &mut release, measured)?;
     let reader = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
-    let audit = audit(reader.driver(), &topic, &[file], Duration::from_mins(1))?;
+    let audit = audit_topic(reader.driver(), &topic, &[file], Duration::from_mins(1))?;
     measured.record_reconciliation(&audit.reconciliation);
     Assertion::NothingLost.check(audit.reconciliation.lost.is_empty(), || audit.reconciliation.describe_lost())?;
     drop(reader);
@@ -57,31 +64,31 @@ fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurement
 }
 
 /// Sends messages, and returns the topic and the journal of acknowledged messages.
-fn send(release: &Release) -> Result<(String, PathBuf)> {
+fn send_test_messages(release: &Release) -> Result<(String, PathBuf)> {
     let traffic = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
-    let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;
-    Assertion::InsideSends.check(sent.acknowledged == u64::from(MESSAGES), || sent.summary())?;
+    let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
+    Assertion::InsideSends.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
     Ok((traffic.topic().to_owned(), sent.file))
 }
 
 fn install(helm: &Helm, release: &mut Release, measured: &mut Measurements) -> Result<()> {
-    let mut call = vec!["install", Release::NAME, CHART, "-n", &release.namespace];
-    call.extend(release.arguments().iter().map(String::as_str));
-    Assertion::Helm.attribute(helm.run_with_post_renderer(&call))?;
+    let mut call = vec!["install", Release::DEFAULT_NAME, CHART, "-n", &release.namespace];
+    call.extend(release.render_arguments().iter().map(String::as_str));
+    Assertion::Helm.attribute_error(helm.run_with_post_renderer(&call))?;
     release.applied = Instant::now();
-    harness::boot(release, measured)
+    harness::await_cluster_ready(release, measured)
 }
 
 /// Uninstalls the release, waits for its Pods to terminate, and checks that the PVCs remain bound.
 fn uninstall(helm: &Helm, release: &Release) -> Result<()> {
     let (testbed, namespace): (&Testbed, _) = (&release.testbed, &release.namespace);
-    Assertion::Helm.attribute(helm.run(&["uninstall", Release::NAME, "-n", namespace]))?;
+    Assertion::Helm.attribute_error(helm.run(&["uninstall", Release::DEFAULT_NAME, "-n", namespace]))?;
     wait_for("end of the Pods", Duration::from_mins(3), || {
         Ok(testbed.kubelet.pods(namespace).is_empty().then_some(()))
     })?;
     let claims = testbed.client().list("v1", "PersistentVolumeClaim", Some(namespace))?;
     let bound = claims.iter().filter(|claim| claim["status"]["phase"] == "Bound").count();
-    Assertion::Persistence.attribute((|| {
+    Assertion::Persistence.attribute_error((|| {
         ensure!(bound == 3, "{bound} of 3 claims are bound");
         Ok(())
     })())

@@ -12,9 +12,9 @@ use crate::scenario::apply::compare;
 use crate::testbed::Testbed;
 
 /// The names of the objects that Kubernetes creates in every namespace.
-const DEFAULT_OBJECTS: [&str; 2] = ["kube-root-ca.crt", "default"];
+const DEFAULT_OBJECT_NAMES: [&str; 2] = ["kube-root-ca.crt", "default"];
 /// The namespaced kinds to list: the kinds that `rmq` renders, Pods, PVCs, and Secrets (which store Helm releases).
-const KINDS: [(&str, &str); 10] = [
+const LISTED_KINDS: [(&str, &str); 10] = [
     ("v1", "ConfigMap"),
     ("v1", "Pod"),
     ("v1", "Secret"),
@@ -40,14 +40,14 @@ pub fn with_helm_metadata(rendered: &Value) -> Value {
 }
 
 /// Converts the rendered smoke test Job into the chart's test hook.
-pub fn make_hook(job: &mut Value) {
+pub fn convert_to_test_hook(job: &mut Value) {
     job["metadata"]["name"] = json!(format!("{RELEASE}-smoke-test"));
     job["metadata"]["annotations"]["helm.sh/hook"] = json!("test");
 }
 
 /// Fails unless the live objects have every expected field, exactly the expected labels, and Helm's ownership
 /// annotation.
-pub fn ensure_live(expected: &[Value], live: &[Value]) -> Result<()> {
+pub fn ensure_live_objects_match(expected: &[Value], live: &[Value]) -> Result<()> {
     compare::ensure_subset(expected, live)?;
     for (expected, live) in expected.iter().zip(live) {
         let (expected_labels, actual) = (&expected["metadata"]["labels"], &live["metadata"]["labels"]);
@@ -55,11 +55,11 @@ pub fn ensure_live(expected: &[Value], live: &[Value]) -> Result<()> {
         ensure!(
             expected_labels == actual || is_added_by_server,
             "{}: labels {actual}, not {expected_labels}",
-            name(live)
+            kind_and_name(live)
         );
         let is_hook = !live["metadata"]["annotations"]["helm.sh/hook"].is_null();
         let owner = &live["metadata"]["annotations"]["meta.helm.sh/release-name"];
-        ensure!(is_hook || owner == RELEASE, "{} belongs to {owner}", name(live));
+        ensure!(is_hook || owner == RELEASE, "{} belongs to {owner}", kind_and_name(live));
     }
     Ok(())
 }
@@ -68,7 +68,7 @@ pub fn ensure_live(expected: &[Value], live: &[Value]) -> Result<()> {
 pub fn ensure_same(expected: &[Value], actual: &[Value]) -> Result<()> {
     let sorted = |objects: &[Value]| {
         let mut objects = objects.to_vec();
-        objects.sort_by_key(name);
+        objects.sort_by_key(kind_and_name);
         objects
     };
     let (expected, actual) = (sorted(expected), sorted(actual));
@@ -80,14 +80,14 @@ pub fn ensure_same(expected: &[Value], actual: &[Value]) -> Result<()> {
 /// Fails if anything but a status has changed, or if Helm has rewritten an object.
 pub fn ensure_unchanged(before: &[Value], after: &[Value]) -> Result<()> {
     let (before, after): (Vec<Value>, Vec<Value>) =
-        (before.iter().map(user_fields).collect(), after.iter().map(user_fields).collect());
+        (before.iter().map(without_server_fields).collect(), after.iter().map(without_server_fields).collect());
     compare::ensure_subset(&before, &after)?;
     compare::ensure_subset(&after, &before)
 }
 
 /// Returns an object without its status, its `resourceVersion`, and the `managedFields` entries of other managers than
 /// Helm.
-fn user_fields(object: &Value) -> Value {
+fn without_server_fields(object: &Value) -> Value {
     let mut object = object.clone();
     if let Some(fields) = object.as_object_mut() {
         fields.remove("status");
@@ -102,22 +102,22 @@ fn user_fields(object: &Value) -> Value {
 }
 
 /// Returns the kind and name of every object in a namespace, except for those that Kubernetes creates by default.
-pub fn in_namespace(testbed: &Testbed, namespace: &str) -> Result<BTreeSet<String>> {
+pub fn list_object_names(testbed: &Testbed, namespace: &str) -> Result<BTreeSet<String>> {
     let mut actual = BTreeSet::new();
-    for (api_version, kind) in KINDS {
+    for (api_version, kind) in LISTED_KINDS {
         for mut object in testbed.client().list(api_version, kind, Some(namespace))? {
             object["kind"] = json!(kind);
-            actual.insert(name(&object));
+            actual.insert(kind_and_name(&object));
         }
     }
-    actual.retain(|name| DEFAULT_OBJECTS.iter().all(|own| !name.ends_with(&format!(" {own}"))));
+    actual.retain(|name| DEFAULT_OBJECT_NAMES.iter().all(|own| !name.ends_with(&format!(" {own}"))));
     Ok(actual)
 }
 
 /// Fails if the namespace has an unexpected object, other than Pods, PVCs and Helm's release Secrets.
-pub fn ensure_no_others(testbed: &Testbed, namespace: &str, expected: &[Value]) -> Result<()> {
-    let expected: BTreeSet<String> = expected.iter().map(name).collect();
-    let mut actual = in_namespace(testbed, namespace)?;
+pub fn ensure_no_extra_objects(testbed: &Testbed, namespace: &str, expected: &[Value]) -> Result<()> {
+    let expected: BTreeSet<String> = expected.iter().map(kind_and_name).collect();
+    let mut actual = list_object_names(testbed, namespace)?;
     actual.retain(|name| {
         let is_generated = ["Pod ", "PersistentVolumeClaim "].iter().any(|kind| name.starts_with(kind));
         !expected.contains(name) && !is_generated && !name.starts_with("Secret sh.helm.release.v1.")
@@ -143,7 +143,7 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
     let claims: u64 = with_claims.filter_map(|object| object["spec"]["replicas"].as_u64()).sum();
     let mut remaining = BTreeSet::new();
     let removed = wait_for("end of the release", Duration::from_secs(20), || {
-        remaining = in_namespace(testbed, namespace)?;
+        remaining = list_object_names(testbed, namespace)?;
         remaining.retain(|name| !name.starts_with(&format!("PersistentVolumeClaim store-{SECOND_RELEASE}-")));
         let is_kept = |name: &String| name.starts_with("PersistentVolumeClaim store-");
         let is_test = |name: &String| name.contains("-smoke-test");
@@ -153,13 +153,13 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
     });
     ensure!(removed.is_ok(), "{claims} claims should be left, but there are {remaining:?}");
     for volume in objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
-        let live = testbed.client().read(volume)?;
-        ensure!(live["metadata"]["deletionTimestamp"].is_null(), "{} is on its way out", name(volume));
+        let live = testbed.client().get_live(volume)?;
+        ensure!(live["metadata"]["deletionTimestamp"].is_null(), "{} is on its way out", kind_and_name(volume));
     }
     Ok(())
 }
 
-fn name(object: &Value) -> String {
+fn kind_and_name(object: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or("?").to_owned();
     format!("{} {}", text(&object["kind"]), text(&object["metadata"]["name"]))
 }

@@ -3,7 +3,9 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
-use super::manifests::{at, broker_pod, broker_services, object, remove, remove_argument, rewrite};
+use super::manifests::{
+    broker_pod_spec, broker_services, find_object, remove_argument, remove_field, rewrite_config, value_at,
+};
 
 /// Adding this offset to a rendered node port gives a node port that is not in use.
 const UNUSED_PORT_OFFSET: u64 = 100;
@@ -11,35 +13,35 @@ const UNUSED_PORT_OFFSET: u64 = 100;
 /// A broker's VIP port, which in-cluster clients and replicas use, is `listenPort` minus this offset.
 const VIP_PORT_OFFSET: u64 = 2;
 
-pub fn wrong_peer_name(objects: &mut [Value]) -> Result<()> {
-    rewrite(objects, "dLegerPeers", |_, line| Some(line.replace("-headless", "-peers")))
+pub fn corrupt_peer_names(objects: &mut [Value]) -> Result<()> {
+    rewrite_config(objects, "dLegerPeers", |_, line| Some(line.replace("-headless", "-peers")))
 }
 
-pub fn raft_port_off_by_one(objects: &mut [Value]) -> Result<()> {
-    rewrite(objects, "dLegerPeers", |number, line| Some(line.replace(":40911", &format!(":{}", 40911 + number))))
+pub fn shift_raft_ports(objects: &mut [Value]) -> Result<()> {
+    rewrite_config(objects, "dLegerPeers", |number, line| Some(line.replace(":40911", &format!(":{}", 40911 + number))))
 }
 
-pub fn not_published_before_ready(objects: &mut [Value]) -> Result<()> {
-    remove(&mut object(objects, "Service", "broker-headless")?["spec"], "publishNotReadyAddresses")
+pub fn unpublish_unready_addresses(objects: &mut [Value]) -> Result<()> {
+    remove_field(&mut find_object(objects, "Service", "broker-headless")?["spec"], "publishNotReadyAddresses")
 }
 
-pub fn ordered_ready(objects: &mut [Value]) -> Result<()> {
-    *at(object(objects, "StatefulSet", "broker")?, "/spec/podManagementPolicy")? = json!("OrderedReady");
+pub fn use_ordered_ready_policy(objects: &mut [Value]) -> Result<()> {
+    *value_at(find_object(objects, "StatefulSet", "broker")?, "/spec/podManagementPolicy")? = json!("OrderedReady");
     let knows_a_leader = "grep -qE 'ChangeRoleTo(Leader|Follower)' /home/rocketmq/logs/broker.log";
-    *at(broker_pod(objects)?, "/containers/0/readinessProbe")? =
+    *value_at(broker_pod_spec(objects)?, "/containers/0/readinessProbe")? =
         json!({"exec": {"command": ["sh", "-c", knows_a_leader]}, "periodSeconds": 10});
     Ok(())
 }
 
-pub fn pod_address_advertised(objects: &mut [Value]) -> Result<()> {
-    rewrite(objects, "brokerIP1", |_, _| None)
+pub fn advertise_pod_address(objects: &mut [Value]) -> Result<()> {
+    rewrite_config(objects, "brokerIP1", |_, _| None)
 }
 
-pub fn node_port_differs(objects: &mut [Value]) -> Result<()> {
+pub fn shift_broker_node_ports(objects: &mut [Value]) -> Result<()> {
     let services = broker_services(objects);
     ensure!(!services.is_empty(), "no broker has a Service");
     for service in services {
-        for port in at(service, "/spec/ports")?.as_array_mut().context("no ports")? {
+        for port in value_at(service, "/spec/ports")?.as_array_mut().context("no ports")? {
             let node_port = port["nodePort"].as_u64().context("no node port")?;
             port["nodePort"] = json!(node_port + UNUSED_PORT_OFFSET);
         }
@@ -47,19 +49,19 @@ pub fn node_port_differs(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
-pub fn whole_group_selected(objects: &mut [Value]) -> Result<()> {
+pub fn widen_service_selectors(objects: &mut [Value]) -> Result<()> {
     let services = broker_services(objects);
     ensure!(!services.is_empty(), "no broker has a Service");
-    services
-        .into_iter()
-        .try_for_each(|service| remove(at(service, "/spec/selector")?, "statefulset.kubernetes.io/pod-name"))
+    services.into_iter().try_for_each(|service| {
+        remove_field(value_at(service, "/spec/selector")?, "statefulset.kubernetes.io/pod-name")
+    })
 }
 
-pub fn vip_port_missing(objects: &mut [Value]) -> Result<()> {
+pub fn remove_vip_port(objects: &mut [Value]) -> Result<()> {
     let services = broker_services(objects);
     ensure!(!services.is_empty(), "no broker has a Service");
     for service in services {
-        let ports = at(service, "/spec/ports")?.as_array_mut().context("no ports")?;
+        let ports = value_at(service, "/spec/ports")?.as_array_mut().context("no ports")?;
         let highest = ports.iter().filter_map(|port| port["port"].as_u64()).max().context("no port")?;
         let before = ports.len();
         ports.retain(|port| port["port"] != highest - VIP_PORT_OFFSET);
@@ -68,8 +70,8 @@ pub fn vip_port_missing(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
-pub fn shell_as_first_process(objects: &mut [Value]) -> Result<()> {
-    let container = at(broker_pod(objects)?, "/containers/0")?;
+pub fn wrap_java_in_shell(objects: &mut [Value]) -> Result<()> {
+    let container = value_at(broker_pod_spec(objects)?, "/containers/0")?;
     let args = [&container["command"], &container["args"]].into_iter().filter_map(|args| args.as_array());
     let args: Vec<String> = args.flatten().filter_map(Value::as_str).map(|arg| format!("'{arg}'")).collect();
     ensure!(args.iter().any(|arg| arg == "'java'"), "the container does not run java");
@@ -78,45 +80,45 @@ pub fn shell_as_first_process(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
-pub fn user_without_group(objects: &mut [Value]) -> Result<()> {
-    let context = at(broker_pod(objects)?, "/securityContext")?;
-    *at(context, "/runAsUser")? = json!(1000);
-    *at(context, "/runAsGroup")? = json!(1000);
-    remove(context, "fsGroup")?;
-    remove(context, "fsGroupChangePolicy")
+pub fn run_without_fs_group(objects: &mut [Value]) -> Result<()> {
+    let context = value_at(broker_pod_spec(objects)?, "/securityContext")?;
+    *value_at(context, "/runAsUser")? = json!(1000);
+    *value_at(context, "/runAsGroup")? = json!(1000);
+    remove_field(context, "fsGroup")?;
+    remove_field(context, "fsGroupChangePolicy")
 }
 
-pub fn root_user(objects: &mut [Value]) -> Result<()> {
-    *at(broker_pod(objects)?, "/securityContext/runAsUser")? = json!(0);
+pub fn run_as_root(objects: &mut [Value]) -> Result<()> {
+    *value_at(broker_pod_spec(objects)?, "/securityContext/runAsUser")? = json!(0);
     Ok(())
 }
 
-pub fn store_outside_pvc(objects: &mut [Value]) -> Result<()> {
-    rewrite(objects, "storePathRootDir", |_, _| Some("storePathRootDir=/home/rocketmq/logs/store".to_owned()))
+pub fn move_store_outside_pvc(objects: &mut [Value]) -> Result<()> {
+    rewrite_config(objects, "storePathRootDir", |_, _| Some("storePathRootDir=/home/rocketmq/logs/store".to_owned()))
 }
 
-pub fn one_name_server(objects: &mut [Value]) -> Result<()> {
-    rewrite(objects, "namesrvAddr", |_, line| line.split(';').next().map(str::to_owned))
+pub fn keep_first_name_server(objects: &mut [Value]) -> Result<()> {
+    rewrite_config(objects, "namesrvAddr", |_, line| line.split(';').next().map(str::to_owned))
 }
 
-pub fn wrong_controller_port(objects: &mut [Value]) -> Result<()> {
-    rewrite(objects, "controllerAddr", |_, line| Some(line.replace(":9878", ":9876")))
+pub fn set_wrong_controller_port(objects: &mut [Value]) -> Result<()> {
+    rewrite_config(objects, "controllerAddr", |_, line| Some(line.replace(":9878", ":9876")))
 }
 
-pub fn unknown_replication_address(objects: &mut [Value]) -> Result<()> {
-    rewrite(objects, "brokerIP2", |_, line| Some(line.replace("-headless", "-copies")))
+pub fn corrupt_replication_address(objects: &mut [Value]) -> Result<()> {
+    rewrite_config(objects, "brokerIP2", |_, line| Some(line.replace("-headless", "-copies")))
 }
 
 /// Points the replication address (`brokerIP2`) at the broker's Service, which does not expose the replication port.
-pub fn replication_through_service(objects: &mut [Value]) -> Result<()> {
-    rewrite(objects, "brokerIP2", |_, line| line.split('.').next().map(str::to_owned))
+pub fn replicate_through_service(objects: &mut [Value]) -> Result<()> {
+    rewrite_config(objects, "brokerIP2", |_, line| line.split('.').next().map(str::to_owned))
 }
 
 /// Makes the second broker advertise the first broker's address and port.
-pub fn duplicate_address(objects: &mut [Value]) -> Result<()> {
+pub fn duplicate_broker_address(objects: &mut [Value]) -> Result<()> {
     for key in ["brokerIP1", "listenPort"] {
         let mut first = String::new();
-        rewrite(objects, key, |number, line| {
+        rewrite_config(objects, key, |number, line| {
             if number == 0 {
                 line.clone_into(&mut first);
             }
@@ -126,58 +128,61 @@ pub fn duplicate_address(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
-pub fn identity_outside_pvc(objects: &mut [Value]) -> Result<()> {
+pub fn move_identity_outside_pvc(objects: &mut [Value]) -> Result<()> {
     let elsewhere = "storePathBrokerIdentity=/home/rocketmq/logs/brokerIdentity";
-    rewrite(objects, "storePathRootDir", |_, line| Some(format!("{line}\n{elsewhere}")))
+    rewrite_config(objects, "storePathRootDir", |_, line| Some(format!("{line}\n{elsewhere}")))
 }
 
-pub fn controllers_on_empty_dirs(objects: &mut [Value]) -> Result<()> {
-    let spec = at(object(objects, "StatefulSet", "controller")?, "/spec")?;
+pub fn make_controller_storage_ephemeral(objects: &mut [Value]) -> Result<()> {
+    let spec = value_at(find_object(objects, "StatefulSet", "controller")?, "/spec")?;
     let claims = spec["volumeClaimTemplates"].take();
     let names = claims.as_array().into_iter().flatten().map(|claim| &claim["metadata"]["name"]);
     let volumes: Vec<Value> = names.map(|name| json!({"name": name, "emptyDir": {}})).collect();
     ensure!(!volumes.is_empty(), "the controllers have no claims");
-    let others = at(spec, "/template/spec/volumes")?.as_array_mut().context("no volumes")?;
+    let others = value_at(spec, "/template/spec/volumes")?.as_array_mut().context("no volumes")?;
     others.extend(volumes);
-    remove(spec, "volumeClaimTemplates")
+    remove_field(spec, "volumeClaimTemplates")
 }
 
-pub fn no_offset_replication(objects: &mut [Value]) -> Result<()> {
-    remove_argument(at(broker_pod(objects)?, "/containers/1")?, "--copy-offsets")
+pub fn disable_offset_replication(objects: &mut [Value]) -> Result<()> {
+    remove_argument(value_at(broker_pod_spec(objects)?, "/containers/1")?, "--copy-offsets")
 }
 
-pub fn misspelt_key(objects: &mut [Value]) -> Result<()> {
-    rewrite(objects, "maxHashSlotNum", |_, line| Some(line.replace("maxHashSlotNum", "maxHashSlotsNum")))
+pub fn misspell_config_key(objects: &mut [Value]) -> Result<()> {
+    rewrite_config(objects, "maxHashSlotNum", |_, line| Some(line.replace("maxHashSlotNum", "maxHashSlotsNum")))
 }
 
 /// Makes the proxy's node port differ from its listen port, which the proxy advertises to remoting clients.
-pub fn proxy_port_differs(objects: &mut [Value]) -> Result<()> {
-    let ports = at(object(objects, "Service", "proxy")?, "/spec/ports")?.as_array_mut().context("no ports")?;
+pub fn shift_proxy_node_port(objects: &mut [Value]) -> Result<()> {
+    let ports =
+        value_at(find_object(objects, "Service", "proxy")?, "/spec/ports")?.as_array_mut().context("no ports")?;
     let remoting = ports.iter_mut().find(|port| port["name"] == "remoting").context("no port for remoting")?;
     let node_port = remoting["nodePort"].as_u64().context("no node port")?;
     remoting["nodePort"] = json!(node_port + UNUSED_PORT_OFFSET);
     Ok(())
 }
 
-pub fn replication_blocked(objects: &mut [Value]) -> Result<()> {
-    let rules = at(object(objects, "NetworkPolicy", "broker")?, "/spec/ingress")?.as_array_mut().context("no rules")?;
+pub fn block_replication_port(objects: &mut [Value]) -> Result<()> {
+    let rules = value_at(find_object(objects, "NetworkPolicy", "broker")?, "/spec/ingress")?
+        .as_array_mut()
+        .context("no rules")?;
     rules.retain(|rule| rule["ports"][0]["port"] != 10912);
     Ok(())
 }
 
 /// Makes the proxies authenticate with the credentials in this Secret.
-pub fn wrong_proxy_credentials(objects: &mut [Value], secret: &str) -> Result<()> {
-    let volumes = at(object(objects, "Deployment", "proxy")?, "/spec/template/spec/volumes")?;
+pub fn set_proxy_credentials(objects: &mut [Value], secret: &str) -> Result<()> {
+    let volumes = value_at(find_object(objects, "Deployment", "proxy")?, "/spec/template/spec/volumes")?;
     let mut volumes = volumes.as_array_mut().into_iter().flatten();
     let secrets = volumes.find(|volume| volume["name"] == "secrets").context("no volume with Secrets")?;
-    *at(secrets, "/projected/sources/0/secret/name")? = json!(secret);
+    *value_at(secrets, "/projected/sources/0/secret/name")? = json!(secret);
     Ok(())
 }
 
 /// Leaves the name servers in RocketMQ's default TLS test mode, in which each generates a self-signed certificate.
-pub fn self_signed_certificate(objects: &mut [Value]) -> Result<()> {
-    let pod = at(object(objects, "StatefulSet", "namesrv")?, "/spec/template/spec")?;
-    let args = at(pod, "/containers/0/args")?.as_array_mut().context("no arguments")?;
+pub fn enable_tls_test_mode(objects: &mut [Value]) -> Result<()> {
+    let pod = value_at(find_object(objects, "StatefulSet", "namesrv")?, "/spec/template/spec")?;
+    let args = value_at(pod, "/containers/0/args")?.as_array_mut().context("no arguments")?;
     args.retain(|arg| arg != "-Dtls.test.mode.enable=false");
     Ok(())
 }

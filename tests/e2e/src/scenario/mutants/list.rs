@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::edits;
 use crate::report::assertion::Assertion;
-use crate::scenario::harness::WITH_CONTROLLERS;
+use crate::scenario::harness::CONTROLLER_MODE_ARGS;
 
 /// A single fault to inject into the manifests.
 pub struct Mutant {
@@ -15,14 +15,14 @@ pub struct Mutant {
     /// The assertion that must fail.
     pub assertion: Assertion,
     /// The cluster topology that is needed to expose the fault.
-    pub size: Size,
+    pub size: ClusterTopology,
     /// Injects the fault.
     pub edit: fn(&mut [Value]) -> Result<()>,
 }
 
 /// The topology of a test cluster. Each is based on three-nodes.yaml, with two name servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Size {
+pub enum ClusterTopology {
     /// One broker, for faults that show without replication.
     One,
     /// A group of three DLedger brokers.
@@ -31,20 +31,20 @@ pub enum Size {
     Controllers,
 }
 
-impl Size {
+impl ClusterTopology {
     /// Returns the arguments for `rmq render`.
-    pub fn arguments(self) -> Vec<&'static str> {
+    pub fn render_arguments(self) -> Vec<&'static str> {
         let mut arguments = vec!["-f", "examples/three-nodes.yaml", "-f", "tests/e2e/values/mutant.yaml"];
         match self {
             Self::One => arguments.extend(["--set", "broker.replicas=1"]),
             Self::Three => {}
-            Self::Controllers => arguments.extend(WITH_CONTROLLERS),
+            Self::Controllers => arguments.extend(CONTROLLER_MODE_ARGS),
         }
         arguments
     }
 
     /// Returns a description for progress messages.
-    pub fn text(self) -> &'static str {
+    pub fn description(self) -> &'static str {
         match self {
             Self::One => "one broker",
             Self::Three => "three brokers",
@@ -59,148 +59,148 @@ pub const MUTANTS: &[Mutant] = &[
         name: "root",
         change: "`runAsUser: 0` beside `runAsNonRoot: true`",
         assertion: Assertion::ApiServer,
-        size: Size::One,
-        edit: edits::root_user,
+        size: ClusterTopology::One,
+        edit: edits::run_as_root,
     },
     Mutant {
         name: "not-published",
         change: "the brokers' headless Service lacks `publishNotReadyAddresses`",
         assertion: Assertion::DnsName,
-        size: Size::One,
-        edit: edits::not_published_before_ready,
+        size: ClusterTopology::One,
+        edit: edits::unpublish_unready_addresses,
     },
     Mutant {
         name: "wrong-user",
         change: "the brokers run as user 1000 without `fsGroup`",
         assertion: Assertion::User,
-        size: Size::One,
-        edit: edits::user_without_group,
+        size: ClusterTopology::One,
+        edit: edits::run_without_fs_group,
     },
     Mutant {
         name: "one-name-server",
         change: "`namesrvAddr` has the first name server only",
         assertion: Assertion::NameServers,
-        size: Size::One,
-        edit: edits::one_name_server,
+        size: ClusterTopology::One,
+        edit: edits::keep_first_name_server,
     },
     Mutant {
         name: "unknown-key",
         change: "`maxHashSlotNum` is written `maxHashSlotsNum`, which RocketMQ does not know",
         assertion: Assertion::ConfigKeys,
-        size: Size::One,
-        edit: edits::misspelt_key,
+        size: ClusterTopology::One,
+        edit: edits::misspell_config_key,
     },
     Mutant {
         name: "node-port",
         change: "the brokers' node ports differ from their `listenPort`",
         assertion: Assertion::OutsideSends,
-        size: Size::One,
-        edit: edits::node_port_differs,
+        size: ClusterTopology::One,
+        edit: edits::shift_broker_node_ports,
     },
     Mutant {
         name: "whole-group",
         change: "each broker's Service selects the whole group",
         assertion: Assertion::Services,
-        size: Size::Three,
-        edit: edits::whole_group_selected,
+        size: ClusterTopology::Three,
+        edit: edits::widen_service_selectors,
     },
     Mutant {
         name: "pod-address",
         change: "`brokerIP1` is missing, so the address of the Pod is advertised",
         assertion: Assertion::OutsideSends,
-        size: Size::One,
-        edit: edits::pod_address_advertised,
+        size: ClusterTopology::One,
+        edit: edits::advertise_pod_address,
     },
     Mutant {
         name: "shell",
         change: "`sh -c \"java …; true\"` is process 1",
         assertion: Assertion::CleanStop,
-        size: Size::One,
-        edit: edits::shell_as_first_process,
+        size: ClusterTopology::One,
+        edit: edits::wrap_java_in_shell,
     },
     Mutant {
         name: "wrong-path",
         change: "`storePathRootDir` is beside the claim",
         assertion: Assertion::Persistence,
-        size: Size::One,
-        edit: edits::store_outside_pvc,
+        size: ClusterTopology::One,
+        edit: edits::move_store_outside_pvc,
     },
     Mutant {
         name: "ordered",
         change: "`podManagementPolicy: OrderedReady`, and a readiness probe that wants a leader",
         assertion: Assertion::Started,
-        size: Size::Three,
-        edit: edits::ordered_ready,
+        size: ClusterTopology::Three,
+        edit: edits::use_ordered_ready_policy,
     },
     Mutant {
         name: "wrong-peer",
         change: "`dLegerPeers` names a Service that does not exist",
         assertion: Assertion::DnsName,
-        size: Size::Three,
-        edit: edits::wrong_peer_name,
+        size: ClusterTopology::Three,
+        edit: edits::corrupt_peer_names,
     },
     Mutant {
         name: "raft-port",
         change: "broker i's file has Raft port 40911 + i for every peer",
         assertion: Assertion::OneLeader,
-        size: Size::Three,
-        edit: edits::raft_port_off_by_one,
+        size: ClusterTopology::Three,
+        edit: edits::shift_raft_ports,
     },
     Mutant {
         name: "vip-port",
         change: "the brokers' Services lack port `listenPort` - 2",
         assertion: Assertion::TopicSynced,
-        size: Size::Three,
-        edit: edits::vip_port_missing,
+        size: ClusterTopology::Three,
+        edit: edits::remove_vip_port,
     },
     Mutant {
         name: "wrong-controller",
         change: "`controllerAddr` has the port of the name servers",
         assertion: Assertion::OneLeader,
-        size: Size::Controllers,
-        edit: edits::wrong_controller_port,
+        size: ClusterTopology::Controllers,
+        edit: edits::set_wrong_controller_port,
     },
     Mutant {
         name: "twins",
         change: "the second broker has the first one's `brokerIP1` and `listenPort`",
         assertion: Assertion::OneLeader,
-        size: Size::Controllers,
-        edit: edits::duplicate_address,
+        size: ClusterTopology::Controllers,
+        edit: edits::duplicate_broker_address,
     },
     Mutant {
         name: "copy-address",
         change: "`brokerIP2` is a name that nobody resolves",
         assertion: Assertion::DnsName,
-        size: Size::Controllers,
-        edit: edits::unknown_replication_address,
+        size: ClusterTopology::Controllers,
+        edit: edits::corrupt_replication_address,
     },
     Mutant {
         name: "copy-port",
         change: "`brokerIP2` is the Service of the broker, which does not open port 10912",
         assertion: Assertion::Ready,
-        size: Size::Controllers,
-        edit: edits::replication_through_service,
+        size: ClusterTopology::Controllers,
+        edit: edits::replicate_through_service,
     },
     Mutant {
         name: "identity",
         change: "`storePathBrokerIdentity` is beside the claim",
         assertion: Assertion::Persistence,
-        size: Size::Controllers,
-        edit: edits::identity_outside_pvc,
+        size: ClusterTopology::Controllers,
+        edit: edits::move_identity_outside_pvc,
     },
     Mutant {
         name: "forgetful",
         change: "the controllers keep what they know on an `emptyDir`",
         assertion: Assertion::Persistence,
-        size: Size::Controllers,
-        edit: edits::controllers_on_empty_dirs,
+        size: ClusterTopology::Controllers,
+        edit: edits::make_controller_storage_ephemeral,
     },
     Mutant {
         name: "newcomers",
         change: "the coordinator runs without `--copy-offsets`",
         assertion: Assertion::PositionsKept,
-        size: Size::Controllers,
-        edit: edits::no_offset_replication,
+        size: ClusterTopology::Controllers,
+        edit: edits::disable_offset_replication,
     },
 ];
 
@@ -209,7 +209,7 @@ mod tests {
     use super::*;
 
     /// Parses a table row into pairs of mutant name and assertion.
-    fn pairs(row: &str) -> Vec<(&str, String)> {
+    fn parse_table_row(row: &str) -> Vec<(&str, String)> {
         let names_and_assertion: Vec<&str> = row.split('`').skip(1).step_by(2).collect();
         let (assertion, names) = names_and_assertion.split_last().unwrap();
         names.iter().map(|name| (*name, (*assertion).to_owned())).collect()
@@ -222,7 +222,7 @@ mod tests {
         for page in [include_str!("../../../../../docs/e2e.md"), include_str!("../../../../../docs/zh/e2e.md")] {
             let (_, rest) = page.split_once("<!-- mutants -->\n").unwrap();
             let (table, _) = rest.split_once("<!-- /mutants -->").unwrap();
-            let mut actual: Vec<_> = table.lines().skip(2).flat_map(pairs).collect();
+            let mut actual: Vec<_> = table.lines().skip(2).flat_map(parse_table_row).collect();
             actual.sort();
             assert_eq!(actual, expected, "the mutants of docs/e2e.md and docs/zh/e2e.md");
         }

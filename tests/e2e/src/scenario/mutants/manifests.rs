@@ -6,24 +6,24 @@ use serde_json::Value;
 use crate::release::Release;
 
 /// Returns an object by its kind and its name without the release prefix.
-pub fn object<'a>(objects: &'a mut [Value], kind: &str, name: &str) -> Result<&'a mut Value> {
-    let name = format!("{}-{name}", Release::NAME);
+pub fn find_object<'a>(objects: &'a mut [Value], kind: &str, name: &str) -> Result<&'a mut Value> {
+    let name = format!("{}-{name}", Release::DEFAULT_NAME);
     let mut found = objects.iter_mut().filter(|object| object["kind"] == kind && object["metadata"]["name"] == name);
     found.next().with_context(|| format!("no {kind} {name}"))
 }
 
 /// Returns the value at a JSON pointer.
-pub fn at<'a>(object: &'a mut Value, pointer: &str) -> Result<&'a mut Value> {
+pub fn value_at<'a>(object: &'a mut Value, pointer: &str) -> Result<&'a mut Value> {
     object.pointer_mut(pointer).with_context(|| format!("nothing at {pointer}"))
 }
 
 /// Returns the Pod spec of the brokers' StatefulSet.
-pub fn broker_pod(objects: &mut [Value]) -> Result<&mut Value> {
-    at(object(objects, "StatefulSet", "broker")?, "/spec/template/spec")
+pub fn broker_pod_spec(objects: &mut [Value]) -> Result<&mut Value> {
+    value_at(find_object(objects, "StatefulSet", "broker")?, "/spec/template/spec")
 }
 
 /// Removes a field.
-pub fn remove(object: &mut Value, field: &str) -> Result<()> {
+pub fn remove_field(object: &mut Value, field: &str) -> Result<()> {
     let removed = object.as_object_mut().and_then(|fields| fields.remove(field));
     removed.with_context(|| format!("there is no {field}")).map(drop)
 }
@@ -42,7 +42,7 @@ pub fn remove_argument(container: &mut Value, prefix: &str) -> Result<()> {
 
 /// Returns the per-broker Services.
 pub fn broker_services(objects: &mut [Value]) -> Vec<&mut Value> {
-    let prefix = format!("{}-broker-", Release::NAME);
+    let prefix = format!("{}-broker-", Release::DEFAULT_NAME);
     let is_per_broker = |object: &&mut Value| {
         let name = object["metadata"]["name"].as_str().and_then(|name| name.strip_prefix(&prefix));
         object["kind"] == "Service" && name.is_some_and(|name| name.parse::<u16>().is_ok())
@@ -53,10 +53,14 @@ pub fn broker_services(objects: &mut [Value]) -> Vec<&mut Value> {
 /// Rewrites the lines of a key in every broker's config file. Fails if a file lacks the key.
 ///
 /// `change` receives the broker's index and the line. If it returns `None`, the line is removed.
-pub fn rewrite(objects: &mut [Value], key: &str, mut change: impl FnMut(usize, &str) -> Option<String>) -> Result<()> {
-    let first = format!("{}-broker-0.conf", Release::NAME);
+pub fn rewrite_config(
+    objects: &mut [Value],
+    key: &str,
+    mut change: impl FnMut(usize, &str) -> Option<String>,
+) -> Result<()> {
+    let first = format!("{}-broker-0.conf", Release::DEFAULT_NAME);
     let config = objects.iter_mut().find(|object| object["data"][&first].is_string()).context("no broker's file")?;
-    let files = at(config, "/data")?.as_object_mut().context("no files")?;
+    let files = value_at(config, "/data")?.as_object_mut().context("no files")?;
     let brokers = files.iter_mut().filter(|(file, _)| file.strip_suffix(".conf").is_some());
     let mut count = 0;
     for (number, (file, text)) in brokers.enumerate() {

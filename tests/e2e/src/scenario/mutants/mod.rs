@@ -14,35 +14,35 @@ use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
 
 use super::harness::Harness;
-use super::{Extent, ROCKETMQ_5, Scenario, cluster_checks};
+use super::{ROCKETMQ_5, RunTier, Scenario, cluster_checks};
 use crate::progress::log_progress;
 use crate::release::Release;
-use crate::report::assertion::{Assertion, Failed};
+use crate::report::assertion::{Assertion, AssertionFailure};
 use crate::report::measured::Measurements;
-use list::{MUTANTS, Mutant, Size};
+use list::{ClusterTopology, MUTANTS, Mutant};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "mutants",
     about: "each fault that is injected into the manifests fails its expected assertion, and the unmutated control \
             passes",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
-    run: |harness, measured| run(harness, measured, |mutant| mutant.size != Size::Controllers),
+    run: |harness, measured| run(harness, measured, |mutant| mutant.size != ClusterTopology::Controllers),
 };
 
 pub const WITH_CONTROLLERS: Scenario = Scenario {
     name: "mutants-controllers",
     about: "controller mode on 5.5.0: `mutants` with the faults that are specific to this mode",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
-    run: |harness, measured| run(harness, measured, |mutant| mutant.size == Size::Controllers),
+    run: |harness, measured| run(harness, measured, |mutant| mutant.size == ClusterTopology::Controllers),
 };
 
 /// The environment variable that names the only fault to inject, for debugging.
-const FILTER_VARIABLE: &str = "RMQ_E2E_MUTANT";
+const MUTANT_FILTER_ENV_VAR: &str = "RMQ_E2E_MUTANT";
 
 fn run(harness: &mut Harness, measured: &mut Measurements, is_wanted: fn(&Mutant) -> bool) -> Result<()> {
-    let only = std::env::var(FILTER_VARIABLE).ok();
+    let only = std::env::var(MUTANT_FILTER_ENV_VAR).ok();
     let is_chosen = |mutant: &&Mutant| match &only {
         Some(name) => mutant.name == name,
         None => is_wanted(mutant),
@@ -50,13 +50,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements, is_wanted: fn(&Mutant
     let mutants: Vec<&Mutant> = MUTANTS.iter().filter(is_chosen).collect();
     ensure!(!mutants.is_empty(), "there is no such mutant");
     let mut survivors = Vec::new();
-    for size in [Size::One, Size::Three, Size::Controllers] {
+    for size in [ClusterTopology::One, ClusterTopology::Three, ClusterTopology::Controllers] {
         let same_size: Vec<&&Mutant> = mutants.iter().filter(|mutant| mutant.size == size).collect();
         if same_size.is_empty() {
             continue;
         }
-        control(harness, size, measured).context("the control, in which no fault is planted")?;
-        if size == Size::Controllers {
+        check_unmutated_cluster(harness, size, measured).context("the control, in which no fault is planted")?;
+        if size == ClusterTopology::Controllers {
             // Delete the control cluster first: together with a faulty cluster, it has too many servers for two cores.
             harness.delete_shared_cluster()?;
         }
@@ -78,14 +78,15 @@ fn describe_detection(mutant: &Mutant, took: Duration) -> String {
 }
 
 /// Runs all checks on an unmutated cluster.
-fn control(harness: &mut Harness, size: Size, measured: &mut Measurements) -> Result<()> {
-    log_progress(&format!("the control of {} must pass every check", size.text()));
-    if size != Size::One {
+fn check_unmutated_cluster(harness: &mut Harness, size: ClusterTopology, measured: &mut Measurements) -> Result<()> {
+    log_progress(&format!("the control of {} must pass every check", size.description()));
+    if size != ClusterTopology::One {
         let release = harness.shared_cluster(measured)?;
         return cluster_checks::run(release, measured);
     }
-    let installed = Release::install(&harness.testbed, "control", &size.arguments());
-    let passed = Assertion::ApiServer.attribute(installed).and_then(|release| cluster_checks::run(&release, measured));
+    let installed = Release::install(&harness.testbed, "control", &size.render_arguments());
+    let passed =
+        Assertion::ApiServer.attribute_error(installed).and_then(|release| cluster_checks::run(&release, measured));
     harness.testbed.drain_namespace("control")?;
     passed
 }
@@ -99,7 +100,7 @@ fn test_mutant(harness: &Harness, mutant: &Mutant) -> Result<Duration> {
     let (failure, took) = result?;
     let expected = mutant.assertion;
     let Err(error) = failure else { bail!("{} passes every check, and must fail at {expected}", mutant.name) };
-    if Failed::assertion_of(&error) != Some(expected) {
+    if AssertionFailure::assertion_of(&error) != Some(expected) {
         bail!("{} must fail at {expected}, and fails otherwise: {error:#}", mutant.name);
     }
     log_progress(&format!("{error:#}"));
@@ -111,12 +112,13 @@ fn test_mutant(harness: &Harness, mutant: &Mutant) -> Result<Duration> {
 fn run_checks(harness: &Harness, mutant: &Mutant, namespace: &str) -> Result<(Result<()>, Duration)> {
     let mut injected = Err(anyhow::anyhow!("rmq did not render"));
     let begin = std::time::Instant::now();
-    let installed = Release::install_modified(&harness.testbed, namespace, &mutant.size.arguments(), |objects| {
-        injected = inject(mutant, objects);
-        Ok(())
-    });
+    let installed =
+        Release::install_modified(&harness.testbed, namespace, &mutant.size.render_arguments(), |objects| {
+            injected = inject_fault(mutant, objects);
+            Ok(())
+        });
     injected.with_context(|| format!("the fault {} cannot be planted", mutant.name))?;
-    match Assertion::ApiServer.attribute(installed) {
+    match Assertion::ApiServer.attribute_error(installed) {
         Err(rejected) => Ok((Err(rejected), begin.elapsed())),
         Ok(release) => {
             let result = cluster_checks::run(&release, &mut Measurements::default());
@@ -125,7 +127,7 @@ fn run_checks(harness: &Harness, mutant: &Mutant, namespace: &str) -> Result<(Re
     }
 }
 
-fn inject(mutant: &Mutant, objects: &mut [Value]) -> Result<()> {
+fn inject_fault(mutant: &Mutant, objects: &mut [Value]) -> Result<()> {
     let before = objects.to_vec();
     (mutant.edit)(objects)?;
     ensure!(*objects != *before, "the edit changes nothing");

@@ -15,39 +15,41 @@ use crate::progress::log_progress;
 use crate::release::{NAME_SERVER_PORT, Release};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::scenario::accounts::{CERTIFICATE, SCENARIO as ACCOUNTS, TOPIC, install_and_check_access, samples};
-use crate::scenario::authority::{self, Authority};
-use crate::scenario::clients::{Location, SampleRun};
+use crate::scenario::accounts::{
+    SCENARIO as ACCOUNTS, TLS_SECRET_NAME, TOPIC, install_and_check_access, new_sample_run,
+};
+use crate::scenario::authority::{self, CertificateAuthority};
+use crate::scenario::clients::{Location, SampleClientRun};
 use crate::scenario::controllers::group_state;
 use crate::scenario::harness::{GROUP, Harness};
-use crate::scenario::{Extent, Scenario, faults, proxies};
+use crate::scenario::{RunTier, Scenario, faults, proxies};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "mutants-accounts",
     about: "four faults are detected: a wrong proxy node port, blocked replication, wrong proxy credentials and a \
             self-signed certificate",
-    extent: Extent::All,
+    tier: RunTier::All,
     run,
     ..ACCOUNTS
 };
 
 /// A Secret with administrator credentials that the brokers reject.
-const WRONG_SECRET: &str = "stranger";
+const WRONG_CREDENTIALS_SECRET: &str = "stranger";
 
 /// The time to wait for a fault's effect, or for recovery. A healthy server recovers in half this time.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (release, authority) = install_and_check_access(harness, measured)?;
-    Assertion::OutsideSends.attribute(node_port(&release, &authority))?;
-    Assertion::Ready.attribute(replication_port(&release))?;
-    Assertion::Accounts.attribute(proxy_credentials(&release))?;
-    Assertion::Tls.attribute(certificate(&release))?;
+    Assertion::OutsideSends.attribute_error(detect_wrong_node_port(&release, &authority))?;
+    Assertion::Ready.attribute_error(detect_blocked_replication(&release))?;
+    Assertion::Accounts.attribute_error(detect_wrong_proxy_credentials(&release))?;
+    Assertion::Tls.attribute_error(detect_self_signed_certificate(&release))?;
     harness.delete_release(&release)
 }
 
 /// Applies the edited manifests, runs `detect`, and then restores the original manifests.
-fn inject(
+fn with_injected_fault(
     release: &Release,
     fault: &str,
     edit: impl FnOnce(&mut [Value]) -> Result<()>,
@@ -65,19 +67,19 @@ fn inject(
     outcome
 }
 
-fn node_port(release: &Release, authority: &Authority) -> Result<()> {
-    let client = |run| SampleRun { run, ..samples(release, authority, "", "0rders") };
-    client("outside").succeeds("java", Location::Outside, TOPIC)?;
-    inject(release, "a proxy's node port that differs from its port", edits::proxy_port_differs, || {
-        client("misled").is_rejected_from("java", Location::Outside, TOPIC)
+fn detect_wrong_node_port(release: &Release, authority: &CertificateAuthority) -> Result<()> {
+    let client = |run| SampleClientRun { run, ..new_sample_run(release, authority, "", "0rders") };
+    client("outside").expect_success("java", Location::Outside, TOPIC)?;
+    with_injected_fault(release, "a proxy's node port that differs from its port", edits::shift_proxy_node_port, || {
+        client("misled").expect_rejection_from("java", Location::Outside, TOPIC)
     })
 }
 
 /// Blocks the replication port with a NetworkPolicy, and checks that a replica cannot catch up. The replica is
 /// restarted first, because a NetworkPolicy does not affect established connections.
-fn replication_port(release: &Release) -> Result<()> {
-    inject(release, "a policy without the port for copies", edits::replication_blocked, || {
-        let (_, master) = faults::leader(release, GROUP)?;
+fn detect_blocked_replication(release: &Release) -> Result<()> {
+    with_injected_fault(release, "a policy without the port for copies", edits::block_replication_port, || {
+        let (_, master) = faults::await_master(release, GROUP)?;
         let replica = release.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
         faults::kill_and_await_restart(release, &replica)?;
         let is_in_sync = || group_state(release, GROUP).is_ok_and(|group| group.in_sync_replicas.len() == 3);
@@ -87,13 +89,13 @@ fn replication_port(release: &Release) -> Result<()> {
     faults::await_healthy(release, GROUP, 3)
 }
 
-fn proxy_credentials(release: &Release) -> Result<()> {
-    release.add_secret(WRONG_SECRET, &json!({"username": "admin", "password": "guessed"}))?;
+fn detect_wrong_proxy_credentials(release: &Release) -> Result<()> {
+    release.add_secret(WRONG_CREDENTIALS_SECRET, &json!({"username": "admin", "password": "guessed"}))?;
     let old: Vec<String> = release.pods("proxy").iter().map(|pod| pod.uid.clone()).collect();
-    inject(
+    with_injected_fault(
         release,
         "proxies with another account",
-        |objects| edits::wrong_proxy_credentials(objects, WRONG_SECRET),
+        |objects| edits::set_proxy_credentials(objects, WRONG_CREDENTIALS_SECRET),
         || {
             let is_new = || release.pods("proxy").into_iter().find(|pod| !old.contains(&pod.uid));
             wait_for("new proxy", TIMEOUT, || Ok(is_new().map(drop)))?;
@@ -103,8 +105,8 @@ fn proxy_credentials(release: &Release) -> Result<()> {
     proxies::await_ready(release)
 }
 
-fn certificate(release: &Release) -> Result<()> {
-    let secret = release.testbed.client().get("v1", "Secret", Some(&release.namespace), CERTIFICATE)?;
+fn detect_self_signed_certificate(release: &Release) -> Result<()> {
+    let secret = release.testbed.client().get("v1", "Secret", Some(&release.namespace), TLS_SECRET_NAME)?;
     let expected = BASE64_STANDARD.decode(secret["data"]["tls.crt"].as_str().context("no certificate")?)?;
     let client = release.testbed.network.add_pod("visitor")?;
     let is_shown = || -> Result<bool> {
@@ -115,7 +117,7 @@ fn certificate(release: &Release) -> Result<()> {
             .in_namespace(|| authority::presented_certificate(SocketAddr::new(address.into(), NAME_SERVER_PORT)))??;
         Ok(shown.as_bytes() == expected)
     };
-    inject(release, "RocketMQ's own certificate", edits::self_signed_certificate, || {
+    with_injected_fault(release, "RocketMQ's own certificate", edits::enable_tls_test_mode, || {
         ensure!(!is_shown()?, "it is the one of the Secret");
         Ok(())
     })?;

@@ -12,11 +12,11 @@ use crate::network::Host;
 pub const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// How long to wait when no response is expected. A response normally arrives within a millisecond.
-pub const SILENCE_TIMEOUT: Duration = Duration::from_millis(300);
+pub const NO_RESPONSE_TIMEOUT: Duration = Duration::from_millis(300);
 
 /// The result of a connection attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum DialOutcome {
     /// The server's name and the source address that it saw, such as `net-a 10.244.1.2`.
     Reply(String),
     Refused,
@@ -27,12 +27,12 @@ pub enum Answer {
 }
 
 /// Returns the reply that the test server on `host` sends to a client whose source address is `to`.
-pub fn reply_from(host: &Host, to: Ipv4Addr) -> Answer {
-    Answer::Reply(format!("{} {to}", host.name()))
+pub fn expected_reply(host: &Host, to: Ipv4Addr) -> DialOutcome {
+    DialOutcome::Reply(format!("{} {to}", host.name()))
 }
 
 /// Runs a closure in a host's network namespace. With `None`, runs it in the harness's own network namespace.
-pub fn at<T: Send>(origin: Option<&Host>, work: impl FnOnce() -> T + Send) -> Result<T> {
+pub fn run_in_host_namespace<T: Send>(origin: Option<&Host>, work: impl FnOnce() -> T + Send) -> Result<T> {
     match origin {
         Some(host) => host.in_namespace(work),
         None => Ok(work()),
@@ -40,18 +40,18 @@ pub fn at<T: Send>(origin: Option<&Host>, work: impl FnOnce() -> T + Send) -> Re
 }
 
 /// Connects from a host, or from the harness if `from` is `None`. `limit` applies separately to connecting and reading.
-pub fn dial(from: Option<&Host>, (address, port): (Ipv4Addr, u16), limit: Duration) -> Result<Answer> {
-    let reply = at(from, || -> std::io::Result<String> {
+pub fn dial(from: Option<&Host>, (address, port): (Ipv4Addr, u16), limit: Duration) -> Result<DialOutcome> {
+    let reply = run_in_host_namespace(from, || -> std::io::Result<String> {
         let mut reply = String::new();
         connect((address, port), limit)?.read_to_string(&mut reply)?;
         Ok(reply)
     })?;
     match reply {
-        Ok(reply) => Ok(Answer::Reply(reply)),
+        Ok(reply) => Ok(DialOutcome::Reply(reply)),
         Err(error) => match error.kind() {
-            ErrorKind::ConnectionRefused => Ok(Answer::Refused),
-            ErrorKind::TimedOut | ErrorKind::WouldBlock => Ok(Answer::Timeout),
-            ErrorKind::NetworkUnreachable | ErrorKind::HostUnreachable => Ok(Answer::NoRoute),
+            ErrorKind::ConnectionRefused => Ok(DialOutcome::Refused),
+            ErrorKind::TimedOut | ErrorKind::WouldBlock => Ok(DialOutcome::Timeout),
+            ErrorKind::NetworkUnreachable | ErrorKind::HostUnreachable => Ok(DialOutcome::NoRoute),
             _ => bail!("dialling {address}:{port}: {error}"),
         },
     }
@@ -64,7 +64,7 @@ fn connect(target: (Ipv4Addr, u16), limit: Duration) -> std::io::Result<TcpStrea
 }
 
 /// Starts a server that replies with the host's name and the client's address, until the run ends.
-pub fn listen(host: &Host, port: u16) -> Result<()> {
+pub fn start_identity_server(host: &Host, port: u16) -> Result<()> {
     let listener = host.in_namespace(|| TcpListener::bind(("0.0.0.0", port)))??;
     let name = host.name().to_owned();
     std::thread::spawn(move || {
@@ -77,7 +77,7 @@ pub fn listen(host: &Host, port: u16) -> Result<()> {
 }
 
 /// Starts an echo server, which runs until the run ends.
-pub fn echo(host: &Host, port: u16) -> Result<()> {
+pub fn start_echo_server(host: &Host, port: u16) -> Result<()> {
     let listener = host.in_namespace(|| TcpListener::bind(("0.0.0.0", port)))??;
     std::thread::spawn(move || {
         for stream in listener.incoming().flatten() {
@@ -92,7 +92,7 @@ pub struct Connection(TcpStream);
 
 impl Connection {
     pub fn open(from: Option<&Host>, target: (Ipv4Addr, u16)) -> Result<Self> {
-        Ok(Self(at(from, || connect(target, TIMEOUT))??))
+        Ok(Self(run_in_host_namespace(from, || connect(target, TIMEOUT))??))
     }
 
     /// Returns true if a byte is echoed within `limit`.

@@ -11,14 +11,14 @@ mod routing;
 use anyhow::Result;
 
 use super::harness::Harness;
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::report::measured::Measurements;
 use fixture::Fixture;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "network",
     about: "Services, node ports and DNS names reach the right endpoints, and nothing else is reachable",
-    extent: Extent::Always,
+    tier: RunTier::Always,
     tools: &[],
     run,
 };

@@ -7,38 +7,38 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 
-use super::fixture::{Fixture, NAMESPACE, NODES};
-use crate::network::dns::{Additions, query, resolv_conf};
+use super::fixture::{Fixture, NAMESPACE, NODE_IPS};
+use crate::network::dns::{CorefileAdditions, query, resolv_conf};
 use crate::process::wait_for;
 
 /// A lookup that takes longer than this has hit a resolver timeout.
 const MAX_LOOKUP_TIME: Duration = Duration::from_secs(2);
 
 pub fn check(fixture: &Fixture) -> Result<()> {
-    names_resolve(fixture)?;
-    short_names_resolve(fixture)?;
-    names_can_be_added(fixture)
+    check_names_resolve(fixture)?;
+    check_short_names_resolve(fixture)?;
+    check_adding_dns_names(fixture)
 }
 
-fn names_resolve(fixture: &Fixture) -> Result<()> {
+fn check_names_resolve(fixture: &Fixture) -> Result<()> {
     let (a, b, one) =
-        (fixture.a.address().to_string(), fixture.b.address().to_string(), fixture.service("one")?.to_string());
+        (fixture.a.address().to_string(), fixture.b.address().to_string(), fixture.cluster_ip("one")?.to_string());
     let full = |name: &str| format!("{name}.{NAMESPACE}.svc.cluster.local");
-    resolves(&full("headless"), "A", &[&a, &b])?;
-    resolves(&full("net-a.headless"), "A", &[&a])?;
-    resolves(&full("net-c.headless"), "A", &[])?;
-    resolves(&full("one"), "A", &[&one])?;
-    resolves("one", "A", &[])?;
-    resolves("broker.example.com", "A", &[])?;
+    await_records(&full("headless"), "A", &[&a, &b])?;
+    await_records(&full("net-a.headless"), "A", &[&a])?;
+    await_records(&full("net-c.headless"), "A", &[])?;
+    await_records(&full("one"), "A", &[&one])?;
+    await_records("one", "A", &[])?;
+    await_records("broker.example.com", "A", &[])?;
     let of_b = ["headless", "sticky", "two"].map(|service| format!("{}.", full(&format!("net-b.{service}"))));
-    resolves(&reverse(&b), "PTR", &of_b.each_ref().map(String::as_str))?;
-    resolves(&reverse(&one), "PTR", &[&format!("{}.", full("one"))])
+    await_records(&reverse_dns_name(&b), "PTR", &of_b.each_ref().map(String::as_str))?;
+    await_records(&reverse_dns_name(&one), "PTR", &[&format!("{}.", full("one"))])
 }
 
-fn short_names_resolve(fixture: &Fixture) -> Result<()> {
+fn check_short_names_resolve(fixture: &Fixture) -> Result<()> {
     let path = fixture.testbed.scratch.path("network-resolv.conf");
     std::fs::write(&path, resolv_conf(NAMESPACE))?;
-    let (a, one) = (fixture.a.address(), fixture.service("one")?);
+    let (a, one) = (fixture.a.address(), fixture.cluster_ip("one")?);
     let cases = [("net-a.headless", Some(a)), ("one", Some(one)), ("one.network.svc", Some(one)), ("nobody", None)];
     for (name, want) in cases {
         let script = format!("mount --bind {} /etc/resolv.conf && getent ahostsv4 {name}", path.display());
@@ -52,21 +52,21 @@ fn short_names_resolve(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
-fn names_can_be_added(fixture: &Fixture) -> Result<()> {
+fn check_adding_dns_names(fixture: &Fixture) -> Result<()> {
     let mut names = fixture.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner);
-    let address = NODES[0].to_string();
-    let hosts = vec![("broker-0".to_owned(), NODES[0])];
-    names.change(&Additions { hosts, ..Additions::default() })?;
-    resolves("broker-0", "A", &[&address])?;
-    let wrong = Additions { server_lines: "    // this is no comment".into(), ..Additions::default() };
-    ensure!(names.change(&wrong).is_err(), "CoreDNS takes a Corefile that is wrong");
-    resolves("broker-0", "A", &[&address]).context("after a Corefile that is wrong")?;
-    names.change(&Additions::default())?;
-    resolves("broker-0", "A", &[])
+    let address = NODE_IPS[0].to_string();
+    let hosts = vec![("broker-0".to_owned(), NODE_IPS[0])];
+    names.set_additions(&CorefileAdditions { hosts, ..CorefileAdditions::default() })?;
+    await_records("broker-0", "A", &[&address])?;
+    let wrong = CorefileAdditions { server_lines: "    // this is no comment".into(), ..CorefileAdditions::default() };
+    ensure!(names.set_additions(&wrong).is_err(), "CoreDNS takes a Corefile that is wrong");
+    await_records("broker-0", "A", &[&address]).context("after a Corefile that is wrong")?;
+    names.set_additions(&CorefileAdditions::default())?;
+    await_records("broker-0", "A", &[])
 }
 
 /// Waits until a name has these records and no others.
-fn resolves(name: &str, kind: &str, want: &[&str]) -> Result<()> {
+fn await_records(name: &str, kind: &str, want: &[&str]) -> Result<()> {
     let want: BTreeSet<String> = want.iter().map(|record| (*record).to_owned()).collect();
     let mut got = BTreeSet::new();
     wait_for("such answer", Duration::from_secs(10), || {
@@ -76,7 +76,7 @@ fn resolves(name: &str, kind: &str, want: &[&str]) -> Result<()> {
     .with_context(|| format!("{name} {kind}: expected {want:?}, got {got:?}"))
 }
 
-fn reverse(address: &str) -> String {
+fn reverse_dns_name(address: &str) -> String {
     let backwards: Vec<&str> = address.rsplit('.').collect();
     format!("{}.in-addr.arpa", backwards.join("."))
 }

@@ -12,9 +12,9 @@ use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::apply::{apply, apply_collecting_rejections, examples};
+use super::apply::{apply, apply_collecting_rejections, example_paths};
 use super::harness::Harness;
-use super::{Extent, Scenario};
+use super::{RunTier, Scenario};
 use crate::control_plane::client::Client;
 use crate::manifest;
 use crate::process::wait_for;
@@ -28,12 +28,12 @@ pub const SCENARIO: Scenario = Scenario {
     name: "planned",
     about: "rmq plan predicts the rejections and restarts of tests/data/plan/changes.txt, and no change for live \
             examples",
-    extent: Extent::All,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
 
-const CHANGES: &str = "tests/data/plan/changes.txt";
+const CHANGE_CASES_PATH: &str = "tests/data/plan/changes.txt";
 
 /// The time for a controller to observe a changed object.
 const OBSERVE_TIMEOUT: Duration = Duration::from_secs(30);
@@ -66,7 +66,7 @@ impl Plan {
         serde_json::from_str(&printed).context("rmq plan prints something else")
     }
 
-    fn rejected(&self) -> BTreeSet<String> {
+    fn rejected_objects(&self) -> BTreeSet<String> {
         let rejected = self.effects.iter().filter(|effect| effect.severity == "refused");
         rejected.flat_map(|effect| effect.objects.clone()).collect()
     }
@@ -76,20 +76,20 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
-    let text = std::fs::read_to_string(testbed.tools.project.join(CHANGES))?;
+    let text = std::fs::read_to_string(testbed.tools.project.join(CHANGE_CASES_PATH))?;
     let (mut count, mut mismatches) = (0, Vec::new());
     for change in text.split("\n== ").skip(1) {
         count += 1;
         let about = change.lines().next().unwrap_or_default();
         let mismatch_list =
-            differences(testbed, change, &format!("planned-{count}")).with_context(|| about.to_owned())?;
+            find_plan_mismatches(testbed, change, &format!("planned-{count}")).with_context(|| about.to_owned())?;
         mismatches.extend(mismatch_list.into_iter().map(|mismatch_list| format!("{about}: {mismatch_list}")));
     }
     ensure!(count > 0, "there are no changes");
     measured.notes.push(format!("{count} changes"));
-    let examples = examples(testbed)?;
+    let examples = example_paths(testbed)?;
     for example in &examples {
-        let mismatch_list = unchanged::difference(testbed, example).with_context(|| example.clone())?;
+        let mismatch_list = unchanged::describe_unexpected_plan(testbed, example).with_context(|| example.clone())?;
         mismatches.extend(mismatch_list.map(|mismatch_list| format!("{example}: {mismatch_list}")));
     }
     measured.notes.push(format!("{} examples read back from the API server", examples.len()));
@@ -98,7 +98,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Applies the old and then the new values of a change, and returns the mismatches with `rmq plan`.
-fn differences(testbed: &Testbed, change: &str, namespace: &str) -> Result<Vec<String>> {
+fn find_plan_mismatches(testbed: &Testbed, change: &str, namespace: &str) -> Result<Vec<String>> {
     let values = |mark: &str| -> Result<_> {
         let file = testbed.scratch.path(&format!("{namespace}{mark}.yaml"));
         let line = change.lines().find_map(|line| line.strip_prefix(mark)?.strip_prefix(' '));
@@ -108,21 +108,22 @@ fn differences(testbed: &Testbed, change: &str, namespace: &str) -> Result<Vec<S
     let files = [values("-")?, values("+")?];
     // The names of PersistentVolumes contain the namespace.
     let plan = Plan::run(&testbed.tools, &files, &["-n", namespace])?;
-    let [old, new] = files
-        .map(|file| manifest::render(&testbed.tools, Release::NAME, namespace, &["-f", &file.display().to_string()]));
+    let [old, new] = files.map(|file| {
+        manifest::render(&testbed.tools, Release::DEFAULT_NAME, namespace, &["-f", &file.display().to_string()])
+    });
     let (old, new) = (old?, new?);
     testbed.create_namespace_for(&[&old[..], &new].concat(), namespace)?;
     apply(testbed.client(), &old)?;
-    let before = revisions(testbed.client(), &old)?;
+    let before = workload_revisions(testbed.client(), &old)?;
     let rejected = apply_collecting_rejections(testbed.client(), &new)?;
     // Discard the API server's warnings for this change, or they would fail the next test case.
     testbed.client().take_warnings();
-    let after = revisions(testbed.client(), &old)?;
+    let after = workload_revisions(testbed.client(), &old)?;
     testbed.drain_namespace(namespace)?;
     let restarted = before.keys().filter(|name| before[*name] != after[*name]).cloned().collect();
     let mut mismatch_list = Vec::new();
     for (what, predicted, observed) in
-        [("refused", plan.rejected(), rejected.into_keys().collect()), ("restarted", plan.restarts, restarted)]
+        [("refused", plan.rejected_objects(), rejected.into_keys().collect()), ("restarted", plan.restarts, restarted)]
     {
         if predicted != observed {
             mismatch_list.push(format!("{what} is {observed:?}, and rmq plan says {predicted:?}"));
@@ -132,12 +133,12 @@ fn differences(testbed: &Testbed, change: &str, namespace: &str) -> Result<Vec<S
 }
 
 /// Returns the current Pod template revision of each workload.
-fn revisions(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, Value>> {
+fn workload_revisions(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, Value>> {
     let owners = objects.iter().filter(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment");
     let revision = |object: &Value| {
         let name = manifest::display_name(object);
         let observed = wait_for(&format!("controller that has seen {name}"), OBSERVE_TIMEOUT, || {
-            let live = client.read(object)?;
+            let live = client.get_live(object)?;
             let is_observed = live["status"]["observedGeneration"] == live["metadata"]["generation"];
             Ok(is_observed.then_some(live))
         })?;

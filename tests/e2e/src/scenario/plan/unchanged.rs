@@ -6,24 +6,24 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use super::{Plan, revisions};
+use super::{Plan, workload_revisions};
 use crate::manifest;
-use crate::process::output;
+use crate::process::capture_stdout;
 use crate::release::Release;
 use crate::scenario::apply::apply;
 use crate::testbed::Testbed;
 
 /// Applies an example, and runs `rmq plan` from the live objects to the example. Returns `None` if nothing changes.
-pub fn difference(testbed: &Testbed, example: &str) -> Result<Option<String>> {
+pub fn describe_unexpected_plan(testbed: &Testbed, example: &str) -> Result<Option<String>> {
     let stem = Path::new(example).file_stem().context("an example without a name")?;
     let namespace = format!("live-{}", stem.display());
-    let objects = manifest::render(&testbed.tools, Release::NAME, &namespace, &["-f", example])?;
+    let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, &namespace, &["-f", example])?;
     testbed.create_namespace_for(&objects, &namespace)?;
     apply(testbed.client(), &objects)?;
     // Wait until the workload controllers have written a status, because the Pods, ReplicaSets and PVCs then exist.
-    revisions(testbed.client(), &objects)?;
+    workload_revisions(testbed.client(), &objects)?;
     let live = testbed.scratch.path(&format!("{namespace}.yaml"));
-    std::fs::write(&live, read_back(testbed, &namespace, &objects)?)?;
+    std::fs::write(&live, dump_live_objects(testbed, &namespace, &objects)?)?;
     testbed.drain_namespace(&namespace)?;
     let Plan { summary, effects, restarts, changed, added, unknown } =
         Plan::run(&testbed.tools, &[live, PathBuf::from(example)], &[])?;
@@ -37,9 +37,10 @@ pub fn difference(testbed: &Testbed, example: &str) -> Result<Option<String>> {
 }
 
 /// Returns what `kubectl get -o yaml` prints for the rendered kinds, and for the objects that controllers create.
-fn read_back(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<Vec<u8>> {
-    let get =
-        |arguments: &[&str]| output(testbed.kubectl().args(["get", "-n", namespace, "-o", "yaml"]).args(arguments));
+fn dump_live_objects(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<Vec<u8>> {
+    let get = |arguments: &[&str]| {
+        capture_stdout(testbed.kubectl().args(["get", "-n", namespace, "-o", "yaml"]).args(arguments))
+    };
     let (volumes, others): (Vec<&Value>, _) = objects.iter().partition(|object| object["kind"] == "PersistentVolume");
     let mut kinds: BTreeSet<&str> = others.iter().filter_map(|object| object["kind"].as_str()).collect();
     kinds.extend(["Pod", "ReplicaSet", "PersistentVolumeClaim"]);

@@ -21,12 +21,12 @@ pub enum Fault {
 }
 
 /// Generates a random fault.
-pub fn fault() -> impl Strategy<Value = Fault> {
+pub fn arbitrary_fault() -> impl Strategy<Value = Fault> {
     let typo = "[a-z]{3,12}Q".prop_map(|key| Fault::Set(format!("{key}.x=1")));
-    prop_oneof![4 => select(values()), 2 => select(lines()), 2 => select(sets()), 1 => name(), 1 => typo]
+    prop_oneof![4 => select(invalid_value_faults()), 2 => select(invalid_line_faults()), 2 => select(invalid_set_faults()), 1 => invalid_name_fault(), 1 => typo]
 }
 
-fn values() -> Vec<Fault> {
+fn invalid_value_faults() -> Vec<Fault> {
     [
         ("/mode", json!("dledgr")),
         ("/version", json!("4.0.0")),
@@ -57,19 +57,19 @@ fn values() -> Vec<Fault> {
     .to_vec()
 }
 
-fn lines() -> Vec<Fault> {
+fn invalid_line_faults() -> Vec<Fault> {
     ["namesrv: {}", "- not: a mapping", "x: [1, 2", "\tindented: by a tab", "y: \"open", "z: *nobody"]
         .map(Fault::Line)
         .to_vec()
 }
 
-fn sets() -> Vec<Fault> {
+fn invalid_set_faults() -> Vec<Fault> {
     ["broker.replicas=", "broker[", "mode=raft", "broker.jvm=1Gi", "nodes[0].adress=10.0.0.1", "novalue"]
         .map(|set| Fault::Set(set.to_owned()))
         .to_vec()
 }
 
-fn name() -> impl Strategy<Value = Fault> {
+fn invalid_name_fault() -> impl Strategy<Value = Fault> {
     prop_oneof!["[A-Z][a-z_]{1,8}_", "[a-z]{53,60}"].prop_map(Fault::Name)
 }
 
@@ -81,7 +81,7 @@ impl Fault {
             case.set.clear();
             case.files.truncate(1);
         }
-        case.files[0].text = yaml::write(&values, Style::Block);
+        case.files[0].text = yaml::to_yaml(&values, Style::Block);
         match self {
             Self::Value(..) => {}
             Self::Line(line) => case.files[0].text.extend([line, "\n"]),

@@ -5,14 +5,14 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use serde_json::{Map, Value};
 
-use super::object::label;
+use super::object::arbitrary_dns_label;
 use super::yaml::{self, Style};
-use crate::conformance::parity::case::{Case, File, STDIN};
+use crate::conformance::parity::case::{Case, File, STDIN_FILE_NAME};
 
 /// The form of a `render` invocation, without the values themselves.
 #[derive(Clone, Debug)]
 pub struct Invocation {
-    delivery: Delivery,
+    delivery: ValuesSource,
     style: Style,
     set: Vec<&'static str>,
     set_string: Vec<&'static str>,
@@ -24,29 +24,30 @@ pub struct Invocation {
 
 /// How the values are passed to `rmq`: in one file, on stdin, or split over two files.
 #[derive(Clone, Copy, Debug)]
-enum Delivery {
+enum ValuesSource {
     File,
     Stdin,
     TwoFiles,
 }
 
 /// `--set` arguments that are valid with any generated values.
-const SET: &[&str] = &[
+const SET_ARGS: &[&str] = &[
     "clusterName=fromSet",
     "broker.config.fileReservedTime=48",
     "namesrv.jvm.options={-Xlog:gc,-Dx=1}",
     r"namesrv.labels.example\.com/team=mq",
     "broker.rollout.onConfigChange=manual,logs.sizeLimit=3Gi",
 ];
-const SET_STRING: &[&str] = &["broker.annotations.number=123", "namesrv.podAnnotations.flag=true"];
-const SET_JSON: &[&str] = &[r#"broker.tolerations=[{"operator":"Exists"}]"#, r#"image={"pullPolicy":"Always"}"#];
+const SET_STRING_ARGS: &[&str] = &["broker.annotations.number=123", "namesrv.podAnnotations.flag=true"];
+const SET_JSON_ARGS: &[&str] = &[r#"broker.tolerations=[{"operator":"Exists"}]"#, r#"image={"pullPolicy":"Always"}"#];
 
 /// Generates a random invocation.
-pub fn invocation() -> impl Strategy<Value = Invocation> {
-    let delivery = select(vec![Delivery::File, Delivery::File, Delivery::Stdin, Delivery::TwoFiles]);
+pub fn arbitrary_invocation() -> impl Strategy<Value = Invocation> {
+    let delivery = select(vec![ValuesSource::File, ValuesSource::File, ValuesSource::Stdin, ValuesSource::TwoFiles]);
     let text = (delivery, select(vec![Style::Block, Style::Block, Style::Windows, Style::Flow]));
-    let flags = (some_flags(SET), some_flags(SET_STRING), some_flags(SET_JSON));
-    let release = (proptest::option::of(label()), proptest::option::of(label()));
+    let flags =
+        (arbitrary_flag_subset(SET_ARGS), arbitrary_flag_subset(SET_STRING_ARGS), arbitrary_flag_subset(SET_JSON_ARGS));
+    let release = (proptest::option::of(arbitrary_dns_label()), proptest::option::of(arbitrary_dns_label()));
     let format = select(vec!["yaml", "yaml", "yaml", "json", "name"]);
     (text, flags, release, format).prop_map(
         |((delivery, style), (set, set_string, set_json), (name, namespace), format)| Invocation {
@@ -63,7 +64,7 @@ pub fn invocation() -> impl Strategy<Value = Invocation> {
 }
 
 /// Selects up to two of the flags, and usually none, so that they rarely override the generated values.
-fn some_flags(flags: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
+fn arbitrary_flag_subset(flags: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
     prop_oneof![2 => vec(Just(""), 0), 1 => subsequence(flags.to_vec(), 0..=2)]
 }
 
@@ -72,7 +73,7 @@ impl Invocation {
     pub fn into_case(self, values: &Value, id: String) -> Case {
         let owned = |list: Vec<&str>| list.into_iter().map(str::to_owned).collect();
         Case {
-            files: self.files(values),
+            files: self.values_files(values),
             set: owned(self.set),
             set_string: owned(self.set_string),
             set_json: owned(self.set_json),
@@ -83,13 +84,13 @@ impl Invocation {
         }
     }
 
-    fn files(&self, values: &Value) -> Vec<File> {
-        let file = |name: &str, value: &Value| File { name: name.into(), text: yaml::write(value, self.style) };
+    fn values_files(&self, values: &Value) -> Vec<File> {
+        let file = |name: &str, value: &Value| File { name: name.into(), text: yaml::to_yaml(value, self.style) };
         match self.delivery {
-            Delivery::File => vec![file("values.yaml", values)],
-            Delivery::Stdin => vec![file(STDIN, values)],
-            Delivery::TwoFiles => {
-                let (first, second) = split(values);
+            ValuesSource::File => vec![file("values.yaml", values)],
+            ValuesSource::Stdin => vec![file(STDIN_FILE_NAME, values)],
+            ValuesSource::TwoFiles => {
+                let (first, second) = split_top_level_fields(values);
                 vec![file("values.yaml", &first), file("more.yaml", &second)]
             }
         }
@@ -97,7 +98,7 @@ impl Invocation {
 }
 
 /// Distributes the top-level fields alternately over two mappings.
-fn split(values: &Value) -> (Value, Value) {
+fn split_top_level_fields(values: &Value) -> (Value, Value) {
     let (mut first, mut second) = (Map::new(), Map::new());
     for (number, (key, value)) in values.as_object().into_iter().flatten().enumerate() {
         let half = if number % 2 == 0 { &mut first } else { &mut second };

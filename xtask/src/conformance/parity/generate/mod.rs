@@ -13,35 +13,35 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use serde_json::Value;
 
-use super::case::{Case, Expect};
+use super::case::{Case, ExpectedOutcome};
 
 /// How many random cases render.
-pub const RENDERING: usize = 200;
+pub const VALID_CASE_COUNT: usize = 200;
 /// How many random cases fail.
-pub const FAILING: usize = 50;
+pub const INVALID_CASE_COUNT: usize = 50;
 
 /// Generates the cases for a seed.
-pub fn cases(seed: u64) -> Result<Vec<Case>> {
-    let mut runner = runner(seed);
+pub fn random_cases(seed: u64) -> Result<Vec<Case>> {
+    let mut runner = seeded_runner(seed);
     let mut cases = Vec::new();
-    for number in 0..RENDERING {
-        let (invocation, values) = sample(&mut runner, &(invocation::invocation(), valid_values()))?;
+    for number in 0..VALID_CASE_COUNT {
+        let (invocation, values) = sample(&mut runner, &(invocation::arbitrary_invocation(), valid_values()))?;
         cases.push(invocation.into_case(&values, format!("renders-{number:03}")));
     }
-    for number in 0..FAILING {
-        let (values, fault) = sample(&mut runner, &(valid_values(), fault::fault()))?;
+    for number in 0..INVALID_CASE_COUNT {
+        let (values, fault) = sample(&mut runner, &(valid_values(), fault::arbitrary_fault()))?;
         let case = Case::from_values(format!("fails-{number:03}"), String::new());
-        cases.push(Case { expect: Expect::Fails, ..fault.apply(case, values) });
+        cases.push(Case { expect: ExpectedOutcome::Fails, ..fault.apply(case, values) });
     }
     Ok(cases)
 }
 
 /// Generates values that render successfully.
 fn valid_values() -> impl Strategy<Value = Value> {
-    shape::shape().prop_flat_map(|shape| values::values(&shape))
+    shape::arbitrary_topology().prop_flat_map(|shape| values::arbitrary_values(&shape))
 }
 
-fn runner(seed: u64) -> TestRunner {
+fn seeded_runner(seed: u64) -> TestRunner {
     let mut bytes = [0; 32];
     bytes[..8].copy_from_slice(&seed.to_le_bytes());
     TestRunner::new_with_rng(Config::default(), TestRng::from_seed(RngAlgorithm::ChaCha, &bytes))
@@ -58,17 +58,18 @@ mod tests {
 
     #[test]
     fn generation_is_deterministic() {
-        let text = |seed| format!("{:?}", cases(seed).unwrap());
+        let text = |seed| format!("{:?}", random_cases(seed).unwrap());
         assert_eq!(text(7), text(7));
         assert_ne!(text(7), text(8));
     }
 
     #[test]
     fn generates_enough_distinct_cases() {
-        let cases = cases(1).unwrap();
+        let cases = random_cases(1).unwrap();
         let count = |expect| cases.iter().filter(|case| case.expect == expect).count();
-        assert_eq!((count(Expect::Renders), count(Expect::Fails)), (200, 50));
-        let calls: std::collections::BTreeSet<String> = cases.iter().map(|case| case.request().to_string()).collect();
+        assert_eq!((count(ExpectedOutcome::Renders), count(ExpectedOutcome::Fails)), (200, 50));
+        let calls: std::collections::BTreeSet<String> =
+            cases.iter().map(|case| case.web_request().to_string()).collect();
         assert!(calls.len() > 240, "only {} different calls", calls.len());
     }
 }

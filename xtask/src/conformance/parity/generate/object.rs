@@ -8,20 +8,26 @@ use serde_json::{Map, Value};
 pub type ValueStrategy = BoxedStrategy<Value>;
 
 /// A field's name, and a strategy that yields `None` to omit the field.
-pub type Field = (&'static str, BoxedStrategy<Option<Value>>);
+pub type FieldStrategy = (&'static str, BoxedStrategy<Option<Value>>);
 
 /// Returns a field that is sometimes present.
-pub fn maybe<T: Into<Value> + 'static>(name: &'static str, value: impl Strategy<Value = T> + 'static) -> Field {
+pub fn optional_field<T: Into<Value> + 'static>(
+    name: &'static str,
+    value: impl Strategy<Value = T> + 'static,
+) -> FieldStrategy {
     (name, proptest::option::weighted(0.35, value.prop_map(Into::into)).boxed())
 }
 
 /// Returns a field that is always present.
-pub fn always<T: Into<Value> + 'static>(name: &'static str, value: impl Strategy<Value = T> + 'static) -> Field {
+pub fn required_field<T: Into<Value> + 'static>(
+    name: &'static str,
+    value: impl Strategy<Value = T> + 'static,
+) -> FieldStrategy {
     (name, value.prop_map(|value| Some(value.into())).boxed())
 }
 
 /// Returns a mapping of these fields.
-pub fn object(fields: Vec<Field>) -> ValueStrategy {
+pub fn arbitrary_object(fields: Vec<FieldStrategy>) -> ValueStrategy {
     let (names, values): (Vec<_>, Vec<_>) = fields.into_iter().unzip();
     let zip = move |values: Vec<Option<Value>>| -> Value {
         let present = names.iter().zip(values).filter_map(|(name, value)| Some(((*name).to_owned(), value?)));
@@ -36,12 +42,12 @@ pub fn one_of(choices: &[&'static str]) -> impl Strategy<Value = String> + use<>
 }
 
 /// Returns a DNS label of at most 20 characters.
-pub fn label() -> impl Strategy<Value = String> {
+pub fn arbitrary_dns_label() -> impl Strategy<Value = String> {
     "[a-z]([a-z0-9-]{0,18}[a-z0-9])?"
 }
 
 /// Generates a mapping of up to three strings, with keys that match the regular expression `key`.
-pub fn string_map(key: &'static str, text: impl Strategy<Value = String> + 'static) -> ValueStrategy {
+pub fn arbitrary_string_map(key: &'static str, text: impl Strategy<Value = String> + 'static) -> ValueStrategy {
     let entries = proptest::collection::btree_map(key, text, 0..=3);
     entries.prop_map(|map| map.into_iter().map(|(key, text)| (key, Value::String(text))).collect::<Value>()).boxed()
 }

@@ -5,7 +5,7 @@ use proptest::sample::select;
 
 /// The topology and sizing of a generated cluster.
 #[derive(Clone, Debug)]
-pub struct Shape {
+pub struct ClusterTopology {
     /// The RocketMQ version, or `None` for the default.
     pub version: Option<&'static str>,
     /// The number of broker groups (`broker.groups`).
@@ -43,22 +43,22 @@ pub enum Exposure {
     },
 }
 
-impl Shape {
+impl ClusterTopology {
     /// Returns the length of `nodes`: enough for every replica and name server, or 0 if the values need no nodes.
-    pub fn nodes(&self) -> u16 {
+    pub fn node_count(&self) -> u16 {
         let is_needed = self.exposure != Exposure::None || self.store == "local";
         if is_needed { self.replicas.max(self.namesrv) + self.spare_nodes } else { 0 }
     }
 }
 
 /// Generates a valid shape.
-pub fn shape() -> impl Strategy<Value = Shape> {
+pub fn arbitrary_topology() -> impl Strategy<Value = ClusterTopology> {
     let version = select(vec![None, Some("4.9.7")]);
     let size = (1..=3u16, select(vec![1u16, 3, 5]), 1..=4u16);
     let store = select(vec!["claim", "claim", "local", "hostPath", "emptyDir"]);
     let memory = (256..=4096u32, 128..=2048u32);
-    (version, size, exposure(), store, 0..=2u16, memory).prop_map(
-        |(version, (groups, replicas, namesrv), exposure, store, spare_nodes, (heap, direct))| Shape {
+    (version, size, arbitrary_exposure(), store, 0..=2u16, memory).prop_map(
+        |(version, (groups, replicas, namesrv), exposure, store, spare_nodes, (heap, direct))| ClusterTopology {
             version,
             groups,
             replicas,
@@ -72,7 +72,7 @@ pub fn shape() -> impl Strategy<Value = Shape> {
     )
 }
 
-fn exposure() -> impl Strategy<Value = Exposure> {
+fn arbitrary_exposure() -> impl Strategy<Value = Exposure> {
     let advertise = select(vec!["", "address", "name"]);
     let node_port = (advertise, 30100..=31000u16, 4..=8u16, 0..=12u16)
         .prop_map(|(advertise, base, step, slack)| Exposure::NodePort { advertise, base, step, slack });

@@ -14,15 +14,15 @@ pub enum Style {
 }
 
 /// Returns the text of a mapping.
-pub fn write(value: &Value, style: Style) -> String {
+pub fn to_yaml(value: &Value, style: Style) -> String {
     match style {
         Style::Flow => format!("{value}\n"),
-        Style::Block => block(value),
-        Style::Windows => format!("# 值 – values\n{}", block(value)).replace('\n', "\r\n"),
+        Style::Block => to_block_yaml(value),
+        Style::Windows => format!("# 值 – values\n{}", to_block_yaml(value)).replace('\n', "\r\n"),
     }
 }
 
-fn block(value: &Value) -> String {
+fn to_block_yaml(value: &Value) -> String {
     let mut text = String::new();
     write_block(value, 0, &mut text);
     text
@@ -34,7 +34,7 @@ fn write_block(value: &Value, indent: usize, text: &mut String) {
     match value {
         Value::Object(map) if !map.is_empty() => {
             for (key, value) in map {
-                text.extend([pad.as_str(), &scalar(&Value::String(key.clone())), ":"]);
+                text.extend([pad.as_str(), &format_scalar(&Value::String(key.clone())), ":"]);
                 write_nested(value, indent, text);
             }
         }
@@ -44,7 +44,7 @@ fn write_block(value: &Value, indent: usize, text: &mut String) {
                 write_nested(value, indent, text);
             }
         }
-        _ => text.extend([pad.as_str(), &scalar(value), "\n"]),
+        _ => text.extend([pad.as_str(), &format_scalar(value), "\n"]),
     }
 }
 
@@ -55,7 +55,7 @@ fn write_nested(value: &Value, indent: usize, text: &mut String) {
         _ => true,
     };
     if is_empty {
-        text.extend([" ", &scalar(value), "\n"]);
+        text.extend([" ", &format_scalar(value), "\n"]);
     } else {
         text.push('\n');
         write_block(value, indent + 1, text);
@@ -63,14 +63,14 @@ fn write_nested(value: &Value, indent: usize, text: &mut String) {
 }
 
 /// Formats a value as JSON, which is valid YAML. Omits the quotes where a plain scalar is unambiguous.
-fn scalar(value: &Value) -> String {
+fn format_scalar(value: &Value) -> String {
     match value.as_str() {
-        Some(text) if is_plain(text) => text.to_owned(),
+        Some(text) if is_safe_unquoted(text) => text.to_owned(),
         _ => value.to_string(),
     }
 }
 
-fn is_plain(text: &str) -> bool {
+fn is_safe_unquoted(text: &str) -> bool {
     let one_of = |c: char| c.is_ascii_alphanumeric() || "._/-".contains(c);
     let reserved = ["true", "false", "null", "yes", "no", "on", "off", "y", "n", "nan", "inf"];
     text.starts_with(|c: char| c.is_ascii_alphabetic())
@@ -88,8 +88,8 @@ mod tests {
     fn every_style_holds_the_same_values() {
         let value = json!({"a": {"b": [1, "x", {"c": "yes"}], "d": {}}, "e 1": "04"});
         let expected = "a:\n  b:\n    - 1\n    - x\n    -\n      c: \"yes\"\n  d: {}\n\"e 1\": \"04\"\n";
-        assert_eq!(write(&value, Style::Block), expected);
-        assert_eq!(write(&value, Style::Windows), format!("# 值 – values\n{expected}").replace('\n', "\r\n"));
-        assert_eq!(write(&value, Style::Flow).trim_end(), value.to_string());
+        assert_eq!(to_yaml(&value, Style::Block), expected);
+        assert_eq!(to_yaml(&value, Style::Windows), format!("# 值 – values\n{expected}").replace('\n', "\r\n"));
+        assert_eq!(to_yaml(&value, Style::Flow).trim_end(), value.to_string());
     }
 }
