@@ -56,6 +56,9 @@ fn expect_changed(added: &[&'static str], removed: &[&'static str]) -> Expected 
 #[test]
 fn the_node_port_is_set_to_the_advertised_port() {
     let stream = |port: &str| broker_manifests("listenPort=30911", "", &service_spec("NodePort", &[port]));
+    let on_host_network =
+        broker_manifests("brokerId=0", "", &service_spec("NodePort", &["{port: 10911, nodePort: 30911}"]))
+            .replace("    spec:\n", "    spec:\n      hostNetwork: true\n");
     check_pass(
         "ports",
         vec![
@@ -81,25 +84,10 @@ fn the_node_port_is_set_to_the_advertised_port() {
                 stream: stream("{port: 30909, nodePort: 31000}"),
                 expected: expect_changed(&["- {port: 30909, nodePort: 30909}"], &["- {port: 30909, nodePort: 31000}"]),
             },
-            Case {
-                name: "the address of the node",
-                stream: broker_manifests(
-                    "brokerId=0",
-                    "",
-                    &service_spec("NodePort", &["{port: 10911, nodePort: 30911}"]),
-                )
-                .replace("    spec:\n", "    spec:\n      hostNetwork: true\n"),
-                expected: Expected::Unchanged,
-            },
+            Case { name: "the address of the node", stream: on_host_network.clone(), expected: Expected::Unchanged },
             Case {
                 name: "the address of the node, with another file",
-                stream: broker_manifests(
-                    "brokerId=0",
-                    "",
-                    &service_spec("NodePort", &["{port: 10911, nodePort: 30911}"]),
-                )
-                .replace("    spec:\n", "    spec:\n      hostNetwork: true\n")
-                .replace("-c, /etc", "-c, /tmp"),
+                stream: on_host_network.replace("-c, /etc", "-c, /tmp"),
                 expected: Expected::Unchanged,
             },
             Case {

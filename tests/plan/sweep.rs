@@ -120,7 +120,7 @@ fn collect_mutations(root: &Value, pointer: &str, mutants: &mut Vec<(String, Val
                 .for_each(|key| collect_mutations(root, &format!("{pointer}/{}", key.replace('/', "~1")), mutants));
         }
         Value::Array(items) => {
-            (0..items.len()).for_each(|index| collect_mutations(root, &format!("{pointer}/{index}"), mutants))
+            (0..items.len()).for_each(|index| collect_mutations(root, &format!("{pointer}/{index}"), mutants));
         }
         Value::Bool(flag) => push(pointer.to_owned(), (!flag).into()),
         Value::Number(number) => push(pointer.to_owned(), (number.as_i64().unwrap() + 1).into()),

@@ -55,7 +55,7 @@ pub(super) fn combine_checks(checks: impl IntoIterator<Item = Check>) -> Check {
 fn combine_pod_checks(checks: impl Iterator<Item = Check>) -> Check {
     let mut is_partial = false;
     let worst = combine_checks(checks.inspect(|check| {
-        is_partial |= check.as_ref().is_none_or(|obstacle| obstacle.effect != ObstacleEffect::Blocks)
+        is_partial |= check.as_ref().is_none_or(|obstacle| obstacle.effect != ObstacleEffect::Blocks);
     }))?;
     Some(if is_partial && worst.effect == ObstacleEffect::Blocks {
         Obstacle { effect: ObstacleEffect::BlocksSome, ..worst }

@@ -64,11 +64,8 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
             }
             Check::Probe(check) => {
                 for server in &context.servers {
-                    findings.extend(
-                        PROBE_FIELDS
-                            .iter()
-                            .filter_map(|name| check(context, server, name, server.container_spec.get(name)?)),
-                    );
+                    let probe = |name: &&'static str| check(context, server, name, server.container_spec.get(name)?);
+                    findings.extend(PROBE_FIELDS.iter().filter_map(probe));
                 }
             }
             Check::File(check) => {

@@ -46,7 +46,9 @@ impl Masker {
         match (kind, &mut node.value) {
             (Kind::Section(fields), _) => self.mask_section(fields, node),
             (Kind::Rows(fields), Value::Sequence(rows)) => {
-                rows.iter_mut().for_each(|row| self.mask_section(fields, row))
+                for row in rows {
+                    self.mask_section(fields, row);
+                }
             }
             (Kind::Table { fields, .. }, Value::Mapping(mapping)) => {
                 mapping.iter_mut().for_each(|entry| self.mask_section(fields, &mut entry.value));

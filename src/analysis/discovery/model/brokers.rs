@@ -57,14 +57,10 @@ impl ModelBuilder<'_> {
             anti_affinity: members.map(|members| {
                 let rule = large_group.map(|large_group| large_group.selector.as_ref());
                 let is_covered = |all| workload.apart.iter().any(|rule| rule.covers(all));
-                let is_apart = rule.map_or_else(
-                    || {
-                        members
-                            .iter()
-                            .all(|member| workload.has_anti_affinity(member) || cannot_share_node(workload, member))
-                    },
-                    |selector| selector.is_some_and(is_covered),
-                );
+                let avoids =
+                    |member: &&Workload| workload.has_anti_affinity(member) || cannot_share_node(workload, member);
+                let is_apart =
+                    rule.map_or_else(|| members.iter().all(avoids), |selector| selector.is_some_and(is_covered));
                 let value = if is_apart { AntiAffinity::Required } else { AntiAffinity::None };
                 workload_fact(workload, value, "spec.template.spec.affinity", workload.affinity)
             }),

@@ -44,7 +44,7 @@ impl Builder {
                 return false;
             }
             Event::Scalar(text, style, anchor, tag) => {
-                self.add(anchor, location, resolve_scalar(&text, style, tag.as_deref()))
+                self.add(anchor, location, resolve_scalar(&text, style, tag.as_deref()));
             }
             Event::SequenceStart(_, anchor, _) | Event::MappingStart(_, anchor, _) => {
                 self.open.push((anchor, location, Vec::new()));

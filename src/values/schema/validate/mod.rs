@@ -106,7 +106,7 @@ impl Validator<'_> {
             Kind::Amount { format, .. } => self.check_quantity(target, format),
             Kind::Choice { words, .. } => self.check_choice(target, words),
             Kind::Texts(format) => {
-                self.check_items(target, |validator, target| validator.check_list_string(target, format))
+                self.check_items(target, |validator, target| validator.check_list_string(target, format));
             }
             Kind::TextMap { key, value } => {
                 self.check_entries(target, key, |validator, target| validator.check_string_element(target, value));
@@ -116,10 +116,10 @@ impl Validator<'_> {
             }
             Kind::Settings(key) => self.check_entries(target, key, Self::check_config_value),
             Kind::Rows(fields) => {
-                self.check_items(target, |validator, target| validator.check_mapping_item(fields, target))
+                self.check_items(target, |validator, target| validator.check_mapping_item(fields, target));
             }
             Kind::Table { key, fields } => {
-                self.check_entries(target, key, |validator, target| validator.check_mapping_item(fields, target))
+                self.check_entries(target, key, |validator, target| validator.check_mapping_item(fields, target));
             }
             Kind::Object(fragment) => self.check_k8s_schema(target, *fragment),
             Kind::Objects(fragment) => self.check_k8s_objects(target, *fragment),

@@ -86,7 +86,7 @@ enum Update {
 fn apply_update(objects: &mut BTreeMap<String, Value>, update: Update) {
     match update {
         Update::All(list) => {
-            *objects = list.into_iter().map(|object| (objects::namespaced_name(&object), object)).collect()
+            *objects = list.into_iter().map(|object| (objects::namespaced_name(&object), object)).collect();
         }
         Update::One(WatchEvent { kind, object }) if kind == "DELETED" => {
             objects.remove(&objects::namespaced_name(&object));

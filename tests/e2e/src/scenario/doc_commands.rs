@@ -55,7 +55,7 @@ const LOG_MARKER: &str = "<!-- prints: smoke-test -->";
 /// The namespace of commands that specify none.
 const NAMESPACE: &str = "default";
 
-/// A command that creates a stub of Argo CD for the GitOps guide to patch: the repo server Deployment, with no replicas
+/// A command that creates a stub of Argo CD for `gitops.md` to patch: the repo server Deployment, with no replicas
 /// and with the volumes that plugins mount.
 const CREATE_ARGO_CD_STUB: &str = "kubectl create namespace argocd && kubectl -n argocd create -f - <<END
 apiVersion: apps/v1

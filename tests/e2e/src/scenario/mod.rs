@@ -36,6 +36,7 @@ mod hardened;
 pub mod harness;
 mod helm;
 mod host_network;
+mod java_client;
 mod known_defect;
 mod leader_killed;
 mod leader_restarted;

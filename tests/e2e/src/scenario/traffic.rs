@@ -1,7 +1,5 @@
 //! A client that produces and consumes while faults are injected.
 
-use std::os::unix::fs::chown;
-use std::path::{Path, PathBuf};
 use std::slice;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -9,7 +7,8 @@ use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, Result};
 
-use crate::kubelet::client_container;
+pub use super::java_client::ClientKind;
+use super::java_client::start_java_client;
 use crate::network::Host;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -17,8 +16,8 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::{FaultImpact, Measurements, Seconds};
 use crate::rocketmq::audit::audit_topic;
+use crate::rocketmq::driver::Driver;
 use crate::rocketmq::driver::replies::ProducerStats;
-use crate::rocketmq::driver::{Driver, Options};
 use crate::rocketmq::ledger::gaps::{Fault, find_longest_gap, longest_gap_per_fault};
 use crate::rocketmq::ledger::{self};
 use crate::rocketmq::topics::{self, MetadataEntry};
@@ -39,51 +38,12 @@ const PROGRESS_TIMEOUT: Duration = Duration::from_mins(1);
 /// The pause between sends. It gives about 150 messages per second: enough to detect a loss, yet light for two cores.
 const SEND_INTERVAL: Duration = Duration::from_millis(5);
 
-/// The route refresh interval of the sample clients. The library's default of 30 s delays recovery by up to 29 s.
-const ROUTE_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
-const DEFAULT_ROUTE_REFRESH: Duration = Duration::from_secs(30);
-
 const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
 /// The time to read messages back. A new master may be rebuilding its consume queues, and consumers' routes can be old.
 const READ_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// A master that accepts messages makes them readable within this time.
 const DISPATCH_TIMEOUT: Duration = Duration::from_secs(10);
-
-/// The network location and settings of a client.
-#[derive(Clone, Debug)]
-pub enum ClientKind {
-    /// A Pod in the release's namespace.
-    Inside,
-    /// An existing in-cluster application with the library's default settings.
-    Existing {
-        /// The name server addresses, as `host:port;host:port`.
-        name_servers: String,
-        /// The ACL user name and password. An empty name disables authentication.
-        account: [&'static str; 2],
-    },
-    /// A Pod in the release's namespace, with ACL and TLS.
-    Secured {
-        /// The ACL user name and password.
-        account: [&'static str; 2],
-        /// The trusted CA certificates.
-        authorities: String,
-    },
-    /// A client on the external network.
-    Outside {
-        /// The name server addresses, as `host:port;host:port`.
-        name_servers: String,
-        /// Lines for /etc/hosts.
-        hosts: String,
-    },
-}
-
-impl ClientKind {
-    /// Returns a client Pod with the library's default settings that uses the cluster's name servers.
-    pub fn with_defaults(release: &Release) -> Self {
-        Self::Existing { name_servers: internal_name_servers(release), account: ["", ""] }
-    }
-}
 
 /// A running test client with its topic.
 pub struct Traffic<'a> {
@@ -337,72 +297,6 @@ fn consumer_group(topic: &str) -> String {
 fn unique_name(prefix: &str) -> String {
     static NEXT: AtomicU32 = AtomicU32::new(0);
     format!("{prefix}{}", NEXT.fetch_add(1, Ordering::Relaxed))
-}
-
-fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Result<(Driver, Option<Arc<Host>>)> {
-    let testbed = &release.testbed;
-    let version = release.version();
-    let (jars, classes) = (
-        client_path_for_version(&testbed.tools.rocketmq, version)?,
-        client_path_for_version(&testbed.tools.driver, version)?,
-    );
-    let dir = testbed.scratch.dir(&format!("clients/{name}"))?;
-    chown(&dir, Some(client_container::CLIENT_UID), Some(client_container::CLIENT_UID))?;
-    let (namespace, host, name_servers, hosts) = match kind {
-        ClientKind::Inside | ClientKind::Existing { .. } | ClientKind::Secured { .. } => {
-            let host = Arc::new(testbed.network.add_pod(name)?);
-            let addresses = match kind {
-                ClientKind::Existing { name_servers, .. } => name_servers.clone(),
-                _ => internal_name_servers(release),
-            };
-            (host.netns_path(), Some(host), addresses, String::new())
-        }
-        ClientKind::Outside { name_servers, hosts } => {
-            (testbed.network.external_client().netns_path(), None, name_servers.clone(), hosts.clone())
-        }
-    };
-    let config = client_container::ClientConfig {
-        namespace: namespace.into(),
-        hosts,
-        resolv_conf: host.as_ref().map(|_| crate::network::dns::resolv_conf(&release.namespace)),
-        mounts: vec![jars.clone(), classes.clone(), dir.clone()],
-        variables: match kind {
-            ClientKind::Secured { authorities, .. } => vec![java_tls_env_var(&dir, authorities)?],
-            _ => Vec::new(),
-        },
-    };
-    let command = client_container::java_command(&testbed.tools, &testbed.scratch, name, &config)?;
-    let (poll, account) = match kind {
-        ClientKind::Existing { account, .. } => (DEFAULT_ROUTE_REFRESH, *account),
-        ClientKind::Secured { account, .. } => (ROUTE_REFRESH_INTERVAL, *account),
-        _ => (ROUTE_REFRESH_INTERVAL, ["", ""]),
-    };
-    let name_servers = &name_servers;
-    let options = Options { classes: &classes, jars: &jars, name_servers, dir: &dir, name, poll, account };
-    Ok((Driver::start(command, &options)?, host))
-}
-
-/// Returns the environment variable that makes a Java client use TLS and trust only these CAs.
-fn java_tls_env_var(dir: &Path, authorities: &str) -> Result<(String, String)> {
-    let file = dir.join("authorities.crt");
-    std::fs::write(&file, authorities)?;
-    let options = ["enable=true", "test.mode.enable=false", "client.authServer=true", "client.trustCertPath="];
-    let options = options.map(|option| format!("-Dtls.{option}")).join(" ");
-    Ok(("JAVA_TOOL_OPTIONS".to_owned(), format!("{options}{}", file.display())))
-}
-
-/// Picks the client that matches the brokers' version. Older clients wait 3 s if a broker exits during a send.
-fn client_path_for_version(by_version: &std::collections::BTreeMap<String, PathBuf>, version: &str) -> Result<PathBuf> {
-    by_version.get(version).cloned().with_context(|| format!("no client of RocketMQ {version}"))
-}
-
-fn internal_name_servers(release: &Release) -> String {
-    let names = release
-        .pods("namesrv")
-        .iter()
-        .map(|pod| format!("{}.rocketmq-namesrv-headless:9876", pod.name))
-        .collect::<Vec<_>>();
-    names.join(";")
 }
 
 /// Converts a time to Unix milliseconds.

@@ -1,0 +1,118 @@
+//! Starts the Java test client in a Pod or on the external network.
+
+use std::os::unix::fs::chown;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+
+use crate::kubelet::client_container;
+use crate::network::Host;
+use crate::release::Release;
+use crate::rocketmq::driver::{Driver, Options};
+
+/// The route refresh interval of the sample clients. The library's default of 30 s delays recovery by up to 29 s.
+const ROUTE_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
+const DEFAULT_ROUTE_REFRESH: Duration = Duration::from_secs(30);
+
+/// The network location and settings of a client.
+#[derive(Clone, Debug)]
+pub enum ClientKind {
+    /// A Pod in the release's namespace.
+    Inside,
+    /// An existing in-cluster application with the library's default settings.
+    Existing {
+        /// The name server addresses, as `host:port;host:port`.
+        name_servers: String,
+        /// The ACL user name and password. An empty name disables authentication.
+        account: [&'static str; 2],
+    },
+    /// A Pod in the release's namespace, with ACL and TLS.
+    Secured {
+        /// The ACL user name and password.
+        account: [&'static str; 2],
+        /// The trusted CA certificates.
+        authorities: String,
+    },
+    /// A client on the external network.
+    Outside {
+        /// The name server addresses, as `host:port;host:port`.
+        name_servers: String,
+        /// Lines for /etc/hosts.
+        hosts: String,
+    },
+}
+
+impl ClientKind {
+    /// Returns a client Pod with the library's default settings that uses the cluster's name servers.
+    pub fn with_defaults(release: &Release) -> Self {
+        Self::Existing { name_servers: internal_name_servers(release), account: ["", ""] }
+    }
+}
+
+pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Result<(Driver, Option<Arc<Host>>)> {
+    let testbed = &release.testbed;
+    let version = release.version();
+    let (jars, classes) = (
+        client_path_for_version(&testbed.tools.rocketmq, version)?,
+        client_path_for_version(&testbed.tools.driver, version)?,
+    );
+    let dir = testbed.scratch.dir(&format!("clients/{name}"))?;
+    chown(&dir, Some(client_container::CLIENT_UID), Some(client_container::CLIENT_UID))?;
+    let (namespace, host, name_servers, hosts) = match kind {
+        ClientKind::Inside | ClientKind::Existing { .. } | ClientKind::Secured { .. } => {
+            let host = Arc::new(testbed.network.add_pod(name)?);
+            let addresses = match kind {
+                ClientKind::Existing { name_servers, .. } => name_servers.clone(),
+                _ => internal_name_servers(release),
+            };
+            (host.netns_path(), Some(host), addresses, String::new())
+        }
+        ClientKind::Outside { name_servers, hosts } => {
+            (testbed.network.external_client().netns_path(), None, name_servers.clone(), hosts.clone())
+        }
+    };
+    let config = client_container::ClientConfig {
+        namespace: namespace.into(),
+        hosts,
+        resolv_conf: host.as_ref().map(|_| crate::network::dns::resolv_conf(&release.namespace)),
+        mounts: vec![jars.clone(), classes.clone(), dir.clone()],
+        variables: match kind {
+            ClientKind::Secured { authorities, .. } => vec![java_tls_env_var(&dir, authorities)?],
+            _ => Vec::new(),
+        },
+    };
+    let command = client_container::java_command(&testbed.tools, &testbed.scratch, name, &config)?;
+    let (poll, account) = match kind {
+        ClientKind::Existing { account, .. } => (DEFAULT_ROUTE_REFRESH, *account),
+        ClientKind::Secured { account, .. } => (ROUTE_REFRESH_INTERVAL, *account),
+        _ => (ROUTE_REFRESH_INTERVAL, ["", ""]),
+    };
+    let name_servers = &name_servers;
+    let options = Options { classes: &classes, jars: &jars, name_servers, dir: &dir, name, poll, account };
+    Ok((Driver::start(command, &options)?, host))
+}
+
+/// Returns the environment variable that makes a Java client use TLS and trust only these CAs.
+fn java_tls_env_var(dir: &Path, authorities: &str) -> Result<(String, String)> {
+    let file = dir.join("authorities.crt");
+    std::fs::write(&file, authorities)?;
+    let options = ["enable=true", "test.mode.enable=false", "client.authServer=true", "client.trustCertPath="];
+    let options = options.map(|option| format!("-Dtls.{option}")).join(" ");
+    Ok(("JAVA_TOOL_OPTIONS".to_owned(), format!("{options}{}", file.display())))
+}
+
+/// Picks the client that matches the brokers' version. Older clients wait 3 s if a broker exits during a send.
+fn client_path_for_version(by_version: &std::collections::BTreeMap<String, PathBuf>, version: &str) -> Result<PathBuf> {
+    by_version.get(version).cloned().with_context(|| format!("no client of RocketMQ {version}"))
+}
+
+fn internal_name_servers(release: &Release) -> String {
+    let names = release
+        .pods("namesrv")
+        .iter()
+        .map(|pod| format!("{}.rocketmq-namesrv-headless:9876", pod.name))
+        .collect::<Vec<_>>();
+    names.join(";")
+}
