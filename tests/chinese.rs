@@ -50,7 +50,7 @@ fn parse_string_literal(code: &str) -> String {
 fn every_template_is_in_the_catalogue() {
     let all = collect_msg_templates(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
     let unknown: Vec<&String> = all.iter().filter(|text| translate(&text.as_str().into()).is_none()).collect();
-    assert!(all.len() > 300 && unknown.is_empty(), "add them to sentences.txt:\n{unknown:#?}");
+    assert!(all.len() > 300 && unknown.is_empty(), "add them to diagnostics.txt:\n{unknown:#?}");
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn help_is_translated() {
         |text: &str| text.is_empty() || text.starts_with("--") || text.contains("rmq") || text.ends_with('|');
     let is_translated = |text: &str| !text.is_ascii() && is_chinese(text);
     let untranslated: Vec<&str> = last_columns.filter(|text| !is_translated(text) && !is_command(text)).collect();
-    assert!(untranslated.is_empty(), "add them to program.txt:\n{}", untranslated.join("\n"));
+    assert!(untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn help_and_usage_errors_are_in_the_catalogue() {
     let mut unknown: Vec<&str> = texts.filter(|text| !is_translated(text) && !is_command(text)).collect();
     unknown.sort_unstable();
     unknown.dedup();
-    assert!(text.len() > 20_000 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
+    assert!(text.len() > 20_000 && unknown.is_empty(), "add them to cli.txt:\n{}", unknown.join("\n"));
 }
 
 /// Runs `rmq` on a pseudo-terminal and returns its stderr. Each prompt is answered with `?` first, then with Enter.
@@ -160,7 +160,7 @@ fn prompts_and_hints_are_in_the_catalogue() {
     let is_translatable = |text: &str| is_translated(text) || text.split("; ").all(is_translated);
     let texts = text.lines().map(|line| line.trim_end().rsplit("  ").next().unwrap_or_default());
     let unknown: Vec<&str> = texts.filter(|text| !is_command(text) && !is_translatable(text)).collect();
-    assert!(text.lines().count() > 40 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
+    assert!(text.lines().count() > 40 && unknown.is_empty(), "add them to cli.txt:\n{}", unknown.join("\n"));
 }
 
 #[test]
@@ -182,7 +182,7 @@ fn addresses_are_explained_in_chinese() {
         if line.ends_with([':', '.']) { vec![line] } else { columns.take(2).collect() }
     });
     let unknown: Vec<&str> = texts.filter(|text| *text != "Prometheus" && !is_translated(text)).collect();
-    assert!(text.len() > 5_000 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
+    assert!(text.len() > 5_000 && unknown.is_empty(), "add them to cli.txt:\n{}", unknown.join("\n"));
 }
 
 #[test]

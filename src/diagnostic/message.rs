@@ -28,7 +28,7 @@ pub enum MessageArg {
     Sentence(Message),
 }
 
-/// The template of [`Message::suggestion`]. `is_suggestion` compares against it, so the wording is free to change.
+/// Shared by [`Message::suggestion`] and `is_suggestion`, so that rewording it cannot break the detection.
 const SUGGESTION_TEMPLATE: &str = "did you mean `{}`?";
 
 impl Message {

@@ -34,11 +34,11 @@ pub(crate) fn run(stream: &str, config: &Config) -> Output {
     let release = RequestedRelease { namespace: Some("prod".to_owned()), ..RequestedRelease::default() };
     let result = pipeline::post_render(&sources, source, config, &release);
     let text = |english: &str| {
-        assert!(is_translated(english), "add it to program.txt: {english}");
+        assert!(is_translated(english), "add it to cli.txt: {english}");
         None
     };
     let sentence = |sentence: &Message| {
-        assert!(translate(sentence).is_some_and(|text| is_chinese(&text)), "add it to program.txt: {sentence}");
+        assert!(translate(sentence).is_some_and(|text| is_chinese(&text)), "add it to cli.txt: {sentence}");
         Some(sentence.to_string())
     };
     let report = report::text_in(&sources, &result, Translator { text, sentence });

@@ -27,7 +27,7 @@ pub(super) fn is_config_map(object: &Value) -> bool {
         && object.at("binaryData").field(AGENT_JAR).is_string()
 }
 
-/// Assesses a script that leaves or enters a ConfigMap in a switch to or from the agent; `None` for any other file.
+/// Assesses a legacy script that an upgrade to the agent removes, or a rollback restores; `None` for any other file.
 pub(super) fn assess_script(pair: &ObjectPair<'_>, file: &str) -> Option<Verdict> {
     let [old, new] = [&pair.old, &pair.new].map(|view| view.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
     (pair.is_rendered_by_rmq() && old != new && LEGACY_SCRIPT_NAMES.contains(&file))

@@ -185,7 +185,7 @@ impl Brokers {
 pub struct Group {
     /// The name of the group in diagnostics: its index, or the name of its workload.
     pub label: String,
-    /// Identifies the name servers that the group registers with. Groups that share them need distinct broker names.
+    /// A key for the group's set of name servers. Groups with the same key need distinct broker names.
     pub registry: String,
     /// `brokerName`.
     pub name: Fact<String>,

@@ -47,7 +47,7 @@ impl Endpoint {
 /// The address at which external clients reach an endpoint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExternalEndpoint {
-    /// The advertised DNS name; `None` if the cluster advertises addresses.
+    /// The advertised DNS name; `None` if the cluster advertises IP addresses.
     pub name: Option<String>,
     /// The name of the node, or of the `LoadBalancer` Service.
     pub at: String,

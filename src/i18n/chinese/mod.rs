@@ -5,10 +5,10 @@
 //!
 //! | file | messages |
 //! |---|---|
-//! | sentences.txt | diagnostics; the web UI also loads this file |
-//! | joints.txt | templates that only join other messages; the web UI also loads this file |
-//! | rules.txt | lint rules |
-//! | program.txt | `--help`, usage errors, prompts, tables and reports |
+//! | diagnostics.txt | diagnostics; the web UI also loads this file |
+//! | connectors.txt | templates that only join other messages; the web UI also loads this file |
+//! | manifest_rules.txt | lint rules that check only manifests, so that the web UI need not load them early |
+//! | cli.txt | `--help`, usage errors, prompts, tables and reports |
 //! | plan.txt, import.txt | `rmq plan` and `rmq import` |
 //! | clap.txt | the text that clap generates |
 //! | codes.txt | the descriptions of the codes in `diagnostic::code` |
@@ -26,17 +26,17 @@ pub use matcher::translate_formatted;
 const CLAP_TRANSLATIONS: &str = include_str!("clap.txt");
 
 const TRANSLATION_TABLES: [&str; 6] = [
-    include_str!("sentences.txt"),
-    include_str!("program.txt"),
+    include_str!("diagnostics.txt"),
+    include_str!("cli.txt"),
     CLAP_TRANSLATIONS,
     include_str!("plan.txt"),
     include_str!("import.txt"),
-    include_str!("rules.txt"),
+    include_str!("manifest_rules.txt"),
 ];
 
 /// Translations of templates that only join other messages. They are kept separate from the other translations,
 /// because almost any formatted text would match them.
-const CONNECTOR_TRANSLATIONS: &str = include_str!("joints.txt");
+const CONNECTOR_TRANSLATIONS: &str = include_str!("connectors.txt");
 
 /// Translations of the diagnostic code descriptions. They are kept separate from the other translations, so that the
 /// web UI, which never shows them, does not link them in.

@@ -216,7 +216,7 @@ impl Walk<'_> {
     fn write_list(&mut self, list: &ResourceList<'_>, items: ItemChanges) {
         let ItemChanges { whole, last, plans } = items;
         let mut changes: Vec<Change> = plans.iter().flat_map(|(path, _, plan)| plan.in_document(path)).collect();
-        // Changes run from the end, so that none shifts the index of another.
+        // Apply changes in descending index order, so that the remaining indices stay valid.
         let count = list.items().len();
         match count.checked_sub(1) {
             _ if last.is_empty() => {}

@@ -22,7 +22,7 @@ use crate::values::AntiAffinity;
 const COMPONENT: Component = Component::Part(Role::Proxy);
 const CONFIG_FILE: &str = "rmq-proxy.json";
 
-/// The startup probe allows a proxy to wait as long as broker recovery may take.
+/// The startup probe is long, because a proxy may have to wait for a broker's crash recovery.
 const PROBE_TIMINGS: Timings = Timings {
     startup: Timing { period: 5, timeout: 5, failures: 720 },
     liveness: Timing { period: 20, timeout: 5, failures: 6 },

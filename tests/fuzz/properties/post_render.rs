@@ -1,4 +1,4 @@
-//! `post-render` returns a result or an error, is idempotent, and keeps the bytes of unchanged documents.
+//! `post-render` never panics, is idempotent, and keeps the bytes of unchanged documents.
 
 use rmq::diagnostic::{Diagnostics, code};
 use rmq::pipeline::PostRendered;

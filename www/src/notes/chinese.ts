@@ -1,7 +1,7 @@
 /** Translates findings with the library's Chinese message catalogue. This chunk is loaded on demand. */
 
-import joints from "../../../src/i18n/chinese/joints.txt?raw";
-import sentences from "../../../src/i18n/chinese/sentences.txt?raw";
+import joints from "../../../src/i18n/chinese/connectors.txt?raw";
+import sentences from "../../../src/i18n/chinese/diagnostics.txt?raw";
 import type { Finding, Message } from "../engine/protocol";
 import { toSentence } from "./note";
 

@@ -105,7 +105,7 @@ fn node_to_json(node: &Node) -> Value {
     serde_json::to_value(node).unwrap_or_default()
 }
 
-/// Compares the planned edits with the objects that Kubernetes parses from the post-renderer's input and output.
+/// Checks that the input and the output, as Kubernetes parses them, differ by exactly the planned edits.
 pub(super) fn assess_output(
     stream: &str,
     attempted: &PostRenderAttempt,

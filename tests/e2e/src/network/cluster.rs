@@ -1,4 +1,4 @@
-//! Connects the nodes and Pods of the test cluster to the simulated router (`Fabric`), and looks them up by name.
+//! Connects the nodes and Pods of the test cluster to the simulated router (`ClusterRouter`), and looks them up by name.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -6,12 +6,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use anyhow::{Context, Result};
 
-use super::{Fabric, Host, PodIpPool};
+use super::{ClusterRouter, Host, PodIpPool};
 
 /// The simulated network of the test cluster: its router, its node addresses and its Pod IP allocator.
 #[derive(Debug)]
 pub struct Network {
-    fabric: Fabric,
+    fabric: ClusterRouter,
     pool: PodIpPool,
     nodes: BTreeMap<String, Ipv4Addr>,
     /// For each node, the network namespace that its `hostNetwork` Pods share.
@@ -23,7 +23,7 @@ impl Network {
     pub fn new(nodes: &[(&str, &str)]) -> Result<Self> {
         let address = |(name, address): &(&str, &str)| Ok(((*name).to_owned(), address.parse()?));
         let nodes: BTreeMap<String, Ipv4Addr> = nodes.iter().map(address).collect::<Result<_>>()?;
-        let fabric = Fabric::new()?;
+        let fabric = ClusterRouter::new()?;
         nodes.values().try_for_each(|address| fabric.add_node_address(*address))?;
         Ok(Self { fabric, pool: PodIpPool::new(), nodes, host_networks: Mutex::default() })
     }
@@ -40,7 +40,7 @@ impl Network {
             return Ok(Arc::clone(host));
         }
         let host = Arc::new(self.add_pod(&format!("on-{node}"))?);
-        Fabric::forward_node_to(self.node_address(node)?, host.address())?;
+        ClusterRouter::forward_node_to(self.node_address(node)?, host.address())?;
         hosts.insert(node.to_owned(), Arc::clone(&host));
         Ok(host)
     }

@@ -30,12 +30,12 @@ const SYSCTLS: [(&str, &str); 8] = [
 
 /// This process's network namespace, configured as the cluster's router.
 #[derive(Debug)]
-pub struct Fabric {
+pub struct ClusterRouter {
     outside: Host,
     links: AtomicU32,
 }
 
-impl Fabric {
+impl ClusterRouter {
     /// Configures the current network namespace, which must be private to the run.
     pub fn new() -> Result<Self> {
         for (name, value) in SYSCTLS {

@@ -21,7 +21,7 @@ mod ruleset;
 
 pub use balancers::LoadBalancerController;
 pub use cluster::Network;
-pub use fabric::Fabric;
+pub use fabric::ClusterRouter;
 pub use host::Host;
 pub use pool::PodIpPool;
 pub use proxy::{ProxyHandle, ServiceProxy};

@@ -1,6 +1,6 @@
 //! Real nodes: the kubelet, containerd, runc and kube-proxy, each node in its own namespaces and cgroups.
 //!
-//! Each node is connected to the simulated router (`Fabric`), which routes its Pod CIDR to it. [`init`] is its PID 1.
+//! Each node is connected to the simulated router (`ClusterRouter`), which routes its Pod CIDR to it. [`init`] is its PID 1.
 //!
 //! **Invariant:** a node changes nothing outside its namespaces, except for the cgroups that it creates ([`cgroup`]).
 
@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use crate::control_plane::ControlPlane;
 use crate::control_plane::client::Client;
 use crate::kubelet::volumes::node_disk_path;
-use crate::network::{CLUSTER_DNS_IP, Fabric, GATEWAY, Host};
+use crate::network::{CLUSTER_DNS_IP, ClusterRouter, GATEWAY, Host};
 use crate::process::{Daemon, wait_for};
 use crate::sandbox::{ScratchDir, self_command_line};
 use crate::tools::NodeTools;
@@ -60,11 +60,11 @@ impl RealNodes {
         let (mut daemons, mut hosts) = (Vec::new(), Vec::new());
         for (index, (name, address)) in (0..).zip(machines) {
             let pod_range = config::pod_range(index);
-            let host = Fabric::attach_real_node(name, address.parse()?, &pod_range)?;
+            let host = ClusterRouter::attach_real_node(name, address.parse()?, &pod_range)?;
             daemons.push(launch.start_node(&host, pod_range)?);
             hosts.push(host);
         }
-        Fabric::route_services_via(hosts.last().context("no nodes")?)?;
+        ClusterRouter::route_services_via(hosts.last().context("no nodes")?)?;
         let nodes = Self { daemons: Mutex::new(daemons), _hosts: hosts };
         wait_for("ready nodes", Duration::from_mins(2), || {
             nodes.ensure_running()?;

@@ -1,4 +1,4 @@
-//! The calls that the web UI needs at startup: rendering manifests and editing values.
+//! The request handlers that the web UI loads first: they render manifests and edit values.
 
 pub(crate) mod edit;
 pub(crate) mod given;

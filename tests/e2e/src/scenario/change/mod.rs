@@ -54,7 +54,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut traffic = Traffic::start(&old, GROUP, &ClientKind::Inside)?;
     traffic.await_progress()?;
     traffic.commit_idle_consumer_offset(GROUP)?;
-    let mut rehearsal = ChangeRehearsal { traffic, rejected: harness.inputs.rejected, notes: &mut measured.notes };
+    let mut rehearsal = ValuesChangeTest { traffic, rejected: harness.inputs.rejected, notes: &mut measured.notes };
     let changed = rehearsal.run(&old, &new);
     let settled = rehearsal.traffic.verify(measured);
     measured.notes.extend(measured.given_again.map(|count| format!("{count} messages were read twice")));
@@ -66,13 +66,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// A trial of a values change on a cluster under load, with the observations collected for the report.
-struct ChangeRehearsal<'a, 'b> {
+struct ValuesChangeTest<'a, 'b> {
     traffic: Traffic<'a>,
     rejected: OnRejection,
     notes: &'b mut Vec<String>,
 }
 
-impl ChangeRehearsal<'_, '_> {
+impl ValuesChangeTest<'_, '_> {
     /// Applies the change and tests failover. A failed change is rolled back, so that the messages can be read.
     fn run(&mut self, old: &Release, new: &Release) -> Result<()> {
         match self.roll_out(new, "change") {
