@@ -16,7 +16,7 @@ use serde::Deserialize;
 const PLUGIN: &str = "rmq-wasm";
 
 /// The error text for file arguments. Helm preopens no directory for the plugin.
-const NO_FILE_ACCESS: Sealed = Sealed {
+const NO_FILE_ACCESS: NoFileAccess = NoFileAccess {
     reason: "Helm shows this plugin no files",
     read: "give the values to stdin: `helm rmq-wasm render -f - < values.yaml`",
     write: "leave it out and take the text from stdout: `helm rmq-wasm … > FILE`",
@@ -38,7 +38,7 @@ fn run(input: &[u8]) -> Result<(), String> {
     let input: Input =
         serde_json::from_slice(input).map_err(|error| format!("cannot read what Helm hands over: {error}"))?;
     let args: Vec<OsString> = [PLUGIN.to_owned()].into_iter().chain(input.extra_args).map(OsString::from).collect();
-    cli::seal(NO_FILE_ACCESS);
+    cli::declare_no_file_access(NO_FILE_ACCESS);
     match cli::run(&args, Caller::helm(PLUGIN)) {
         0 => Ok(()),
         code => Err(format!("rmq ends with exit code {code}; the reason stands above")),

@@ -1,4 +1,4 @@
-//! Measures how long Java and Go producers with default settings pause after each master failure of [`super::longest_gap_per_fault`].
+//! Measures how long Java and Go producers with default settings pause after each master failure of [`super::gaps`].
 
 use std::path::{Path, PathBuf};
 use std::slice;
