@@ -146,7 +146,8 @@ impl Session {
     }
 }
 
-/// Keeps the `MAX_PRINTED_DIAGNOSTICS` most severe diagnostics, and appends a note with the number of omitted diagnostics.
+/// Keeps the `MAX_PRINTED_DIAGNOSTICS` most severe diagnostics, and appends a note with the number of omitted
+/// diagnostics.
 fn truncate(diagnostics: Diagnostics) -> Diagnostics {
     let total = diagnostics.iter().count();
     if total <= MAX_PRINTED_DIAGNOSTICS {

@@ -1,7 +1,8 @@
 //! Finds the RocketMQ components in third-party manifests, and records the source location of each fact.
 //!
 //! A [`Cluster`](crate::cluster::Cluster) is complete, because values have a default for every field. Third-party
-//! manifests leave much unspecified, so they have their own model: [`Inventory`] holds only what was read, never a guess.
+//! manifests leave much unspecified, so they have their own model: [`Inventory`] holds only what was read, never a
+//! guess.
 //! Config files are kept as text, and unknown facts are explicit ([`Config::Unknown`], no version, no replica count).
 //! A test checks for every example that discovery recovers the groups, replicas, listeners and addresses of a
 //! `Cluster` from its rendered manifests.

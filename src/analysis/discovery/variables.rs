@@ -6,7 +6,8 @@ use super::volume::POD_NAME_PLACEHOLDER;
 use crate::k8s::view::Container;
 use crate::yaml::Node;
 
-/// The variable values that a manifest determines. [`POD_NAME_PLACEHOLDER`] in a value is a placeholder for the Pod name.
+/// The variable values that a manifest determines. [`POD_NAME_PLACEHOLDER`] in a value is a placeholder for the Pod
+/// name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Variables(BTreeMap<String, String>);
 

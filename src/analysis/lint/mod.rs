@@ -92,7 +92,8 @@ pub fn check_manifests(
     LintResult { findings, unmounted, unseen: unseen.collect() }
 }
 
-/// Like [`check_manifests`] without standalone config files, but streams the findings so that the caller need not keep them.
+/// Like [`check_manifests`] without standalone config files, but streams the findings so that the caller need not keep
+/// them.
 pub(crate) fn for_each_finding(
     inventory: &Inventory,
     sources: &Sources,

@@ -59,7 +59,7 @@ pub struct Imported {
 /// use rmq::{Sources, pipeline};
 ///
 /// let mut sources = Sources::new();
-/// let topics = r#"{"topicConfigTable": {"orders": {"topicName": "orders", "readQueueNums": 8, "writeQueueNums": 8}}}"#;
+/// let topics = r#"{"topicConfigTable": {"orders": {"topicName": "orders", "readQueueNums":8,"writeQueueNums":8}}}"#;
 /// let file = sources.add("topics.json", topics);
 /// let imported = pipeline::import::import(&sources, &[file], "rocketmq").value.unwrap();
 /// assert!(imported.values.contains("name: orders"));

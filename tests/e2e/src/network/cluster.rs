@@ -1,4 +1,4 @@
-//! Connects the nodes and Pods of the test cluster to the simulated router (`ClusterRouter`), and looks them up by name.
+//! Connects the nodes and Pods of the test cluster to the `ClusterRouter`, and looks them up by name.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;

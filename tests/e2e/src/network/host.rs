@@ -21,7 +21,7 @@ pub struct Host {
 }
 
 impl Host {
-    /// Creates a Pod's network namespace. Its only link leads to the router (`ClusterRouter`), which is its default gateway.
+    /// Creates a Pod's network namespace. Its only link leads to the `ClusterRouter`, which is its default gateway.
     pub(super) fn new_pod(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
         let host = Self::create(name, address, link)?;
         let link = &host.link;

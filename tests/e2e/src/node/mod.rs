@@ -1,6 +1,6 @@
 //! Real nodes: the kubelet, containerd, runc and kube-proxy, each node in its own namespaces and cgroups.
 //!
-//! Each node is connected to the simulated router (`ClusterRouter`), which routes its Pod CIDR to it. [`init`] is its PID 1.
+//! Each node is connected to the `ClusterRouter`, which routes its Pod CIDR to it. [`init`] is its PID 1.
 //!
 //! **Invariant:** a node changes nothing outside its namespaces, except for the cgroups that it creates ([`cgroup`]).
 
