@@ -27,7 +27,7 @@ pub fn survival(
 /// Returns the outcome of each failure, with its assumptions.
 ///
 /// # Diagnostics
-/// Reports the diagnostics of [`load_survival_setup`], RMQ062 for an unknown node or Pod, and RMQ063 if the manifests
+/// Reports the diagnostics of [`setup`], RMQ062 for an unknown node or Pod, and RMQ063 if the manifests
 /// do not determine the outcome.
 ///
 /// # Examples
@@ -61,7 +61,7 @@ pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) ->
     load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode))
 }
 
-/// As [`load_survival_setup`]. Of several `RocketMQCluster` objects, it returns the first that does not survive the
+/// As [`setup`]. Of several `RocketMQCluster` objects, it returns the first that does not survive the
 /// failure.
 fn load_worst_affected_cluster(
     sources: &Sources,
