@@ -5,8 +5,8 @@
 
 use std::path::Path;
 
+use rmq::analysis::discovery::{Config, DiscoveredComponent, Finder, Image, Inventory, Listener, Workload};
 use rmq::cluster::Role;
-use rmq::cluster::recognise::{Config, Finder, Found, Image, Listener, Part, Workload};
 use rmq::cluster::{BrokerGroup, Cluster, Member, Metrics, Replication, RequestedRelease};
 use rmq::diagnostic::source::Sources;
 use rmq::k8s::documents;
@@ -17,7 +17,7 @@ use rmq::values::{Exposure, Input};
 struct Example {
     name: String,
     cluster: Cluster,
-    inventory: Found,
+    inventory: Inventory,
 }
 
 fn load_examples() -> Vec<Example> {
@@ -37,28 +37,28 @@ fn load_example(path: &Path) -> Example {
     Example { name, cluster, inventory: discover(&manifest::yaml(&manifests.objects)) }
 }
 
-fn discover(stream: &str) -> Found {
+fn discover(stream: &str) -> Inventory {
     let documents = documents::split(Sources::new().add("stream", stream), stream).unwrap();
     let mut finder = Finder::default();
     for (number, document) in documents.iter().enumerate() {
         let node = document.read().unwrap();
-        finder.look(number, document, &node);
+        finder.add_document(number, document, &node);
     }
     finder.finish(&mut |number| documents.get(number)?.read().ok())
 }
 
 impl Example {
-    fn components(&self, role: Role) -> Vec<(&Part, &Workload)> {
+    fn components(&self, role: Role) -> Vec<(&DiscoveredComponent, &Workload)> {
         let components = self.inventory.parts.iter().filter(|component| component.role == role);
         components.map(|component| (component, self.inventory.workload(component).unwrap())).collect()
     }
 
-    fn broker_workload(&self, group: &BrokerGroup) -> (&Part, &Workload) {
+    fn broker_workload(&self, group: &BrokerGroup) -> (&DiscoveredComponent, &Workload) {
         let mut brokers = self.components(Role::Broker).into_iter();
         brokers.find(|(_, workload)| workload.identity.name == group.stateful_set).unwrap()
     }
 
-    fn pod_config_value(&self, component: &Part, member: &Member, key: &str) -> String {
+    fn pod_config_value(&self, component: &DiscoveredComponent, member: &Member, key: &str) -> String {
         let value = self.inventory.pod_setting(component, member.ordinal, key);
         value.unwrap_or_else(|| format!("{}: no {key} of {}", self.name, member.pod))
     }
@@ -105,7 +105,7 @@ fn replicas_listeners_and_addresses_match_the_cluster() {
                     Replication::Standalone => assert_eq!(get("brokerId"), "0"),
                 }
                 assert_eq!(get("namesrvAddr"), *example.cluster.name_servers.address_list);
-                let listens = example.inventory.listens(component, member.ordinal).unwrap();
+                let listens = example.inventory.listen_ports(component, member.ordinal).unwrap();
                 let on =
                     |listener| listens.iter().find(|(kind, _)| *kind == listener).map(|(_, port)| u32::from(*port));
                 assert_eq!(on(Listener::Main), Some(member.port));
