@@ -1,8 +1,8 @@
 //! Typed views of the Pod spec in a workload.
 //!
 //! A view borrows a [`Node`], so every field keeps its source location. Views do not validate: a list that is absent
-//! or has another type is empty. Only fields that several modules read have a method. A view dereferences to its node
-//! for all others.
+//! or has another type is empty. Only fields that several modules read have an accessor. For other fields, a view
+//! dereferences to its node.
 
 use std::ops::Deref;
 
@@ -75,7 +75,7 @@ impl<'a> PodSpec<'a> {
         Self::find_at(object, &[Deployment, CronJob, PodTemplate, Pod].map(WorkloadKind::pod_spec_keys))
     }
 
-    /// Returns the first of these paths that leads to a mapping with a `containers` list, and that mapping.
+    /// Returns the Pod spec at the first of `paths` that has a `containers` list, together with that path.
     pub(crate) fn find_at(object: &'a Node, paths: &[&[&str]]) -> Option<(FieldPath, Self)> {
         paths.iter().find_map(|keys| {
             let spec = keys.iter().try_fold(object, |node, key| node.get(key))?;

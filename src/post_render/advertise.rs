@@ -21,9 +21,9 @@ pub(super) const PASS: Pass = Pass {
 const BROKER_ADDRESS_KEYS: [&str; 2] = ["brokerIP1", "brokerIP2"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let place = ObjectPath { document: context.document, path: object.path.clone() };
+    let object_path = ObjectPath { document: context.document, path: object.path.clone() };
     let inventory = context.found;
-    let Some((map, files)) = inventory.config_map_at(&place) else { return };
+    let Some((map, files)) = inventory.config_map_at(&object_path) else { return };
     let is_immutable = object.node.get("immutable").is_some_and(|flag| flag.value == Value::Bool(true));
     let effect = if is_immutable { Effect::Immutable } else { Effect::RollingRestart };
     for file in (0..files.entries.len()).map(|entry| FileId { map, entry }) {
@@ -31,16 +31,16 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         let path = FieldPath::from(["data"]).key(key.as_str());
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
         let missing = missing_keys(text);
-        let Some(reader) = inventory.readers(file).find(|component| component.role == Role::Broker) else { continue };
+        let Some(broker) = inventory.readers(file).find(|component| component.role == Role::Broker) else { continue };
         if missing.is_empty() {
             continue;
         }
-        match pod_dns_name(context, file, reader) {
+        match pod_dns_name(context, file, broker) {
             Ok(address) => {
-                let why = msg!("clients and other brokers are told {} in place of an address of the Pod", address);
-                steps.set_because(path, append_keys(text, &missing, &address), effect, why);
+                let reason = msg!("clients and other brokers are told {} in place of an address of the Pod", address);
+                steps.set_because(path, append_keys(text, &missing, &address), effect, reason);
             }
-            Err(why) => steps.skip(msg!("`{}` gets no {}: {}", key, missing.join(" and "), why)),
+            Err(reason) => steps.skip(msg!("`{}` gets no {}: {}", key, missing.join(" and "), reason)),
         }
     }
 }
@@ -50,7 +50,7 @@ fn missing_keys(text: &str) -> Vec<&'static str> {
     BROKER_ADDRESS_KEYS.into_iter().filter(|key| !entries.iter().any(|entry| entry.key == *key)).collect()
 }
 
-/// Appends the keys to the config file.
+/// Appends a `key=address` line for each key to the text of a config file.
 fn append_keys(text: &str, keys: &[&str], address: &str) -> String {
     let lines = properties::write(keys.iter().map(|key| (*key, address)));
     if text.is_empty() || text.ends_with('\n') {
@@ -87,6 +87,7 @@ fn pod_dns_name(context: &Context<'_>, file: FileId, component: &DiscoveredCompo
     Ok(format!("{}.{service}.{namespace}.svc", workload.pod_name(ordinal)))
 }
 
+/// Returns the StatefulSet ordinal of the only Pod that reads `file`, or why there is no such Pod.
 fn sole_reader_ordinal(component: &DiscoveredComponent, workload: &Workload, file: FileId) -> Result<u32, Message> {
     if !workload.is_stateful() {
         return Err(msg!("Pods of a {} have no names that stay", workload.identity.kind));

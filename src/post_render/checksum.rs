@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::subject::TargetWorkload;
+use super::target::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
 use crate::analysis::discovery::volume::{self, Mount, Volume};
 use crate::analysis::discovery::{ConfigMap, ObjectPath, Variables, Workload};
@@ -25,77 +25,77 @@ pub(super) const PASS: Pass = Pass {
 const CHECKSUM_ANNOTATION: &str = "rmq.dev/mounted-config-checksum";
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = TargetWorkload::new(context, object) else { return };
-    let workload = subject.workload;
+    let Some(target) = TargetWorkload::new(context, object) else { return };
+    let workload = target.workload;
     if workload.kind() == Some(WorkloadKind::Pod) {
         return;
     }
-    let mounts = mounts(&subject);
-    let (mut maps, mut missing) = (Vec::new(), Vec::new());
+    let mounts = mounts(&target);
+    let (mut config_maps, mut missing) = (Vec::new(), Vec::new());
     for (name, keys) in mounted_config_maps(workload, &mounts) {
         match context.found.config_map(workload, name) {
-            Some(map) => maps.push((map, keys)),
+            Some(map) => config_maps.push((map, keys)),
             None => missing.push(name),
         }
     }
     if !missing.is_empty() {
         steps.skip(msg!("ConfigMap {} is not in the stream, so it does not count", missing.join(", ")));
     }
-    if maps.is_empty() {
+    if config_maps.is_empty() {
         return;
     }
-    let Checksum { hash, is_changed } = checksum(context, maps);
-    let mut path = subject.path.clone();
+    let Checksum { hash, is_changed } = checksum(context, config_maps);
+    let mut path = target.path.clone();
     path.pop();
     let annotations = path.key("metadata").key("annotations");
     let existing = object.node.at(&annotations).and_then(|all| all.get(CHECKSUM_ANNOTATION));
-    let is_restarted = workload.is_reloaded || has_checksum_annotation(object.node, &annotations);
-    if existing.is_none() && !is_changed && is_restarted {
+    let already_restarts_on_change = workload.is_reloaded || has_checksum_annotation(object.node, &annotations);
+    if existing.is_none() && !is_changed && already_restarts_on_change {
         return;
     }
-    steps.set(annotations.key(CHECKSUM_ANNOTATION), hash, subject.effect);
+    steps.set(annotations.key(CHECKSUM_ANNOTATION), hash, target.effect);
 }
 
 /// The mounted keys of a `ConfigMap`; `None` for all keys.
 type MountedKeySet = Option<BTreeSet<String>>;
 
-/// The hash of some `ConfigMaps` after the previous passes, and whether those passes changed them.
+/// The hash of a workload's mounted `ConfigMaps` as earlier passes left them, and whether those passes changed them.
 #[derive(Clone, Debug)]
 struct Checksum {
     hash: String,
     is_changed: bool,
 }
 
-/// A cache of files and hashes by `ConfigMap` position, because many workloads can mount the same ones.
+/// Caches the contents and hashes of `ConfigMaps` for the `checksum` pass, because workloads often share them.
 #[derive(Debug, Default)]
 pub struct Checksums {
-    files: RefCell<BTreeMap<ObjectPath, Rc<Files>>>,
+    files: RefCell<BTreeMap<ObjectPath, Rc<ConfigMapFiles>>>,
     hashes: RefCell<BTreeMap<Vec<(ObjectPath, MountedKeySet)>, Checksum>>,
 }
 
-fn checksum(context: &Context<'_>, maps: Vec<(&ConfigMap, MountedKeySet)>) -> Checksum {
-    let files: Vec<Rc<Files>> = maps.iter().map(|(map, _)| Files::cached(context, map)).collect();
+fn checksum(context: &Context<'_>, config_maps: Vec<(&ConfigMap, MountedKeySet)>) -> Checksum {
+    let files: Vec<Rc<ConfigMapFiles>> = config_maps.iter().map(|(map, _)| ConfigMapFiles::get_or_load(context, map)).collect();
     let mounted: Vec<(ObjectPath, MountedKeySet)> =
-        maps.into_iter().map(|(map, keys)| (map.place.clone(), keys)).collect();
+        config_maps.into_iter().map(|(map, keys)| (map.place.clone(), keys)).collect();
     if let Some(cached) = context.checksums.hashes.borrow().get(&mounted) {
         return cached.clone();
     }
     let selected =
         files.iter().zip(&mounted).map(|(files, (_, keys))| (files.name.as_str(), files.files_for_keys(keys.as_ref())));
-    let selected: Vec<(&str, Vec<&File>)> = selected.collect();
+    let selected: Vec<(&str, Vec<&ConfigMapFile>)> = selected.collect();
     let is_changed = selected.iter().flat_map(|(_, files)| files).any(|file| file.is_changed);
-    let checksum = Checksum { hash: hash(&selected), is_changed };
+    let checksum = Checksum { hash: hash_files(&selected), is_changed };
     context.checksums.hashes.borrow_mut().insert(mounted, checksum.clone());
     checksum
 }
 
 /// Returns the mounts of all containers in the Pod.
-fn mounts(subject: &TargetWorkload<'_>) -> Vec<Mount> {
+fn mounts(target: &TargetWorkload<'_>) -> Vec<Mount> {
     let mounts_of = |(_, container): (FieldPath, Container<'_>)| {
         let variables = Variables::from_container(&container);
         volume::mounts(&container, |text| variables.expanded(text))
     };
-    subject.spec.containers_with_paths(&subject.path).into_iter().flat_map(mounts_of).collect()
+    target.spec.containers_with_paths(&target.path).into_iter().flat_map(mounts_of).collect()
 }
 
 /// Returns the `ConfigMaps` that the Pods mount, by name, with their keys.
@@ -105,7 +105,7 @@ fn mounted_config_maps<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap
         for source in workload.volume(mount).into_iter().flat_map(Volume::config_maps) {
             let keys = names.entry(&source.name).or_insert_with(|| Some(BTreeSet::new()));
             match (keys.as_mut(), source.exposed_keys(mount)) {
-                (Some(keys), Some(more)) => keys.extend(more.into_iter().map(str::to_owned)),
+                (Some(keys), Some(exposed)) => keys.extend(exposed.into_iter().map(str::to_owned)),
                 _ => *keys = None,
             }
         }
@@ -121,22 +121,22 @@ fn has_checksum_annotation(object: &Node, annotations: &FieldPath) -> bool {
 
 /// The files of a `ConfigMap` after the previous passes.
 #[derive(Debug)]
-struct Files {
+struct ConfigMapFiles {
     name: String,
     /// Sorted by key, so that reordering the manifest causes no restart.
-    files: Vec<File>,
+    files: Vec<ConfigMapFile>,
 }
 
 #[derive(Debug)]
-struct File {
+struct ConfigMapFile {
     key: String,
     text: String,
     /// True when an earlier pass changes the file.
     is_changed: bool,
 }
 
-impl Files {
-    fn cached(context: &Context<'_>, map: &ConfigMap) -> Rc<Self> {
+impl ConfigMapFiles {
+    fn get_or_load(context: &Context<'_>, map: &ConfigMap) -> Rc<Self> {
         if let Some(cached) = context.checksums.files.borrow().get(&map.place) {
             return Rc::clone(cached);
         }
@@ -153,36 +153,36 @@ impl Files {
         let node = Node::generated(mapping([("data", data), ("binaryData", binary)]));
         let identity: Identity = map.identity.clone();
         let object = Object { identity, path: map.place.path.clone(), node: &node };
-        let before: Vec<&'static Pass> =
+        let earlier_passes: Vec<&'static Pass> =
             super::enabled(context.config).into_iter().take_while(|pass| pass.name != PASS.name).collect();
         let map_context = Context { document: map.place.document, ..*context };
-        let plan = super::plan(&before, &map_context, &object);
+        let plan = super::plan(&earlier_passes, &map_context, &object);
         let after = plan.changed().unwrap_or(&node);
         let file = |field: &str, entry: &Entry| {
             let text = entry.value.as_str().unwrap_or_default().to_owned();
             let old = node.get(field).and_then(|field| field.get(&entry.key)).and_then(Node::as_str);
-            File { key: entry.key.clone(), is_changed: old != Some(&text), text }
+            ConfigMapFile { key: entry.key.clone(), is_changed: old != Some(&text), text }
         };
         let files_of = |field: &'static str| {
             let entries = after.get(field).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
             entries.map(move |entry| file(field, entry))
         };
-        let mut files: Vec<File> = ["data", "binaryData"].into_iter().flat_map(files_of).collect();
+        let mut files: Vec<ConfigMapFile> = ["data", "binaryData"].into_iter().flat_map(files_of).collect();
         files.sort_by(|left, right| (&left.key, &left.text).cmp(&(&right.key, &right.text)));
         Self { name: map.identity.name.clone(), files }
     }
 
-    /// Returns the files of these keys.
-    fn files_for_keys(&self, keys: Option<&BTreeSet<String>>) -> Vec<&File> {
+    /// Returns the files with the given keys, or all files if `keys` is `None`.
+    fn files_for_keys(&self, keys: Option<&BTreeSet<String>>) -> Vec<&ConfigMapFile> {
         let Some(keys) = keys else { return self.files.iter().collect() };
         let file = |key: &String| self.files.get(self.files.binary_search_by(|file| file.key.cmp(key)).ok()?);
         keys.iter().filter_map(file).collect()
     }
 }
 
-fn hash(all: &[(&str, Vec<&File>)]) -> String {
+fn hash_files(files_by_config_map: &[(&str, Vec<&ConfigMapFile>)]) -> String {
     let mut text = String::new();
-    for (name, files) in all {
+    for (name, files) in files_by_config_map {
         let files = files.iter().flat_map(|file| [file.key.as_str(), file.text.as_str()]);
         for item in [*name].into_iter().chain(files) {
             // The length prefix keeps different splits of the same bytes distinct.

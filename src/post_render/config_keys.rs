@@ -23,7 +23,7 @@ pub(super) const PASS: Pass = Pass {
     run,
 };
 
-/// The keys for a broker's identity, store and addresses. Other components depend on their current effective values.
+/// The keys for a broker's identity, store and addresses. They are never corrected if that changes the value in effect.
 const IDENTITY_KEYS: [&str; 20] = [
     "brokerClusterName",
     "brokerIP1",
@@ -51,8 +51,8 @@ const IDENTITY_KEYS: [&str; 20] = [
 const RETENTION_KEYS: [&str; 3] = ["deleteWhen", "diskMaxUsedSpaceRatio", "fileReservedTime"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let place = ObjectPath { document: context.document, path: object.path.clone() };
-    let Some((map, files)) = context.found.config_map_at(&place) else { return };
+    let object_path = ObjectPath { document: context.document, path: object.path.clone() };
+    let Some((map, files)) = context.found.config_map_at(&object_path) else { return };
     let is_immutable = object.node.get("immutable").is_some_and(|flag| flag.value == Value::Bool(true));
     for entry in 0..files.entries.len() {
         let file = FileId { map, entry };
@@ -60,63 +60,63 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         let path = FieldPath::from(["data"]).key(key.as_str());
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
         match identify_reader(context.found, file) {
-            Reader::None => {}
-            Reader::Unknown(why) => steps.skip(msg!("`{}` stays as it is: {}", key, why)),
-            Reader::Known(kind, version) => {
+            FileReader::NoServer => {}
+            FileReader::Unknown(reason) => steps.skip(msg!("`{}` stays as it is: {}", key, reason)),
+            FileReader::Known(kind, version) => {
                 let Some(corrected) = correct_file(text, kind, version) else {
                     steps.skip(msg!("`{}`, all of it: rmq does not know the keys of {}", key, version));
                     continue;
                 };
-                for (line, why) in corrected.skipped.iter().rev() {
-                    steps.skip(msg!("`{}`, line {}: {}", key, line, why));
+                for (line, reason) in corrected.skipped.iter().rev() {
+                    steps.skip(msg!("`{}`, line {}: {}", key, line, reason));
                 }
                 if corrected.text != text {
                     let effect = if is_immutable { Effect::Immutable } else { corrected.effect };
-                    let why = corrected.describe_corrections();
-                    steps.set_because(path, corrected.text, effect, why);
+                    let reason = corrected.describe_corrections();
+                    steps.set_because(path, corrected.text, effect, reason);
                 }
             }
         }
     }
 }
 
-/// The programs that read a config file.
-enum Reader {
+/// Which RocketMQ server reads a config file. This selects the key table that the file is checked against.
+enum FileReader {
     /// No known RocketMQ server reads the file.
-    None,
+    NoServer,
     /// A server may read the file, but the file cannot be corrected safely. The message gives the reason.
     Unknown(Message),
     /// All servers that read the file have this config file type and this RocketMQ version.
     Known(ConfigFile, Version),
 }
 
-fn identify_reader(inventory: &Inventory, file: FileId) -> Reader {
+fn identify_reader(inventory: &Inventory, file: FileId) -> FileReader {
     let mut readers = inventory.readers(file);
     let Some(first) = readers.next() else { return classify_unread_file(inventory, file) };
     let kind = match first.role {
         Role::Broker => ConfigFile::Broker,
         Role::NameServer => ConfigFile::NameServer,
         Role::Controller => ConfigFile::Controller,
-        Role::Proxy => return Reader::Unknown("rmq changes no JSON inside a text".into()),
-        Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics => return Reader::None,
+        Role::Proxy => return FileReader::Unknown("rmq changes no JSON inside a text".into()),
+        Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics => return FileReader::NoServer,
     };
     let version = match official_version(first) {
         Ok(version) => version,
-        Err(why) => return Reader::Unknown(why),
+        Err(reason) => return FileReader::Unknown(reason),
     };
     if readers.any(|other| other.role != first.role || official_version(other) != Ok(version)) {
-        return Reader::Unknown("several programs or versions read it".into());
+        return FileReader::Unknown("several programs or versions read it".into());
     }
-    Reader::Known(kind, version)
+    FileReader::Known(kind, version)
 }
 
 /// Classifies a file that no server is known to read. A start script may still generate the real config from it.
-fn classify_unread_file(inventory: &Inventory, file: FileId) -> Reader {
+fn classify_unread_file(inventory: &Inventory, file: FileId) -> FileReader {
     match inventory.first_mounting_component(file).map(|component| (component.role, &component.config)) {
-        Some((role, Config::Unknown(why))) => {
-            Reader::Unknown(msg!("it may be another file that the {} reads, because {}", role.as_str(), why))
+        Some((role, Config::Unknown(reason))) => {
+            FileReader::Unknown(msg!("it may be another file that the {} reads, because {}", role.as_str(), reason))
         }
-        _ => Reader::None,
+        _ => FileReader::NoServer,
     }
 }
 
@@ -133,7 +133,7 @@ fn official_version(component: &DiscoveredComponent) -> Result<Version, Message>
 struct CorrectedFile {
     text: String,
     /// The corrections by line number, last line first.
-    notes: Vec<(usize, Message)>,
+    corrections: Vec<(usize, Message)>,
     /// The skipped entries by line number, last line first.
     skipped: Vec<(usize, Message)>,
     effect: Effect,
@@ -141,14 +141,14 @@ struct CorrectedFile {
 
 impl CorrectedFile {
     fn describe_corrections(&self) -> Message {
-        let mut notes = self.notes.iter().rev();
-        let first = notes.next().map(|(line, why)| msg!("line {}: {}", line, why)).unwrap_or_default();
-        notes.fold(first, |all, (line, why)| msg!("{}, line {}: {}", all, line, why))
+        let mut corrections = self.corrections.iter().rev();
+        let first = corrections.next().map(|(line, reason)| msg!("line {}: {}", line, reason)).unwrap_or_default();
+        corrections.fold(first, |all, (line, reason)| msg!("{}, line {}: {}", all, line, reason))
     }
 }
 
 /// The action for one config entry.
-enum Action {
+enum EntryAction {
     /// The entry is valid.
     Keep,
     /// Remove the entry, for this reason.
@@ -161,23 +161,23 @@ enum Action {
 
 /// Corrects a config file. Returns `None` if the keys of the version are unknown.
 fn correct_file(text: &str, kind: ConfigFile, version: Version) -> Option<CorrectedFile> {
-    let mut out = CorrectedFile { text: text.to_owned(), notes: Vec::new(), skipped: Vec::new(), effect: Effect::None };
+    let mut out = CorrectedFile { text: text.to_owned(), corrections: Vec::new(), skipped: Vec::new(), effect: Effect::None };
     let matched = keys::for_version(version);
     let table = matched.table()?;
-    let is_exact = matches!(matched, TableMatch::Exact(_));
+    let is_exact_version = matches!(matched, TableMatch::Exact(_));
     // Edits run from the end, so that the offsets of earlier entries stay valid.
     for entry in properties::read(text).iter().rev() {
-        let action = choose_action(table, kind, is_exact, version, &entry.key, &entry.value);
+        let action = choose_action(table, kind, is_exact_version, version, &entry.key, &entry.value);
         match action {
-            Action::Keep => {}
-            Action::Skip(why) => out.skipped.push((entry.line, why)),
-            Action::Remove(why) => {
+            EntryAction::Keep => {}
+            EntryAction::Skip(reason) => out.skipped.push((entry.line, reason)),
+            EntryAction::Remove(reason) => {
                 out.text.replace_range(entry.lines.clone(), "");
-                out.notes.push((entry.line, why));
+                out.corrections.push((entry.line, reason));
             }
-            Action::Replace(value, why, effect) => {
+            EntryAction::Replace(value, reason, effect) => {
                 out.text.replace_range(entry.written.clone(), &value);
-                out.notes.push((entry.line, why));
+                out.corrections.push((entry.line, reason));
                 out.effect = out.effect.max(effect);
             }
         }
@@ -185,16 +185,16 @@ fn correct_file(text: &str, kind: ConfigFile, version: Version) -> Option<Correc
     Some(out)
 }
 
-fn choose_action(table: Table, kind: ConfigFile, is_exact: bool, version: Version, name: &str, value: &str) -> Action {
+fn choose_action(table: Table, kind: ConfigFile, is_exact_version: bool, version: Version, name: &str, value: &str) -> EntryAction {
     let excerpt: String = lint::redacted_key(name, value).chars().take(80).collect();
     let Some(key) = table.key(kind, name) else {
-        if !is_exact {
-            return Action::Skip(msg!("rmq does not know whether {} reads `{}`", version, excerpt));
+        if !is_exact_version {
+            return EntryAction::Skip(msg!("rmq does not know whether {} reads `{}`", version, excerpt));
         }
-        return Action::Remove(removal_reason(table, kind, version, &excerpt));
+        return EntryAction::Remove(removal_reason(table, kind, version, &excerpt));
     };
     match check_value(&key, value) {
-        Ok(()) => Action::Keep,
+        Ok(()) => EntryAction::Keep,
         Err(problem) => correct_value(&key, value, version, problem),
     }
 }
@@ -211,47 +211,48 @@ fn removal_reason(table: Table, kind: ConfigFile, version: Version, name: &str) 
     }
 }
 
-fn correct_value(key: &Key, value: &str, version: Version, problem: ValueProblem) -> Action {
+fn correct_value(key: &Key, value: &str, version: Version, problem: ValueProblem) -> EntryAction {
     let name = key.name;
     match problem {
         ValueProblem::BoolCase(flag) => {
-            Action::Replace(flag.to_string(), msg!("`{}` in lower case", name), Effect::None)
+            EntryAction::Replace(flag.to_string(), msg!("`{}` in lower case", name), Effect::None)
         }
         ValueProblem::NotBool if nearest(value, ["true", "false"]) == Some("false") => {
-            let why = msg!("`{}` is read as false, and now says so", name);
-            Action::Replace("false".to_owned(), why, Effect::None)
+            let reason = msg!("`{}` is read as false, and now says so", name);
+            EntryAction::Replace("false".to_owned(), reason, Effect::None)
         }
         ValueProblem::OuterBlanks => trim_whitespace(key, value.trim(), version),
         ValueProblem::ControlCharacter('\t') if value.trim() != value => trim_whitespace(key, value.trim(), version),
-        _ => Action::Skip(msg!("`{}` is not read as it is written: {}", name, lint::describe_expected(problem))),
+        _ => EntryAction::Skip(msg!("`{}` is not read as it is written: {}", name, lint::describe_expected(problem))),
     }
 }
 
 /// Handles surrounding whitespace. Before 5.2.0 it is part of a string value, and it always invalidates other types.
-fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> Action {
+fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> EntryAction {
     let name = key.name;
     let is_text = matches!(key.kind, KeyType::String);
     if key.is_string_or_enum() && version.trims_text_values() {
-        return Action::Replace(trimmed.to_owned(), msg!("blanks behind `{}`", name), Effect::None);
+        return EntryAction::Replace(trimmed.to_owned(), msg!("blanks behind `{}`", name), Effect::None);
     }
     if IDENTITY_KEYS.contains(&name) || is_text && name.starts_with("storePath") {
         let current_state = if is_text { "the blanks are part of it today" } else { "the blanks hide it today" };
-        return Action::Skip(msg!("`{}` keeps its blanks: {}, and others rely on what it is", name, current_state));
+        return EntryAction::Skip(msg!("`{}` keeps its blanks: {}, and others rely on what it is", name, current_state));
     }
     if check_value(key, trimmed).is_err() {
-        return Action::Skip(msg!("`{}` cannot be read, with or without its blanks", name));
+        return EntryAction::Skip(msg!("`{}` cannot be read, with or without its blanks", name));
     }
     if RETENTION_KEYS.contains(&name) && !keeps_retention(key, trimmed) {
-        return Action::Skip(msg!(
+        return EntryAction::Skip(msg!(
             "`{}` keeps its blanks: they hide it today, and once it counts, messages are deleted that are kept now",
             name
         ));
     }
-    let why = msg!("`{}` counts from now on: blanks hid its value", name);
-    Action::Replace(trimmed.to_owned(), why, Effect::RollingRestart)
+    let reason = msg!("`{}` counts from now on: blanks hid its value", name);
+    EntryAction::Replace(trimmed.to_owned(), reason, Effect::RollingRestart)
 }
 
-/// Returns true if a number retains messages at least as long as the default, which applied while it was unreadable.
+/// Returns true if a retention setting keeps messages at least as long as its default. RocketMQ has been using that
+/// default, because whitespace made the configured value unparsable.
 fn keeps_retention(key: &Key, value: &str) -> bool {
     let number = |text: &str| text.parse::<u64>().ok();
     let DefaultValue::Value(default) = key.default else { return false };

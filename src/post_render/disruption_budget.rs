@@ -2,7 +2,7 @@
 
 use super::placement::{ANTI_AFFINITY_ROLES, pod_selector};
 use super::selector::selector_to_yaml;
-use super::subject::TargetWorkload;
+use super::target::TargetWorkload;
 use super::{Context, Effect, Pass, Steps, Trigger};
 use crate::analysis::discovery::{Inventory, Selector, Workload};
 use crate::diagnostic::{Message, msg};
@@ -24,50 +24,50 @@ fn has_scale_subresource(kind: WorkloadKind) -> bool {
 }
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) =
-        TargetWorkload::new(context, object).filter(|subject| subject.runs_any_role(&ANTI_AFFINITY_ROLES))
+    let Some(target) =
+        TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
     else {
         return;
     };
-    let workload = subject.workload;
+    let workload = target.workload;
     if context.found.has_budget(workload) {
         return;
     }
-    match budget_selector(context.found, workload) {
+    match pdb_selector(context.found, workload) {
         Ok(Some(selector)) => steps.add(build_pdb(object, selector), Effect::None),
         Ok(None) => {}
-        Err(why) => steps.skip(why),
+        Err(reason) => steps.skip(reason),
     }
 }
 
-/// Returns the selector for a new PodDisruptionBudget; `None` if an earlier workload with that selector gets it.
-fn budget_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<Option<&'a Selector>, Message> {
+/// Returns the selector for a new PodDisruptionBudget; `None` if an earlier workload's PDB covers these Pods.
+fn pdb_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<Option<&'a Selector>, Message> {
     if !workload.kind().is_some_and(has_scale_subresource) {
         return Err(msg!("a budget cannot count the Pods of a {}", workload.identity.kind));
     }
     let selector = pod_selector(workload)?;
-    let counted = inventory.selected_pods(workload);
+    let selected = inventory.selected_pods(workload);
     // A Pod that two `PodDisruptionBudgets` select cannot be evicted.
-    if let Some(other) = counted.other {
+    if let Some(other) = selected.other {
         return Err(msg!("its selector counts Pods of {} too, and a Pod may have one budget only", other.identity));
     }
-    if counted.pods < 2 {
+    if selected.pods < 2 {
         return Err("it has one Pod, so a budget would protect nothing or stop every drain".into());
     }
     if let Some(existing) = inventory.budget_with_same_name(workload) {
         return Err(msg!("the name of {} is taken", existing.identity));
     }
-    let is_first = counted.first.is_some_and(|first| first.place == workload.place);
+    let is_first = selected.first.is_some_and(|first| first.place == workload.place);
     Ok(is_first.then_some(selector))
 }
 
-fn build_pdb(object: &Object<'_>, pods: &Selector) -> Node {
+fn build_pdb(object: &Object<'_>, selector: &Selector) -> Node {
     let field = |name: &str| object.node.at(&FieldPath::from(["metadata", name])).map(|node| node.value.clone());
     let metadata = ["name", "namespace", "labels"].into_iter().filter_map(|name| Some((name, field(name)?)));
     Node::generated(mapping([
         ("apiVersion", "policy/v1".into()),
         ("kind", "PodDisruptionBudget".into()),
         ("metadata", mapping(metadata)),
-        ("spec", mapping([("maxUnavailable", Value::Int(1)), ("selector", selector_to_yaml(pods))])),
+        ("spec", mapping([("maxUnavailable", Value::Int(1)), ("selector", selector_to_yaml(selector))])),
     ]))
 }

@@ -3,7 +3,7 @@
 //! RocketMQ's start scripts remain the parent of the JVM, and a shell that is PID 1 ignores SIGTERM. Every stop then
 //! ends with SIGKILL, and every start runs crash recovery.
 
-use super::subject::TargetWorkload;
+use super::target::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
 use crate::analysis::discovery::{
     Container, DiscoveredComponent, LaunchMethod, Program, ShellLine, StartCommand, Variables, has_shutdown_hook,
@@ -27,22 +27,22 @@ pub(super) const PASS: Pass = Pass {
 const SCRIPT_VARIABLES: [&str; 4] = ["BASE_DIR", "CLASSPATH", "JAVA", "JAVA_HOME"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = TargetWorkload::new(context, object) else { return };
-    let mut longest: Option<GracePeriod> = None;
-    for (component, container, node) in subject.containers(object) {
-        let Some(grace) = GracePeriod::for_role(component.role) else { continue };
-        match plan_command_change(&subject, component, container, node) {
+    let Some(target) = TargetWorkload::new(context, object) else { return };
+    let mut longest_grace_period: Option<GracePeriod> = None;
+    for (component, container, container_spec) in target.containers(object) {
+        let Some(grace_period) = GracePeriod::for_role(component.role) else { continue };
+        match plan_command_change(&target, component, container, container_spec) {
             Ok(change) => {
                 if let Some(change) = change {
-                    change.apply(&container.path, node, &subject, steps);
+                    change.apply(&container.path, container_spec, &target, steps);
                 }
-                longest = longest.max(Some(grace));
+                longest_grace_period = longest_grace_period.max(Some(grace_period));
             }
-            Err(why) => steps.skip(msg!("SIGTERM does not reach Java in container {}: {}", container.name, why)),
+            Err(reason) => steps.skip(msg!("SIGTERM does not reach Java in container {}: {}", container.name, reason)),
         }
     }
-    if let Some(grace) = longest {
-        grace.apply(&subject, steps);
+    if let Some(grace_period) = longest_grace_period {
+        grace_period.apply(&target, steps);
     }
 }
 
@@ -56,7 +56,7 @@ struct GracePeriod {
 }
 
 impl GracePeriod {
-    /// A broker flushes and closes its store; a proxy waits 30 seconds for its clients.
+    /// Returns the grace period of a server role. A broker must flush its store, and a proxy waits 30 s for clients.
     fn for_role(role: Role) -> Option<Self> {
         match role {
             Role::Broker => Some(Self { recommended: 120, minimum: 60 }),
@@ -66,39 +66,39 @@ impl GracePeriod {
         }
     }
 
-    fn apply(self, subject: &TargetWorkload<'_>, steps: &mut Steps) {
+    fn apply(self, target: &TargetWorkload<'_>, steps: &mut Steps) {
         const FIELD: &str = "terminationGracePeriodSeconds";
-        let current = match subject.spec.get(FIELD).map(|current| &current.value) {
+        let current = match target.spec.get(FIELD).map(|current| &current.value) {
             Some(Value::Int(seconds)) => *seconds,
             // The Kubernetes default for `terminationGracePeriodSeconds`.
             _ => 30,
         };
         if current < self.minimum {
-            steps.set(subject.path.clone().key(FIELD), self.recommended, subject.effect);
+            steps.set(target.path.clone().key(FIELD), self.recommended, target.effect);
         }
     }
 }
 
 /// A replacement for the command of a container.
 enum CommandChange {
-    /// A new `sh -c` script, at this path in the container.
-    Line(FieldPath, String),
-    /// A script that `exec`s the JVM, and replaces `command` and `args`.
+    /// Replaces an existing `sh -c` script: the path of its field in the container, and the new script.
+    ShellScript(FieldPath, String),
+    /// Replaces `command` and `args` with `sh -c` and this script, which `exec`s the JVM.
     Command(String),
 }
 
 impl CommandChange {
-    fn apply(self, container: &FieldPath, node: view::Container<'_>, subject: &TargetWorkload<'_>, steps: &mut Steps) {
-        let why = "its shell becomes Java, which then gets SIGTERM";
+    fn apply(self, container_path: &FieldPath, container_spec: view::Container<'_>, target: &TargetWorkload<'_>, steps: &mut Steps) {
+        let reason = "its shell becomes Java, which then gets SIGTERM";
         match self {
-            Self::Line(field, text) => {
-                steps.set_because(container.clone().join(&field), text, subject.effect, why);
+            Self::ShellScript(field, text) => {
+                steps.set_because(container_path.clone().join(&field), text, target.effect, reason);
             }
             Self::Command(text) => {
                 let command = list(["sh", "-c", &text].map(Value::from));
-                steps.set_because(container.clone().key("command"), command, subject.effect, why);
-                if node.get("args").is_some() {
-                    steps.remove(container.clone().key("args"), subject.effect);
+                steps.set_because(container_path.clone().key("command"), command, target.effect, reason);
+                if container_spec.get("args").is_some() {
+                    steps.remove(container_path.clone().key("args"), target.effect);
                 }
             }
         }
@@ -107,22 +107,22 @@ impl CommandChange {
 
 /// Returns the change that makes SIGTERM reach the JVM; `None` if no change is needed.
 fn plan_command_change(
-    subject: &TargetWorkload<'_>,
+    target: &TargetWorkload<'_>,
     component: &DiscoveredComponent,
     container: &Container,
-    node: view::Container<'_>,
+    container_spec: view::Container<'_>,
 ) -> Result<Option<CommandChange>, Message> {
-    if has_shutdown_hook(&node) {
+    if has_shutdown_hook(&container_spec) {
         return Ok(None);
     }
-    let programs = subject
+    let programs = target
         .components
         .iter()
         .filter(|other| other.container.as_ref().is_some_and(|other| other.path == container.path));
     if programs.count() > 1 {
         return Err("several programs run in it".into());
     }
-    let start = StartCommand::from_container(&node, str::to_owned);
+    let start = StartCommand::from_container(&container_spec, str::to_owned);
     let program = start.programs.iter().find(|program| program.role == component.role);
     let program = program.ok_or("the manifest does not say how it starts")?;
     if program.call == LaunchMethod::Wrapped {
@@ -131,15 +131,15 @@ fn plan_command_change(
     match &start.line {
         None if program.call == LaunchMethod::Java => Ok(None),
         None => {
-            let java = java_command(container, node, program)?;
-            let variables = Variables::from_container(&node);
-            if !program.arguments.iter().all(|word| is_one_word(&variables.expanded(word))) {
+            let java = java_command(container, container_spec, program)?;
+            let variables = Variables::from_container(&container_spec);
+            if !program.arguments.iter().all(|word| is_unchanged_by_shell(&variables.expanded(word))) {
                 return Err(SPLIT_ARGUMENT_SKIP_REASON.into());
             }
             let words = [java].into_iter().chain(program.arguments.iter().map(|word| shell_quote(word)));
             Ok(Some(CommandChange::Command(words.collect::<Vec<String>>().join(" "))))
         }
-        Some(line) => plan_script_change(line, program, container, node),
+        Some(line) => plan_script_change(line, program, container, container_spec),
     }
 }
 
@@ -147,7 +147,7 @@ fn plan_script_change(
     line: &ShellLine,
     program: &Program,
     container: &Container,
-    node: view::Container<'_>,
+    container_spec: view::Container<'_>,
 ) -> Result<Option<CommandChange>, Message> {
     if program.call == LaunchMethod::Java && program.is_exec {
         return Ok(None);
@@ -168,41 +168,41 @@ fn plan_script_change(
         LaunchMethod::Java => format!("exec {}", slice(program.range.clone())),
         _ if program.has_assignments => return Err("variables stand in front of it".into()),
         _ => {
-            let java = java_command(container, node, program)?;
+            let java = java_command(container, container_spec, program)?;
             let arguments = slice(program.behind..program.range.end);
-            if !survives_word_splitting(arguments, node) {
+            if !survives_word_splitting(arguments, container_spec) {
                 return Err(SPLIT_ARGUMENT_SKIP_REASON.into());
             }
             java + arguments
         }
     };
-    Ok(Some(CommandChange::Line(line.field.clone(), format!("{before}{command}{after}"))))
+    Ok(Some(CommandChange::ShellScript(line.field.clone(), format!("{before}{command}{after}"))))
 }
 
-/// Why the start script is kept when it would split or expand an argument.
+/// The skip reason for a start script that word-splits or globs an argument: calling `java` directly would differ.
 const SPLIT_ARGUMENT_SKIP_REASON: &str =
     "the script of the image splits one of its arguments at blanks, or takes it for a pattern";
 
 /// Returns true for an argument that an unquoted `$@` leaves unchanged.
-fn is_one_word(argument: &str) -> bool {
+fn is_unchanged_by_shell(argument: &str) -> bool {
     !argument.contains(['*', '?', '[', '\\']) && split_unquoted(argument) == [argument]
 }
 
 /// Returns true if the start script would pass these shell arguments on unchanged.
-fn survives_word_splitting(arguments: &str, node: view::Container<'_>) -> bool {
-    let variables = Variables::from_container(&node);
+fn survives_word_splitting(arguments: &str, container_spec: view::Container<'_>) -> bool {
+    let variables = Variables::from_container(&container_spec);
     let arguments = variables.expanded(arguments);
     let commands = shell::read(&arguments).commands;
     let mut words = commands.iter().flat_map(|command| command.words.iter().zip(&command.places));
     words.all(|(word, range)| {
         // The outer shell has already split an unquoted word.
         let is_quoted = arguments.get(range.clone()).is_some_and(|written| written.contains(['"', '\'', '\\']));
-        !is_quoted || is_one_word(&variables.in_shell(word).unwrap_or_else(|| word.clone()))
+        !is_quoted || is_unchanged_by_shell(&variables.in_shell(word).unwrap_or_else(|| word.clone()))
     })
 }
 
 /// Returns the `java` command that the official start scripts finally run, up to the main class.
-fn java_command(container: &Container, node: view::Container<'_>, program: &Program) -> Result<String, Message> {
+fn java_command(container: &Container, container_spec: view::Container<'_>, program: &Program) -> Result<String, Message> {
     let image = container.image.as_deref().filter(|image| image.is_official());
     let version = image.ok_or("a script of an image that is not the official one starts it")?.version();
     let version = version.ok_or("the tag of its image names no version")?;
@@ -213,10 +213,10 @@ fn java_command(container: &Container, node: view::Container<'_>, program: &Prog
     if container.mounts.iter().any(|mount| is_script(&mount.path)) {
         return Err("a volume lies over the scripts of the image".into());
     }
-    if let Some(name) = SCRIPT_VARIABLES.iter().find(|name| env_entry(node, name).is_some()) {
+    if let Some(name) = SCRIPT_VARIABLES.iter().find(|name| env_entry(container_spec, name).is_some()) {
         return Err(msg!("the variable `{}` changes what the script of the image does", name));
     }
-    let options = env_entry(node, "JAVA_OPT_EXT").and_then(|entry| entry.get("value")).and_then(Node::as_str);
+    let options = env_entry(container_spec, "JAVA_OPT_EXT").and_then(|entry| entry.get("value")).and_then(Node::as_str);
     let options = options.filter(|options| options.contains("-Xmx"));
     let options = options.ok_or("the script of the image chooses the heap; write -Xms and -Xmx into JAVA_OPT_EXT")?;
     let has_collector =
@@ -235,6 +235,7 @@ fn logback_option(name: &str) -> String {
     format!(" -Drmq.logback.configurationFile=\"${{ROCKETMQ_HOME}}/conf/rmq.{name}.logback.xml\"")
 }
 
+/// Returns the Java main class of a role, and the role's name in its Logback config file name.
 fn main_class(role: Role) -> (&'static str, &'static str) {
     match role {
         Role::NameServer => ("org.apache.rocketmq.namesrv.NamesrvStartup", "namesrv"),
@@ -247,7 +248,7 @@ fn main_class(role: Role) -> (&'static str, &'static str) {
 }
 
 /// Returns the effective `env` entry of this name.
-fn env_entry<'a>(node: view::Container<'a>, name: &str) -> Option<&'a Node> {
-    let entries = node.env();
+fn env_entry<'a>(container_spec: view::Container<'a>, name: &str) -> Option<&'a Node> {
+    let entries = container_spec.env();
     entries.iter().rev().find(|entry| entry.get("name").and_then(Node::as_str) == Some(name))
 }

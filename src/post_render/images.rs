@@ -27,10 +27,10 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let kind = WorkloadKind::from_name(&object.identity.kind);
     let effect = image_change_effect(kind);
     for (path, image) in image_references(&path, spec) {
-        match rewrite(context.config, image) {
+        match rewrite_image(context.config, image) {
             Ok(rewritten) if rewritten != image => steps.set(path, rewritten, effect),
             Ok(_) => {}
-            Err(why) => steps.skip(msg!("`{}` stays `{}`: {}", path, write::scalar(image), why)),
+            Err(reason) => steps.skip(msg!("`{}` stays `{}`: {}", path, write::scalar(image), reason)),
         }
     }
     // On an existing Pod, only the images are mutable.
@@ -60,20 +60,20 @@ fn image_change_effect(kind: Option<WorkloadKind>) -> Effect {
 }
 
 /// Returns the rewritten image reference. Rewriting it again changes nothing.
-fn rewrite(config: &Config, image: &str) -> Result<String, &'static str> {
+fn rewrite_image(config: &Config, image: &str) -> Result<String, &'static str> {
     let registry = config.images.registry.trim_end_matches('/');
     if !registry.is_empty() && (image == ISTIO_PLACEHOLDER_IMAGE || Reference::parse(image).is_none()) {
         return Err("it is a placeholder; what fills it in has to name the mirror");
     }
     let (name, pinned) = image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));
-    let on_mirror = mirrored(registry, name);
+    let mirrored_name = mirrored(registry, name);
     let configured = config.images.digest(name).or_else(|| config.images.digest(strip_registry(registry, name)?));
     match (configured, pinned) {
         (Some(configured), Some(pinned)) if configured != pinned => {
             Err("it is pinned to another digest than the configuration has")
         }
-        (Some(digest), _) | (None, Some(digest)) => Ok(format!("{on_mirror}@{digest}")),
-        (None, None) => Ok(on_mirror),
+        (Some(digest), _) | (None, Some(digest)) => Ok(format!("{mirrored_name}@{digest}")),
+        (None, None) => Ok(mirrored_name),
     }
 }
 
@@ -113,15 +113,15 @@ mod tests {
                 Ok(format!("mirror.local:5000/hub/apache/rocketmq:4.9.7@{digest}")),
             ),
         ] {
-            assert_eq!(rewrite(&config, image), want, "{image}");
+            assert_eq!(rewrite_image(&config, image), want, "{image}");
         }
-        let once = rewrite(&config, "apache/rocketmq:4.9.7").unwrap();
-        assert_eq!(rewrite(&config, &once), Ok(once.clone()), "twice");
+        let once = rewrite_image(&config, "apache/rocketmq:4.9.7").unwrap();
+        assert_eq!(rewrite_image(&config, &once), Ok(once.clone()), "twice");
         for placeholder in ["auto", "", " ", "$(IMAGE)", "${REGISTRY}/a:1", "{{ image }}", "PLACEHOLDER", "ko://a.b/c"]
         {
-            assert!(rewrite(&config, placeholder).is_err(), "{placeholder:?}");
+            assert!(rewrite_image(&config, placeholder).is_err(), "{placeholder:?}");
         }
         let other = format!("apache/rocketmq:4.9.7@sha256:{}", "b".repeat(64));
-        assert!(rewrite(&config, &other).is_err());
+        assert!(rewrite_image(&config, &other).is_err());
     }
 }

@@ -20,7 +20,7 @@ mod ports;
 mod security;
 mod selector;
 mod strategy;
-mod subject;
+mod target;
 
 use crate::diagnostic::{Message, msg};
 use memchr::memmem;
@@ -32,10 +32,11 @@ pub use checksum::Checksums;
 pub use config::Config;
 pub use plan::{AddedObject, Effect, ObjectPlan, PlannedChange, Skipped, Steps};
 
-/// When a pass runs.
+/// The condition under which a pass runs.
 #[derive(Clone, Copy, Debug)]
 pub enum Trigger {
-    /// The pass runs if the function accepts the configuration, on any workload whose document contains the keyword.
+    /// The pass runs if the predicate returns true for the configuration. It then applies to every workload, RocketMQ
+    /// or not, whose document contains the given keyword.
     Configured(fn(&Config) -> bool, &'static str),
     /// The pass runs if the user requests hardening, or requests the pass by name.
     Hardening,
@@ -48,18 +49,18 @@ pub struct Pass {
     pub name: &'static str,
     /// What the pass does, in one line.
     pub about: &'static str,
-    /// When the pass runs.
+    /// The trigger that enables the pass: a configuration setting or a hardening request.
     pub extent: Trigger,
     /// Plans what to change in an object.
     run: fn(&Context<'_>, &Object<'_>, &mut Steps),
 }
 
-/// The information that a pass has besides the current object.
+/// The read-only inputs of a pass other than the current object: the configuration and the discovered components.
 #[derive(Clone, Copy, Debug)]
 pub struct Context<'a> {
     /// The user's configuration.
     pub config: &'a Config,
-    /// The RocketMQ components in the whole input. Empty if no hardening pass runs.
+    /// The inventory of RocketMQ components discovered in the whole input. Empty if no hardening pass runs.
     pub found: &'a Inventory,
     /// The cache of the `checksum` pass.
     pub checksums: &'a Checksums,
@@ -77,16 +78,16 @@ impl<'a> Context<'a> {
 
     /// Returns true for a `ConfigMap` that Reloader watches, so that any change restarts Pods.
     fn is_watched_by_reloader(&self, object: &Object<'_>) -> bool {
-        self.mounting_workloads(object).any(|reader| reader.is_reloaded)
+        self.mounting_workloads(object).any(|workload| workload.is_reloaded)
     }
 
-    /// Returns why the Pods of a workload, or those that mount a `ConfigMap`, must not restart, as a clause.
+    /// Returns the reason if a restart would lose data in the workload's Pods, or in Pods that mount the `ConfigMap`.
     fn restart_risk(&self, object: &Object<'_>) -> Option<Message> {
         if let Some(component) = self.components(object).next() {
             return self.found.workload(component)?.loss.clone();
         }
         self.mounting_workloads(object)
-            .find_map(|reader| Some(msg!("{} mounts it, and {}", reader.identity, reader.loss.as_ref()?)))
+            .find_map(|workload| Some(msg!("{} mounts it, and {}", workload.identity, workload.loss.as_ref()?)))
     }
 
     /// Returns the workloads whose Pods mount an object.

@@ -2,7 +2,7 @@
 
 use super::selector::selector_to_yaml;
 use super::strategy::{FirstRolloutStep, disable_surge};
-use super::subject::TargetWorkload;
+use super::target::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger, pinning};
 use crate::analysis::discovery::{Selector, Workload, required_anti_affinity};
 use crate::cluster::Role;
@@ -22,32 +22,32 @@ pub(super) const PASS: Pass = Pass {
 pub(super) const ANTI_AFFINITY_ROLES: [Role; 3] = [Role::NameServer, Role::Broker, Role::Controller];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) =
-        TargetWorkload::new(context, object).filter(|subject| subject.runs_any_role(&ANTI_AFFINITY_ROLES))
+    let Some(target) =
+        TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
     else {
         return;
     };
-    if subject.workload.kind() == Some(WorkloadKind::DaemonSet) {
+    if target.workload.kind() == Some(WorkloadKind::DaemonSet) {
         return;
     }
-    match missing_selectors(context, &subject) {
+    match missing_selectors(context, &target) {
         Ok(missing) if missing.is_empty() => {}
-        Ok(_) if keeps_chart_placement(context, subject.workload) => steps.skip(HAS_PDB_SKIP_REASON),
+        Ok(_) if keeps_chart_placement(context, target.workload) => steps.skip(HAS_PDB_SKIP_REASON),
         Ok(missing) => {
-            if let Some(why) = pinning::find_anti_affinity_conflict(context.found, &subject, is_requested(context)) {
-                return steps.skip(why);
+            if let Some(reason) = pinning::find_anti_affinity_conflict(context.found, &target, is_pass_requested(context)) {
+                return steps.skip(reason);
             }
-            if let Err(why) = avoid_surge(object, subject.workload, steps) {
-                return steps.skip(why);
+            if let Err(reason) = avoid_surge(object, target.workload, steps) {
+                return steps.skip(reason);
             }
             let field = ["affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"];
-            let terms_path = field.iter().fold(subject.path.clone(), |path, name| path.key(*name));
-            let existing = required_anti_affinity(Some(&subject.spec)).len();
+            let terms_path = field.iter().fold(target.path.clone(), |path, name| path.key(*name));
+            let existing = required_anti_affinity(Some(&target.spec)).len();
             for (offset, selector) in missing.into_iter().enumerate() {
-                steps.set(terms_path.clone().index(existing + offset), anti_affinity_term(selector), subject.effect);
+                steps.set(terms_path.clone().index(existing + offset), anti_affinity_term(selector), target.effect);
             }
         }
-        Err(why) => steps.skip(why),
+        Err(reason) => steps.skip(reason),
     }
 }
 
@@ -58,36 +58,36 @@ const HAS_PDB_SKIP_REASON: &str = "its chart brings a disruption budget, so some
 /// Returns true if the chart has its own PodDisruptionBudget and the user has not requested this pass by name.
 /// The chart's placement is then kept, because required anti-affinity leaves Pods Pending on a single node.
 fn keeps_chart_placement(context: &Context<'_>, workload: &Workload) -> bool {
-    !is_requested(context) && context.found.has_budget(workload)
+    !is_pass_requested(context) && context.found.has_budget(workload)
 }
 
 /// Returns true if the configuration lists this pass by name.
-fn is_requested(context: &Context<'_>) -> bool {
+fn is_pass_requested(context: &Context<'_>) -> bool {
     context.config.passes.iter().any(|name| name == PASS.name)
 }
 
-/// Returns the selectors of the workloads in the same group for which this workload has no anti-affinity rule yet.
-fn missing_selectors<'a>(context: &Context<'a>, subject: &TargetWorkload<'a>) -> Result<Vec<&'a Selector>, Message> {
-    if let Some(large_group) = context.found.large_group(subject.workload) {
+/// Returns the Pod selectors in the target's replica group that its anti-affinity rules do not cover yet.
+fn missing_selectors<'a>(context: &Context<'a>, target: &TargetWorkload<'a>) -> Result<Vec<&'a Selector>, Message> {
+    if let Some(large_group) = context.found.large_group(target.workload) {
         let selector = large_group.selector.as_ref().ok_or_else(|| {
             let count = large_group.workloads;
             msg!("its group has members in {} workloads; give their Pods a label that no others have", count)
         })?;
-        let is_covered = subject.workload.apart.iter().any(|rule| rule.covers(selector));
+        let is_covered = target.workload.apart.iter().any(|rule| rule.covers(selector));
         return Ok(if is_covered { Vec::new() } else { vec![selector] });
     }
-    let members = context.found.group_of(subject.workload)?;
-    if members.iter().map(|member| member.count()).sum::<u32>() < 2 {
+    let group = context.found.group_of(target.workload)?;
+    if group.iter().map(|member| member.count()).sum::<u32>() < 2 {
         return Err("there is one member, so there is nothing to keep apart".into());
     }
     let mut selectors: Vec<&Selector> = Vec::new();
-    for member in &members {
+    for member in &group {
         let selector = pod_selector(member)?;
-        let is_member = |other: &Workload| members.iter().any(|member| member.identity == other.identity);
-        if let Some(other) = context.found.workloads_of(member, selector).find(|other| !is_member(other)) {
+        let is_in_group = |other: &Workload| group.iter().any(|member| member.identity == other.identity);
+        if let Some(other) = context.found.workloads_of(member, selector).find(|other| !is_in_group(other)) {
             return Err(msg!("its selector counts Pods of {} too, which are no members", other.identity));
         }
-        if !subject.workload.has_anti_affinity(member) && !selectors.contains(&selector) {
+        if !target.workload.has_anti_affinity(member) && !selectors.contains(&selector) {
             selectors.push(selector);
         }
     }
@@ -101,18 +101,18 @@ pub(super) fn pod_selector(workload: &Workload) -> Result<&Selector, Message> {
     selector.filter(is_not_empty).ok_or_else(|| msg!("{} has no selector that fits its Pods", workload.identity))
 }
 
-fn anti_affinity_term(pods: &Selector) -> Value {
-    mapping([("labelSelector", selector_to_yaml(pods)), ("topologyKey", pinning::HOSTNAME_LABEL.into())])
+fn anti_affinity_term(selector: &Selector) -> Value {
+    mapping([("labelSelector", selector_to_yaml(selector)), ("topologyKey", pinning::HOSTNAME_LABEL.into())])
 }
 
-/// Makes a Deployment stop a Pod first. With one node per Pod, a surge Pod would have no node to run on.
+/// Sets `maxSurge: 0` on a Deployment: with required anti-affinity, a surge Pod may have no node to run on.
 fn avoid_surge(object: &Object<'_>, workload: &Workload, steps: &mut Steps) -> Result<(), String> {
     match FirstRolloutStep::from_workload(object, workload) {
-        FirstRolloutStep::Stop => {}
-        FirstRolloutStep::Start => {
+        FirstRolloutStep::StopOldPod => {}
+        FirstRolloutStep::SurgeByDefault => {
             disable_surge(steps, "with a node for each Pod, none is left for one that starts before another stops");
         }
-        FirstRolloutStep::ExplicitStart => {
+        FirstRolloutStep::ExplicitSurge => {
             return Err("its strategy starts a new Pod before it stops an old one, and no node would be left for it; \
                         set spec.strategy.rollingUpdate.maxUnavailable to 1"
                 .to_owned());

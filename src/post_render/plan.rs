@@ -36,7 +36,7 @@ pub struct PlannedChange {
     pub before: Option<Box<str>>,
     /// The new value.
     pub after: Option<Box<str>>,
-    /// The reason as a clause, if the values do not make it obvious.
+    /// The reason for the change, if `before` and `after` do not make it obvious.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub why: Option<Message>,
     /// The effect of the change on a running cluster.
@@ -59,7 +59,7 @@ pub struct AddedObject {
 pub struct Skipped {
     /// The name of the pass that skipped the change.
     pub pass: &'static str,
-    /// Why the change was skipped, as a clause for the report.
+    /// The reason why the change was skipped, as the report prints it.
     pub why: Message,
 }
 
@@ -68,7 +68,7 @@ pub struct Skipped {
 pub struct ObjectPlan {
     /// The report entries for the changes, in order.
     pub planned: Vec<PlannedChange>,
-    /// The skipped changes.
+    /// The changes that passes skipped, each with its reason.
     pub left: Vec<Skipped>,
     /// The report entries for the added objects, in order.
     pub added: Vec<AddedObject>,
@@ -78,12 +78,12 @@ pub struct ObjectPlan {
     changed: Option<Node>,
 }
 
-/// Collects what one pass does to one object.
+/// Records the field changes, added objects and skip reasons that one pass produces for one object.
 #[derive(Debug, Default)]
 pub struct Steps {
     changes: Vec<(Change, Effect, Option<Message>)>,
     added: Vec<(Node, Effect)>,
-    left: Vec<Message>,
+    skip_reasons: Vec<Message>,
 }
 
 impl Steps {
@@ -92,9 +92,9 @@ impl Steps {
         self.changes.push((Change::Set(path, Node::generated(value)), effect, None));
     }
 
-    /// Sets a field, with the reason as a clause.
-    pub fn set_because(&mut self, path: FieldPath, value: impl Into<Value>, effect: Effect, why: impl Into<Message>) {
-        self.changes.push((Change::Set(path, Node::generated(value)), effect, Some(why.into())));
+    /// Sets a field, and records the reason for the report.
+    pub fn set_because(&mut self, path: FieldPath, value: impl Into<Value>, effect: Effect, reason: impl Into<Message>) {
+        self.changes.push((Change::Set(path, Node::generated(value)), effect, Some(reason.into())));
     }
 
     /// Removes a field.
@@ -102,9 +102,9 @@ impl Steps {
         self.changes.push((Change::Remove(path), effect, None));
     }
 
-    /// Removes a field, with the reason as a clause.
-    pub fn remove_because(&mut self, path: FieldPath, effect: Effect, why: impl Into<Message>) {
-        self.changes.push((Change::Remove(path), effect, Some(why.into())));
+    /// Removes a field, and records the reason for the report.
+    pub fn remove_because(&mut self, path: FieldPath, effect: Effect, reason: impl Into<Message>) {
+        self.changes.push((Change::Remove(path), effect, Some(reason.into())));
     }
 
     /// Adds an object after the current one. The pass must not add it again when it runs on its own output.
@@ -128,22 +128,22 @@ impl Steps {
         self.changes.iter().any(|(change, effect, _)| *effect > Effect::None && is_new(change))
     }
 
-    /// Drops all changes of the pass if one of them restarts Pods and `risk` returns a reason why a restart is unsafe.
+    /// Drops all changes of the pass if one of them restarts Pods and `restart_risk` reports a risk.
     ///
     /// The changes without a restart are dropped too, because they may depend on the others.
-    pub(super) fn skip_risky_restart(&mut self, object: &Node, risk: impl FnOnce() -> Option<Message>) {
+    pub(super) fn skip_risky_restart(&mut self, object: &Node, restart_risk: impl FnOnce() -> Option<Message>) {
         if !self.restarts_pods(object) {
             return;
         }
-        if let Some(why) = risk() {
+        if let Some(reason) = restart_risk() {
             self.changes.clear();
-            self.skip(why);
+            self.skip(reason);
         }
     }
 
-    /// Records that a change was skipped, with the reason as a clause: `it has no volume for the store`.
-    pub fn skip(&mut self, why: impl Into<Message>) {
-        self.left.push(why.into());
+    /// Records that a change was skipped, with a reason for the report, such as `it has no volume for the store`.
+    pub fn skip(&mut self, reason: impl Into<Message>) {
+        self.skip_reasons.push(reason.into());
     }
 }
 
@@ -153,9 +153,9 @@ impl ObjectPlan {
         let mut steps = Steps::default();
         let current = Object { node: self.changed.as_ref().unwrap_or(object.node), ..object.clone() };
         run(&current, &mut steps);
-        self.left.extend(steps.left.into_iter().map(|why| Skipped { pass, why }));
-        for (change, effect, why) in steps.changes {
-            self.apply(pass, object.node, change, effect, why);
+        self.left.extend(steps.skip_reasons.into_iter().map(|reason| Skipped { pass, why: reason }));
+        for (change, effect, reason) in steps.changes {
+            self.apply(pass, object.node, change, effect, reason);
         }
         for (node, effect) in steps.added {
             self.added.push(AddedObject { pass, identity: Identity::from_object(&node), effect });
@@ -163,13 +163,13 @@ impl ObjectPlan {
         }
     }
 
-    fn apply(&mut self, pass: &'static str, original: &Node, change: Change, effect: Effect, why: Option<Message>) {
+    fn apply(&mut self, pass: &'static str, original: &Node, change: Change, effect: Effect, reason: Option<Message>) {
         let path = change.path().clone();
         let mut next = self.changed.take().unwrap_or_else(|| original.clone());
         let before = next.at(&path).cloned();
         if change.apply(&mut next).is_err() {
-            let why = msg!("`{}` cannot be set: something on the way to it is no mapping", path);
-            self.left.push(Skipped { pass, why });
+            let reason = msg!("`{}` cannot be set: something on the way to it is no mapping", path);
+            self.left.push(Skipped { pass, why: reason });
             self.changed = self.replay(original);
             return;
         }
@@ -182,7 +182,7 @@ impl ObjectPlan {
             let display =
                 |node: Option<&Node>| node.map(|node| format_masked_value(&path, node, before.as_ref()).into());
             let (before, after) = (display(before.as_ref()), display(after.as_ref()));
-            self.planned.push(PlannedChange { pass, path: path.to_string().into(), before, after, why, effect });
+            self.planned.push(PlannedChange { pass, path: path.to_string().into(), before, after, why: reason, effect });
             self.changes.push(change);
         }
         self.changed = Some(next);
@@ -210,9 +210,9 @@ impl ObjectPlan {
         &self.new_objects
     }
 
-    /// Returns the changes relative to the document, given the object's path in it.
-    pub fn in_document(&self, place: &FieldPath) -> impl Iterator<Item = Change> {
-        self.changes.iter().map(|change| change.with_prefix(place))
+    /// Returns the changes with their paths prefixed by `object_path`, the position of the object in its document.
+    pub fn in_document(&self, object_path: &FieldPath) -> impl Iterator<Item = Change> {
+        self.changes.iter().map(|change| change.with_prefix(object_path))
     }
 }
 
@@ -229,7 +229,7 @@ fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -
         return format!("a text of {} lines", text.lines().count());
     }
     let mut text = write::flow(&without_secrets(names().next_back().unwrap_or_default(), node));
-    // In commands and environment variables, only the words that the pass added are known not to be secret.
+    // Commands and environment variables can hold secrets, so mask everything except the tokens that the pass added.
     if let Some(original) =
         original.filter(|_| names().any(|name| matches!(name, "args" | "command" | "env" | "lifecycle")))
     {

@@ -1,6 +1,6 @@
 //! `ports`: aligns node ports with the ports that brokers advertise, and removes internal or unused ports.
 
-use super::subject::TargetWorkload;
+use super::target::TargetWorkload;
 use super::{Context, Effect, Pass, Steps, Trigger};
 use crate::analysis::discovery::{
     Config, DiscoveredComponent, Inventory, ListenPorts, Listener, ObjectPath, Service, ServicePort, TargetPort,
@@ -24,11 +24,11 @@ pub(super) const PASS: Pass = Pass {
 const PORT_OPENING_OPTIONS: [&str; 3] = ["-javaagent", "jmxremote", "jdwp"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let place = ObjectPath { document: context.document, path: object.path.clone() };
-    if let Some(service) = context.found.service_at(&place) {
+    let object_path = ObjectPath { document: context.document, path: object.path.clone() };
+    if let Some(service) = context.found.service_at(&object_path) {
         correct_service(context.found, service, object, steps);
-    } else if let Some(subject) = TargetWorkload::new(context, object) {
-        remove_stale_container_ports(context.found, &subject, object, steps);
+    } else if let Some(target) = TargetWorkload::new(context, object) {
+        remove_stale_container_ports(context.found, &target, object, steps);
     }
 }
 
@@ -48,29 +48,29 @@ fn correct_service(inventory: &Inventory, service: &Service, object: &Object<'_>
     let Some(broker) = inventory.broker_selected_by(service) else { return };
     let Some(workload) = inventory.workload(broker) else { return };
     let external = ExternalService { inventory, service, broker, workload };
-    let closed: Vec<(usize, Listener)> =
+    let internal_ports: Vec<(usize, Listener)> =
         service.ports.iter().filter_map(|port| Some((port.index, external.correct_port(port, steps)?))).collect();
-    remove_service_ports(service, object, closed, steps);
+    remove_service_ports(service, object, internal_ports, steps);
 }
 
 impl ExternalService<'_> {
-    /// Corrects a port. Returns its listener if the port is internal and should be removed.
+    /// Aligns a client port's `nodePort`. For a replication or Raft port that should be removed, returns its listener.
     fn correct_port(&self, port: &ServicePort, steps: &mut Steps) -> Option<Listener> {
         let number = self.target_port(port)?;
         let label = port.name.as_ref().map_or_else(|| port.port.to_string(), |name| format!("{} ({name})", port.port));
         match self.listener_on_port(number) {
             Ok(Some(listener)) if listener.is_internal() => match self.check_port_removable(listener) {
                 Ok(()) => return Some(listener),
-                Err(why) => steps.skip(msg!("port {} stays open outside: {}", label, why)),
+                Err(reason) => steps.skip(msg!("port {} stays open outside: {}", label, reason)),
             },
             // On the host network, the broker advertises its node's address and listens there itself.
             Ok(Some(Listener::Main | Listener::Vip)) | Err(_) if self.workload.is_on_host_network => {}
             Ok(Some(Listener::Main | Listener::Vip)) => self.align_node_port(port, number, &label, steps),
-            Err(why) if number == DLEDGER || is_internal_name(port) => {
-                steps.skip(msg!("port {} may be for members of the group only, but {}", label, why));
+            Err(reason) if number == DLEDGER || has_internal_port_name(port) => {
+                steps.skip(msg!("port {} may be for members of the group only, but {}", label, reason));
             }
-            Err(why) if port.node_port.as_ref().is_some_and(|node_port| node_port.value != number) => {
-                steps.skip(msg!("port {} may not be the one that clients are told: {}", label, why));
+            Err(reason) if port.node_port.as_ref().is_some_and(|node_port| node_port.value != number) => {
+                steps.skip(msg!("port {} may not be the one that clients are told: {}", label, reason));
             }
             Ok(_) | Err(_) => {}
         }
@@ -85,14 +85,14 @@ impl ExternalService<'_> {
     }
 
     /// Returns which broker listener uses a port, if it is the same in all selected Pods; `None` otherwise.
-    fn listener_on_port(&self, number: u16) -> Result<Option<Listener>, Message> {
-        let pods = self.service.ordinal(self.workload).map_or_else(|| ordinals(self.workload), |ordinal| vec![ordinal]);
-        let listens: Option<Vec<ListenPorts>> =
+    fn listener_on_port(&self, container_port: u16) -> Result<Option<Listener>, Message> {
+        let pods = self.service.ordinal(self.workload).map_or_else(|| pod_ordinals(self.workload), |ordinal| vec![ordinal]);
+        let listen_ports: Option<Vec<ListenPorts>> =
             pods.into_iter().map(|ordinal| self.inventory.listen_ports(self.broker, ordinal)).collect();
-        let listens = listens.ok_or_else(|| self.broker.why_ports_are_unknown())?;
+        let listen_ports = listen_ports.ok_or_else(|| self.broker.why_ports_are_unknown())?;
         let listener_of =
-            |pod: &ListenPorts| pod.iter().find(|(_, port)| *port == number).map(|(listener, _)| *listener);
-        let mut all = listens.iter().map(listener_of);
+            |pod: &ListenPorts| pod.iter().find(|(_, port)| *port == container_port).map(|(listener, _)| *listener);
+        let mut all = listen_ports.iter().map(listener_of);
         let first = all.next().flatten();
         Ok(first.filter(|_| all.all(|other| other == first)))
     }
@@ -118,8 +118,8 @@ impl ExternalService<'_> {
         Ok(())
     }
 
-    /// Returns true if a host name refers to this Service. `b-0.mq` is Service b-0 in namespace mq, unless mq is the
-    /// headless Service of Pod b-0.
+    /// Returns true if a host name refers to this Service. `b-0.mq` means Service `b-0` in namespace `mq`, unless a
+    /// headless Service named `mq` exists; then it means Pod `b-0`.
     fn is_service_host(&self, host: &str) -> bool {
         let name = &self.service.identity.name;
         match host.split_once('.') {
@@ -131,80 +131,80 @@ impl ExternalService<'_> {
     }
 
     /// Sets the node port to the broker's own port, because a broker cannot advertise another one.
-    fn align_node_port(&self, port: &ServicePort, number: u16, label: &str, steps: &mut Steps) {
+    fn align_node_port(&self, port: &ServicePort, container_port: u16, port_label: &str, steps: &mut Steps) {
         let Self { inventory, service, broker, workload } = self;
         if service.kind.as_str() != "NodePort"
-            || port.node_port.as_ref().is_some_and(|node_port| node_port.value == number)
+            || port.node_port.as_ref().is_some_and(|node_port| node_port.value == container_port)
         {
             return;
         }
         if service.ordinal(workload).is_none() && workload.count() > 1 {
-            let why = "several brokers stand behind one node port; each needs a Service of its own";
-            return steps.skip(msg!("port {} stays as it is: {}", label, why));
+            let reason = "several brokers stand behind one node port; each needs a Service of its own";
+            return steps.skip(msg!("port {} stays as it is: {}", port_label, reason));
         }
         let range = DEFAULT_NODE_PORT_RANGE;
-        if !range.contains(number) {
+        if !range.contains(container_port) {
             return steps.skip(msg!(
                 "port {} cannot be reached from outside: clients are told {}, which is no node port ({} to {}); write the \
                  node port as `listenPort` into the config file of the broker",
-                label,
-                number,
+                port_label,
+                container_port,
                 range.first,
                 range.last
             ));
         }
-        if let Some(owner) = inventory.node_ports.get(&number).filter(|owner| **owner != service.identity) {
-            return steps.skip(msg!("port {} cannot be {} on the nodes, which {} has", label, number, owner));
+        if let Some(owner) = inventory.node_ports.get(&container_port).filter(|owner| **owner != service.identity) {
+            return steps.skip(msg!("port {} cannot be {} on the nodes, which {} has", port_label, container_port, owner));
         }
         let path = FieldPath::from(["spec", "ports"]).index(port.index).key("nodePort");
-        let why = msg!("name servers tell clients port {} of the {}", number, broker.role.as_str());
-        steps.set_because(path, i64::from(number), Effect::None, why);
+        let reason = msg!("name servers tell clients port {} of the {}", container_port, broker.role.as_str());
+        steps.set_because(path, i64::from(container_port), Effect::None, reason);
     }
 }
 
-fn is_internal_name(port: &ServicePort) -> bool {
+fn has_internal_port_name(port: &ServicePort) -> bool {
     let name = port.name.as_deref().unwrap_or_default().to_ascii_lowercase();
     ["dledger", "dleger", "raft"].iter().any(|word| name.contains(word)) || name == "ha"
 }
 
-fn ordinals(workload: &Workload) -> Vec<u32> {
+fn pod_ordinals(workload: &Workload) -> Vec<u32> {
     if workload.is_stateful() { (0..workload.pods()).collect() } else { vec![0] }
 }
 
 /// Removes internal ports from a Service.
-fn remove_service_ports(service: &Service, object: &Object<'_>, closed: Vec<(usize, Listener)>, steps: &mut Steps) {
+fn remove_service_ports(service: &Service, object: &Object<'_>, internal_ports: Vec<(usize, Listener)>, steps: &mut Steps) {
     let list = FieldPath::from(["spec", "ports"]);
     let count = object.node.at(&list).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
-    if !closed.is_empty() && closed.len() == count {
+    if !internal_ports.is_empty() && internal_ports.len() == count {
         let kind = &service.kind.value;
         return steps
             .skip(msg!("all its ports are for members of the group only; make it no {}, or take it out", kind));
     }
     // Removal runs from the end, so that earlier indexes stay valid.
-    for (index, listener) in closed.into_iter().rev() {
-        let why = format!("the {} is for members of the group only", listener.as_str());
-        steps.remove_because(list.clone().index(index), Effect::None, why);
+    for (index, listener) in internal_ports.into_iter().rev() {
+        let reason = format!("the {} is for members of the group only", listener.as_str());
+        steps.remove_because(list.clone().index(index), Effect::None, reason);
     }
 }
 
 /// Removes container ports that nothing listens on.
 fn remove_stale_container_ports(
     inventory: &Inventory,
-    subject: &TargetWorkload<'_>,
+    target: &TargetWorkload<'_>,
     object: &Object<'_>,
     steps: &mut Steps,
 ) {
-    let containers = subject.containers(object);
+    let containers = target.containers(object);
     for (component, container, node) in &containers {
         let is_shared = containers.iter().filter(|(_, other, _)| other.path == container.path).count() > 1;
-        let listens = ordinals(subject.workload).into_iter().map(|ordinal| inventory.listen_ports(component, ordinal));
-        let Some(listens) = listens.collect::<Option<Vec<ListenPorts>>>().filter(|_| !is_shared) else { continue };
-        let stale = ports_without_listener(*node, &listens);
+        let listen_ports = pod_ordinals(target.workload).into_iter().map(|ordinal| inventory.listen_ports(component, ordinal));
+        let Some(listen_ports) = listen_ports.collect::<Option<Vec<ListenPorts>>>().filter(|_| !is_shared) else { continue };
+        let stale_ports = ports_without_listener(*node, &listen_ports);
         match port_opening_option(node) {
-            Some(option) if !stale.is_empty() => {
+            Some(option) if !stale_ports.is_empty() => {
                 steps.skip(msg!("ports of container {} stay: `{}` can open some", container.name, option));
             }
-            _ => remove_unreferenced_ports(inventory, subject, *node, &container.path, stale, steps),
+            _ => remove_unreferenced_ports(inventory, target, *node, &container.path, stale_ports, steps),
         }
     }
 }
@@ -213,53 +213,53 @@ fn remove_stale_container_ports(
 type DeclaredPort<'a> = (usize, Option<&'a str>, u16);
 
 /// Returns the declared ports on which no Pod listens, the last one first.
-fn ports_without_listener<'a>(node: Container<'a>, listens: &[ListenPorts]) -> Vec<DeclaredPort<'a>> {
-    let ports = node.ports();
+fn ports_without_listener<'a>(container: Container<'a>, listen_ports: &[ListenPorts]) -> Vec<DeclaredPort<'a>> {
+    let ports = container.ports();
     let port = |(index, port): (usize, &'a Node)| {
         let Value::Int(number) = port.get("containerPort")?.value else { return None };
         Some((index, port.get("name").and_then(Node::as_str), u16::try_from(number).ok()?))
     };
-    let is_open = |number: u16| listens.iter().flatten().any(|(_, port)| *port == number);
+    let is_open = |number: u16| listen_ports.iter().flatten().any(|(_, port)| *port == number);
     ports.iter().enumerate().rev().filter_map(port).filter(|(_, _, number)| !is_open(*number)).collect()
 }
 
 fn remove_unreferenced_ports(
     inventory: &Inventory,
-    subject: &TargetWorkload<'_>,
-    node: Container<'_>,
-    container: &FieldPath,
-    stale: Vec<DeclaredPort<'_>>,
+    target: &TargetWorkload<'_>,
+    container: Container<'_>,
+    container_path: &FieldPath,
+    stale_ports: Vec<DeclaredPort<'_>>,
     steps: &mut Steps,
 ) {
-    let is_used = |name: Option<&str>| name.is_some_and(|name| is_referenced(inventory, subject.workload, &node, name));
-    let (used, unused): (Vec<_>, Vec<_>) = stale.into_iter().partition(|(_, name, _)| is_used(*name));
+    let is_used = |name: Option<&str>| name.is_some_and(|name| is_referenced(inventory, target.workload, &container, name));
+    let (used, unused): (Vec<_>, Vec<_>) = stale_ports.into_iter().partition(|(_, name, _)| is_used(*name));
     for (_, name, number) in used {
         let name = name.unwrap_or_default();
         steps.skip(msg!("port {} stays, though nothing listens on it: `{}` is used", number, name));
     }
-    let list = container.clone().key("ports");
-    let count = node.ports().len();
+    let list = container_path.clone().key("ports");
+    let count = container.ports().len();
     if !unused.is_empty() && unused.len() == count {
         // The API server drops an empty list, so diff tools would report a permanent difference.
         let numbers: Vec<String> = unused.iter().rev().map(|(_, _, number)| number.to_string()).collect();
-        return steps.remove_because(list, subject.effect, msg!("nothing listens on {}", numbers.join(", ")));
+        return steps.remove_because(list, target.effect, msg!("nothing listens on {}", numbers.join(", ")));
     }
     for (index, _, number) in unused {
-        steps.remove_because(list.clone().index(index), subject.effect, msg!("nothing listens on {}", number));
+        steps.remove_because(list.clone().index(index), target.effect, msg!("nothing listens on {}", number));
     }
 }
 
-fn port_opening_option(node: &Node) -> Option<&'static str> {
-    PORT_OPENING_OPTIONS.into_iter().find(|option| launch_strings(node).any(|text| text.contains(option)))
+fn port_opening_option(container: &Node) -> Option<&'static str> {
+    PORT_OPENING_OPTIONS.into_iter().find(|option| launch_strings(container).any(|text| text.contains(option)))
 }
 
 /// Returns true if a Service, a probe or a lifecycle hook refers to a port by this name.
-fn is_referenced(inventory: &Inventory, workload: &Workload, node: &Node, name: &str) -> bool {
-    let target = TargetPort::Name(name.to_owned());
+fn is_referenced(inventory: &Inventory, workload: &Workload, container: &Node, port_name: &str) -> bool {
+    let target = TargetPort::Name(port_name.to_owned());
     let by_service =
         inventory.services_of(workload).flat_map(|service| &service.ports).any(|port| port.target == target);
     let by_probe = ["startupProbe", "livenessProbe", "readinessProbe", "lifecycle"].iter().any(|field| {
-        node.get(field).is_some_and(|probe| crate::yaml::write::flow(probe).contains(&format!("\"{name}\"")))
+        container.get(field).is_some_and(|probe| crate::yaml::write::flow(probe).contains(&format!("\"{port_name}\"")))
     });
     by_service || by_probe
 }

@@ -2,7 +2,7 @@
 //!
 //! Existing files belong to the user that wrote them, so a server that already runs as another user keeps that user.
 
-use super::subject::TargetWorkload;
+use super::target::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
 use crate::analysis::discovery::volume::{self, Mount, VolumeSource};
 use crate::analysis::discovery::{Config, Container, DiscoveredComponent, Image, Inventory};
@@ -24,78 +24,78 @@ const IMAGE_UID: i64 = 3000;
 const IMAGE_HOME_DIR: &str = "/home/rocketmq";
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = TargetWorkload::new(context, object) else { return };
-    let mut seen: Vec<&FieldPath> = Vec::new();
+    let Some(target) = TargetWorkload::new(context, object) else { return };
+    let mut seen_paths: Vec<&FieldPath> = Vec::new();
     let mut runs_as_image_user = false;
-    for (component, container, node) in subject.containers(object) {
-        if seen.contains(&&container.path) {
+    for (component, container, container_spec) in target.containers(object) {
+        if seen_paths.contains(&&container.path) {
             continue;
         }
-        seen.push(&container.path);
-        let target = TargetContainer { subject: &subject, container, node };
-        target.set_seccomp_profile(steps);
-        match target.user() {
+        seen_paths.push(&container.path);
+        let server = TargetContainer { target: &target, container, container_spec };
+        server.set_seccomp_profile(steps);
+        match server.user() {
             Ok(user) => {
-                runs_as_image_user |= user == User::Image || user == User::Explicit;
-                target.set_user(user, steps);
-                target.drop_privileges(steps);
-                if user != User::Other {
-                    target.set_read_only_root(context.found, component, steps);
+                runs_as_image_user |= user == ContainerUser::ImageDefault || user == ContainerUser::ExplicitImageUid;
+                server.set_user(user, steps);
+                server.drop_privileges(steps);
+                if user != ContainerUser::Other {
+                    server.set_read_only_root(context.found, component, steps);
                 }
             }
             Err(why) => steps.skip(msg!("container {} keeps its user and rights: {}", container.name, why)),
         }
     }
     if runs_as_image_user {
-        set_fs_group(&subject, object, steps);
+        set_fs_group(&target, object, steps);
     }
 }
 
 /// The user that a container runs as.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum User {
+enum ContainerUser {
     /// The image's user, by default.
-    Image,
+    ImageDefault,
     /// The image's user, set explicitly with `runAsUser`.
-    Explicit,
+    ExplicitImageUid,
     /// Another non-root user.
     Other,
 }
 
 /// The container that is being hardened.
 struct TargetContainer<'a> {
-    subject: &'a TargetWorkload<'a>,
+    target: &'a TargetWorkload<'a>,
     container: &'a Container,
-    node: view::Container<'a>,
+    container_spec: view::Container<'a>,
 }
 
 impl TargetContainer<'_> {
     /// Returns a `securityContext` field of the container, or else of its Pod.
     fn effective_security_field(&self, field: &str) -> Option<&Value> {
-        let node = self.node.security_context(field).or_else(|| self.subject.spec.security_context(field));
+        let node = self.container_spec.security_context(field).or_else(|| self.target.spec.security_context(field));
         node.map(|node| &node.value).filter(|value| **value != Value::Null)
     }
 
-    fn set_security_field(&self, field: &[&str], value: impl Into<Value>, steps: &mut Steps) {
-        let path = field.iter().fold(self.container.path.clone().key("securityContext"), |path, name| path.key(*name));
-        steps.set(path, value, self.subject.effect);
+    fn set_security_field(&self, field_path: &[&str], value: impl Into<Value>, steps: &mut Steps) {
+        let path = field_path.iter().fold(self.container.path.clone().key("securityContext"), |path, name| path.key(*name));
+        steps.set(path, value, self.target.effect);
     }
 
-    fn user(&self) -> Result<User, Message> {
-        if self.node.security_context("privileged").is_some_and(|flag| flag.value == Value::Bool(true)) {
+    fn user(&self) -> Result<ContainerUser, Message> {
+        if self.container_spec.security_context("privileged").is_some_and(|flag| flag.value == Value::Bool(true)) {
             return Err("it is privileged".into());
         }
         match self.effective_security_field("runAsUser") {
-            Some(Value::Int(IMAGE_UID)) => Ok(User::Explicit),
+            Some(Value::Int(IMAGE_UID)) => Ok(ContainerUser::ExplicitImageUid),
             Some(Value::Int(0)) => {
                 let why = "it runs as root, and what root wrote another user cannot open";
                 Err(self
                     .persistent_mount_path()
                     .map_or_else(|| why.into(), |path| msg!("{}: {}", Message::from(why), path)))
             }
-            Some(_) => Ok(User::Other),
+            Some(_) => Ok(ContainerUser::Other),
             None => match self.container.image.as_deref() {
-                Some(image) if image.is_official() => Ok(User::Image),
+                Some(image) if image.is_official() => Ok(ContainerUser::ImageDefault),
                 Some(image) => Err(msg!("the user of `{}` is not known", image.reference)),
                 None => Err("it has no image".into()),
             },
@@ -105,12 +105,12 @@ impl TargetContainer<'_> {
     /// Returns the path of a mount whose files outlive the Pod.
     fn persistent_mount_path(&self) -> Option<&str> {
         let is_persistent =
-            |mount: &&Mount| self.subject.workload.volume(mount).is_some_and(|volume| volume.source.is_persistent());
+            |mount: &&Mount| self.target.workload.volume(mount).is_some_and(|volume| volume.source.is_persistent());
         self.container.mounts.iter().find(is_persistent).map(|mount| mount.path.as_str())
     }
 
-    fn set_user(&self, user: User, steps: &mut Steps) {
-        if user == User::Image {
+    fn set_user(&self, user: ContainerUser, steps: &mut Steps) {
+        if user == ContainerUser::ImageDefault {
             self.set_security_field(&["runAsUser"], IMAGE_UID, steps);
             if self.effective_security_field("runAsGroup").is_none() {
                 self.set_security_field(&["runAsGroup"], IMAGE_UID, steps);
@@ -122,18 +122,18 @@ impl TargetContainer<'_> {
     }
 
     fn drop_privileges(&self, steps: &mut Steps) {
-        if self.node.security_context("allowPrivilegeEscalation").is_none() {
+        if self.container_spec.security_context("allowPrivilegeEscalation").is_none() {
             self.set_security_field(&["allowPrivilegeEscalation"], false, steps);
         }
-        let lists = |field: &str| {
+        let capabilities = |field: &str| {
             let list =
-                self.node.security_context("capabilities").and_then(|all| all.get(field)).and_then(Node::as_sequence);
+                self.container_spec.security_context("capabilities").and_then(|all| all.get(field)).and_then(Node::as_sequence);
             list.unwrap_or_default().iter().filter_map(Node::as_str).map(str::to_ascii_uppercase).collect::<Vec<_>>()
         };
-        if !lists("add").is_empty() {
+        if !capabilities("add").is_empty() {
             return steps.skip(msg!("container {} keeps its capabilities: it asks for some", self.container.name));
         }
-        if !lists("drop").contains(&"ALL".to_owned()) {
+        if !capabilities("drop").contains(&"ALL".to_owned()) {
             self.set_security_field(&["capabilities", "drop"], list(["ALL".into()]), steps);
         }
     }
@@ -145,7 +145,7 @@ impl TargetContainer<'_> {
     }
 
     fn set_read_only_root(&self, inventory: &Inventory, component: &DiscoveredComponent, steps: &mut Steps) {
-        if self.node.security_context("readOnlyRootFilesystem").is_some() {
+        if self.container_spec.security_context("readOnlyRootFilesystem").is_some() {
             return;
         }
         match self.writable_root_reason(inventory, component) {
@@ -175,7 +175,7 @@ impl TargetContainer<'_> {
             let text = entry.get("value").and_then(Node::as_str).unwrap_or_default();
             text.contains("user.home") || text.contains("logback")
         };
-        let entries = self.node.env();
+        let entries = self.container_spec.env();
         if entries.iter().any(moves_logs) || self.container.image.as_deref().and_then(Image::version).is_none() {
             return Some("where it writes its logs is not known".into());
         }
@@ -185,46 +185,46 @@ impl TargetContainer<'_> {
 
     fn is_writable(&self, path: &str) -> bool {
         let Some(mount) = volume::mount_of(&self.container.mounts, path) else { return false };
-        let volume = self.subject.workload.volume(mount);
+        let volume = self.target.workload.volume(mount);
         let is_storage = |source: &VolumeSource| source.is_persistent() || *source == VolumeSource::EmptyDir;
         !mount.is_read_only && volume.is_some_and(|volume| is_storage(&volume.source))
     }
 }
 
-/// Returns the directories of a broker's store.
-fn store_directories(setting: impl Fn(&str) -> Option<String>) -> Vec<String> {
-    let root = setting("storePathRootDir").unwrap_or_else(|| format!("{IMAGE_HOME_DIR}/store"));
-    let more = ["storePathCommitLog", "storePathDLedgerCommitLog", "storePathEpochFile", "storePathBrokerIdentity"];
-    [root].into_iter().chain(more.into_iter().filter_map(setting)).map(|path| path.trim().to_owned()).collect()
+/// Returns the directories of a broker's message store. `config_value` looks up a key in the broker's config file.
+fn store_directories(config_value: impl Fn(&str) -> Option<String>) -> Vec<String> {
+    let root = config_value("storePathRootDir").unwrap_or_else(|| format!("{IMAGE_HOME_DIR}/store"));
+    let path_keys = ["storePathCommitLog", "storePathDLedgerCommitLog", "storePathEpochFile", "storePathBrokerIdentity"];
+    [root].into_iter().chain(path_keys.into_iter().filter_map(config_value)).map(|path| path.trim().to_owned()).collect()
 }
 
 /// Sets `fsGroup` to the image's group, unless another container uses the same PVCs.
-fn set_fs_group(subject: &TargetWorkload<'_>, object: &Object<'_>, steps: &mut Steps) {
-    if subject.spec.security_context("fsGroup").is_some() {
+fn set_fs_group(target: &TargetWorkload<'_>, object: &Object<'_>, steps: &mut Steps) {
+    if target.spec.security_context("fsGroup").is_some() {
         return;
     }
-    let claims = subject.workload.volumes.iter().filter(|volume| matches!(volume.source, VolumeSource::Claim(_)));
-    let claims: Vec<&str> = claims.map(|volume| volume.name.as_str()).collect();
-    if claims.is_empty() {
+    let pvc_volumes = target.workload.volumes.iter().filter(|volume| matches!(volume.source, VolumeSource::Claim(_)));
+    let pvc_volumes: Vec<&str> = pvc_volumes.map(|volume| volume.name.as_str()).collect();
+    if pvc_volumes.is_empty() {
         return;
     }
-    let servers: Vec<&Node> = subject.containers(object).into_iter().map(|(_, _, node)| node.node()).collect();
-    let all = subject.spec.containers_with_paths(&subject.path);
-    let others = all
+    let servers: Vec<&Node> = target.containers(object).into_iter().map(|(_, _, node)| node.node()).collect();
+    let all = target.spec.containers_with_paths(&target.path);
+    let other_containers = all
         .iter()
         .map(|(_, node)| *node)
         .filter(|node| !servers.iter().any(|server| std::ptr::eq(*server, node.node())));
-    let uses_claim = |node: view::Container<'_>| {
+    let mounts_pvc = |node: view::Container<'_>| {
         let mounts = node.volume_mounts();
         let names = mounts.iter().filter_map(|mount| mount.get("name").and_then(Node::as_str));
-        names.into_iter().any(|name| claims.contains(&name))
+        names.into_iter().any(|name| pvc_volumes.contains(&name))
     };
-    if others.into_iter().any(uses_claim) {
+    if other_containers.into_iter().any(mounts_pvc) {
         return steps.skip("fsGroup stays open: another container uses the same claim");
     }
-    let path = subject.path.clone().key("securityContext");
-    steps.set(path.clone().key("fsGroup"), IMAGE_UID, subject.effect);
-    if subject.spec.security_context("fsGroupChangePolicy").is_none() {
-        steps.set(path.key("fsGroupChangePolicy"), "OnRootMismatch", subject.effect);
+    let path = target.path.clone().key("securityContext");
+    steps.set(path.clone().key("fsGroup"), IMAGE_UID, target.effect);
+    if target.spec.security_context("fsGroupChangePolicy").is_none() {
+        steps.set(path.key("fsGroupChangePolicy"), "OnRootMismatch", target.effect);
     }
 }

@@ -9,15 +9,15 @@ use crate::k8s::documents::Object;
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::{FieldPath, Node, Value, mapping};
 
-/// The first step of a rollout.
+/// Whether a rollout first stops an old Pod or first starts a new (surge) Pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum FirstRolloutStep {
     /// An old Pod stops.
-    Stop,
+    StopOldPod,
     /// A new Pod starts, by default.
-    Start,
+    SurgeByDefault,
     /// A new Pod starts, because the manifest specifies that.
-    ExplicitStart,
+    ExplicitSurge,
 }
 
 impl FirstRolloutStep {
@@ -26,33 +26,33 @@ impl FirstRolloutStep {
         let field = |name: &str| strategy.and_then(|strategy| strategy.get(name));
         if workload.kind() != Some(WorkloadKind::Deployment) || field("type").and_then(Node::as_str) == Some("Recreate")
         {
-            return Self::Stop;
+            return Self::StopOldPod;
         }
-        match field("rollingUpdate").filter(|rolling| rolling.value != Value::Null) {
-            Some(rolling) if allows_unavailable(rolling, workload.count()) => Self::Stop,
-            Some(_) => Self::ExplicitStart,
-            None => Self::Start,
+        match field("rollingUpdate").filter(|rolling_update| rolling_update.value != Value::Null) {
+            Some(rolling_update) if allows_unavailable(rolling_update, workload.count()) => Self::StopOldPod,
+            Some(_) => Self::ExplicitSurge,
+            None => Self::SurgeByDefault,
         }
     }
 }
 
 /// Returns true if `maxUnavailable` allows at least one unavailable Pod.
-fn allows_unavailable(rolling: &Node, count: u32) -> bool {
-    match rolling.get("maxUnavailable").map(|amount| &amount.value) {
+fn allows_unavailable(rolling_update: &Node, replicas: u32) -> bool {
+    match rolling_update.get("maxUnavailable").map(|amount| &amount.value) {
         Some(Value::Int(amount)) => *amount > 0,
         Some(Value::String(text)) => {
             let percent = text.strip_suffix('%').and_then(|text| text.parse::<u32>().ok());
-            percent.is_some_and(|percent| u64::from(count) * u64::from(percent) >= 100)
+            percent.is_some_and(|percent| u64::from(replicas) * u64::from(percent) >= 100)
         }
         // The default is 25%, rounded down.
-        _ => count >= 4,
+        _ => replicas >= 4,
     }
 }
 
 /// Makes a Deployment stop a Pod before it starts another.
-pub(super) fn disable_surge(steps: &mut Steps, why: &str) {
-    let one_by_one = mapping([("maxSurge", Value::Int(0)), ("maxUnavailable", Value::Int(1))]);
-    steps.set_because(FieldPath::from(["spec", "strategy", "rollingUpdate"]), one_by_one, Effect::None, why);
+pub(super) fn disable_surge(steps: &mut Steps, reason: &str) {
+    let no_surge = mapping([("maxSurge", Value::Int(0)), ("maxUnavailable", Value::Int(1))]);
+    steps.set_because(FieldPath::from(["spec", "strategy", "rollingUpdate"]), no_surge, Effect::None, reason);
 }
 
 /// Makes a single-Pod broker or controller Deployment stop its old Pod before the new one needs the same store.
@@ -66,11 +66,11 @@ pub(super) fn prevent_concurrent_store_use(context: &Context<'_>, object: &Objec
         return;
     }
     match FirstRolloutStep::from_workload(object, workload) {
-        FirstRolloutStep::Stop => {}
-        FirstRolloutStep::Start => {
+        FirstRolloutStep::StopOldPod => {}
+        FirstRolloutStep::SurgeByDefault => {
             disable_surge(steps, "the new Pod needs the store of the old one, and could wait for it for ever");
         }
-        FirstRolloutStep::ExplicitStart => steps.skip_risky_restart(object.node, || {
+        FirstRolloutStep::ExplicitSurge => steps.skip_risky_restart(object.node, || {
             Some(
                 "its strategy starts the new Pod before it stops the old one, and both need one store; set \
                  spec.strategy.type to Recreate"

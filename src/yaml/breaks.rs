@@ -122,29 +122,29 @@ fn decode_block_scalar(raw: &str) -> Option<String> {
     let indent = lines()
         .find(|(line, _)| leading_spaces(line) < line.len())
         .map_or(usize::MAX, |(line, _)| leading_spaces(line));
-    let (mut out, mut last, mut empty, mut was_indented) = (String::new(), String::new(), String::new(), false);
+    let (mut out, mut last_break, mut blank_lines, mut was_indented) = (String::new(), String::new(), String::new(), false);
     for (line, end) in lines() {
         let text = line.get(leading_spaces(line).min(indent)..)?;
         let end: String = end.chars().map(normalize_break).collect();
         if text.is_empty() {
-            empty.push_str(&end);
+            blank_lines.push_str(&end);
             continue;
         }
         let is_indented = text.starts_with(is_space_or_tab);
-        let is_folded = indicators.starts_with('>') && last == "\n" && !was_indented && !is_indented;
-        out.push_str(match (is_folded, empty.as_str()) {
+        let is_folded = indicators.starts_with('>') && last_break == "\n" && !was_indented && !is_indented;
+        out.push_str(match (is_folded, blank_lines.as_str()) {
             (true, "") => " ",
             (true, _) => "",
-            (false, _) => &last,
+            (false, _) => &last_break,
         });
-        out.push_str(&empty);
+        out.push_str(&blank_lines);
         out.push_str(text);
-        (last, was_indented) = (end, is_indented);
-        empty.clear();
+        (last_break, was_indented) = (end, is_indented);
+        blank_lines.clear();
     }
     Some(match indicators.chars().last() {
         Some('-') => out,
-        Some('+') => out + &last + &empty,
-        _ => out + &last,
+        Some('+') => out + &last_break + &blank_lines,
+        _ => out + &last_break,
     })
 }

@@ -15,17 +15,17 @@ pub(super) struct ParseError {
     pub(super) message: Box<Message>,
     pub(super) help: &'static str,
     /// For a duplicate key, the range of its first occurrence.
-    first: Option<Range<usize>>,
+    first_occurrence: Option<Range<usize>>,
 }
 
 impl ParseError {
     pub(super) fn new(range: Range<usize>, message: impl Into<Message>, help: &'static str) -> Self {
-        Self { range, message: Box::new(message.into()), help, first: None }
+        Self { range, message: Box::new(message.into()), help, first_occurrence: None }
     }
 
-    pub(super) fn duplicate_key(key: &str, range: Range<usize>, first: Range<usize>) -> Self {
+    pub(super) fn duplicate_key(key: &str, range: Range<usize>, first_occurrence: Range<usize>) -> Self {
         let error = Self::new(range, msg!("the key `{}` stands twice in one mapping", key), "keep one of the two");
-        Self { first: Some(first), ..error }
+        Self { first_occurrence: Some(first_occurrence), ..error }
     }
 
     /// Shifts the range by `start`, converting offsets in a substring to offsets in the full text.
@@ -35,22 +35,22 @@ impl ParseError {
 
     pub(super) fn into_diagnostic(self, source: SourceId) -> Diagnostic {
         let locate = |range: Range<usize>| Location { source, span: Span::new(range.start, range.end) };
-        let code = if self.first.is_some() { code::DUPLICATE_KEY } else { code::INVALID_YAML };
+        let code = if self.first_occurrence.is_some() { code::DUPLICATE_KEY } else { code::INVALID_YAML };
         Diagnostic::error(code, *self.message)
             .at(locate(self.range))
-            .label(self.first.map(locate), "it stands here first")
+            .label(self.first_occurrence.map(locate), "it stands here first")
             .help(self.help)
     }
 }
 
-/// Converts an error from the parser, whose input started at offset `base` of `text`.
-pub(super) fn from_scan_error(error: &ScanError, text: &str, base: usize) -> ParseError {
-    let input = text.get(base..).unwrap_or_default();
+/// Converts an error from the parser, whose input started at offset `input_start` of `text`.
+pub(super) fn from_scan_error(error: &ScanError, text: &str, input_start: usize) -> ParseError {
+    let input = text.get(input_start..).unwrap_or_default();
     let marker = error.marker();
     let offset = marker.byte_offset().unwrap_or_else(|| input.chars().take(marker.index()).map(char::len_utf8).sum());
     let (message, help) = message_and_help(error.kind());
     let message = message.map_or_else(|| parser_message(error), str::to_owned);
-    let position = error_offset(error.kind(), text, base.saturating_add(offset));
+    let position = error_offset(error.kind(), text, input_start.saturating_add(offset));
     let is_key_error = matches!(
         error.kind(),
         ErrorKind::MappingValueNotAllowed

@@ -46,10 +46,10 @@ pub(super) fn read(
     range: Range<usize>,
     mut sink: impl FnMut(SpannedEvent<'_>) -> Result<(), ParseError>,
 ) -> Result<(), ParseError> {
-    let base = range.start;
+    let input_start = range.start;
     let original = with_final_newline(text.get(range.clone()).unwrap_or_default());
     let has_unicode_breaks =
-        check_characters(&original, base)? && !is_leading_json(text.get(..base).unwrap_or_default(), &original);
+        check_characters(&original, input_start)? && !is_leading_json(text.get(..input_start).unwrap_or_default(), &original);
     let input =
         if has_unicode_breaks { breaks::replace_unicode_breaks(&original).into() } else { Cow::Borrowed(&*original) };
     let options = granit_parser::options! {
@@ -61,14 +61,14 @@ pub(super) fn read(
         block_nesting_limit: MAX_DEPTH,
     };
     let original = has_unicode_breaks.then_some(&*original);
-    let mut reader = Reader { input: &input, original, base, end: range.end, flow_stack: Vec::new(), last: 0 };
+    let mut converter = EventConverter { input: &input, original, input_start, end: range.end, flow_stack: Vec::new(), previous_end: 0 };
     for parsed in Parser::new_from_str_with_options(&input, options) {
-        let (parsed, span) = parsed.map_err(|error| error::from_scan_error(&error, text, base))?;
+        let (parsed, span) = parsed.map_err(|error| error::from_scan_error(&error, text, input_start))?;
         if matches!(parsed, Parsed::DocumentEnd) {
             break;
         }
-        if let Some(item) = reader.convert_event(parsed, &span)? {
-            sink(item)?;
+        if let Some(spanned) = converter.convert_event(parsed, &span)? {
+            sink(spanned)?;
         }
     }
     Ok(())
@@ -79,21 +79,22 @@ fn with_final_newline(input: &str) -> Cow<'_, str> {
     if input.is_empty() || input.ends_with('\n') { input.into() } else { format!("{input}\n").into() }
 }
 
-struct Reader<'a> {
+/// Converts parser events to [`SpannedEvent`]s, and rejects input that Kubernetes would read differently.
+struct EventConverter<'a> {
     input: &'a str,
     /// The input before Unicode line breaks were replaced, or `None` if none were replaced.
     original: Option<&'a str>,
-    base: usize,
+    input_start: usize,
     end: usize,
     /// For each open collection, whether it is in flow style.
     flow_stack: Vec<bool>,
     /// The end offset of the previous event.
-    last: usize,
+    previous_end: usize,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> EventConverter<'a> {
     fn convert_event(&mut self, parsed: Parsed<'a>, span: &Span) -> Result<Option<SpannedEvent<'a>>, ParseError> {
-        let range = span.byte_range().unwrap_or(self.last..self.last);
+        let range = span.byte_range().unwrap_or(self.previous_end..self.previous_end);
         let (event, range, anchor, tag, is_flow) = match parsed {
             Parsed::Scalar(text, style, anchor, tag) => {
                 let is_plain = style == ScalarStyle::Plain;
@@ -120,7 +121,7 @@ impl<'a> Reader<'a> {
             Parsed::Anchor(_, name) => return self.check_anchor(&range, &name).map(|()| None),
             _ => return Ok(None),
         };
-        self.last = range.end;
+        self.previous_end = range.end;
         let range = self.absolute_offset(range.start)..self.absolute_offset(range.end);
         Ok(Some(SpannedEvent { event, range, anchor, tag: tag.as_deref().map(tag_text), is_flow }))
     }
@@ -129,7 +130,7 @@ impl<'a> Reader<'a> {
     fn absolute_offset(&self, offset: usize) -> usize {
         // A Unicode line break was replaced with several characters, so the offset may fall inside it.
         let offset = self.original.map_or(offset, |original| original.floor_char_boundary(offset));
-        (self.base + offset).min(self.end)
+        (self.input_start + offset).min(self.end)
     }
 
     fn open_collection(&mut self, style: StructureStyle) -> bool {
@@ -154,7 +155,7 @@ impl<'a> Reader<'a> {
             return range;
         }
         let header =
-            self.input.get(self.last..range.start).and_then(find_block_header).map(|offset| self.last + offset);
+            self.input.get(self.previous_end..range.start).and_then(find_block_header).map(|offset| self.previous_end + offset);
         let start = header.unwrap_or(range.start);
         let length = self.input.get(start..range.end).unwrap_or_default().trim_end().len();
         start..start + length
@@ -163,9 +164,9 @@ impl<'a> Reader<'a> {
     /// Returns a list's range. If the list is not indented under its key, the parser's range starts after the first
     /// dash.
     fn sequence_range(&self, range: Range<usize>, style: StructureStyle) -> Range<usize> {
-        let gap = self.input.get(self.last..range.start).unwrap_or_default();
-        match find_first_dash(gap) {
-            Some(dash) if style == StructureStyle::Block => self.last + dash..self.last + dash,
+        let preceding_text = self.input.get(self.previous_end..range.start).unwrap_or_default();
+        match find_first_dash(preceding_text) {
+            Some(dash) if style == StructureStyle::Block => self.previous_end + dash..self.previous_end + dash,
             _ => range,
         }
     }
@@ -200,9 +201,9 @@ impl<'a> Reader<'a> {
         let bytes = self.input.as_bytes();
         let text = bytes.get(range.clone()).unwrap_or_default();
         let indicator = if text.first() == Some(&b':') { Some(0) } else { text.iter().position(|byte| *byte == b'?') };
-        let is_open_key = bytes.get(range.end) == Some(&b':')
+        let is_key_without_space = bytes.get(range.end) == Some(&b':')
             && matches!(bytes.get(range.end + 1), Some(b',' | b'[' | b']' | b'{' | b'}'));
-        if indicator.is_none() && !is_open_key {
+        if indicator.is_none() && !is_key_without_space {
             return Ok(());
         }
         let position = self.absolute_offset(indicator.map_or(range.end, |indicator| range.start + indicator));
@@ -228,10 +229,10 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Returns the offset of the first dash that starts a line, skipping the first line of `gap`.
-fn find_first_dash(gap: &str) -> Option<usize> {
+/// Returns the offset of the first dash that starts a line, skipping the first line of `preceding_text`.
+fn find_first_dash(preceding_text: &str) -> Option<usize> {
     let mut start = 0;
-    for line in gap.split_inclusive('\n') {
+    for line in preceding_text.split_inclusive('\n') {
         let code = line.trim_start_matches(' ');
         if start > 0 && code.starts_with('-') {
             return Some(start + line.len() - code.len());
@@ -246,9 +247,9 @@ fn is_block_scalar(style: ScalarStyle) -> bool {
 }
 
 /// Returns the offset of the `|` or `>` indicator in the text before a block scalar's content.
-fn find_block_header(gap: &str) -> Option<usize> {
+fn find_block_header(preceding_text: &str) -> Option<usize> {
     let mut start = 0;
-    for line in gap.split_inclusive('\n') {
+    for line in preceding_text.split_inclusive('\n') {
         let comment = line.find(" #").or_else(|| line.starts_with('#').then_some(0)).unwrap_or(line.len());
         if let Some(offset) = line.get(..comment).and_then(|code| code.find(['|', '>'])) {
             return Some(start + offset);
@@ -260,11 +261,11 @@ fn find_block_header(gap: &str) -> Option<usize> {
 
 /// Returns true if the document is one of the JSON objects at the start of the input. Kubernetes parses those as JSON,
 /// where Unicode line breaks have no special meaning.
-fn is_leading_json(before: &str, document: &str) -> bool {
-    let before = before.trim_end();
-    let is_separated = || before.lines().next_back().is_some_and(|line| line.starts_with("---"));
+fn is_leading_json(preceding_text: &str, document: &str) -> bool {
+    let preceding_text = preceding_text.trim_end();
+    let is_separated = || preceding_text.lines().next_back().is_some_and(|line| line.starts_with("---"));
     document.trim_start().starts_with('{')
-        && (before.is_empty() || before.ends_with('}') && !is_separated())
+        && (preceding_text.is_empty() || preceding_text.ends_with('}') && !is_separated())
         && serde_json::from_str::<IgnoredAny>(document).is_ok()
 }
 
@@ -275,10 +276,10 @@ fn tag_text(tag: &Tag) -> String {
 
 /// Rejects characters that Kubernetes rejects or misreads as the start of a key. Returns true if the input contains
 /// Unicode line breaks.
-fn check_characters(input: &str, base: usize) -> Result<bool, ParseError> {
+fn check_characters(input: &str, input_start: usize) -> Result<bool, ParseError> {
     // Kubernetes strips one carriage return before parsing, so what looks like two line breaks becomes one.
     if let Some(offset) = input.find("\r\r\n") {
-        let position = base + offset;
+        let position = input_start + offset;
         return Err(ParseError::new(
             position..position + 1,
             "the line ends with two carriage returns",
@@ -299,7 +300,7 @@ fn check_characters(input: &str, base: usize) -> Result<bool, ParseError> {
         '\u{feff}' => "an invisible byte order mark, U+FEFF, stands inside the document".into(),
         _ => msg!("YAML does not allow the control character U+{}", format!("{:04X}", u32::from(ch))),
     };
-    let range = base + offset..base + offset + ch.len_utf8();
+    let range = input_start + offset..input_start + offset + ch.len_utf8();
     Err(ParseError::new(range, message, "write it as an escape in double quotes, or remove it"))
 }
 

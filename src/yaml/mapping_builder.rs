@@ -21,7 +21,7 @@ pub(super) struct MappingBuilder {
     mapping: Mapping,
     key: Option<Key>,
     /// The keys that came from a merge key (`<<`) and have not been set explicitly since.
-    merged: BTreeSet<String>,
+    merged_keys: BTreeSet<String>,
 }
 
 enum Key {
@@ -31,7 +31,7 @@ enum Key {
 
 impl MappingBuilder {
     pub(super) fn new(source: SourceId, duplicates: Duplicates, stores_values: bool) -> Self {
-        Self { source, duplicates, stores_values, mapping: Mapping::new(), key: None, merged: BTreeSet::new() }
+        Self { source, duplicates, stores_values, mapping: Mapping::new(), key: None, merged_keys: BTreeSet::new() }
     }
 
     pub(super) fn expects_key(&self) -> bool {
@@ -86,14 +86,14 @@ impl MappingBuilder {
 
     /// Returns the existing entry for `name`, unless it came from a merge.
     fn explicit_entry(&self, name: &str) -> Option<&Entry> {
-        if self.merged.contains(name) { None } else { self.mapping.get(name) }
+        if self.merged_keys.contains(name) { None } else { self.mapping.get(name) }
     }
 
     fn insert(&mut self, name: String, range: Range<usize>, value: Node) {
         if !self.stores_values {
             return;
         }
-        self.merged.remove(&name);
+        self.merged_keys.remove(&name);
         let key_location = Some(Location { source: self.source, span: Span::new(range.start, range.end) });
         self.mapping.insert(Entry { key: name, key_location, value });
     }
@@ -104,7 +104,7 @@ impl MappingBuilder {
             let Value::Mapping(mapping) = source.value else { return Err(invalid_merge_error(range)) };
             if self.stores_values {
                 for entry in mapping {
-                    self.merged.insert(entry.key.clone());
+                    self.merged_keys.insert(entry.key.clone());
                     self.mapping.insert(entry);
                 }
             }

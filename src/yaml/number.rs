@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn floats_print_as_go_prints_them() {
+    fn float_formatting_matches_go() {
         for (float, want) in [
             (1.5, "1.5"),
             (1e20, "100000000000000000000"),
@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_read_as_go_reads_them() {
+    fn number_parsing_matches_go() {
         for (text, want) in [
             ("0_7", Some(Value::Int(7))),
             ("0b-101", Some(Value::Int(-5))),

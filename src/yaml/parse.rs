@@ -55,7 +55,7 @@ pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -
 ///
 /// Fails like [`parse`] with [`Duplicates::LastWins`].
 pub fn skim(source: SourceId, text: &str, span: Span) -> Result<Node, Diagnostics> {
-    let builder = Builder { retention: StoredContent::Object, ..Builder::new(source, Duplicates::LastWins) };
+    let builder = Builder { stored_content: StoredContent::Object, ..Builder::new(source, Duplicates::LastWins) };
     build_tree(builder, text, span).map_err(|error| error.into_diagnostic(source).into())
 }
 
@@ -73,7 +73,7 @@ fn build_tree(mut builder: Builder, text: &str, span: Span) -> Result<Node, Pars
         breaks::reject_unicode_breaks(text, range.clone())?;
     }
     let empty = Node { value: Value::Null, location: Some(builder.locate(range.start..range.start)) };
-    event::read(text, range, |item| builder.handle_event(item))?;
+    event::read(text, range, |spanned| builder.handle_event(spanned))?;
     Ok(builder.root.unwrap_or(empty))
 }
 
@@ -106,7 +106,7 @@ enum StoredContent {
 
 /// A collection whose end has not been parsed yet.
 struct OpenCollection {
-    retention: StoredContent,
+    stored_content: StoredContent,
     anchor: usize,
     is_flow: bool,
     range: Range<usize>,
@@ -121,7 +121,7 @@ enum Collection {
 
 struct Builder {
     /// How much of the root collection is stored.
-    retention: StoredContent,
+    stored_content: StoredContent,
     source: SourceId,
     duplicates: Duplicates,
     stack: Vec<OpenCollection>,
@@ -133,7 +133,7 @@ struct Builder {
 impl Builder {
     fn new(source: SourceId, duplicates: Duplicates) -> Self {
         Self {
-            retention: StoredContent::All,
+            stored_content: StoredContent::All,
             source,
             duplicates,
             stack: Vec::new(),
@@ -147,33 +147,33 @@ impl Builder {
         Location { source: self.source, span: Span::new(range.start, range.end) }
     }
 
-    fn handle_event(&mut self, item: SpannedEvent<'_>) -> Result<(), ParseError> {
-        match item.event {
-            Event::Scalar { ref text, is_plain } => return self.handle_scalar(&item, text, is_plain),
-            Event::SequenceStart | Event::MappingStart => self.open_collection(&item),
-            Event::End => return self.close_collection(item.range.end),
-            Event::Alias(anchor) => return self.handle_alias(anchor, item.range),
+    fn handle_event(&mut self, spanned: SpannedEvent<'_>) -> Result<(), ParseError> {
+        match spanned.event {
+            Event::Scalar { ref text, is_plain } => return self.handle_scalar(&spanned, text, is_plain),
+            Event::SequenceStart | Event::MappingStart => self.open_collection(&spanned),
+            Event::End => return self.close_collection(spanned.range.end),
+            Event::Alias(anchor) => return self.handle_alias(anchor, spanned.range),
         }
         Ok(())
     }
 
-    fn open_collection(&mut self, item: &SpannedEvent<'_>) {
+    fn open_collection(&mut self, spanned: &SpannedEvent<'_>) {
         self.budget.count_value();
-        let range = item.range.clone();
+        let range = spanned.range.clone();
         // Store anchored collections in full, because an alias may refer to them from a field that is stored.
-        let retention = if item.anchor == 0 { self.next_stored_content() } else { StoredContent::All };
-        let kind = match item.event {
+        let stored_content = if spanned.anchor == 0 { self.next_stored_content() } else { StoredContent::All };
+        let kind = match spanned.event {
             Event::MappingStart => Collection::Mapping(MappingBuilder::new(
                 self.source,
                 self.duplicates,
-                retention != StoredContent::Empty,
+                stored_content != StoredContent::Empty,
             )),
             _ => Collection::Sequence(Vec::new()),
         };
         self.stack.push(OpenCollection {
-            retention,
-            anchor: item.anchor,
-            is_flow: item.is_flow,
+            stored_content,
+            anchor: spanned.anchor,
+            is_flow: spanned.is_flow,
             range,
             cost: CopyCost::COLLECTION,
             kind,
@@ -182,8 +182,8 @@ impl Builder {
 
     /// Returns how much to store of the collection that starts next.
     fn next_stored_content(&self) -> StoredContent {
-        let Some(open) = self.stack.last() else { return self.retention };
-        match (&open.kind, open.retention) {
+        let Some(open) = self.stack.last() else { return self.stored_content };
+        match (&open.kind, open.stored_content) {
             (_, StoredContent::All) => StoredContent::All,
             (Collection::Mapping(mapping), _) if mapping.expects_merge() => StoredContent::All,
             (Collection::Mapping(mapping), StoredContent::Object) => match mapping.pending_key() {
@@ -208,8 +208,8 @@ impl Builder {
         self.anchor_and_attach(value, open.cost, open.anchor, open.range)
     }
 
-    fn handle_scalar(&mut self, item: &SpannedEvent<'_>, text: &str, is_plain: bool) -> Result<(), ParseError> {
-        let tag = item.tag.as_deref();
+    fn handle_scalar(&mut self, spanned: &SpannedEvent<'_>, text: &str, is_plain: bool) -> Result<(), ParseError> {
+        let tag = spanned.tag.as_deref();
         let awaiting_key = self.current_mapping().filter(|mapping| mapping.expects_key());
         if scalar::is_merge_key(text, is_plain, tag)
             && let Some(mapping) = awaiting_key
@@ -221,11 +221,11 @@ impl Builder {
             None if is_plain => scalar::resolve_plain(text),
             None => Value::String(text.to_owned()),
             Some(tag) => scalar::resolve_tagged(tag, text)
-                .map_err(|message| ParseError::new(item.range.clone(), message, "remove the tag"))?,
+                .map_err(|message| ParseError::new(spanned.range.clone(), message, "remove the tag"))?,
         };
         self.budget.count_value();
         let cost = CopyCost::for_scalar(&value);
-        self.anchor_and_attach(value, cost, item.anchor, item.range.clone())
+        self.anchor_and_attach(value, cost, spanned.anchor, spanned.range.clone())
     }
 
     fn handle_alias(&mut self, anchor: usize, range: Range<usize>) -> Result<(), ParseError> {
@@ -276,12 +276,12 @@ impl Builder {
             open.range = open.range.start.min(range.start)..open.range.end.max(range.end);
         }
         open.cost.add_child(completed.cost);
-        if open.cost.height > MAX_DEPTH {
+        if open.cost.depth > MAX_DEPTH {
             return Err(ParseError::new(range, TOO_DEEP_MESSAGE, "flatten the document"));
         }
         match &mut open.kind {
             Collection::Sequence(items) => {
-                if matches!(open.retention, StoredContent::All | StoredContent::Objects) {
+                if matches!(open.stored_content, StoredContent::All | StoredContent::Objects) {
                     items.push(completed.node);
                 }
                 Ok(())

@@ -115,14 +115,14 @@ impl Node {
     /// Returns true if both nodes hold the same values, ignoring source locations and key order.
     pub fn is_same(&self, other: &Self) -> bool {
         match (&self.value, &other.value) {
-            (Value::Sequence(ours), Value::Sequence(theirs)) => {
-                ours.len() == theirs.len() && ours.iter().zip(theirs).all(|(ours, theirs)| ours.is_same(theirs))
+            (Value::Sequence(left), Value::Sequence(right)) => {
+                left.len() == right.len() && left.iter().zip(right).all(|(left, right)| left.is_same(right))
             }
-            (Value::Mapping(ours), Value::Mapping(theirs)) => {
-                let same = |name: &str, value: &Self| theirs.get(name).is_some_and(|entry| value.is_same(&entry.value));
-                ours.len() == theirs.len() && ours.iter().all(|entry| same(&entry.key, &entry.value))
+            (Value::Mapping(left), Value::Mapping(right)) => {
+                let same = |name: &str, value: &Self| right.get(name).is_some_and(|entry| value.is_same(&entry.value));
+                left.len() == right.len() && left.iter().all(|entry| same(&entry.key, &entry.value))
             }
-            (ours, theirs) => ours == theirs,
+            (left, right) => left == right,
         }
     }
 }
@@ -132,7 +132,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_print_as_the_api_server_prints_them() {
+    fn path_format_matches_the_api_server() {
         let spec = FieldPath::from(["spec", "template", "spec", "containers"]);
         for (path, want) in [
             (spec.index(0).key("image"), "spec.template.spec.containers[0].image"),

@@ -102,9 +102,9 @@ fn is_plain_safe(text: &str) -> bool {
 /// Returns true if `text` matches `[A-Za-z/][A-Za-z0-9._/:-]*` and does not end with a colon.
 fn is_simple_token(text: &str) -> bool {
     let bytes = text.as_bytes();
-    let is_start = bytes.first().is_some_and(|byte| byte.is_ascii_alphabetic() || *byte == b'/');
-    let is_inner = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-' | b'/' | b':');
-    is_start && bytes.iter().all(|byte| is_inner(*byte)) && !text.ends_with(':')
+    let has_valid_start = bytes.first().is_some_and(|byte| byte.is_ascii_alphabetic() || *byte == b'/');
+    let is_token_byte = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-' | b'/' | b':');
+    has_valid_start && bytes.iter().all(|byte| is_token_byte(*byte)) && !text.ends_with(':')
 }
 
 /// Returns true for `500m`, `10Gi`, `1.5Gi`.

@@ -39,36 +39,37 @@ pub struct SplitError {
 /// Fails at an invalid separator line. Kubernetes rejects the entire input in that case, so no document is returned.
 pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
     let (mut chunks, start) = split_leading_json(text);
-    let mut open = UnfinishedChunk { whole: start, content: start, separated: false };
+    let mut current = UnfinishedChunk { start, content_start: start, separated: false };
     for line in separator_lines(text, start) {
         let line_text = text.get(line.clone()).unwrap_or_default();
         let rest = line_text.strip_prefix(SEPARATOR).unwrap_or_default().trim();
         if !rest.is_empty() && !rest.starts_with('#') {
             return Err(SplitError { line: Span::new(line.start, line.start + line_text.trim_end().len()) });
         }
-        if line.start > open.content {
-            chunks.push(open.close(line.start));
-            open = UnfinishedChunk { whole: line.start, content: line.end, separated: true };
+        if line.start > current.content_start {
+            chunks.push(current.close(line.start));
+            current = UnfinishedChunk { start: line.start, content_start: line.end, separated: true };
         } else {
-            // `YAMLReader` passes a separator on to the parser if no content precedes it.
-            open.separated = true;
+            // As in `YAMLReader`, a `---` with no content before it starts no new document and stays in the content.
+            current.separated = true;
         }
     }
-    if open.whole < text.len() {
-        chunks.push(open.close(text.len()));
+    if current.start < text.len() {
+        chunks.push(current.close(text.len()));
     }
     Ok(chunks)
 }
 
+/// A document whose end offset is not known yet. `start` includes its `---` line; `content_start` does not.
 struct UnfinishedChunk {
-    whole: usize,
-    content: usize,
+    start: usize,
+    content_start: usize,
     separated: bool,
 }
 
 impl UnfinishedChunk {
     fn close(&self, end: usize) -> Chunk {
-        Chunk { whole: Span::new(self.whole, end), content: Span::new(self.content, end), separated: self.separated }
+        Chunk { whole: Span::new(self.start, end), content: Span::new(self.content_start, end), separated: self.separated }
     }
 }
 

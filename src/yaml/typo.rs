@@ -62,11 +62,12 @@ pub(crate) fn as_lookalike_diagnostic(diagnostic: &Diagnostic, text: &str) -> Op
     Some(diagnostic.clone().with_message(*message).at(Location { source, span }).help(help))
 }
 
-/// Reports the first look-alike for which `is_wrong` holds, given the preceding text and the intended character.
-fn find_lookalike(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<ParseError> {
+/// Reports the first look-alike character that `is_typo` accepts. `is_typo` receives the text before the character, and
+/// the ASCII character that it resembles.
+fn find_lookalike(text: &str, is_typo: impl Fn(&str, char) -> bool) -> Option<ParseError> {
     let (offset, ch, intended) = text.char_indices().find_map(|(offset, ch)| {
         let intended = ascii_equivalent(ch)?;
-        is_wrong(text.get(..offset)?, intended).then_some((offset, ch, intended))
+        is_typo(text.get(..offset)?, intended).then_some((offset, ch, intended))
     })?;
     let code = u32::from(ch);
     let (message, help) = match intended {
@@ -124,24 +125,24 @@ pub(super) fn find_typo_near(text: &str, position: usize, is_key_error: bool) ->
     let mut lines = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#')).take(2);
     let (start, line) = lines.next()?;
     let consumed = line.get(..character_at(text, position).end - start).unwrap_or(line);
-    let here = detect_non_yaml_line(line)
+    let typo = detect_non_yaml_line(line)
         .or_else(|| find_lookalike(consumed, would_be_yaml_syntax))
         .or_else(|| is_key_error.then(|| detect_unspaced_dash(line))?);
-    if let Some(here) = here {
-        return Some(here.offset_by(start));
+    if let Some(typo) = typo {
+        return Some(typo.offset_by(start));
     }
     let (start, line) = lines.next()?;
-    let is_wrong = |before: &str, intended| {
+    let is_typo = |before: &str, intended| {
         let is_end = matches!(intended, ']' | '}') && before.contains(['[', '{']);
         is_end || (!has_key(line) && would_be_yaml_syntax(before, intended))
     };
     let missing_space = || is_key_error.then(|| detect_unspaced_dash(line).or_else(|| detect_malformed_key(line)))?;
     // If a JSON file starts with a `//` comment, the parser fails only at the first key, so check line 1 too.
-    let top = || detect_non_yaml_line(text.lines().next()?).filter(|_| line.trim() == "{");
-    top().or_else(|| {
+    let first_line_comment = || detect_non_yaml_line(text.lines().next()?).filter(|_| line.trim() == "{");
+    first_line_comment().or_else(|| {
         Some(
             detect_non_yaml_line(line)
-                .or_else(|| find_lookalike(line, is_wrong))
+                .or_else(|| find_lookalike(line, is_typo))
                 .or_else(missing_space)?
                 .offset_by(start),
         )
@@ -187,12 +188,12 @@ fn detect_malformed_key(line: &str) -> Option<ParseError> {
 
 /// Returns true if the intended character would be YAML syntax, rather than text, after `before`.
 fn would_be_yaml_syntax(before: &str, intended: char) -> bool {
-    let gap = before.trim_end_matches(|ch| is_invisible(ch) || ch == ' ');
-    let is_first = gap.is_empty() || gap.ends_with([':', '[', '{', ',']) || gap.trim_start() == "-";
+    let trimmed = before.trim_end_matches(|ch| is_invisible(ch) || ch == ' ');
+    let starts_token = trimmed.is_empty() || trimmed.ends_with([':', '[', '{', ',']) || trimmed.trim_start() == "-";
     match intended {
-        DELETE_MARKER | ' ' | '"' | '\'' | '-' | '#' => is_first,
+        DELETE_MARKER | ' ' | '"' | '\'' | '-' | '#' => starts_token,
         ':' => !before.contains(": "),
-        ',' | '[' | ']' | '{' | '}' => is_first || before.contains(['[', '{']),
+        ',' | '[' | ']' | '{' | '}' => starts_token || before.contains(['[', '{']),
         _ => false,
     }
 }

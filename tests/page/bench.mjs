@@ -18,16 +18,16 @@ const CLUSTERS = {
 const KEYS_PER_ROUND = 20;
 
 /** Init script: records the worker's responses, and the time from each keystroke until the panel shows its result. */
-function instrument() {
-  window.answers = {};
+function installTimingHooks() {
+  window.responses = {};
   const requests = new Map();
   const NativeWorker = Worker;
   window.Worker = class extends NativeWorker {
     constructor(...args) {
       super(...args);
       this.addEventListener("message", ({ data }) => {
-        if (data.ready !== undefined) window.answers.ready = data.ready;
-        if (data.response !== undefined) window.answers[requests.get(data.id)] = data.response;
+        if (data.ready !== undefined) window.responses.ready = data.ready;
+        if (data.response !== undefined) window.responses[requests.get(data.id)] = data.response;
       });
     }
     postMessage(message, transfer) {
@@ -53,11 +53,11 @@ function instrument() {
   requestAnimationFrame(observePanel);
 }
 
-function echoWorkerSource(answers) {
-  return `const answers = ${JSON.stringify(answers)};
+function echoWorkerSource(responses) {
+  return `const responses = ${JSON.stringify(responses)};
     self.onmessage = ({ data }) => {
-      if ("wasm" in data) self.postMessage({ ready: answers.ready });
-      else if (answers[data.call + data.request] !== undefined) self.postMessage({ id: data.id, response: answers[data.call + data.request] });
+      if ("wasm" in data) self.postMessage({ ready: responses.ready });
+      else if (responses[data.call + data.request] !== undefined) self.postMessage({ id: data.id, response: responses[data.call + data.request] });
       else self.postMessage({ id: data.id, failed: "not recorded: " + data.call, fatal: false });
     };`;
 }
@@ -87,8 +87,8 @@ async function measureTyping(values) {
   const server = await serve(options.site);
   const real = await openWithValues(server, values);
   await typeKeys(real.page, 4);
-  const answers = await real.page.evaluate(() => window.answers);
-  const echoServer = await serve(options.site, (path) => (/worker-.*\.js$/.test(path) ? { status: 200, body: echoWorkerSource(answers) } : null));
+  const responses = await real.page.evaluate(() => window.responses);
+  const echoServer = await serve(options.site, (path) => (/worker-.*\.js$/.test(path) ? { status: 200, body: echoWorkerSource(responses) } : null));
   const baseline = await openWithValues(echoServer, values);
   for (const session of [real, baseline]) {
     await typeKeys(session.page, KEYS_PER_ROUND);
@@ -112,7 +112,7 @@ async function measureTyping(values) {
 /** Opens the page with `values` as its saved state, and puts the cursor at the end of the text. */
 async function openWithValues(server, values) {
   const prepare = async (page) => {
-    await page.addInitScript(instrument);
+    await page.addInitScript(installTimingHooks);
     await page.addInitScript((state) => localStorage.setItem("rmq-page", state), JSON.stringify({ values }));
   };
   const session = await open(browser, server.url, { prepare });

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 const require = createRequire(new URL("../../www/package.json", import.meta.url));
 const { chromium, firefox } = require("playwright-core");
 
-export const AXE = require.resolve("axe-core/axe.min.js");
+export const AXE_SCRIPT = require.resolve("axe-core/axe.min.js");
 
 const FLAGS = [
   "--no-sandbox",

@@ -5,12 +5,12 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { ROOT } from "./browser.mjs";
-import { pasteIntoBox, captureDownload, waitForResult, chooseFromMenu, paste, openTab, readValues, waitFor } from "./user.mjs";
+import { pasteIntoBox, captureDownload, waitForResult, chooseFromMenu, replaceEditorText, openTab, readValues, waitFor } from "./user.mjs";
 
 /** The e2e scenario unpacks the package of the Helm 4 plugin, in place of `cargo xtask install`. */
-const PLUGIN = "mkdir -p ~/.local/share/rmq/helm4 && tar -xzf rmq-post-renderer-*.tgz -C ~/.local/share/rmq/helm4";
+const UNPACK_PLUGIN_COMMAND = "mkdir -p ~/.local/share/rmq/helm4 && tar -xzf rmq-post-renderer-*.tgz -C ~/.local/share/rmq/helm4";
 
-const METHODS = ["kubectl", "helm3", "helm4", "argocd"];
+const INSTALL_METHODS = ["kubectl", "helm3", "helm4", "argocd"];
 
 async function selectMethod(page, method) {
   await page.locator(`.toggle [data-value="${method}"]`).click();
@@ -18,7 +18,7 @@ async function selectMethod(page, method) {
 }
 
 /** Returns the commands that the page shows for these phases. */
-async function commands(page, ...phases) {
+async function readCommands(page, ...phases) {
   const perPhase = await Promise.all(phases.map((phase) => page.locator(`[data-phase="${phase}"] pre code`).allTextContents()));
   return perPhase.flat();
 }
@@ -35,28 +35,28 @@ async function downloadFiles(page, directory) {
 }
 
 export const tests = {
-  "every tool, each in a separate namespace": async ({ serve, open, out }) => {
+  "records the commands of every install method, each for its own namespace": async ({ serve, open, out }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
     const text = readFileSync(join(ROOT, "tests/e2e/values/commands.yaml"), "utf8");
-    await paste(page, "Values as YAML", text);
+    await replaceEditorText(page, "Values as YAML", text);
     await page.getByLabel("Name", { exact: true }).fill("orders");
     await openTab(page, "Install");
     await waitForResult(page);
     const offered = await page.locator("#panel .toggle button").evaluateAll((buttons) => buttons.map((button) => button.dataset.value));
-    assert.deepEqual(offered, METHODS);
+    assert.deepEqual(offered, INSTALL_METHODS);
     const [methods, directory] = [[], join(out, "commands")];
     mkdirSync(directory);
-    for (const method of METHODS) {
+    for (const method of INSTALL_METHODS) {
       const namespace = `shop-${method}`;
       await page.getByLabel("Namespace", { exact: true }).fill(namespace);
       await selectMethod(page, method);
       await page.locator(".steps").filter({ hasText: namespace }).waitFor();
       await waitForResult(page);
       // The e2e shell cannot follow logs or forward ports, but it can run `helm test` and the smoke test.
-      const testSteps = (await commands(page, "try")).filter((text) => /^helm test| smoke-test.yaml/.test(text))
+      const testSteps = (await readCommands(page, "try")).filter((text) => /^helm test| smoke-test.yaml/.test(text))
         .map((text) => text.split("\n").filter((line) => !line.includes(" logs ")).join("\n"));
-      const steps = [...(method === "helm4" ? [PLUGIN] : []), ...(method === "argocd" ? [] : await commands(page, "before")), ...(await commands(page, "apply")), ...testSteps];
+      const steps = [...(method === "helm4" ? [UNPACK_PLUGIN_COMMAND] : []), ...(method === "argocd" ? [] : await readCommands(page, "before")), ...(await readCommands(page, "apply")), ...testSteps];
       assert.ok(steps.length > 1 && steps.every((step) => step.trim() !== ""), method);
       methods.push({ word: method, namespace, steps, files: await downloadFiles(page, directory) });
     }
@@ -81,7 +81,7 @@ export const tests = {
     const panel = page.locator("#panel");
     await pasteIntoBox(page, "broker: {groups: 1} # old\n");
     await waitFor(async () => (await readValues(page)).includes("# old"), "the pasted values");
-    await paste(page, "Values as YAML", "broker: {groups: 2}\n");
+    await replaceEditorText(page, "Values as YAML", "broker: {groups: 2}\n");
     await openTab(page, "Plan");
     await panel.getByText("A broker group is added.").waitFor();
     // Share puts a link into the address bar. The link has no baseline, but the reload keeps it.
@@ -92,7 +92,7 @@ export const tests = {
     await panel.getByText("Baseline: the values that you pasted").waitFor();
     await panel.locator(".cm-deletedChunk", { hasText: "# old" }).waitFor();
     await page.getByRole("button", { name: "Use the current values as baseline" }).click();
-    await paste(page, "Values as YAML", "broker: {groups: 1}\n");
+    await replaceEditorText(page, "Values as YAML", "broker: {groups: 1}\n");
     await panel.getByText(/^Brokers are removed, and their unconsumed messages stay/).waitFor();
     await chooseFromMenu(page, '[data-example="standalone"]');
     await panel.getByText("Nothing changes.").waitFor();
@@ -101,17 +101,17 @@ export const tests = {
     await panel.getByText("Baseline: web.yaml").waitFor();
   },
 
-  "each node has a command block that creates its directories": async ({ serve, open, shot }) => {
+  "each node has a command block that creates its directories": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
     await chooseFromMenu(page, '[data-example="by-address"]');
     await openTab(page, "Install");
     await waitForResult(page);
-    const blocks = (await commands(page, "before")).filter((text) => text.includes("mkdir"));
+    const blocks = (await readCommands(page, "before")).filter((text) => text.includes("mkdir"));
     assert.equal(blocks.length, 3);
     for (const line of blocks.join("\n").split("\n")) assert.match(line, /^mkdir -p \/var\/lib\/rocketmq\/\S+ && chown 3000:3000 \S+$/);
     await page.locator("#panel").getByText("On node2", { exact: true }).waitFor();
-    await shot(page, "install-folders");
+    await screenshot(page, "install-folders");
   },
 
   "copy buttons copy the displayed commands": async ({ serve, open }) => {
@@ -120,11 +120,11 @@ export const tests = {
     await chooseFromMenu(page, '[data-example="accounts"]');
     await openTab(page, "Install");
     await waitForResult(page);
-    for (const method of METHODS) {
+    for (const method of INSTALL_METHODS) {
       await selectMethod(page, method);
-      const shown = await commands(page, "before", "apply", "try");
+      const shown = await readCommands(page, "before", "apply", "try");
       const isSecret = (text) => /^kubectl -n default create secret generic rocketmq-admin /.test(text);
-      assert.ok((await commands(page, "before")).some(isSecret), "Pods wait for Secrets");
+      assert.ok((await readCommands(page, "before")).some(isSecret), "Pods wait for Secrets");
       for (const [index, text] of shown.entries()) {
         await page.locator(".steps .command").nth(index).getByRole("button").click();
         await page.waitForFunction(async (text) => (await navigator.clipboard.readText()) === text, text);

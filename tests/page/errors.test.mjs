@@ -4,15 +4,15 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateSync } from "node:zlib";
 import { ROOT } from "./browser.mjs";
-import { waitForResult, paste, openTab, editorText, readValues } from "./user.mjs";
+import { waitForResult, replaceEditorText, openTab, editorText, readValues } from "./user.mjs";
 
 const VALUES_LABEL = "Values as YAML";
 
 export const tests = {
-  "a whole example, typed character by character": async ({ serve, open }) => {
+  "typing an example character by character does not crash the module": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
-    await paste(page, VALUES_LABEL, "");
+    await replaceEditorText(page, VALUES_LABEL, "");
     const example = readFileSync(join(ROOT, "examples/by-address.yaml"), "utf8");
     // The example is long enough to cover nested sections, lists and mappings.
     const typed = example.split("\n").filter((line) => !line.startsWith("#")).join("\n").trimStart();
@@ -46,34 +46,34 @@ export const tests = {
     assert.equal(await page.getByText("rmq stopped").count(), 0);
   },
 
-  "invalid values show the last result as stale": async ({ serve, open, shot }) => {
+  "invalid values show the last result as stale": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
-    await paste(page, VALUES_LABEL, "broker:\n  replicas: three\n");
+    await replaceEditorText(page, VALUES_LABEL, "broker:\n  replicas: three\n");
     await page.locator('#panel[data-state="stale"]').waitFor();
     await page.getByText("Line 2 has an error. This is the result of the last valid values.").waitFor();
     await page.getByText("Out of date").waitFor();
     await page.locator('[data-code="RMQ011"]').waitFor();
-    await shot(page, "stale");
+    await screenshot(page, "stale");
     await page.getByRole("button", { name: "Go to line 2" }).click();
     await openTab(page, "Connect");
     await page.getByText("Line 2 has an error, so there is no result.").waitFor();
     await page.getByRole("status").filter({ hasText: "1 error" }).waitFor({ state: "attached" });
   },
 
-  "slow work is shown, and dims the old result": async ({ serve, open }) => {
-    const hold = () => {
+  "a slow call shows a progress indicator and dims the old result": async ({ serve, open }) => {
+    const delaySlowRequests = () => {
       const post = Worker.prototype.postMessage;
       Worker.prototype.postMessage = function (message, transfer) {
         if (message.request?.includes("slow")) window.release = () => post.call(this, message, transfer);
         else post.call(this, message, transfer);
       };
     };
-    const { page } = await open((await serve()).url, { prepare: (page) => page.addInitScript(hold) });
+    const { page } = await open((await serve()).url, { prepare: (page) => page.addInitScript(delaySlowRequests) });
     await waitForResult(page);
     const working = page.getByText("Working …");
     assert.equal(await working.isVisible(), false);
-    await paste(page, VALUES_LABEL, "# slow\n");
+    await replaceEditorText(page, VALUES_LABEL, "# slow\n");
     await working.waitFor();
     await page.waitForFunction(() => ["#panel", ".counts"].every((selector) => getComputedStyle(document.querySelector(selector)).opacity < 0.5));
     await page.evaluate(() => window.release());
@@ -86,12 +86,12 @@ export const tests = {
       await page.locator(`${tooltip} code`).first().waitFor();
       assert.doesNotMatch(await page.locator(tooltip).innerText(), /`/);
     };
-    await paste(page, VALUES_LABEL, "brokr: 1\n\n\nmode: controller\n");
+    await replaceEditorText(page, VALUES_LABEL, "brokr: 1\n\n\nmode: controller\n");
     await page.locator(".cm-lintRange-error").hover();
     await hasCode(".cm-diagnostic");
     await page.locator(".cm-line span", { hasText: /^mode$/ }).hover();
     await hasCode(".cm-hover");
-    await paste(page, VALUES_LABEL, "mod");
+    await replaceEditorText(page, VALUES_LABEL, "mod");
     await page.keyboard.press("Control+Space");
     await hasCode(".cm-completionInfo");
   },
@@ -99,7 +99,7 @@ export const tests = {
   "findings are translated for a Chinese locale": async ({ serve, open }) => {
     const { page } = await open((await serve()).url, { locale: "zh-CN" });
     await waitForResult(page);
-    await paste(page, "YAML 形式的 values", "broker:\n  replicas: three\n");
+    await replaceEditorText(page, "YAML 形式的 values", "broker:\n  replicas: three\n");
     await page.locator('[data-code="RMQ011"]').getByText(/^broker.replicas 是字符串，应为整数。 ?写整数。$/).waitFor();
   },
 
@@ -109,10 +109,10 @@ export const tests = {
     await page.exposeFunction("attacked", () => assert.fail("a script of the text ran"));
     await waitForResult(page);
     const attack = "</script><img src=x onerror=attacked()><script>attacked()</script>";
-    await paste(page, VALUES_LABEL, `timezone: "${attack}"\nbroker:\n  config:\n    "${attack}": "${attack}"\n`);
+    await replaceEditorText(page, VALUES_LABEL, `timezone: "${attack}"\nbroker:\n  config:\n    "${attack}": "${attack}"\n`);
     await page.locator('#panel[data-state="stale"]').waitFor();
     await page.locator(".note").filter({ hasText: "onerror" }).first().waitFor();
-    await paste(page, VALUES_LABEL, `namesrv:\n  podAnnotations:\n    note: "${attack}"\n`);
+    await replaceEditorText(page, VALUES_LABEL, `namesrv:\n  podAnnotations:\n    note: "${attack}"\n`);
     await openTab(page, "Manifests");
     await waitForResult(page);
     assert.ok((await editorText(page, "Manifest of All objects")).includes(attack));
@@ -141,30 +141,30 @@ export const tests = {
   "5 MB of values or manifests do not crash the module": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
-    await paste(page, VALUES_LABEL, `# ${"x".repeat(98)}\n`.repeat(52_000));
+    await replaceEditorText(page, VALUES_LABEL, `# ${"x".repeat(98)}\n`.repeat(52_000));
     await page.locator('#panel[data-state="fresh"]').waitFor({ timeout: 30_000 });
     await page.getByRole("button", { name: "Your manifests" }).click();
     const document = "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  text: |\n" + `    ${"y".repeat(95)}\n`.repeat(52_000);
-    await paste(page, "The stream of manifests", document);
+    await replaceEditorText(page, "The stream of manifests", document);
     await page.locator('#panel[data-state="fresh"]').waitFor({ timeout: 30_000 });
     assert.equal(await page.getByText("rmq stopped").count(), 0);
   },
 
-  "a failed module download is reported and can be retried": async ({ serve, open, shot }) => {
+  "a failed module download is reported and can be retried": async ({ serve, open, screenshot }) => {
     let isBroken = true;
     const server = await serve(undefined, (path) => (isBroken && path.endsWith(".wasm") ? { status: 404, body: "gone" } : null));
     const session = await open(server.url);
     session.expected = [/404/, /wasm/i];
     const { page } = session;
     await page.getByRole("alert").filter({ hasText: "rmq could not be loaded" }).waitFor();
-    await shot(page, "unavailable");
+    await screenshot(page, "unavailable");
     isBroken = false;
     await page.getByRole("button", { name: "Try again" }).click();
     await page.getByRole("alert").waitFor({ state: "detached" });
     await waitForResult(page);
   },
 
-  "the full module loads on demand, and other tabs work without it": async ({ serve, open, shot }) => {
+  "the full module loads on demand, and other tabs work without it": async ({ serve, open, screenshot }) => {
     let isBroken = false;
     const server = await serve(undefined, (path) => (isBroken && path.endsWith(".wasm") ? { status: 404, body: "gone" } : null));
     const modules = () => new Set(server.requests.filter((path) => path.endsWith(".wasm"))).size;
@@ -176,9 +176,9 @@ export const tests = {
     isBroken = true;
     await openTab(page, "CoreDNS");
     await page.getByRole("alert").filter({ hasText: "rmq could not be loaded" }).waitFor();
-    await shot(page, "incomplete");
+    await screenshot(page, "incomplete");
     await openTab(page, "Manifests");
-    await paste(page, VALUES_LABEL, "broker:\n  groups: 2\n");
+    await replaceEditorText(page, VALUES_LABEL, "broker:\n  groups: 2\n");
     await page.getByRole("button", { name: /StatefulSet rocketmq-broker-g1/ }).waitFor();
     isBroken = false;
     await openTab(page, "CoreDNS");
@@ -195,7 +195,7 @@ export const tests = {
     await session.page.getByRole("alert").filter({ hasText: "rmq could not be loaded" }).waitFor();
   },
 
-  "a module that traps or runs out of memory is restarted": async ({ serve, open, shot, site }) => {
+  "a module that traps or runs out of memory is restarted": async ({ serve, open, screenshot, site }) => {
     // Patch the site's worker, so that a marker in the values makes `render` trap or exhaust memory.
     const server = await serve(undefined, (path) => {
       if (!/worker-.*\.js$/.test(path)) return null;
@@ -219,12 +219,12 @@ export const tests = {
     const { page } = await open(server.url);
     await waitForResult(page);
     for (const marker of ["trap me", "trap me: memory"]) {
-      await paste(page, VALUES_LABEL, `# ${marker}\nmode: dledger\n`);
+      await replaceEditorText(page, VALUES_LABEL, `# ${marker}\nmode: dledger\n`);
       await page.getByText("rmq stopped and was started again").waitFor();
       await page.getByText("rmq stopped while it worked on this text").waitFor();
       assert.equal(await readValues(page), `# ${marker}\nmode: dledger\n`);
-      await shot(page, "restarted");
-      await paste(page, VALUES_LABEL, "mode: dledger\n");
+      await screenshot(page, "restarted");
+      await replaceEditorText(page, VALUES_LABEL, "mode: dledger\n");
       await waitForResult(page);
     }
   },

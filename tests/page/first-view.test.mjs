@@ -1,10 +1,10 @@
-// The first view, and the CoreDNS tab one click away from it.
+// What a first-time visitor sees: the Manifests tab, and the CoreDNS tab.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import { ROOT } from "./browser.mjs";
-import { waitForResult, paste, openTab, editorText, readValues, waitFor } from "./user.mjs";
+import { waitForResult, replaceEditorText, openTab, editorText, readValues, waitFor } from "./user.mjs";
 
 /** Asserts that a line of the panel is inside the viewport, without scrolling. */
 async function assertInViewport(page, text) {
@@ -13,7 +13,7 @@ async function assertInViewport(page, text) {
 }
 
 export const tests = {
-  "manifests need no click and the snippet one, at 1440 and 390 px, in both languages": async ({ serve, open, shot }) => {
+  "manifests and the CoreDNS snippet are visible without scrolling, at 1440 and 390 px, in both languages": async ({ serve, open, screenshot }) => {
     const { url } = await serve();
     for (const [locale, width, height] of [["en-US", 1440, 900], ["en-US", 390, 844], ["zh-CN", 1440, 900], ["zh-CN", 390, 844]]) {
       const { page, close } = await open(url, { locale, viewport: { width, height } });
@@ -22,15 +22,15 @@ export const tests = {
       assert.equal(await page.locator(".strip button").count(), 0, "the opening example has findings");
       assert.equal(await page.locator(".box textarea").isVisible(), width === 1440);
       assert.ok(await page.getByRole("tablist").evaluate((list) => list.scrollWidth <= list.clientWidth), "the tabs do not fit");
-      await shot(page, `opening-${locale}-${width}`);
+      await screenshot(page, `opening-${locale}-${width}`);
       await openTab(page, "CoreDNS");
       await assertInViewport(page, "192.168.1.178 rocketmq-broker-2");
-      await shot(page, `snippet-${locale}-${width}`);
+      await screenshot(page, `snippet-${locale}-${width}`);
       await close();
     }
   },
 
-  "the agent's jar is folded, and is part of the text": async ({ serve, open }) => {
+  "the agent's base64 jar is folded in the viewer but kept in the text": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
     const row = page.getByRole("button", { name: /^ConfigMap rocketmq-agent-/ });
@@ -43,7 +43,7 @@ export const tests = {
     assert.ok(Buffer.from(base64, "base64").equals(readFileSync(join(ROOT, "agent/rmq-agent.jar"))));
   },
 
-  "values without names say why, and one button switches to names": async ({ serve, open }) => {
+  "the CoreDNS tab explains why no entries are needed, and can switch brokers to advertised names": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     const example = (name) => readFileSync(join(ROOT, `examples/${name}.yaml`), "utf8");
     await openTab(page, "CoreDNS");
@@ -55,7 +55,7 @@ export const tests = {
       [example("load-balancers"), "the addresses of their load balancers"],
       ["external:\n  type: loadBalancer\n  domain: mq.test\n", "ExternalDNS creates their records"],
     ]) {
-      await paste(page, "Values as YAML", text);
+      await replaceEditorText(page, "Values as YAML", text);
       await page.locator("#panel").getByText(reason).waitFor();
       await waitForResult(page);
       assert.equal(await page.locator("#panel").getByRole("button").count(), 1);

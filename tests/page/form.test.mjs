@@ -1,21 +1,21 @@
 // The form view: each type of control is checked by the YAML that it produces.
 import assert from "node:assert/strict";
-import { waitForResult, paste, readValues, selectView, waitFor } from "./user.mjs";
+import { waitForResult, replaceEditorText, readValues, selectView, waitFor } from "./user.mjs";
 
 const VALUES_LABEL = "Values as YAML";
-const TEXT = "# my cluster\nversion: 4.9.7 # pinned\nnodes:\n- name: a\n  address: 10.0.0.1\nbroker:\n  groups: 2\n";
+const INITIAL_VALUES = "# my cluster\nversion: 4.9.7 # pinned\nnodes:\n- name: a\n  address: 10.0.0.1\nbroker:\n  groups: 2\n";
 
 async function openForm({ serve, open }) {
   const { page } = await open((await serve()).url);
   await waitForResult(page);
-  await setValues(page, TEXT);
+  await setValues(page, INITIAL_VALUES);
   return page;
 }
 
 /** Replaces the values, then switches to the form view. */
 async function setValues(page, text) {
   if ((await page.locator(".form").count()) > 0) await selectView(page, "YAML");
-  await paste(page, VALUES_LABEL, text);
+  await replaceEditorText(page, VALUES_LABEL, text);
   await waitForResult(page);
   await selectView(page, "Form");
 }
@@ -40,58 +40,58 @@ async function expandSection(page, ...path) {
   }
 }
 
-function field(page, path) {
+function fieldLocator(page, path) {
   return page.locator(`.field[data-path="${path}"]`);
 }
 
 export const tests = {
-  "strings, numbers, enums and booleans": async (tools) => {
-    const page = await openForm(tools);
-    await field(page, "timezone").getByRole("textbox").fill("Europe/Berlin");
+  "string, number, enum and boolean controls edit the YAML": async (fixtures) => {
+    const page = await openForm(fixtures);
+    await fieldLocator(page, "timezone").getByRole("textbox").fill("Europe/Berlin");
     await waitForLines(page, "\ntimezone: Europe/Berlin\n");
     await expandSection(page, "broker");
-    const groups = field(page, "broker.groups").getByRole("spinbutton");
+    const groups = fieldLocator(page, "broker.groups").getByRole("spinbutton");
     // Type the digit: in Firefox, Playwright's `fill` does not clear a number input.
     await groups.press("Control+a");
     await groups.pressSequentially("3");
     await waitForLines(page, "\n  groups: 3\n");
-    await field(page, "mode").getByRole("combobox").selectOption("dledger");
+    await fieldLocator(page, "mode").getByRole("combobox").selectOption("dledger");
     await waitForLines(page, "\nmode: dledger\n");
-    await field(page, "acceptKnownDataLoss").getByRole("combobox").selectOption("true");
+    await fieldLocator(page, "acceptKnownDataLoss").getByRole("combobox").selectOption("true");
     await waitForLines(page, "\nacceptKnownDataLoss: true\n");
-    await field(page, "acceptKnownDataLoss").getByRole("combobox").selectOption("");
-    await field(page, "timezone").getByRole("button", { name: "Take out" }).or(field(page, "timezone").locator(".reset")).first().click();
+    await fieldLocator(page, "acceptKnownDataLoss").getByRole("combobox").selectOption("");
+    await fieldLocator(page, "timezone").getByRole("button", { name: "Take out" }).or(fieldLocator(page, "timezone").locator(".reset")).first().click();
     await page.waitForFunction(() => document.querySelector('.field[data-path="timezone"] .reset')?.hidden);
-    assert.equal(await readValues(page), TEXT.replace("groups: 2\n", "groups: 3\nmode: dledger\n"));
+    assert.equal(await readValues(page), INITIAL_VALUES.replace("groups: 2\n", "groups: 3\nmode: dledger\n"));
   },
 
-  "defaults depend on the mode": async (tools) => {
-    const page = await openForm(tools);
+  "defaults depend on the mode": async (fixtures) => {
+    const page = await openForm(fixtures);
     await setValues(page, "# nothing\n");
-    const version = field(page, "version").getByRole("textbox");
+    const version = fieldLocator(page, "version").getByRole("textbox");
     const waitForPlaceholder = (input, text) => waitFor(async () => (await input.getAttribute("placeholder")) === text, text);
     await waitForPlaceholder(version, "5.5.0");
-    await field(page, "mode").getByRole("combobox").selectOption("standalone");
+    await fieldLocator(page, "mode").getByRole("combobox").selectOption("standalone");
     await waitForPlaceholder(version, "5.5.0");
     await expandSection(page, "broker");
-    const replicas = field(page, "broker.replicas").getByRole("spinbutton");
+    const replicas = fieldLocator(page, "broker.replicas").getByRole("spinbutton");
     await waitForPlaceholder(replicas, "1");
-    await field(page, "mode").getByRole("combobox").selectOption("dledger");
+    await fieldLocator(page, "mode").getByRole("combobox").selectOption("dledger");
     await waitForPlaceholder(version, "4.9.7");
     await waitForPlaceholder(replicas, "3");
   },
 
-  "lists, rows and mappings": async (tools) => {
-    const page = await openForm(tools);
-    await field(page, "nodes").getByRole("button", { name: "Add: nodes" }).click();
-    await field(page, "nodes[1].name").getByRole("textbox").fill("b");
+  "list and map controls add and remove entries": async (fixtures) => {
+    const page = await openForm(fixtures);
+    await fieldLocator(page, "nodes").getByRole("button", { name: "Add: nodes" }).click();
+    await fieldLocator(page, "nodes[1].name").getByRole("textbox").fill("b");
     await waitForLines(page, "\n- name: b\n");
-    await field(page, "nodes[1].address").getByRole("textbox").fill("10.0.0.2");
+    await fieldLocator(page, "nodes[1].address").getByRole("textbox").fill("10.0.0.2");
     await waitForLines(page, "\n- name: b\n  address: \"10.0.0.2\"\n");
     await page.getByRole("group", { name: "nodes[0]" }).getByRole("button", { name: "Remove: nodes[0]" }).click();
     await waitForLines(page, "nodes:\n- name: b\n  address: \"10.0.0.2\"\n");
     await expandSection(page, "broker");
-    const overrides = field(page, "broker.groupOverrides");
+    const overrides = fieldLocator(page, "broker.groupOverrides");
     await overrides.getByPlaceholder("key").fill("1");
     await overrides.getByRole("button", { name: "Add: groupOverrides" }).click();
     await page.getByRole("group", { name: "groupOverrides.1" }).locator('.field[data-path$="brokerName"] input').fill("old-broker");
@@ -99,23 +99,23 @@ export const tests = {
     await waitForResult(page);
   },
 
-  "an ACL user with a rule": async (tools) => {
-    const page = await openForm(tools);
+  "an ACL user with a rule can be added": async (fixtures) => {
+    const page = await openForm(fixtures);
     await setValues(page, "# my cluster\nversion: 4.9.7 # pinned\n");
     await expandSection(page, "acl");
-    await field(page, "acl.users").getByRole("button", { name: "Add: users" }).click();
-    await field(page, "acl.users[0].name").getByRole("textbox").fill("orders");
-    await field(page, "acl.users[0].secret").getByRole("textbox").fill("orders-account");
-    await field(page, "acl.users[0].rules").getByRole("button", { name: "Add: rules" }).click();
-    await field(page, "acl.users[0].rules[0].topic").getByRole("textbox").fill("orders");
-    await field(page, "acl.users[0].rules[0].allow").getByRole("combobox").selectOption("pub");
+    await fieldLocator(page, "acl.users").getByRole("button", { name: "Add: users" }).click();
+    await fieldLocator(page, "acl.users[0].name").getByRole("textbox").fill("orders");
+    await fieldLocator(page, "acl.users[0].secret").getByRole("textbox").fill("orders-account");
+    await fieldLocator(page, "acl.users[0].rules").getByRole("button", { name: "Add: rules" }).click();
+    await fieldLocator(page, "acl.users[0].rules[0].topic").getByRole("textbox").fill("orders");
+    await fieldLocator(page, "acl.users[0].rules[0].allow").getByRole("combobox").selectOption("pub");
     await waitForLines(page, "\nacl:\n  users:\n  - name: orders\n    secret: orders-account\n    rules:\n    - topic: orders\n      allow: pub\n");
   },
 
-  "suggested broker.conf keys depend on the version": async (tools) => {
-    const page = await openForm(tools);
+  "suggested broker.conf keys depend on the version": async (fixtures) => {
+    const page = await openForm(fixtures);
     await expandSection(page, "broker");
-    const config = field(page, "broker.config");
+    const config = fieldLocator(page, "broker.config");
     const suggestedKeys = async () => {
       await page.getByRole("searchbox").first().focus();
       const key = config.getByPlaceholder("key");
@@ -129,18 +129,18 @@ export const tests = {
     await config.getByPlaceholder("value").fill("96");
     await config.getByRole("button", { name: "Add: config" }).click();
     await waitForLines(page, "\n  config:\n    fileReservedTime: 96\n");
-    await field(page, "version").getByRole("textbox").fill("5.3.3");
+    await fieldLocator(page, "version").getByRole("textbox").fill("5.3.3");
     await waitFor(async () => (await suggestedKeys()).some((key) => !old.includes(key)), "a key of 5.3.3 that 4.9.7 has not");
   },
 
-  "a finding is shown at its field, and search matches help text": async (tools) => {
-    const page = await openForm(tools);
+  "a finding is shown at its field, and search matches help text": async (fixtures) => {
+    const page = await openForm(fixtures);
     await expandSection(page, "broker");
-    await field(page, "broker.replicas").getByRole("spinbutton").fill("2");
-    await field(page, "broker.replicas").locator(".error").filter({ hasText: /member/ }).waitFor();
-    assert.equal(await field(page, "broker.replicas").getByRole("spinbutton").getAttribute("aria-invalid"), "true");
+    await fieldLocator(page, "broker.replicas").getByRole("spinbutton").fill("2");
+    await fieldLocator(page, "broker.replicas").locator(".error").filter({ hasText: /member/ }).waitFor();
+    assert.equal(await fieldLocator(page, "broker.replicas").getByRole("spinbutton").getAttribute("aria-invalid"), "true");
     await page.getByLabel("Find a field").fill("direct memory");
-    await field(page, "broker.jvm.direct").waitFor();
-    assert.equal(await field(page, "broker.replicas").isVisible(), false);
+    await fieldLocator(page, "broker.jvm.direct").waitFor();
+    assert.equal(await fieldLocator(page, "broker.replicas").isVisible(), false);
   },
 };

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./browser.mjs";
-import { pasteIntoBox, CLIPBOARD, copiedLink, captureDownload, waitForResult, NODES, PHONE, editorText } from "./user.mjs";
+import { pasteIntoBox, CLIPBOARD_PERMISSIONS, readCopiedLink, captureDownload, waitForResult, KUBECTL_NODES_OUTPUT, PHONE_VIEWPORT, editorText } from "./user.mjs";
 
 /** Opens the page and counts the user's clicks. */
-async function visit({ serve, open }, options = {}) {
+async function openWithClickCounter({ serve, open }, options = {}) {
   const count = () => addEventListener("pointerdown", () => (window.clicks = (window.clicks ?? 0) + 1), { capture: true });
   const { page } = await open((await serve()).url, { ...options, prepare: (page) => page.addInitScript(count) });
   const press = (name, role = "button") => page.getByRole(role, { name }).first().click();
@@ -14,8 +14,8 @@ async function visit({ serve, open }, options = {}) {
 }
 
 export const tests = {
-  "a beginner with one node gets manifests that need no other": async (tools) => {
-    const { page, press, clicks } = await visit(tools, CLIPBOARD);
+  "a beginner gets manifests that run on a single node": async (fixtures) => {
+    const { page, press, clicks } = await openWithClickCounter(fixtures, CLIPBOARD_PERMISSIONS);
     await press("Start from questions");
     await press("Try it on one machine", "radio");
     await press("Show me the cluster");
@@ -28,14 +28,14 @@ export const tests = {
     assert.equal(await clicks(), 6);
   },
 
-  "an operator whose clients are outside gets manifests, and a link for a colleague": async (tools) => {
-    const { page, press, clicks } = await visit(tools, CLIPBOARD);
+  "an operator with external clients gets manifests, and a link for a colleague": async (fixtures) => {
+    const { page, press, clicks } = await openWithClickCounter(fixtures, CLIPBOARD_PERMISSIONS);
     await press("Start from questions");
     await press("through node ports", "radio");
     await press("Show me the cluster");
     await press("Map", "tab");
     await press(/^The nodes in the values/, "textbox");
-    await page.keyboard.insertText(NODES);
+    await page.keyboard.insertText(KUBECTL_NODES_OUTPUT);
     await press("These are my nodes");
     await page.locator(".map [data-node=work3]").waitFor();
     await page.locator(".outcome p.good").waitFor();
@@ -45,15 +45,15 @@ export const tests = {
     await press("Connect", "tab");
     await page.locator(".verdict.works").waitFor();
     await press("Copy a link for a colleague");
-    const colleague = await tools.open(await copiedLink(page));
+    const colleague = await fixtures.open(await readCopiedLink(page));
     await colleague.page.locator(".reach").getByText("10.0.0.1:30001;10.0.0.2:30002;10.0.0.3:30003").waitFor();
     await waitForResult(colleague.page);
     assert.match(await editorText(colleague.page, "Program"), /10\.0\.0\.1:30001/);
     assert.equal(await clicks(), 10);
   },
 
-  "a user of another chart sees a finding at its line, and gets fixed manifests": async (tools) => {
-    const { page, press, clicks } = await visit(tools);
+  "a user of another chart sees a finding at its line, and gets fixed manifests": async (fixtures) => {
+    const { page, press, clicks } = await openWithClickCounter(fixtures);
     const manifests = readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8");
     await press(/^Have a cluster/, "textbox");
     await pasteIntoBox(page, manifests);
@@ -66,12 +66,12 @@ export const tests = {
     assert.equal(await clicks(), 4);
   },
 
-  "a Chinese user on a phone simulates a node failure and gets the steps, all in Chinese": async (tools) => {
-    const { page, press, clicks } = await visit(tools, { ...PHONE, locale: "zh-CN" });
+  "a Chinese user on a phone simulates a node failure and gets the steps, all in Chinese": async (fixtures) => {
+    const { page, press, clicks } = await openWithClickCounter(fixtures, { ...PHONE_VIEWPORT, locale: "zh-CN" });
     await press("拓扑图", "tab");
     await page.locator("#panel .map").getByRole("button", { name: /^node2/ }).click();
     await page.locator(".off").getByText("node2 已关闭。 写入最多中断 20 秒，已确认的消息不丢失。").waitFor();
-    await tools.shot(page, "telephone-chinese");
+    await fixtures.screenshot(page, "telephone-chinese");
     await press("安装", "tab");
     assert.equal((await captureDownload(page, () => press("下载 manifests.yaml"))).name, "manifests.yaml");
     assert.equal(await clicks(), 4);

@@ -23,7 +23,7 @@ async function pressUntilFocused(page, key, pattern, maxPresses = 400) {
 }
 
 export const tests = {
-  "from the wizard to a finding and its rule documentation": async ({ serve, open }) => {
+  "the wizard, a finding and its rule documentation are reachable by keyboard": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
     await pressUntilFocused(page, "Tab", /button Start from questions/);
@@ -87,15 +87,15 @@ export const tests = {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
     await page.evaluate(() => {
-      window.said = [];
+      window.announcements = [];
       const live = document.querySelector('[aria-live="polite"]');
-      new MutationObserver(() => window.said.push(live.textContent)).observe(live, { childList: true, characterData: true, subtree: true });
+      new MutationObserver(() => window.announcements.push(live.textContent)).observe(live, { childList: true, characterData: true, subtree: true });
     });
     await page.getByRole("textbox", { name: "Values as YAML" }).focus();
     await page.keyboard.press("Control+End");
     await page.keyboard.type("\nbrokr: 1\n", { delay: 40 });
-    await page.waitForFunction(() => window.said.some((text) => text.includes("1 error") && text.includes("brokr")));
-    const announcements = await page.evaluate(() => window.said);
+    await page.waitForFunction(() => window.announcements.some((text) => text.includes("1 error") && text.includes("brokr")));
+    const announcements = await page.evaluate(() => window.announcements);
     assert.ok(announcements.length <= 2, `at nearly every key: ${announcements.join(" | ")}`);
   },
 };

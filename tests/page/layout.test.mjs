@@ -1,24 +1,24 @@
 // Layout on narrow screens, in print, and at 200% zoom.
 import assert from "node:assert/strict";
-import { waitForResult, openTab, PHONE, editorText } from "./user.mjs";
+import { waitForResult, openTab, PHONE_VIEWPORT, editorText } from "./user.mjs";
 
 const TABS = ["Values", "Manifests", "CoreDNS", "Map", "Connect", "Plan", "Install"];
 
 export const tests = {
-  "a phone": async ({ serve, open, shot }) => {
-    const { page } = await open((await serve()).url, PHONE);
+  "every tab fits a phone screen": async ({ serve, open, screenshot }) => {
+    const { page } = await open((await serve()).url, PHONE_VIEWPORT);
     await openTab(page, "Values");
     await page.getByRole("button", { name: "Start from questions" }).click();
     await page.getByLabel("through load balancers").check();
     await assertFitsViewport(page, "questions");
-    await shot(page, "telephone-questions");
+    await screenshot(page, "telephone-questions");
     await page.getByRole("button", { name: "Cancel" }).click();
     for (const name of TABS) {
       await openTab(page, name);
       if (name !== "Values") await waitForResult(page);
       await assertFitsViewport(page, name);
       await page.getByRole("tab", { name, exact: true }).scrollIntoViewIfNeeded();
-      await shot(page, `telephone-${name.replaceAll(/\W+/g, "-").toLowerCase()}`);
+      await screenshot(page, `telephone-${name.replaceAll(/\W+/g, "-").toLowerCase()}`);
     }
     for (const width of [360, 800, 1100]) {
       await page.setViewportSize({ width, height: 740 });
@@ -26,7 +26,7 @@ export const tests = {
     }
   },
 
-  "printing includes the whole manifest and no controls": async ({ serve, open, shot }) => {
+  "printing includes the whole manifest and no controls": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
     await openTab(page, "Manifests");
@@ -42,28 +42,28 @@ export const tests = {
     assert.ok((await renderedText()).includes(last), "the end of the manifest is missing");
     for (const name of ["Share", "Copy"]) assert.equal(await page.getByRole("button", { name }).isVisible(), false, name);
     assert.equal(await page.getByRole("tablist").isVisible(), false);
-    await shot(page, "paper");
+    await screenshot(page, "paper");
     const pdf = await page.pdf();
     const sheets = pdf.toString("latin1").match(/\/Type\s*\/Page\b(?!s)/g)?.length ?? 0;
     assert.ok(sheets >= 3, `${sheets} sheets for a manifest of hundreds of lines`);
   },
 
-  "200% zoom": async ({ serve, open, shot }) => {
+  "the page fits the viewport at 200% zoom": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url, { viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 });
     await waitForResult(page);
     await assertFitsViewport(page, "twice as large");
-    await shot(page, "large");
+    await screenshot(page, "large");
   },
 };
 
 /** Asserts that the page has no horizontal overflow. Wide content must scroll in its own container. */
-async function assertFitsViewport(page, what) {
+async function assertFitsViewport(page, viewName) {
   const [contentWidth, screen] = await page.evaluate(() => [document.documentElement.scrollWidth, window.innerWidth]);
-  assert.ok(contentWidth <= screen, `${what}: ${contentWidth} px on a screen of ${screen}`);
+  assert.ok(contentWidth <= screen, `${viewName}: ${contentWidth} px on a screen of ${screen}`);
   const clipped = await page.evaluate(() => {
     const controls = [...document.querySelectorAll("button, select, input, textarea, summary")].filter((element) => element.checkVisibility());
     const isClipped = (element) => element.getBoundingClientRect().right > window.innerWidth + 1;
     return controls.filter(isClipped).map((element) => `${element.localName} ${element.labels?.[0]?.textContent ?? element.textContent}`);
   });
-  assert.deepEqual(clipped, [], what);
+  assert.deepEqual(clipped, [], viewName);
 }

@@ -1,7 +1,7 @@
 // The Map tab for values: the topology, simulated node failures, and the replacement of example nodes.
 import assert from "node:assert/strict";
 import { importSource } from "./source.mjs";
-import { completeWizard, waitForResult, chooseFromMenu, NODES, paste, openTab, readValues, waitFor } from "./user.mjs";
+import { completeWizard, waitForResult, chooseFromMenu, KUBECTL_NODES_OUTPUT, replaceEditorText, openTab, readValues, waitFor } from "./user.mjs";
 
 /** Runs in the browser: returns the elements of the panel that have the colour of an error. */
 function redElements(panel) {
@@ -15,7 +15,7 @@ function redElements(panel) {
 }
 
 export const tests = {
-  "the map simulates node failures and links to other tabs": async ({ serve, open, shot }) => {
+  "the map simulates node failures and links to other tabs": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url);
     await chooseFromMenu(page, '[data-example="by-address"]');
     await openTab(page, "Map");
@@ -27,7 +27,7 @@ export const tests = {
     await map.getByRole("button", { name: /^node2/ }).click();
     await page.locator(".outcome").getByText("If node2 fails").waitFor();
     assert.deepEqual((await failedItems()).sort(), ["node2", "rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"]);
-    await shot(page, "map-without-node2");
+    await screenshot(page, "map-without-node2");
     await page.getByRole("button", { name: "Share" }).click();
     await page.waitForFunction(() => location.hash.startsWith("#s="));
     const other = await open(page.url());
@@ -43,7 +43,7 @@ export const tests = {
     await page.locator(".off.outage").getByText("2 are off: node2, node3.").waitFor();
     assert.equal(await map.locator("[data-from].bad").count(), 4);
     assert.equal(await map.locator(".won").count(), 0);
-    await shot(page, "map-without-two");
+    await screenshot(page, "map-without-two");
     await page.getByRole("button", { name: "Switch all on again" }).click();
     await page.locator(".off").waitFor({ state: "hidden" });
     assert.deepEqual(await failedItems(), []);
@@ -55,7 +55,7 @@ export const tests = {
     await page.getByRole("textbox", { name: "Manifest of StatefulSet/rocketmq-broker" }).waitFor();
   },
 
-  "when a node fails, the master moves and nothing is red": async ({ serve, open, shot }) => {
+  "a survivable node failure animates the failover and shows no error colour": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url);
     await chooseFromMenu(page, '[data-example="minimal"]');
     await openTab(page, "Map");
@@ -72,10 +72,10 @@ export const tests = {
     assert.deepEqual(await page.locator(".map :is(.won, .lost)").allTextContents(), ["new master", "was master"]);
     assert.deepEqual([...new Set(await page.evaluate(() => window.moved))].sort(), ["good back", "won"]);
     assert.deepEqual(await page.locator("#panel").evaluate(redElements), []);
-    await shot(page, "map-without-any");
+    await screenshot(page, "map-without-any");
   },
 
-  "example nodes must be replaced with the user's nodes": async ({ serve, open, shot }) => {
+  "example nodes must be replaced with the user's nodes": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url);
     await completeWizard(page, ["Also external clients, through node ports"]);
     for (const name of ["Install", "Connect", "Map"]) {
@@ -84,18 +84,18 @@ export const tests = {
       assert.ok(await page.locator(".todo").isVisible(), name);
       assert.equal(await page.locator(".good, .verdict.works").count(), 0, name);
     }
-    await shot(page, "map-examples");
+    await screenshot(page, "map-examples");
     const [field, accept, status] = [page.getByLabel(/^The nodes in the values/), page.getByRole("button", { name: "These are my nodes" }), page.locator(".selection")];
     await accept.click();
     await status.getByText("No nodes found").waitFor();
-    await field.fill(NODES.replace(/^work3.*\n/m, ""));
+    await field.fill(KUBECTL_NODES_OUTPUT.replace(/^work3.*\n/m, ""));
     await accept.click();
     await status.getByText("the values need 3, and the list has 2").waitFor();
     await page.locator(".counts").getByText("The nodes are still examples").waitFor();
     await page.getByLabel("Run brokers on control plane nodes too").check();
     await status.getByText("Control plane nodes in use: head.").waitFor();
     await page.getByLabel("Run brokers on control plane nodes too").uncheck();
-    await field.fill(NODES);
+    await field.fill(KUBECTL_NODES_OUTPUT);
     await accept.click();
     await page.locator(".map [data-node=work1]").getByText("10.0.0.1").waitFor();
     await waitForResult(page);
@@ -109,14 +109,14 @@ export const tests = {
     await chooseFromMenu(page, '[data-example="proxies"]');
     await accept.click();
     await waitFor(async () => /address: "?10\.0\.0\.1/.test(await readValues(page)), "the address of the proxies");
-    await paste(page, "Values as YAML", "mode: standalone\nnodes:\n- name: node1\nbroker: {persistence: {type: local}}\n");
+    await replaceEditorText(page, "Values as YAML", "mode: standalone\nnodes:\n- name: node1\nbroker: {persistence: {type: local}}\n");
     await field.fill("node1   Ready   <none>   9d   v1.34.1\n");
     await accept.click();
     await page.locator(".strip .good").waitFor();
   },
 
-  "every pasted node is selected, or left out with a reason": async () => {
-    const { select } = await importSource("nodes/selection.ts");
+  "every pasted node is either selected or skipped with a reason": async () => {
+    const { selectNodes } = await importSource("nodes/selection.ts");
     const text = `$ kubectl get nodes -o wide
 NAME STATUS ROLES AGE VERSION INTERNAL-IP EXTERNAL-IP OS-IMAGE
 rke Ready controlplane,etcd,worker 9d v1 10.0.0.1 <none> Debian
@@ -129,8 +129,8 @@ a Ready worker 9d v1 10.0.0.6 <none> Debian
 a Ready worker 9d v1 10.0.0.6 <none> Debian
 b Ready <none> 9d v1 10.0.0.7 <none> Debian`;
     const summarize = (requirements) => {
-      const { used, leftOut } = select(text, { needsAddress: true, allowsControlPlane: false, ...requirements });
-      return [used.map(({ name }) => name).join(" "), leftOut.map(({ name, reason }) => `${name}:${reason}`).join(" ")];
+      const { selected, skipped } = selectNodes(text, { needsAddress: true, allowsControlPlane: false, ...requirements });
+      return [selected.map(({ name }) => name).join(" "), skipped.map(({ name, reason }) => `${name}:${reason}`).join(" ")];
     };
     const unusable = "drained:cordoned lost:notReady six:noAddress win:windows";
     assert.deepEqual(summarize({ count: 1 }), ["a", `rke:controlPlane k3s:controlPlane ${unusable} b:surplus`]);

@@ -7,7 +7,7 @@ import { ROOT } from "./browser.mjs";
 import { captureDownload, waitForResult, chooseFromMenu, openTab } from "./user.mjs";
 
 export const tests = {
-  "every preset": async ({ serve, open, rmq }) => {
+  "every preset downloads the same manifests as rmq render": async ({ serve, open, rmq }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
     await openTab(page, "Install");

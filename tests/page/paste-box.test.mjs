@@ -4,10 +4,10 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./browser.mjs";
-import { pasteIntoBox, waitForResult, paste, openTab, PHONE, editorText, readValues, waitFor } from "./user.mjs";
+import { pasteIntoBox, waitForResult, replaceEditorText, openTab, PHONE_VIEWPORT, editorText, readValues, waitFor } from "./user.mjs";
 
 const MANIFESTS_LABEL = "The stream of manifests";
-const NAME_SERVER = `---
+const NAME_SERVER_MANIFESTS = `---
 apiVersion: v1
 kind: Service
 metadata: {name: namesrv, namespace: mq}
@@ -18,7 +18,7 @@ kind: Pod
 metadata: {name: namesrv, namespace: mq, labels: {app: namesrv}}
 spec: {containers: [{name: namesrv, image: "apache/rocketmq:5.3.0", command: [sh, mqnamesrv]}]}
 `;
-const read = (path) => readFileSync(join(ROOT, path), "utf8");
+const readRepoFile = (path) => readFileSync(join(ROOT, path), "utf8");
 const activeLine = (page) => page.getByRole("textbox", { name: MANIFESTS_LABEL }).evaluate((editor) => editor.querySelector(".cm-activeLine")?.textContent);
 
 /** Returns to the values, pastes a text into the box, and waits until it is loaded. */
@@ -29,7 +29,7 @@ async function loadThroughBox(page, text) {
 }
 
 /** A broker whose config cannot be read, with an error, an ignored warning, and an exporter sidecar. */
-const SIDECAR = `apiVersion: apps/v1
+const BROKER_WITH_SIDECAR = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: broker}
 spec:
@@ -67,14 +67,14 @@ export const tests = {
     await page.locator('.box input[type="file"]').setInputFiles(join(ROOT, "examples/two-groups.yaml"));
     await page.getByRole("button", { name: /StatefulSet rocketmq-broker-g1/ }).waitFor();
     await waitForResult(page);
-    assert.equal(await readValues(page), read("examples/two-groups.yaml"));
+    assert.equal(await readValues(page), readRepoFile("examples/two-groups.yaml"));
     // Values with an unknown key are still detected as values.
     await loadThroughBox(page, "broker: {groups: 2}\nnamesrv: {replicas: 3}\ndashboard: {enabled: true}\n");
     await page.locator('.values [data-code="RMQ010"]').getByText("Did you mean console?").waitFor();
     assert.match(await readValues(page), /^broker:/);
   },
 
-  "errors in manifests are counted, underlined and shown on the map": async ({ serve, open, shot }) => {
+  "errors in manifests are counted, underlined and shown on the map": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url);
     await page.locator('.box input[type="file"]').setInputFiles(join(ROOT, "tests/data/lint/addresses-inside.yaml"));
     await page.locator("#panel .note.error").first().waitFor();
@@ -83,26 +83,26 @@ export const tests = {
     assert.equal(await page.locator(".input-place .strip").getAttribute("data-errors"), `${errors}`);
     assert.equal(await page.locator(".good:visible").count(), 0);
     await page.locator(".input-place .cm-lintRange-error").first().waitFor();
-    await shot(page, "faults");
+    await screenshot(page, "faults");
     await page.locator('.map [data-finding="RMQ510"]').first().click();
     await waitFor(async () => (await activeLine(page))?.includes("brokerIP1=127.0.0.1"), "the line of the finding");
-    await paste(page, MANIFESTS_LABEL, read("tests/data/lint/grown.yaml"));
+    await replaceEditorText(page, MANIFESTS_LABEL, readRepoFile("tests/data/lint/grown.yaml"));
     await openTab(page, "Connect");
     await page.locator(".verdict").getByText("may work").waitFor();
-    await paste(page, MANIFESTS_LABEL, read("tests/data/lint/grown.yaml") + NAME_SERVER);
+    await replaceEditorText(page, MANIFESTS_LABEL, readRepoFile("tests/data/lint/grown.yaml") + NAME_SERVER_MANIFESTS);
     await page.locator(".verdict").getByText("errors remain").waitFor();
     await openTab(page, "Map");
-    await paste(page, MANIFESTS_LABEL, "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n");
+    await replaceEditorText(page, MANIFESTS_LABEL, "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n");
     await page.locator("#panel").getByText("There is no RocketMQ in these manifests").waitFor();
     assert.equal(await page.locator(".good:visible").count(), 0);
   },
 
-  "the findings are exactly those of rmq lint, and each box has one badge": async ({ serve, open, shot, rmq }) => {
+  "the findings are exactly those of rmq lint, and each Pod on the map has one badge": async ({ serve, open, screenshot, rmq }) => {
     const { page } = await open((await serve()).url);
     await page.getByRole("button", { name: "Your manifests" }).click();
     const compose = "services:\n  broker: {image: apache/rocketmq}\n";
-    for (const text of [read("tests/data/lint/grown.yaml"), read("tests/data/lint/quickstart.yaml"), compose, SIDECAR]) {
-      await paste(page, MANIFESTS_LABEL, text);
+    for (const text of [readRepoFile("tests/data/lint/grown.yaml"), readRepoFile("tests/data/lint/quickstart.yaml"), compose, BROKER_WITH_SIDECAR]) {
+      await replaceEditorText(page, MANIFESTS_LABEL, text);
       await waitForResult(page);
       const { stdout } = spawnSync(rmq, ["lint", "--message-format", "json", "-"], { input: text, encoding: "utf8" });
       const expected = stdout.trim().split("\n").map((line) => JSON.parse(line)).map(({ code, line }) => `${code} Go to line ${line}`);
@@ -119,17 +119,17 @@ export const tests = {
     assert.equal(Number(await badge.locator("text").textContent()), refs.length);
     for (const ref of refs) {
       await badge.click();
-      assert.equal(await activeLine(page), SIDECAR.split("\n")[ref.split(":")[1] - 1]);
+      assert.equal(await activeLine(page), BROKER_WITH_SIDECAR.split("\n")[ref.split(":")[1] - 1]);
     }
-    await shot(page, "badges");
+    await screenshot(page, "badges");
   },
 
-  "broker.conf, kubectl output, rmq chart output and third-party values are detected": async ({ serve, open, shot, rmq }) => {
+  "broker.conf, kubectl output, rmq chart output and third-party values are detected": async ({ serve, open, screenshot, rmq }) => {
     const { page } = await open((await serve()).url);
     await pasteIntoBox(page, "brokerName=orders-a\nnamesrvAddr=10.0.0.1:9876;10.0.0.2:9876\nbrokerIP1=127.0.0.1\n");
     for (const name of ["orders-a", "10.0.0.2:9876"]) await page.locator(".map").getByText(name).waitFor();
     assert.equal(await page.locator(".input-place .strip").getAttribute("data-errors"), "1");
-    await shot(page, "broker-conf");
+    await screenshot(page, "broker-conf");
     await page.locator('.map [data-finding="RMQ510"]').click();
     await waitFor(async () => (await activeLine(page)) === "brokerIP1=127.0.0.1", "the line of the finding");
     await openTab(page, "Connect");
@@ -150,14 +150,14 @@ export const tests = {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
     const before = await readValues(page);
-    await paste(page, "Values as YAML", read("tests/data/lint/one-pod.yaml"));
-    assert.equal(await editorText(page, MANIFESTS_LABEL), read("tests/data/lint/one-pod.yaml"));
+    await replaceEditorText(page, "Values as YAML", readRepoFile("tests/data/lint/one-pod.yaml"));
+    assert.equal(await editorText(page, MANIFESTS_LABEL), readRepoFile("tests/data/lint/one-pod.yaml"));
     await page.getByRole("button", { name: "Cluster", exact: true }).click();
     assert.equal(await readValues(page), before);
   },
 
-  "a phone opens on the editor, and has a button for the next finding": async ({ serve, open, shot }) => {
-    const { page } = await open((await serve()).url, PHONE);
+  "a phone opens on the editor, and has a button for the next finding": async ({ serve, open, screenshot }) => {
+    const { page } = await open((await serve()).url, PHONE_VIEWPORT);
     await page.getByRole("button", { name: "Your manifests" }).click();
     await page.getByRole("textbox", { name: MANIFESTS_LABEL }).waitFor();
     await openTab(page, "Map");
@@ -165,7 +165,7 @@ export const tests = {
     await hint.getByText("Paste manifests to see").waitFor();
     assert.equal(await hint.locator(".icon").count(), 0);
     await openTab(page, "Manifests");
-    await paste(page, MANIFESTS_LABEL, read("tests/data/lint/addresses-inside.yaml"));
+    await replaceEditorText(page, MANIFESTS_LABEL, readRepoFile("tests/data/lint/addresses-inside.yaml"));
     await page.locator(".strip").getByRole("button", { name: /errors/ }).click();
     await waitFor(async () => (await activeLine(page))?.includes("brokerIP1=127.0.0.1"), "the first finding");
     assert.equal(await page.getByText("F8").isVisible(), false);
@@ -174,7 +174,7 @@ export const tests = {
     // The manifests reveal no clients, so the map reserves no space for them.
     const [map, panel] = await Promise.all([".map svg", ".map .panel"].map((selector) => page.locator(selector).boundingBox()));
     assert.ok(map.height - panel.height < 70, `${panel.height} of ${map.height} px`);
-    await shot(page, "telephone-faults");
+    await screenshot(page, "telephone-faults");
   },
 
   "a loading indicator is shown while a module downloads": async ({ serve, open }) => {
@@ -184,7 +184,7 @@ export const tests = {
     gate.resolve();
     await waitForResult(page);
     gate = deferred();
-    await pasteIntoBox(page, read("tests/data/lint/one-pod.yaml"));
+    await pasteIntoBox(page, readRepoFile("tests/data/lint/one-pod.yaml"));
     await page.getByRole("status").getByText("Loading rmq").waitFor();
     gate.resolve();
     await page.locator(".map [data-pod]").first().waitFor();

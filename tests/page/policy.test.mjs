@@ -10,10 +10,10 @@ const SITE_POLICY =
 const SINGLE_FILE_POLICY =
   /^default-src 'none'; script-src 'sha256-[\w+/]{43}=' 'wasm-unsafe-eval'; style-src 'sha256-[\w+/]{43}='; worker-src blob:; img-src data:; base-uri 'none'; form-action 'none'$/;
 
-const policyOf = (page) => page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute("content");
+const readPolicy = (page) => page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute("content");
 
 /** Attempts several injections, and returns those that the browser allowed. */
-function attack(page) {
+function attemptInjections(page) {
   return page.evaluate(async () => {
     const passed = [];
     window.ran = [];
@@ -49,36 +49,36 @@ export const tests = {
     const session = await open((await serve()).url);
     session.expected = [/Content Security Policy/, /request to https:\/\/example.com/];
     await waitForResult(session.page);
-    assert.equal(await policyOf(session.page), SITE_POLICY);
-    assert.deepEqual(await attack(session.page), []);
+    assert.equal(await readPolicy(session.page), SITE_POLICY);
+    assert.deepEqual(await attemptInjections(session.page), []);
   },
 
   "the single-file build has its own policy, and it is enforced": async ({ file, open }) => {
     const session = await open(pathToFileURL(file).href);
     session.expected = [/Content Security Policy/, /request to https:\/\/example.com/];
     await waitForResult(session.page);
-    assert.match(await policyOf(session.page), SINGLE_FILE_POLICY);
-    assert.deepEqual(await attack(session.page), []);
+    assert.match(await readPolicy(session.page), SINGLE_FILE_POLICY);
+    assert.deepEqual(await attemptInjections(session.page), []);
   },
 
-  "without a policy the same attack gets through": async ({ serve, open, site }) => {
+  "the injections succeed when the policy is removed": async ({ serve, open, site }) => {
     const server = await serve(undefined, (path) => {
       if (path !== "/") return null;
       return { status: 200, body: readFileSync(join(site, "index.html"), "utf8").replace(/<meta http-equiv="Content-Security-Policy"[^>]*>/, "") };
     });
     const session = await open(server.url);
     session.expected = [/./];
-    const passed = await attack(session.page);
+    const passed = await attemptInjections(session.page);
     for (const vector of ["inline script", "inline style", "style attribute", "eval"]) assert.ok(passed.includes(vector), `${passed}`);
   },
 
-  "the site reports a missing 'wasm-unsafe-eval'": async ({ serve, open, shot }) => {
+  "the site reports a missing 'wasm-unsafe-eval'": async ({ serve, open, screenshot }) => {
     // A worker uses the CSP of its own response, so send the header with every file, as a server would.
     const server = await serve(undefined, () => null, { "content-security-policy": SITE_POLICY.replace(" 'wasm-unsafe-eval'", "") });
     const session = await open(server.url);
     session.expected = [/Content Security Policy/i, /wasm/i];
     await session.page.getByText("must allow 'wasm-unsafe-eval'").waitFor();
-    await shot(session.page, "policy");
+    await screenshot(session.page, "policy");
   },
 
   "the site works under the same policy as a header": async ({ serve, open }) => {

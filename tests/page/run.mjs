@@ -16,7 +16,7 @@ for (const name of ["site", "file", "rmq", "out"]) config[name] = resolve(config
 
 const TIMEOUT_MS = 180_000;
 /** A test is idle about half of the time, so two browsers saturate two cores. */
-const BROWSERS = 2;
+const PARALLEL_BROWSERS = 2;
 /** Playwright injects `body {}` for each Firefox screenshot, and the CSP blocks it. This is the hash of that style. */
 const PLAYWRIGHT_CSP_VIOLATION = /sha256-YjaKGiklmzC6wjXA513HAMmzus8VE61XCOT\+SmwNZWA=/;
 
@@ -33,7 +33,7 @@ for (const file of files) {
 }
 const count = queue.length;
 let failures = 0;
-const [version] = await Promise.all(Array.from({ length: BROWSERS }, runQueue));
+const [version] = await Promise.all(Array.from({ length: PARALLEL_BROWSERS }, runQueue));
 console.log(`    ${count} tests in ${version}, ${failures} failed; screenshots in ${config.out}`);
 process.exit(failures === 0 && count > 0 ? 0 : 1);
 
@@ -52,11 +52,11 @@ async function runTest(browser, title, test) {
   const start = Date.now();
   const opened = [];
   const servers = [];
-  const tools = {
+  const fixtures = {
     ...config,
     browser,
     // Hiding the caret needs an inline style, which the page's CSP forbids.
-    shot: (page, name) => page.screenshot({ path: join(config.out, `${name}.png`), caret: "initial" }),
+    screenshot: (page, name) => page.screenshot({ path: join(config.out, `${name}.png`), caret: "initial" }),
     serve: async (directory = config.site, override = undefined, headers = {}) => {
       const server = await serve(directory, override, headers);
       servers.push(server);
@@ -70,7 +70,7 @@ async function runTest(browser, title, test) {
   };
   let failure = null;
   try {
-    await Promise.race([test(tools), timeout()]);
+    await Promise.race([test(fixtures), rejectAfterTimeout()]);
     const problems = opened.flatMap((session) => session.problems.filter((problem) => ![PLAYWRIGHT_CSP_VIOLATION, ...(session.expected ?? [])].some((pattern) => pattern.test(problem))));
     if (problems.length > 0) throw new Error(`the browser complained:\n      ${problems.join("\n      ")}`);
   } catch (error) {
@@ -86,7 +86,7 @@ async function runTest(browser, title, test) {
   return failure === null;
 }
 
-function timeout() {
+function rejectAfterTimeout() {
   return new Promise((_, reject) => {
     setTimeout(() => reject(new Error(`no end within ${TIMEOUT_MS / 1000} s`)), TIMEOUT_MS).unref();
   });

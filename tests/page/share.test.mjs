@@ -5,36 +5,36 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ROOT } from "./browser.mjs";
-import { pasteIntoBox, CLIPBOARD, copiedLink, captureDownload, waitForResult, chooseFromMenu, openTab, readValues } from "./user.mjs";
+import { pasteIntoBox, CLIPBOARD_PERMISSIONS, readCopiedLink, captureDownload, waitForResult, chooseFromMenu, openTab, readValues } from "./user.mjs";
 
 /** Returns the text of each section of the connection card, by title. */
-function readCard(page) {
+function readConnectionCard(page) {
   return page.locator(".reach h3").evaluateAll((all) => Object.fromEntries(all.map((title) => [title.textContent, title.nextElementSibling.querySelector("pre").textContent])));
 }
 
 export const tests = {
-  "the card has its own link, which preserves the saved state": async ({ serve, open, shot }) => {
-    const { page } = await open((await serve()).url, CLIPBOARD);
+  "opening a connection card link does not overwrite the saved state": async ({ serve, open, screenshot }) => {
+    const { page } = await open((await serve()).url, CLIPBOARD_PERMISSIONS);
     await waitForResult(page);
     await chooseFromMenu(page, '[data-example="three-nodes"]');
     await openTab(page, "Connect");
     await page.getByRole("button", { name: "outside of Kubernetes", pressed: true }).waitFor();
     await waitForResult(page);
-    const shown = await readCard(page);
+    const shown = await readConnectionCard(page);
     assert.equal(shown["Name servers"], "192.168.1.176:29870;192.168.1.177:29871;192.168.1.178:29872");
     assert.equal(shown["TCP ports that the firewall must let through"], "29870, 29871, 29872, 30011, 30015, 30019");
     assert.match(shown["Lines for the hosts file"], /^192\.168\.1\.176 rocketmq-broker-0\n/);
     await page.getByRole("button", { name: "Copy a link for a colleague" }).click();
-    const link = await copiedLink(page);
+    const link = await readCopiedLink(page);
     await chooseFromMenu(page, '[data-example="standalone"]');
     const ownValues = await readValues(page);
     await page.goto("about:blank");
     await page.goto(link);
     await page.getByRole("button", { name: "outside of Kubernetes", pressed: true }).waitFor();
     await waitForResult(page);
-    assert.deepEqual(await readCard(page), shown);
+    assert.deepEqual(await readConnectionCard(page), shown);
     assert.equal(await page.getByRole("textbox", { name: "Values as YAML" }).count(), 0);
-    await shot(page, "card");
+    await screenshot(page, "card");
     await page.getByLabel("Language").selectOption("go");
     await page.getByRole("button", { name: "Show the whole cluster" }).click();
     await page.locator(".map [data-node=node3]").waitFor();
@@ -44,7 +44,7 @@ export const tests = {
     assert.equal(await readValues(page), ownValues);
   },
 
-  "the card's port test runs and quotes its addresses": async ({ serve, open }) => {
+  "the connection card's port test runs and quotes its addresses": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     const manifests = readFileSync(join(ROOT, "tests/data/lint/healthy-outside.yaml"), "utf8");
     await pasteIntoBox(page, manifests.replaceAll("mq-namesrv", () => "a'$(echo)b"));
@@ -52,15 +52,15 @@ export const tests = {
     await openTab(page, "Connect");
     await page.getByRole("button", { name: "in the namespace of the cluster" }).click();
     await waitForResult(page);
-    const test = (await readCard(page))["A test, from where the program runs"];
+    const test = (await readConnectionCard(page))["A test, from where the program runs"];
     assert.match(execFileSync("sh", ["-c", `nc() { echo "$2 $3"; }; ${test}`], { encoding: "utf8" }), /^a'\$\(echo\)b\.shop\.svc\.cluster\.local 9876$/m);
   },
 
   "the Share confirmation expires": async ({ serve, open }) => {
-    const { page } = await open((await serve()).url, { ...CLIPBOARD, prepare: (page) => page.clock.install() });
+    const { page } = await open((await serve()).url, { ...CLIPBOARD_PERMISSIONS, prepare: (page) => page.clock.install() });
     await waitForResult(page);
     await page.getByRole("button", { name: "Share" }).click();
-    assert.equal(await copiedLink(page), page.url());
+    assert.equal(await readCopiedLink(page), page.url());
     await page.clock.fastForward(12_000);
     await page.getByText("The link is copied").waitFor({ state: "detached" });
   },

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ROOT } from "./browser.mjs";
-import { completeWizard, captureDownload, waitForResult, chooseFromMenu, paste, openTab, editorText, readValues, selectView, waitFor } from "./user.mjs";
+import { completeWizard, captureDownload, waitForResult, chooseFromMenu, replaceEditorText, openTab, editorText, readValues, selectView, waitFor } from "./user.mjs";
 
 const COREFILE = `.:53 {
     errors
@@ -31,7 +31,7 @@ function runCli(rmq, args, files) {
   }
 }
 
-async function tour({ page }, { rmq, open, out, shot }, title) {
+async function runTour({ page }, { rmq, open, out, screenshot }, title) {
   await completeWizard(page, ["Also external clients, through node ports"]);
   assert.match(await readValues(page), /^# What may happen when a node fails\? No acknowledged message is lost: .*\n(# .*\? .*\n){4}mode: controller\n/);
   await selectView(page, "Form");
@@ -66,7 +66,7 @@ async function tour({ page }, { rmq, open, out, shot }, title) {
   await reason.waitFor();
   const above = await reason.evaluate((element) => element.closest(".block").previousElementSibling?.textContent);
   assert.match(above, /^ *replicas: /);
-  await shot(page, `why-${title}`);
+  await screenshot(page, `why-${title}`);
   await reason.hover();
   await reason.getByRole("button", { name: "RMQ401" }).click();
   await page.getByRole("dialog").getByRole("heading", { name: /^RMQ401/ }).waitFor();
@@ -90,7 +90,7 @@ async function tour({ page }, { rmq, open, out, shot }, title) {
   const merge = ["coredns", "merge", "-f", "values.yaml", "Corefile"];
   const merged = runCli(rmq, merge, { "values.yaml": after, Corefile: COREFILE }).toString();
   await waitFor(async () => (await editorText(page, "CoreDNS of the cluster")) === merged, "the merged Corefile");
-  await shot(page, `tour-${title}`);
+  await screenshot(page, `tour-${title}`);
 
   // A link opens the same state in a fresh profile.
   await page.getByRole("button", { name: "Share" }).click();
@@ -103,20 +103,20 @@ async function tour({ page }, { rmq, open, out, shot }, title) {
 }
 
 export const tests = {
-  "preset, form, manifests, download, CoreDNS, link": async (tools) => {
-    const server = await tools.serve();
-    await tour(await tools.open(server.url), tools, "site");
+  "preset, form, manifests, download, CoreDNS and share link work on the site": async (fixtures) => {
+    const server = await fixtures.serve();
+    await runTour(await fixtures.open(server.url), fixtures, "site");
     assert.ok(server.requests.every((path) => path === "/" || path.startsWith("/assets/") || path === "/index.html"), `${server.requests}`);
   },
 
-  "the same from one file on a disk": async (tools) => {
-    await tour(await tools.open(pathToFileURL(tools.file).href), tools, "file");
+  "the same from one file: the tour passes in the single-file build": async (fixtures) => {
+    await runTour(await fixtures.open(pathToFileURL(fixtures.file).href), fixtures, "file");
   },
 
   "a note applies its suggested fix": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
-    await paste(page, "Values as YAML", "# mine\nnamesrv:\n  replicas: 1 # for now\n");
+    await replaceEditorText(page, "Values as YAML", "# mine\nnamesrv:\n  replicas: 1 # for now\n");
     const finding = page.locator('[data-code="RMQ201"]');
     await finding.getByRole("button", { name: "Set it" }).click();
     await finding.waitFor({ state: "detached" });
@@ -126,7 +126,7 @@ export const tests = {
   "a reload restores the state, and Start over restores the initial example": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
-    await paste(page, "Values as YAML", "# 我的集群\nbroker:\n  groups: 2\n");
+    await replaceEditorText(page, "Values as YAML", "# 我的集群\nbroker:\n  groups: 2\n");
     await waitForResult(page);
     await openTab(page, "Connect");
     await page.reload();
@@ -146,13 +146,13 @@ export const tests = {
     await waitForResult(page);
     const notice = page.getByText("What you had here before is kept");
     const [shared, own, later] = ["# shared\nbroker:\n  groups: 2\n", "# mine\nbroker:\n  groups: 3\n", "# mine, later\n"];
-    await paste(page, "Values as YAML", shared);
+    await replaceEditorText(page, "Values as YAML", shared);
     await waitForResult(page);
     await page.getByRole("button", { name: "Share" }).click();
     await page.waitForFunction(() => location.hash.startsWith("#s="));
     const link = page.url();
     // Edits after sharing are not in the link, so a reload must not revert to the link's state.
-    await paste(page, "Values as YAML", own);
+    await replaceEditorText(page, "Values as YAML", own);
     await waitForResult(page);
     await page.reload();
     await waitForResult(page);
@@ -172,7 +172,7 @@ export const tests = {
     await page.goto("about:blank");
     await page.goto(link);
     await waitForResult(page);
-    await paste(page, "Values as YAML", later);
+    await replaceEditorText(page, "Values as YAML", later);
     await waitForResult(page);
     await page.reload();
     await waitForResult(page);
@@ -210,11 +210,11 @@ export const tests = {
     assert.equal(await readValues(page), first);
   },
 
-  "third-party manifests are post-rendered": async ({ serve, open, shot }) => {
+  "third-party manifests are post-rendered": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url);
     await page.getByRole("button", { name: "Your manifests" }).click();
     await page.getByText("Paste manifests to see").first().waitFor();
-    await paste(page, "The stream of manifests", readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8"));
+    await replaceEditorText(page, "The stream of manifests", readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8"));
     await waitForResult(page);
     await openTab(page, "Report");
     await waitForResult(page);
@@ -225,6 +225,6 @@ export const tests = {
     assert.doesNotMatch(await page.locator(".report").innerText(), /`/);
     const { bytes } = await captureDownload(page, () => page.getByRole("button", { name: "Download" }).click());
     assert.match(bytes.toString(), /^changed Deployment rocketmq-namesrv: /m);
-    await shot(page, "post-render-report");
+    await screenshot(page, "post-render-report");
   },
 };

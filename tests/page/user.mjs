@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 
-export const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
-export const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
+export const PHONE_VIEWPORT = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
+export const CLIPBOARD_PERMISSIONS = { permissions: ["clipboard-read", "clipboard-write"] };
 
 /** Output of `kubectl get nodes -o wide`: a control plane node, a NotReady node and three Ready workers. */
-export const NODES = `NAME    STATUS     ROLES           AGE   VERSION   INTERNAL-IP   EXTERNAL-IP   OS-IMAGE
+export const KUBECTL_NODES_OUTPUT = `NAME    STATUS     ROLES           AGE   VERSION   INTERNAL-IP   EXTERNAL-IP   OS-IMAGE
 head    Ready      control-plane   9d    v1.34.1   10.0.0.10     <none>        Debian
 old     NotReady   <none>          9d    v1.34.1   10.0.0.9      <none>        Debian
 ${[1, 2, 3].map((number) => `work${number}   Ready      <none>          9d    v1.34.1   10.0.0.${number}      <none>        Debian\n`).join("")}`;
@@ -52,7 +52,7 @@ export async function chooseFromMenu(page, item) {
 }
 
 /** Replaces an editor's text by selecting all and pasting. */
-export async function paste(page, label, text) {
+export async function replaceEditorText(page, label, text) {
   const editor = page.getByRole("textbox", { name: label, exact: true });
   await editor.focus();
   await page.keyboard.press("Control+a");
@@ -75,7 +75,7 @@ async function pasteInto(target, text) {
 }
 
 /** Waits for the copy confirmation, and returns the link on the clipboard. */
-export async function copiedLink(page) {
+export async function readCopiedLink(page) {
   await page.locator(".said:not(:empty)").waitFor();
   return page.evaluate(() => navigator.clipboard.readText());
 }
@@ -105,11 +105,11 @@ async function captureFirefoxDownload(directory, trigger) {
   return { name, bytes };
 }
 
-/** Polls until `check` returns true, and fails after about 5 s. */
-export async function waitFor(check, what) {
+/** Polls until `condition` returns true, and fails after about 5 s. */
+export async function waitFor(condition, description) {
   for (let attempt = 0; attempt < 100; attempt += 1) {
-    if (await check()) return;
+    if (await condition()) return;
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
-  assert.fail(`${what} did not come`);
+  assert.fail(`${description} did not come`);
 }

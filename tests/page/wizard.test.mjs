@@ -5,7 +5,7 @@ import { importSource } from "./source.mjs";
 import { completeWizard, waitForResult, openTab, readValues } from "./user.mjs";
 
 /** Returns every combination of the answers that the form offers. */
-function combinations({ QUESTIONS, DEFAULT_ANSWERS, applyConstraints }) {
+function answerCombinations({ QUESTIONS, DEFAULT_ANSWERS, applyConstraints }) {
   const all = QUESTIONS.reduce((partials, { id, answers }) => partials.flatMap((partial) => answers.map(({ value }) => ({ ...partial, [id]: value }))), [DEFAULT_ANSWERS]);
   return all.filter((answers) => applyConstraints(answers).data === answers.data);
 }
@@ -48,7 +48,7 @@ function assertMatchesAnswers(rmq, { loss, clients, data, library, accounts }, t
 export const tests = {
   "every combination of answers gives matching manifests and no finding": async ({ rmq }) => {
     const [questions, { generateValues }, { translator }] = await Promise.all(["wizard/questions.ts", "wizard/values.ts", "i18n/index.ts"].map(importSource));
-    const all = combinations(questions);
+    const all = answerCombinations(questions);
     assert.equal(all.length, 60);
     for (const answers of all) {
       const [english, chinese] = ["en", "zh"].map((language) => generateValues(answers, translator(language)));
@@ -61,7 +61,7 @@ export const tests = {
     }
   },
 
-  "the form rules out StorageClass volumes with node ports, takes a domain, and keeps its answers": async ({ serve, open }) => {
+  "the wizard disables StorageClass volumes for node ports, accepts a domain, and keeps its answers": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     const storageClassRadio = page.getByLabel("In volumes from the default StorageClass");
     await completeWizard(page, ["Also external clients, through node ports"]);

@@ -17,32 +17,32 @@ export function h<K extends keyof HTMLElementTagNameMap>(
 ): HTMLElementTagNameMap[K] {
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) {
-    if (name === "on") listen(element, attributes.on ?? {});
+    if (name === "on") addListeners(element, attributes.on ?? {});
     else if (value === true) element.setAttribute(name, "");
     else if (typeof value === "string" || typeof value === "number") element.setAttribute(name, String(value));
   }
-  append(element, children);
+  appendChildren(element, children);
   return element;
 }
 
-function listen(element: HTMLElement, listeners: NonNullable<Attributes["on"]>): void {
+function addListeners(element: HTMLElement, listeners: NonNullable<Attributes["on"]>): void {
   for (const [event, listener] of Object.entries(listeners)) {
     element.addEventListener(event, listener as EventListener);
   }
 }
 
-function append(element: Element, children: Child[]): void {
+function appendChildren(element: Element, children: Child[]): void {
   for (const child of children) if (child !== null && child !== undefined && child !== false) element.append(child);
 }
 
 /** Replaces the children of an element. */
-export function fill(element: Element, ...children: Child[]): void {
+export function setChildren(element: Element, ...children: Child[]): void {
   element.replaceChildren();
-  append(element, children);
+  appendChildren(element, children);
 }
 
-/** Converts a message to nodes, rendering text between backticks as `<code>`. */
-export function prose(text: string): (HTMLElement | string)[] {
+/** Converts a message to DOM nodes, rendering text between backticks as `<code>`. */
+export function renderInlineCode(text: string): (HTMLElement | string)[] {
   return text.split("`").map((segment, index) => (index % 2 === 1 ? h("code", {}, segment) : segment));
 }
 
@@ -92,7 +92,7 @@ export function iconButton(label: string, name: Icon, onClick: () => void): HTML
 }
 
 /** Creates a group of toggle buttons, of which one is pressed at a time. */
-export function toggle(
+export function toggleGroup(
   label: string,
   options: readonly { value: string; label: string }[],
   selected: string,
@@ -110,7 +110,7 @@ export function toggle(
 }
 
 /** Creates a labelled `<select>`. */
-export function select(
+export function labelledSelect(
   label: string,
   options: readonly { value: string; label: string }[],
   selected: string,

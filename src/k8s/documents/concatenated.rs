@@ -13,7 +13,7 @@ pub(super) fn missing_separator_diagnostics(source: SourceId, text: &str) -> Dia
 
 fn detect_concatenated_objects(document: &Document<'_>) -> Option<Diagnostic> {
     let content = document.content();
-    let repeated = |key: &str| {
+    let first_two_occurrences = |key: &str| {
         let starts = memchr::memmem::find_iter(content.as_bytes(), key.as_bytes());
         let mut starts = starts
             .filter(|start| content.get(..*start).is_some_and(|before| before.is_empty() || before.ends_with('\n')));
@@ -23,8 +23,8 @@ fn detect_concatenated_objects(document: &Document<'_>) -> Option<Diagnostic> {
         };
         Some((next()?, next()?))
     };
-    repeated("kind:")?;
-    let (first, second) = repeated("apiVersion:").filter(|_| repeated("metadata:").or(repeated("items:")).is_some())?;
+    first_two_occurrences("kind:")?;
+    let (first, second) = first_two_occurrences("apiVersion:").filter(|_| first_two_occurrences("metadata:").or(first_two_occurrences("items:")).is_some())?;
     let severity = if can_pass_through(content) { Severity::Warning } else { Severity::Error };
     let message = msg!("two objects have no `---` between them: Kubernetes and `rmq` would read only the last");
     let diagnostic = Diagnostic::new(severity, code::DUPLICATE_KEY, message).at(second);

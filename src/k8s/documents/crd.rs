@@ -15,14 +15,14 @@ pub fn is_crd(document: &str) -> bool {
     let Some(kind) = memmem::find(document.as_bytes(), CRD_KIND_LINE.as_bytes()) else { return false };
     let starts_line = document.get(..kind).is_some_and(|before| before.is_empty() || before.ends_with('\n'));
     let mut start = 0;
-    let mut depth = None;
+    let mut field_indent = None;
     let ends = memchr_iter(b'\n', document.as_bytes()).chain([document.len()]);
     starts_line
         && !has_unusual_line_break(document.as_bytes())
         && ends.into_iter().all(|end| {
             let line = document.get(start..end).unwrap_or_default();
             start = end + 1;
-            is_conventional_line(line, &mut depth)
+            is_conventional_line(line, &mut field_indent)
         })
 }
 
@@ -36,10 +36,10 @@ fn has_unusual_line_break(text: &[u8]) -> bool {
     memchr3_iter(b'\r', 0xc2, 0xe2, text).any(is_unusual)
 }
 
-/// Returns true if the line matches the conventional layout. `depth` is the field indentation of the current section.
-fn is_conventional_line(line: &str, depth: &mut Option<usize>) -> bool {
+/// Returns true if the line matches the conventional layout. `field_indent` is that of the current section.
+fn is_conventional_line(line: &str, field_indent: &mut Option<usize>) -> bool {
     let indentation = line.bytes().take_while(|byte| *byte == b' ').count();
-    if depth.is_some_and(|depth| indentation > depth) {
+    if field_indent.is_some_and(|field_indent| indentation > field_indent) {
         return true;
     }
     let text = line.trim_end();
@@ -48,7 +48,7 @@ fn is_conventional_line(line: &str, depth: &mut Option<usize>) -> bool {
         return true;
     }
     if indentation == 0 {
-        *depth = None;
+        *field_indent = None;
         return text == CRD_KIND_LINE
             || text.starts_with(CRD_API_VERSION_PREFIX)
             || text.starts_with("---")
@@ -56,9 +56,9 @@ fn is_conventional_line(line: &str, depth: &mut Option<usize>) -> bool {
     }
     if field.starts_with('-') {
         // A list item that belongs to the preceding field.
-        return *depth == Some(indentation);
+        return *field_indent == Some(indentation);
     }
-    *depth.get_or_insert(indentation) == indentation
+    *field_indent.get_or_insert(indentation) == indentation
         && field.starts_with(|first: char| first.is_ascii_lowercase())
         && !POD_SPEC_FIELDS.iter().any(|name| field.starts_with(name))
 }

@@ -59,26 +59,26 @@ pub fn rewrite<'a>(
     before: &Node,
     changes: &[Change],
 ) -> Result<EditedDocument<'a>, CannotWrite> {
-    let mut planned = before.clone();
-    changes.iter().try_for_each(|change| change.apply(&mut planned)).map_err(|_| CannotWrite::NotReadBack)?;
+    let mut expected = before.clone();
+    changes.iter().try_for_each(|change| change.apply(&mut expected)).map_err(|_| CannotWrite::NotReadBack)?;
     let text = document.content();
-    let (edits, anew) = match edit::plan_all(text, before, changes, &planned) {
+    let (edits, reserialize_reason) = match edit::plan_all(text, before, changes, &expected) {
         Ok(edits) => (edits, None),
-        Err(reason) => (vec![(0..text.len(), reserialize(document, &planned)?)], Some(reason)),
+        Err(reason) => (vec![(0..text.len(), reserialize(document, &expected)?)], Some(reason)),
     };
-    Ok(EditedDocument { anew, edits, document: *document })
+    Ok(EditedDocument { anew: reserialize_reason, edits, document: *document })
 }
 
-fn reserialize(document: &Document<'_>, planned: &Node) -> Result<String, CannotWrite> {
+fn reserialize(document: &Document<'_>, expected: &Node) -> Result<String, CannotWrite> {
     let text = document.content();
     if text.split(yaml::is_break).any(has_misplaced_tab) {
         return Err(CannotWrite::Tab);
     }
     let is_flow = text.trim_start_matches('\u{feff}').trim_start().starts_with('{');
-    let body = if is_flow { write::flow(planned) + "\n" } else { write::document(planned) };
+    let body = if is_flow { write::flow(expected) + "\n" } else { write::document(expected) };
     let content = leading_comments(text).to_owned() + &write::with_line_ends_of(text, body);
     let parsed = yaml::parse(document.source, &content, Span::new(0, content.len()), Duplicates::LastWins);
-    if parsed.is_ok_and(|parsed| parsed.is_same(planned)) { Ok(content) } else { Err(CannotWrite::NotReadBack) }
+    if parsed.is_ok_and(|parsed| parsed.is_same(expected)) { Ok(content) } else { Err(CannotWrite::NotReadBack) }
 }
 
 /// Returns true if the line has a tab where Kubernetes requires spaces: at the start, after a dash, or before a comment

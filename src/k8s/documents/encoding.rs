@@ -66,7 +66,7 @@ impl Encoding {
         }
     }
 
-    /// Encodes a part of the text, without a byte order mark.
+    /// Encodes a chunk of output text in this encoding, without a byte order mark.
     pub fn encode(self, text: &str) -> Cow<'_, [u8]> {
         match self.charset {
             Charset::Utf8 => text.as_bytes().into(),
@@ -110,7 +110,8 @@ pub fn decode(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), Diag
     }
 }
 
-/// Decodes like [`decode`], but also accepts GBK and other ASCII supersets, whose bytes it preserves uninterpreted.
+/// Decodes like [`decode`], but also accepts GBK and other ASCII supersets. Bytes that are not valid UTF-8 become
+/// placeholder characters, which [`Encoding::encode`] converts back.
 ///
 /// # Diagnostics
 ///
@@ -135,7 +136,7 @@ pub fn decode_any(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), 
     Ok((text, Encoding { charset: Charset::Unknown, ..encoding }))
 }
 
-/// Decodes an input like [`decode`], and discards the encoding.
+/// Decodes UTF-8 or UTF-16 input to a `String` like [`decode`], but does not return the detected encoding.
 ///
 /// # Diagnostics
 ///
@@ -190,12 +191,12 @@ fn placeholder_to_byte(character: char) -> Option<u8> {
     u8::try_from(byte).ok().filter(|byte| !byte.is_ascii())
 }
 
-fn from_utf16(name: &str, bytes: &[u8], read: impl Fn([u8; 2]) -> u16) -> Result<String, Diagnostics> {
+fn from_utf16(name: &str, bytes: &[u8], unit_from_bytes: impl Fn([u8; 2]) -> u16) -> Result<String, Diagnostics> {
     let (units, rest) = bytes.as_chunks();
     let mut is_valid = rest.is_empty();
-    let characters = char::decode_utf16(units.iter().map(|unit| read(*unit)));
+    let characters = char::decode_utf16(units.iter().map(|unit| unit_from_bytes(*unit)));
     let mut text = String::with_capacity(units.len());
-    text.extend(characters.inspect(|read| is_valid &= read.is_ok()).map_while(Result::ok));
+    text.extend(characters.inspect(|result| is_valid &= result.is_ok()).map_while(Result::ok));
     if is_valid {
         return Ok(text);
     }
@@ -203,9 +204,9 @@ fn from_utf16(name: &str, bytes: &[u8], read: impl Fn([u8; 2]) -> u16) -> Result
     Err(decode_error(name, &text, "UTF-16", help))
 }
 
-fn to_utf16(text: &str, write: impl Fn(u16) -> [u8; 2]) -> Vec<u8> {
+fn to_utf16(text: &str, unit_to_bytes: impl Fn(u16) -> [u8; 2]) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(text.len() * 2);
-    bytes.extend(text.encode_utf16().flat_map(write));
+    bytes.extend(text.encode_utf16().flat_map(unit_to_bytes));
     bytes
 }
 
@@ -230,8 +231,8 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    fn reencode(read: Result<(String, Encoding), Diagnostics>) -> Option<Vec<u8>> {
-        let (text, encoding) = read.ok()?;
+    fn reencode(decoded: Result<(String, Encoding), Diagnostics>) -> Option<Vec<u8>> {
+        let (text, encoding) = decoded.ok()?;
         // Output is encoded in chunks, so encode two halves separately.
         let middle = text.char_indices().nth(text.chars().count() / 2).map_or(0, |(at, _)| at);
         let (start, end) = text.split_at(middle);
@@ -249,8 +250,8 @@ mod tests {
         ) {
             let rest = rest.into_iter().map(|byte| if is_text { byte | 0x20 } else { byte });
             let bytes: Vec<u8> = start.iter().copied().chain(rest).collect();
-            for read in [decode("", bytes.clone()), decode_any("", bytes.clone())] {
-                prop_assert!(reencode(read).is_none_or(|encoded| encoded == bytes), "{bytes:?}");
+            for decoded in [decode("", bytes.clone()), decode_any("", bytes.clone())] {
+                prop_assert!(reencode(decoded).is_none_or(|encoded| encoded == bytes), "{bytes:?}");
             }
             // `decode_any` accepts any non-control bytes, unless the first two indicate UTF-16.
             let is_utf16 = !start.is_empty() || bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff");

@@ -11,7 +11,7 @@ use super::terminal::{self, TerminalLineKind, UnusableOutput};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Severity, code, msg};
 
-/// Adds a text to the sources with any terminal output removed, and reports what was removed.
+/// Adds `text` to `sources` with pasted shell prompts and log lines blanked out, and reports those lines.
 ///
 /// # Diagnostics
 /// `PASTED_TEXT`; `DUPLICATE_KEY` for objects without a `---` between them.
@@ -19,43 +19,45 @@ pub fn add_pasted(sources: &mut Sources, name: impl Into<String>, text: String) 
     CleanedText::new(text).add_to_sources(sources, name)
 }
 
-/// Reports shell prompts and log lines in a source as errors, for commands that echo their input and cannot clean it.
+/// Reports shell prompts and log lines in a source as errors. Commands that copy their input to the output use this,
+/// because they must not remove those lines.
 #[cfg(feature = "cli")]
 pub(crate) fn terminal_output_errors(sources: &Sources, source: SourceId) -> Diagnostics {
-    let CleanedText { notices, .. } = CleanedText::new(sources.text(source).to_owned());
-    let error = |(range, notice): &(Range<usize>, PasteProblem)| Diagnostic {
+    let CleanedText { problems, .. } = CleanedText::new(sources.text(source).to_owned());
+    let error = |(range, problem): &(Range<usize>, PasteProblem)| Diagnostic {
         severity: Severity::Error,
-        ..notice.diagnostic(source, range)
+        ..problem.diagnostic(source, range)
     };
-    notices.iter().map(error).collect()
+    problems.iter().map(error).collect()
 }
 
 /// An input with pasted terminal output blanked out, and the first occurrence of each kind of problem found in it.
 pub(crate) struct CleanedText {
     pub(crate) text: String,
-    notices: Vec<(Range<usize>, PasteProblem)>,
+    problems: Vec<(Range<usize>, PasteProblem)>,
 }
 
+/// A reason why pasted text is not plain YAML or JSON manifests.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum PasteProblem {
-    Line(TerminalLineKind),
-    Unusable(UnusableOutput),
+    TerminalLine(TerminalLineKind),
+    UnusableOutput(UnusableOutput),
     JsonArray,
-    CarriageReturns,
-    Colours,
+    CrLineEndings,
+    AnsiColours,
 }
 
 impl CleanedText {
     pub(crate) fn new(text: String) -> Self {
-        let mut pasted = Self { text, notices: Vec::new() };
+        let mut pasted = Self { text, problems: Vec::new() };
         pasted.convert_carriage_returns();
         if let Some(start) = pasted.text.lines().next().and_then(|line| line.find("\u{1b}[")) {
-            pasted.record_problem(start..start + 1, PasteProblem::Colours);
+            pasted.record_problem(start..start + 1, PasteProblem::AnsiColours);
         }
         pasted.remove_terminal_lines();
         pasted.unwrap_json_array();
         if let Some((range, kind)) = terminal::detect_unusable_output(&pasted.text) {
-            pasted.record_problem(range, PasteProblem::Unusable(kind));
+            pasted.record_problem(range, PasteProblem::UnusableOutput(kind));
         }
         pasted
     }
@@ -63,20 +65,20 @@ impl CleanedText {
     /// Returns true if the text had an error message of kubectl or Helm.
     #[cfg(feature = "cli")]
     pub(crate) fn has_tool_error(&self) -> bool {
-        self.notices.iter().any(|(_, notice)| *notice == PasteProblem::Line(TerminalLineKind::Failure))
+        self.problems.iter().any(|(_, problem)| *problem == PasteProblem::TerminalLine(TerminalLineKind::ErrorMessage))
     }
 
     pub(crate) fn add_to_sources(self, sources: &mut Sources, name: impl Into<String>) -> (SourceId, Diagnostics) {
         let source = sources.add(name, self.text);
         let mut diagnostics: Diagnostics =
-            self.notices.iter().map(|(at, notice)| notice.diagnostic(source, at)).collect();
+            self.problems.iter().map(|(at, problem)| problem.diagnostic(source, at)).collect();
         diagnostics.extend(concatenated::missing_separator_diagnostics(source, sources.text(source)));
         (source, diagnostics)
     }
 
-    fn record_problem(&mut self, range: Range<usize>, notice: PasteProblem) {
-        if self.notices.iter().all(|(_, existing)| *existing != notice) {
-            self.notices.push((range, notice));
+    fn record_problem(&mut self, range: Range<usize>, problem: PasteProblem) {
+        if self.problems.iter().all(|(_, existing)| *existing != problem) {
+            self.problems.push((range, problem));
         }
     }
 
@@ -92,7 +94,7 @@ impl CleanedText {
             before.split('\r').any(is_content) && after.split('\r').any(is_content)
         });
         if let Some(start) = second {
-            self.record_problem(start..start + 3, PasteProblem::CarriageReturns);
+            self.record_problem(start..start + 3, PasteProblem::CrLineEndings);
         }
         self.text = self.text.replace('\r', "\n");
     }
@@ -116,7 +118,7 @@ impl CleanedText {
                 _ => "",
             };
             cleaned.extend([kept, start, &" ".repeat(range.len().saturating_sub(start.len()))]);
-            self.record_problem(range, PasteProblem::Line(line));
+            self.record_problem(range, PasteProblem::TerminalLine(line));
         }
         cleaned.push_str(self.text.get(cleaned.len()..).unwrap_or_default());
         self.text = cleaned;
@@ -154,11 +156,11 @@ fn array_punctuation_offsets(text: &str) -> Option<Vec<usize>> {
 impl PasteProblem {
     fn diagnostic(self, source: SourceId, range: &Range<usize>) -> Diagnostic {
         let severity = match self {
-            Self::Line(TerminalLineKind::Failure) | Self::Unusable(_) => Severity::Error,
-            Self::Line(TerminalLineKind::Prompt | TerminalLineKind::Message)
-            | Self::CarriageReturns
-            | Self::Colours => Severity::Warning,
-            Self::Line(TerminalLineKind::HelmSection) | Self::JsonArray => Severity::Info,
+            Self::TerminalLine(TerminalLineKind::ErrorMessage) | Self::UnusableOutput(_) => Severity::Error,
+            Self::TerminalLine(TerminalLineKind::Prompt | TerminalLineKind::LogMessage)
+            | Self::CrLineEndings
+            | Self::AnsiColours => Severity::Warning,
+            Self::TerminalLine(TerminalLineKind::HelmSection) | Self::JsonArray => Severity::Info,
         };
         let (at, [message, help]) =
             (Location { source, span: Span::new(range.start, range.end) }, self.message_and_help());
@@ -169,30 +171,30 @@ impl PasteProblem {
     /// Returns the message and the help.
     fn message_and_help(self) -> [Message; 2] {
         match self {
-            Self::Line(TerminalLineKind::Prompt) => [
+            Self::TerminalLine(TerminalLineKind::Prompt) => [
                 msg!("this line is a shell prompt or command, not part of the file"),
                 msg!("remove the lines that were copied from the terminal"),
             ],
-            Self::Line(TerminalLineKind::Message) => [
+            Self::TerminalLine(TerminalLineKind::LogMessage) => [
                 msg!("this line is a warning or log message of a tool, not part of the file"),
                 msg!("remove the line, or capture the output without `2>&1`"),
             ],
-            Self::Line(TerminalLineKind::Failure) => [
+            Self::TerminalLine(TerminalLineKind::ErrorMessage) => [
                 msg!("this line is an error message of kubectl or Helm, so the input may be incomplete"),
                 msg!("fix the command that wrote the input, and run it again"),
             ],
-            Self::Line(TerminalLineKind::HelmSection) => [
+            Self::TerminalLine(TerminalLineKind::HelmSection) => [
                 msg!("this is Helm's report about a release: its headings, status and notes are not YAML"),
                 msg!("`helm template`, `helm get manifest` and `helm get values -o yaml` print plain YAML"),
             ],
-            Self::Unusable(UnusableOutput::Listing) => [
+            Self::UnusableOutput(UnusableOutput::KubectlText) => [
                 msg!("this is a table or description from kubectl, not manifests"),
                 msg!("run `kubectl get` with `-o yaml`"),
             ],
-            Self::Unusable(UnusableOutput::QuotedFile) => {
+            Self::UnusableOutput(UnusableOutput::JsonString) => {
                 [msg!("this is a whole file in one JSON string"), msg!("print it without quotes, as `jq -r` does")]
             }
-            Self::Unusable(UnusableOutput::BareList) => [
+            Self::UnusableOutput(UnusableOutput::YamlList) => [
                 msg!("this is a YAML list of objects, which kubectl does not accept"),
                 msg!("put a line with `items:` above it, or pass the whole output of `kubectl get -o yaml`"),
             ],
@@ -200,11 +202,11 @@ impl PasteProblem {
                 msg!("this is a JSON array of objects, which kubectl does not accept"),
                 msg!("write one object after another, as `jq '.items[]'` does"),
             ],
-            Self::CarriageReturns => [
+            Self::CrLineEndings => [
                 msg!("the lines end in CR only: kubectl ignores this `---` and every document after it"),
                 msg!("save the file with LF or CRLF line ends"),
             ],
-            Self::Colours => [
+            Self::AnsiColours => [
                 msg!("the text contains terminal colour codes"),
                 msg!("write it again without colours, for example with `jq -M` or `yq -M`"),
             ],

@@ -38,8 +38,8 @@ pub fn is_unrelated(stream: &[u8]) -> bool {
     })
 }
 
-/// Substrings of RocketMQ config keys. A config file is recognized by two known keys, and at least one key of any such
-/// pair contains one of these substrings or a RocketMQ keyword such as `namesrv`.
+/// Substrings of RocketMQ config keys, for a fast pre-check. Discovery needs two known keys to recognize a config file.
+/// Of any two such keys, at least one contains one of these substrings or a keyword such as `namesrv`.
 const CONFIG_KEY_FRAGMENTS: [&str; 23] = [
     "brokerName",
     "brokerId",
@@ -105,16 +105,16 @@ impl<'a> Haystack<'a> {
         self.0.get(offset..).unwrap_or_default()
     }
 
-    /// Returns true if the `q` at this offset may belong to `rocketmq`, a script name such as `mqbroker`, or `rmq.dev`.
-    fn may_be_keyword(self, q: usize) -> bool {
-        let before = match self.bytes_before(q) {
+    /// Returns true if the `q` at `offset` may belong to `rocketmq`, a script name such as `mqbroker`, or `rmq.dev`.
+    fn may_be_keyword(self, offset: usize) -> bool {
+        let before = match self.bytes_before(offset) {
             [before @ .., b'm' | b'M'] => before,
-            [.., b'\'' | b'"' | b'\\' | b')'] => return may_end_with_m(self.bytes_before(q)),
+            [.., b'\'' | b'"' | b'\\' | b')'] => return may_end_with_m(self.bytes_before(offset)),
             _ => return false,
         };
         match trailing_alphanumerics(before) {
             [] => {
-                START_SCRIPT_SUFFIXES.iter().any(|script| prefix_matches(self.bytes_from(q + 1).iter(), script.iter()))
+                START_SCRIPT_SUFFIXES.iter().any(|script| prefix_matches(self.bytes_from(offset + 1).iter(), script.iter()))
             }
             [b'r' | b'R'] => true,
             letters => prefix_matches(letters.iter().rev(), b"rocket".iter().rev()),
@@ -127,9 +127,9 @@ impl<'a> Haystack<'a> {
             // A non-ASCII byte after a backslash may be an escaped Unicode line break.
             [b'\\'] | [b'\\', 0x80..=0xff, ..] | [b'!', b'<', ..] | [b'!', b'!', b'b' | b'%', ..] => true,
             [b'$', b'(', ..] => may_end_with_m(self.bytes_before(offset)),
-            [b'\\', b'x', code @ ..] => is_suspicious_escape(code, 2),
-            [b'\\', b'u', code @ ..] => is_suspicious_escape(code, 4),
-            [b'\\', b'U', code @ ..] => is_suspicious_escape(code, 8),
+            [b'\\', b'x', code @ ..] => escape_may_hide_keyword(code, 2),
+            [b'\\', b'u', code @ ..] => escape_may_hide_keyword(code, 4),
+            [b'\\', b'U', code @ ..] => escape_may_hide_keyword(code, 8),
             // In a double-quoted scalar, `\\\n` is a shell line continuation.
             [b'\\', b'n', next @ ..] if self.bytes_before(offset).ends_with(b"\\\\") => {
                 may_join_into_keyword(self.bytes_before(offset), next)
@@ -166,15 +166,15 @@ fn may_end_with_m(text: &[u8]) -> bool {
 }
 
 /// Returns true if joining two continued lines could form a keyword.
-fn may_join_into_keyword(before: &[u8], next: &[u8]) -> bool {
+fn may_join_into_keyword(before: &[u8], after: &[u8]) -> bool {
     let can_join = |byte: &u8| byte.is_ascii_alphanumeric() || b"'\"$)".contains(byte);
     before.iter().rfind(|byte| **byte != b'\\').is_some_and(can_join)
-        && next.trim_ascii_start().first().is_some_and(can_join)
+        && after.trim_ascii_start().first().is_some_and(can_join)
 }
 
 /// Returns true if a hexadecimal escape may encode a character of a keyword, or the delimiter before a keyword.
-fn is_suspicious_escape(code: &[u8], digits: usize) -> bool {
-    let Some((code, next)) = code.split_at_checked(digits) else { return true };
+fn escape_may_hide_keyword(code: &[u8], digit_count: usize) -> bool {
+    let Some((code, next)) = code.split_at_checked(digit_count) else { return true };
     let code = std::str::from_utf8(code).ok().and_then(|code| u32::from_str_radix(code, 16).ok());
     let is_letter = |code| char::from_u32(code).is_some_and(|ch| ch.is_ascii_alphanumeric() || ch == '.');
     code.is_none_or(is_letter) || next.first().is_some_and(|next| b"mMrR".contains(next))

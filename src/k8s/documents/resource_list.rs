@@ -35,7 +35,7 @@ pub struct ResourceList<'a> {
     pub node: Node,
 }
 
-/// Where an item was read from.
+/// The source file of a `ResourceList` item, and the item's position in that file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct File {
     /// The path, as kustomize or kpt reports it.
@@ -80,7 +80,7 @@ pub fn with_results(stream: &str, results: Node) -> Option<String> {
 }
 
 impl ResourceList<'_> {
-    /// Returns the items.
+    /// Returns the Kubernetes objects in the list's `items` field.
     pub fn items(&self) -> &[Node] {
         self.node.items("items")
     }

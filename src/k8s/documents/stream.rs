@@ -100,7 +100,7 @@ impl<'a> Document<'a> {
         self.slice(self.chunk.whole)
     }
 
-    /// Returns the preceding separator line.
+    /// Returns the `---` line before the document's content, or an empty string if there is none.
     pub fn separator(&self) -> &'a str {
         self.slice(Span { start: self.chunk.whole.start, end: self.chunk.content.start })
     }

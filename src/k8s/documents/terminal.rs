@@ -8,9 +8,9 @@ pub(super) enum TerminalLineKind {
     /// A shell prompt, or the command typed at one.
     Prompt,
     /// A warning or log line of kubectl, Helm or a JVM.
-    Message,
+    LogMessage,
     /// An error message of kubectl or Helm.
-    Failure,
+    ErrorMessage,
     /// Part of the status, values or notes that Helm prints around the manifests.
     HelmSection,
 }
@@ -19,23 +19,23 @@ pub(super) enum TerminalLineKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum UnusableOutput {
     /// `kubectl get` without `-o yaml`, or `kubectl describe`.
-    Listing,
+    KubectlText,
     /// A file as one JSON string, from `jq` without `-r`.
-    QuotedFile,
+    JsonString,
     /// A YAML list of objects, from `yq .items`.
-    BareList,
+    YamlList,
 }
 
-/// Returns the range of the first line and the kind of output, if that line shows that the text is not manifests.
+/// Detects tool output that is not manifests, such as a kubectl table. Returns its first line's range and its kind.
 pub(super) fn detect_unusable_output(text: &str) -> Option<(Range<usize>, UnusableOutput)> {
     let rest = text.trim_start();
     let line = rest.lines().next()?;
     let kind = if ["NAME   ", "NAMESPACE   ", "Name:   "].iter().any(|start| line.starts_with(start)) {
-        UnusableOutput::Listing
+        UnusableOutput::KubectlText
     } else if line.contains("\\n") && serde_json::from_str::<String>(rest).is_ok() {
-        UnusableOutput::QuotedFile
+        UnusableOutput::JsonString
     } else if line.starts_with("- apiVersion:") {
-        UnusableOutput::BareList
+        UnusableOutput::YamlList
     } else {
         return None;
     };
@@ -105,11 +105,11 @@ fn classify_line(line: &str) -> Option<TerminalLineKind> {
     }
     let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
     // A message has three or more words, a path or a digest. This excludes settings such as `error: true`.
-    let is_sentence = || line.split(' ').nth(2).is_some() || line.contains(['/', '@']) || line.starts_with("Digest");
-    if starts_with(&ERROR_LINE_PREFIXES) && is_sentence() {
-        Some(TerminalLineKind::Failure)
-    } else if starts_with(&LOG_LINE_PREFIXES) && is_sentence() || is_go_log(line) {
-        Some(TerminalLineKind::Message)
+    let is_message = || line.split(' ').nth(2).is_some() || line.contains(['/', '@']) || line.starts_with("Digest");
+    if starts_with(&ERROR_LINE_PREFIXES) && is_message() {
+        Some(TerminalLineKind::ErrorMessage)
+    } else if starts_with(&LOG_LINE_PREFIXES) && is_message() || is_go_log(line) {
+        Some(TerminalLineKind::LogMessage)
     } else {
         is_prompt(line).then_some(TerminalLineKind::Prompt)
     }
@@ -134,11 +134,11 @@ fn is_prompt(line: &str) -> bool {
         return false;
     }
     let is_windows = matches!(line.trim_start_matches("PS ").as_bytes(), [b'A'..=b'Z', b':', b'\\', ..]);
-    let names_shell =
+    let starts_like_prompt =
         first.contains(['@', ':']) || ["bash-", "sh-", "/", "~"].iter().any(|prefix| first.starts_with(prefix));
     matches!(first, "$" | "%" | "❯" | "➜" | "λ" | "PS>")
         || (is_windows || first == "PS") && line.contains('>')
-        || names_shell && tokens.iter().any(|token| token.ends_with(['$', '#', '%', '>']) || token.starts_with("MINGW"))
+        || starts_like_prompt && tokens.iter().any(|token| token.ends_with(['$', '#', '%', '>']) || token.starts_with("MINGW"))
         || SHELL_COMMAND_NAMES.contains(&first) && second.is_some()
 }
 
@@ -173,9 +173,9 @@ mod tests {
             "Pulled: registry.example/charts/mq:1.0.0",
             "RocketMQLog:WARN No appenders could be found",
         ] {
-            assert_eq!(classify_line(line), Some(TerminalLineKind::Message), "{line}");
+            assert_eq!(classify_line(line), Some(TerminalLineKind::LogMessage), "{line}");
         }
-        assert_eq!(classify_line("Error from server (Forbidden): pods is forbidden"), Some(TerminalLineKind::Failure));
+        assert_eq!(classify_line("Error from server (Forbidden): pods is forbidden"), Some(TerminalLineKind::ErrorMessage));
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Reports patches that change a field that `rmq` derives and depends on.
+//! Reports patches that change a generated field that other rendered objects depend on, such as a selector.
 
 use super::Patch;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
@@ -36,12 +36,12 @@ const GUARDED_CONTAINER_FIELDS: &[(&str, &str)] = &[
     ("image", "set `image`, so that `rmq images` knows it"),
 ];
 
-pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, subject: &str) -> Diagnostics {
+pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, object_name: &str) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     let parse_path = |path: &str| path.split('.').fold(FieldPath::root(), FieldPath::key);
     for field_path in IDENTITY_FIELDS.map(parse_path) {
         if differs(before.at(&field_path), after.at(&field_path)) {
-            let message = msg!("`{}` changes `{}` of {}", patch.path, field_path, subject);
+            let message = msg!("`{}` changes `{}` of {}", patch.path, field_path, object_name);
             let error = Diagnostic::error(code::PATCHED_FACT, message).path(patch.path.clone());
             let location = after.at(&field_path).and_then(|node| node.location).or(patch.location);
             diagnostics.push(
@@ -51,7 +51,7 @@ pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, s
     }
     let mut warn = |field_path: &FieldPath, old: Option<&Node>, new: Option<&Node>, help: &str| {
         if differs(old, new) {
-            let message = msg!("`{}` changes `{}` of {}, on which other parts rely", patch.path, field_path, subject);
+            let message = msg!("`{}` changes `{}` of {}, on which other parts rely", patch.path, field_path, object_name);
             let location = new.and_then(|node| node.location).or(patch.location);
             diagnostics
                 .push(Diagnostic::warning(code::PATCHED_FACT, message).at(location).path(&patch.path).help(help));
@@ -67,10 +67,10 @@ pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, s
     let before = before.at(&list).and_then(Node::as_sequence).unwrap_or_default();
     for (index, container) in before.iter().enumerate() {
         let has_same_name = |other: &&Node| !differs(container.get("name"), other.get("name"));
-        let same = after.iter().find(has_same_name);
+        let patched_container = after.iter().find(has_same_name);
         for (field, help) in GUARDED_CONTAINER_FIELDS {
             let field_path = list.clone().index(index).key(*field);
-            let new = same.and_then(|same| same.get(field));
+            let new = patched_container.and_then(|patched_container| patched_container.get(field));
             warn(&field_path, container.get(field), new, help);
         }
     }

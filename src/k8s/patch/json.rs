@@ -19,7 +19,7 @@ enum OperationKind {
 /// One operation of a JSON patch.
 #[derive(Clone, Debug)]
 pub(super) struct Operation {
-    verb: OperationKind,
+    kind: OperationKind,
     path: Vec<String>,
     from: Vec<String>,
     value: Node,
@@ -29,7 +29,7 @@ pub(super) struct Operation {
 /// Parses one JSON patch operation. `path` is its position in the values, for diagnostics.
 pub(super) fn read_operation(path: &str, node: &Node, diagnostics: &mut Diagnostics) -> Operation {
     let text = |name| node.get(name).and_then(Node::as_str).unwrap_or_default();
-    let verb = match text("op") {
+    let kind = match text("op") {
         "remove" => OperationKind::Remove,
         "replace" => OperationKind::Replace,
         "move" => OperationKind::Move,
@@ -37,20 +37,20 @@ pub(super) fn read_operation(path: &str, node: &Node, diagnostics: &mut Diagnost
         "test" => OperationKind::Test,
         _ => OperationKind::Add,
     };
-    let uses = |name| match name {
-        "value" => matches!(verb, OperationKind::Add | OperationKind::Replace | OperationKind::Test),
-        _ => matches!(verb, OperationKind::Move | OperationKind::Copy),
+    let requires_field = |name| match name {
+        "value" => matches!(kind, OperationKind::Add | OperationKind::Replace | OperationKind::Test),
+        _ => matches!(kind, OperationKind::Move | OperationKind::Copy),
     };
     for name in ["value", "from"] {
         let entry = node.as_mapping().and_then(|mapping| mapping.get(name));
         let field = format!("{path}.{name}");
         match entry {
-            None if uses(name) => {
+            None if requires_field(name) => {
                 let message = msg!("`{}` has no `{}`, which `{}` needs", path, name, text("op"));
                 let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location);
                 diagnostics.push(error.path(field).help(msg!("add `{}`", name)));
             }
-            Some(entry) if !uses(name) => {
+            Some(entry) if !requires_field(name) => {
                 let message = msg!("`{}` is not used: `{}` has no `{}`", field, text("op"), name);
                 let info = Diagnostic::info(code::IGNORED_KEY, message).at(entry.key_location.or(node.location));
                 diagnostics.push(info.path(field).help("leave it out"));
@@ -60,7 +60,7 @@ pub(super) fn read_operation(path: &str, node: &Node, diagnostics: &mut Diagnost
     }
     let value = node.get("value").cloned().unwrap_or_else(|| Node::generated(Value::Null));
     let location = node.get("path").and_then(|path| path.location).or(node.location);
-    Operation { verb, path: parse_pointer(text("path")), from: parse_pointer(text("from")), value, location }
+    Operation { kind, path: parse_pointer(text("path")), from: parse_pointer(text("from")), value, location }
 }
 
 /// Returns the reference tokens of a JSON pointer.
@@ -75,10 +75,10 @@ fn format_pointer(tokens: &[String]) -> String {
 impl Operation {
     /// Applies the operation.
     pub(super) fn apply(&self, object: &mut Node) -> Result<(), PatchError> {
-        match self.verb {
+        match self.kind {
             OperationKind::Add => self.add(object, self.value.clone()),
             OperationKind::Remove => self.remove(object, &self.path).map(drop),
-            OperationKind::Replace => self.find(object, &self.path).map(|old| old.clone_from(&self.value)),
+            OperationKind::Replace => self.resolve_pointer(object, &self.path).map(|old| old.clone_from(&self.value)),
             OperationKind::Move if self.path.starts_with(&self.from) && self.path != self.from => {
                 Err(self.error("a value cannot be moved into itself".to_owned(), "move something else"))
             }
@@ -87,10 +87,10 @@ impl Operation {
                 self.add(object, value)
             }
             OperationKind::Copy => {
-                let value = self.find(object, &self.from)?.clone();
+                let value = self.resolve_pointer(object, &self.from)?.clone();
                 self.add(object, value)
             }
-            OperationKind::Test if self.find(object, &self.path)?.is_same(&self.value) => Ok(()),
+            OperationKind::Test if self.resolve_pointer(object, &self.path)?.is_same(&self.value) => Ok(()),
             OperationKind::Test => Err(self.error(
                 msg!("`{}` holds another value than `test` wants", format_pointer(&self.path)),
                 "look at what `rmq render` prints without the patch",
@@ -98,7 +98,7 @@ impl Operation {
         }
     }
 
-    fn find<'a>(&self, object: &'a mut Node, path: &[String]) -> Result<&'a mut Node, PatchError> {
+    fn resolve_pointer<'a>(&self, object: &'a mut Node, path: &[String]) -> Result<&'a mut Node, PatchError> {
         let mut node = object;
         for (depth, token) in path.iter().enumerate() {
             let child = match &mut node.value {
@@ -116,7 +116,7 @@ impl Operation {
             *object = value;
             return Ok(());
         };
-        match &mut self.find(object, parent)?.value {
+        match &mut self.resolve_pointer(object, parent)?.value {
             Value::Mapping(mapping) => mapping.insert(Entry { key: last.clone(), key_location: self.location, value }),
             Value::Sequence(items) => {
                 let position = if last == "-" { Some(items.len()) } else { parse_array_index(last) };
@@ -134,7 +134,7 @@ impl Operation {
         let Some((last, parent)) = path.split_last() else {
             return Err(self.error("the whole object cannot be taken away".to_owned(), "name a field below it"));
         };
-        let removed = match &mut self.find(object, parent)?.value {
+        let removed = match &mut self.resolve_pointer(object, parent)?.value {
             Value::Mapping(mapping) => mapping.remove(last).map(|entry| entry.value),
             Value::Sequence(items) => {
                 parse_array_index(last).filter(|index| *index < items.len()).map(|index| items.remove(index))
@@ -151,8 +151,8 @@ impl Operation {
         )
     }
 
-    fn error(&self, why: impl Into<Message>, help: &'static str) -> PatchError {
-        PatchError { location: self.location, why: why.into(), help }
+    fn error(&self, reason: impl Into<Message>, help: &'static str) -> PatchError {
+        PatchError { location: self.location, reason: reason.into(), help }
     }
 }
 

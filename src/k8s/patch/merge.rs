@@ -8,21 +8,21 @@ use crate::yaml::{Entry, Mapping, Node, Value};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct PatchError {
     pub(super) location: Option<Location>,
-    pub(super) why: Message,
+    pub(super) reason: Message,
     pub(super) help: &'static str,
 }
 
 /// Applies a merge patch: `null` deletes a field, and any non-mapping value replaces the old one.
 pub(super) fn merge(old: Option<&Node>, patch: &Node) -> Node {
-    let Value::Mapping(changes) = &patch.value else { return patch.clone() };
+    let Value::Mapping(patch_entries) = &patch.value else { return patch.clone() };
     let mut mapping = clone_mapping_or_empty(old);
-    for change in changes {
-        if change.value.value == Value::Null {
-            mapping.remove(&change.key);
+    for patch_entry in patch_entries {
+        if patch_entry.value.value == Value::Null {
+            mapping.remove(&patch_entry.key);
         } else {
-            let old = mapping.get(&change.key).map(|entry| &entry.value);
-            let value = merge(old, &change.value);
-            set_field(&mut mapping, change, value);
+            let old = mapping.get(&patch_entry.key).map(|entry| &entry.value);
+            let value = merge(old, &patch_entry.value);
+            set_field(&mut mapping, patch_entry, value);
         }
     }
     Node { value: mapping.into(), location: old.map_or(patch.location, |old| old.location) }
@@ -33,7 +33,7 @@ pub(super) fn clone_mapping_or_empty(old: Option<&Node>) -> Mapping {
     old.and_then(Node::as_mapping).cloned().unwrap_or_default()
 }
 
-/// Sets the field that the patch entry `change` names. The key takes its source location from the patch.
-pub(super) fn set_field(mapping: &mut Mapping, change: &Entry, value: Node) {
-    mapping.insert(Entry { key: change.key.clone(), key_location: change.key_location, value });
+/// Inserts `value` under the key of `patch_entry`. The key keeps its source location in the patch.
+pub(super) fn set_field(mapping: &mut Mapping, patch_entry: &Entry, value: Node) {
+    mapping.insert(Entry { key: patch_entry.key.clone(), key_location: patch_entry.key_location, value });
 }

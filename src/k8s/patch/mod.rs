@@ -89,24 +89,24 @@ impl Patch {
         Diagnostic::error(code::INVALID_VALUE, message).at(self.location).path(self.path.clone())
     }
 
-    /// Returns the patched object. `subject` is its name in messages.
+    /// Returns the patched object. `object_name` is its name in messages.
     ///
     /// # Diagnostics
     ///
     /// `PATCH_NOT_APPLICABLE` for a part that cannot be applied. `PATCHED_FACT` for a change to a field that `rmq`
     /// derives and depends on: an error for the object's identity, and a warning otherwise.
-    pub fn apply(&self, object: &Node, subject: &str) -> Report<Node> {
-        Report::from(self.apply_parts(object, subject)).and_then(|patched| {
-            let diagnostics = guard::check_guarded_fields(self, object, &patched, subject);
+    pub fn apply(&self, object: &Node, object_name: &str) -> Report<Node> {
+        Report::from(self.apply_parts(object, object_name)).and_then(|patched| {
+            let diagnostics = guard::check_guarded_fields(self, object, &patched, object_name);
             Report::ok(patched).prepend(diagnostics).fail_on_errors()
         })
     }
 
-    fn apply_parts(&self, object: &Node, subject: &str) -> Result<Node, Diagnostics> {
+    fn apply_parts(&self, object: &Node, object_name: &str) -> Result<Node, Diagnostics> {
         let report = |part: &str, error: merge::PatchError| {
             let location = error.location.or(self.location);
             let path = format!("{}.{part}", self.path);
-            let message = msg!("`{}` cannot be applied to {}: {}", path, subject, error.why);
+            let message = msg!("`{}` cannot be applied to {}: {}", path, object_name, error.reason);
             let diagnostic = Diagnostic::error(code::PATCH_NOT_APPLICABLE, message).at(location).path(path);
             Diagnostics::from(diagnostic.help(error.help))
         };

@@ -45,13 +45,14 @@ pub(super) fn merge(object: &Node, patch: &Node) -> Result<Node, PatchError> {
     if parse_directive(patch)? == Some(Directive::Delete) {
         return Err(PatchError {
             location: patch.location,
-            why: "it would take the whole object away".into(),
+            reason: "it would take the whole object away".into(),
             help: "switch the part off that the object belongs to",
         });
     }
     Ok(merger.merge_value(Some(object), patch, "", "")?.unwrap_or_else(|| object.clone()))
 }
 
+/// Applies a strategic merge patch to one object, whose `kind` selects the merge rules.
 struct Merger<'a> {
     kind: &'a str,
     /// False for a custom resource. Its lists have no known merge keys, so they are replaced.
@@ -64,17 +65,17 @@ impl Merger<'_> {
         &self,
         old: Option<&Node>,
         patch: &Node,
-        parent: &str,
+        parent_field: &str,
         field: &str,
     ) -> Result<Option<Node>, PatchError> {
         match &patch.value {
             Value::Null => Ok(None),
             // The selector of a PodDisruptionBudget is the only mapping that Kubernetes replaces instead of merging.
-            Value::Mapping(_) if (self.kind, parent, field) == ("PodDisruptionBudget", "spec", "selector") => {
+            Value::Mapping(_) if (self.kind, parent_field, field) == ("PodDisruptionBudget", "spec", "selector") => {
                 self.merge_mapping(None, patch, field).map(Some)
             }
             Value::Mapping(_) => self.merge_mapping(old, patch, field).map(Some),
-            Value::Sequence(_) => self.merge_list(old, patch, parent, field).map(Some),
+            Value::Sequence(_) => self.merge_list(old, patch, parent_field, field).map(Some),
             _ => Ok(Some(patch.clone())),
         }
     }
@@ -96,9 +97,9 @@ impl Merger<'_> {
     }
 
     /// Merges each item of the patch with the item that has the same key.
-    fn merge_list(&self, old: Option<&Node>, patch: &Node, parent: &str, field: &str) -> Result<Node, PatchError> {
+    fn merge_list(&self, old: Option<&Node>, patch: &Node, parent_field: &str, field: &str) -> Result<Node, PatchError> {
         let items = patch.as_sequence().unwrap_or_default();
-        let Some(key) = self.list_merge_key(parent, field) else { return replace_list(patch, items, field) };
+        let Some(key) = self.list_merge_key(parent_field, field) else { return replace_list(patch, items, field) };
         let mut existing = old.and_then(Node::as_sequence).unwrap_or_default();
         let mut changes = Vec::new();
         for item in items {
@@ -111,11 +112,11 @@ impl Merger<'_> {
                 changes.push(item);
             }
         }
-        let (mut patched, mut touched) = (Vec::new(), BTreeSet::new());
+        let (mut patched, mut patched_indexes) = (Vec::new(), BTreeSet::new());
         for item in changes {
             let Some(key_value) = item.get(key) else {
-                let why = msg!("an item of `{}` has no `{}`, by which the list is merged", field, key);
-                return Err(PatchError { location: item.location, why, help: "name the item that is meant" });
+                let reason = msg!("an item of `{}` has no `{}`, by which the list is merged", field, key);
+                return Err(PatchError { location: item.location, reason, help: "name the item that is meant" });
             };
             let position = existing
                 .iter()
@@ -124,27 +125,27 @@ impl Merger<'_> {
                 let old = position.and_then(|position| existing.get(position));
                 patched.extend(self.merge_value(old, item, field, field)?.map(|new| (position, new)));
             }
-            touched.extend(position);
+            patched_indexes.extend(position);
         }
-        let new = order_merged_items(existing, patched, &touched);
+        let new = order_merged_items(existing, patched, &patched_indexes);
         Ok(Node { value: new.into(), location: old.map_or(patch.location, |old| old.location) })
     }
 
-    fn list_merge_key(&self, parent: &str, field: &str) -> Option<&'static str> {
+    fn list_merge_key(&self, parent_field: &str, field: &str) -> Option<&'static str> {
         if !self.is_built_in {
             return None;
         }
-        if CONTAINER_LIST_FIELDS.contains(&parent) {
+        if CONTAINER_LIST_FIELDS.contains(&parent_field) {
             return CONTAINER_MERGE_KEYS.iter().find(|(list, _)| *list == field).map(|(_, key)| *key);
         }
-        MERGE_KEYS.iter().find(|(owner, list, _)| (*owner, *list) == (parent, field)).map(|(.., key)| *key)
+        MERGE_KEYS.iter().find(|(owner, list, _)| (*owner, *list) == (parent_field, field)).map(|(.., key)| *key)
     }
 }
 
 /// Orders the patched and the untouched items as Kubernetes does. The items of the patch keep their order, and a new
 /// item comes before the next untouched one.
-fn order_merged_items(existing: &[Node], patched: Vec<(Option<usize>, Node)>, touched: &BTreeSet<usize>) -> Vec<Node> {
-    let mut untouched = existing.iter().enumerate().filter(|(position, _)| !touched.contains(position)).peekable();
+fn order_merged_items(existing: &[Node], patched: Vec<(Option<usize>, Node)>, patched_indexes: &BTreeSet<usize>) -> Vec<Node> {
+    let mut untouched = existing.iter().enumerate().filter(|(position, _)| !patched_indexes.contains(position)).peekable();
     let mut new = Vec::with_capacity(existing.len() + patched.len());
     for (position, item) in patched {
         while let Some((_, other)) = untouched.next_if(|(other, _)| position.is_some_and(|position| *other < position))
@@ -157,6 +158,7 @@ fn order_merged_items(existing: &[Node], patched: Vec<(Option<usize>, Node)>, to
     new
 }
 
+/// A value of the `$patch` key that changes how a mapping or list item is merged.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Directive {
     Delete,
@@ -166,7 +168,7 @@ enum Directive {
 /// Returns the `$patch` directive of a mapping; `None` for a normal merge.
 fn parse_directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
     for entry in patch.as_mapping().into_iter().flatten() {
-        let reject = |why: Message, help| Err(PatchError { location: entry.key_location, why, help });
+        let reject = |reason: Message, help| Err(PatchError { location: entry.key_location, reason, help });
         match (entry.key.as_str(), entry.value.as_str()) {
             (DIRECTIVE_KEY, Some("delete")) => return Ok(Some(Directive::Delete)),
             (DIRECTIVE_KEY, Some("replace")) => return Ok(Some(Directive::Replace)),
@@ -176,8 +178,8 @@ fn parse_directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
             }
             (key, _) if key.starts_with('$') => {
                 let name = key.split('/').next().unwrap_or_default();
-                let why = msg!("`{}` is not supported", name);
-                return reject(why, "use `$patch: delete` or `$patch: replace`, or `json` in place of `strategic`");
+                let reason = msg!("`{}` is not supported", name);
+                return reject(reason, "use `$patch: delete` or `$patch: replace`, or `json` in place of `strategic`");
             }
             _ => {}
         }
@@ -190,7 +192,7 @@ fn replace_list(patch: &Node, items: &[Node], field: &str) -> Result<Node, Patch
     match items.iter().find(|item| item.get(DIRECTIVE_KEY).is_some()) {
         Some(item) => Err(PatchError {
             location: item.location,
-            why: msg!("`{}` is a list that is replaced as a whole, so `$patch` in it means nothing", field),
+            reason: msg!("`{}` is a list that is replaced as a whole, so `$patch` in it means nothing", field),
             help: "write the whole list, or use `json`",
         }),
         None => Ok(patch.clone()),

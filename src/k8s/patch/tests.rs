@@ -26,8 +26,8 @@ fn parse_yaml(text: &str) -> Node {
     parse(Sources::new().add("", ""), text, Span::new(0, text.len()), Duplicates::Refuse).unwrap()
 }
 
-fn parse_patch(part: &str) -> Report<Vec<Patch>> {
-    read(Some(&parse_yaml(&format!("- target: {{kind: StatefulSet}}\n  {part}\n"))))
+fn parse_patch(patch_yaml: &str) -> Report<Vec<Patch>> {
+    read(Some(&parse_yaml(&format!("- target: {{kind: StatefulSet}}\n  {patch_yaml}\n"))))
 }
 
 fn format_diagnostic(diagnostic: &Diagnostic) -> String {
@@ -35,8 +35,8 @@ fn format_diagnostic(diagnostic: &Diagnostic) -> String {
 }
 
 /// Applies a patch. Returns the patched object and every diagnostic.
-fn apply(object: &str, part: &str) -> (Option<Node>, Vec<String>) {
-    let Report { value, diagnostics } = parse_patch(part);
+fn apply(object: &str, patch_yaml: &str) -> (Option<Node>, Vec<String>) {
+    let Report { value, diagnostics } = parse_patch(patch_yaml);
     let mut lines: Vec<String> = diagnostics.iter().map(format_diagnostic).collect();
     let Some(patches) = value else { return (None, lines) };
     let Report { value, diagnostics } = patches[0].apply(&parse_yaml(object), "StatefulSet/a");
@@ -46,9 +46,9 @@ fn apply(object: &str, part: &str) -> (Option<Node>, Vec<String>) {
 }
 
 #[test]
-fn each_kind_of_patch_has_its_own_rules() {
+fn strategic_merge_and_json_patches_are_applied() {
     let pod = "spec: {template: {spec: ";
-    for (part, old, new) in [
+    for (patch_yaml, old, new) in [
         (format!("strategic: {{{pod} {{containers: [{{name: broker, args: [z]}}]}}}}}}}}"), "[x, y]", "[z]"),
         (
             format!("strategic: {{{pod} {{containers: [{{name: broker, env: [{{name: A, value: \"3\"}}]}}]}}}}}}}}"),
@@ -99,11 +99,11 @@ fn each_kind_of_patch_has_its_own_rules() {
             "",
         ),
     ] {
-        let (value, lines) = apply(STATEFUL_SET_YAML, &part);
-        let value = value.unwrap_or_else(|| panic!("{part}: {lines:?}"));
+        let (value, lines) = apply(STATEFUL_SET_YAML, &patch_yaml);
+        let value = value.unwrap_or_else(|| panic!("{patch_yaml}: {lines:?}"));
         let want = parse_yaml(&STATEFUL_SET_YAML.replacen(old, new, 1));
-        assert!(value.is_same(&want), "{part}\n{}", write::document(&value));
-        assert_eq!(lines, [""; 0], "{part}");
+        assert!(value.is_same(&want), "{patch_yaml}\n{}", write::document(&value));
+        assert_eq!(lines, [""; 0], "{patch_yaml}");
     }
 }
 
@@ -116,7 +116,7 @@ fn a_custom_resource_has_no_merge_keys() {
 
 #[test]
 fn an_inapplicable_patch_is_rejected() {
-    for (part, want) in [
+    for (patch_yaml, want) in [
         (
             "strategic: {spec: {$retainKeys: [a]}}",
             "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: `$retainKeys` is not supported",
@@ -171,15 +171,15 @@ fn an_inapplicable_patch_is_rejected() {
         ("merge: {metadata: {name: b}}", "error RMQ027 `patches[0]` changes `metadata.name` of StatefulSet/a"),
         ("merge: {kind: Deployment}", "error RMQ027 `patches[0]` changes `kind` of StatefulSet/a"),
     ] {
-        let (value, lines) = apply(STATEFUL_SET_YAML, part);
-        assert!(value.is_none(), "{part}");
-        assert_eq!(lines, [want], "{part}");
+        let (value, lines) = apply(STATEFUL_SET_YAML, patch_yaml);
+        assert!(value.is_none(), "{patch_yaml}");
+        assert_eq!(lines, [want], "{patch_yaml}");
     }
 }
 
 #[test]
 fn changing_a_guarded_field_is_reported() {
-    for (part, field) in [
+    for (patch_yaml, field) in [
         ("merge: {spec: {replicas: 4}}", "spec.replicas"),
         ("merge: {spec: {selector: {a: b}}}", "spec.selector"),
         (
@@ -191,8 +191,8 @@ fn changing_a_guarded_field_is_reported() {
             "spec.template.spec.containers[0].ports",
         ),
     ] {
-        let (value, lines) = apply(STATEFUL_SET_YAML, part);
-        assert!(value.is_some(), "{part}");
+        let (value, lines) = apply(STATEFUL_SET_YAML, patch_yaml);
+        assert!(value.is_some(), "{patch_yaml}");
         assert_eq!(
             lines,
             [format!("warning RMQ027 `patches[0]` changes `{field}` of StatefulSet/a, on which other parts rely")]

@@ -48,7 +48,7 @@ pub fn check_fragment(node: &Node, fragment: Fragment, path: &str) -> Diagnostic
     walk::check(node, fragment.as_str(), path, format!("`{path}`"))
 }
 
-/// Returns true if the schema covers this kind.
+/// Returns true if the built-in schema has a type for this `apiVersion` and `kind`, so that [`check`] can validate it.
 pub fn knows(api_version: &str, kind: &str) -> bool {
     types::type_of_kind(api_version, kind).is_some()
 }

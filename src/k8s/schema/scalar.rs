@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn base64_is_read_as_go_reads_it() {
+    fn base64_validation_matches_go() {
         for (text, want) in [
             ("", true),
             ("YQ==", true),

@@ -13,16 +13,16 @@ fn parse_yaml(text: &str) -> Node {
     parse(id, text, Span::new(0, text.len()), Duplicates::LastWins).unwrap()
 }
 
-fn object(api_version: &str, kind: &str, rest: &str) -> Node {
-    parse_yaml(&format!("{{apiVersion: {api_version}, kind: {kind}, metadata: {{name: x}}, {rest}}}"))
+fn object(api_version: &str, kind: &str, extra_fields: &str) -> Node {
+    parse_yaml(&format!("{{apiVersion: {api_version}, kind: {kind}, metadata: {{name: x}}, {extra_fields}}}"))
 }
 
-/// Returns a Pod with these fields of its spec.
+/// Returns a Pod whose spec has the given YAML fields.
 fn pod(spec: &str) -> Node {
     object("v1", "Pod", &format!("spec: {{{spec}}}"))
 }
 
-/// Returns a Pod with one container of these fields.
+/// Returns a Pod with one container that has the given YAML fields.
 fn pod_with_container(fields: &str) -> Node {
     pod(&format!("containers: [{{{fields}}}]"))
 }
@@ -39,8 +39,8 @@ fn single_diagnostic(findings: &Diagnostics) -> &Diagnostic {
 
 /// Checks objects that have one type error each. A row is (object, message, help).
 fn assert_type_errors(rows: &[(Node, &str, Option<&str>)]) {
-    for (bad, want, help) in rows {
-        let findings = check(bad);
+    for (invalid, want, help) in rows {
+        let findings = check(invalid);
         let finding = single_diagnostic(&findings);
         assert_eq!((finding.message.as_str(), finding.help.as_deref()), (*want, *help));
         assert_eq!(finding.code, code::WRONG_FIELD_TYPE);
@@ -50,7 +50,7 @@ fn assert_type_errors(rows: &[(Node, &str, Option<&str>)]) {
 
 #[test]
 fn valid_values_yield_no_diagnostics() {
-    for good in [
+    for valid in [
         pod_with_container("resources: {limits: {cpu: 1, memory: 0.5, pods: 3Gi, x: null}}"),
         pod_with_container("ports: [{containerPort: 80.0}], env: null, args: [null], volumeMounts: ~"),
         pod_with_container("livenessProbe: {httpGet: {port: http}}, readinessProbe: {tcpSocket: {port: 8080.0}}"),
@@ -68,7 +68,7 @@ fn valid_values_yield_no_diagnostics() {
         parse_yaml("text"),
         parse_yaml(""),
     ] {
-        assert_eq!(messages(&check(&good)), [""; 0], "{good:?}");
+        assert_eq!(messages(&check(&valid)), [""; 0], "{valid:?}");
     }
 }
 
@@ -149,7 +149,7 @@ fn collection_and_format_errors_are_reported() {
 
 #[test]
 fn unknown_fields_have_a_path_and_the_nearest_name() {
-    for (bad, message, path, help) in [
+    for (invalid, message, path, help) in [
         (
             object("apps/v1", "Deployment", "spec: {replicaz: 1}"),
             "unknown field `replicaz` in Deployment `x`",
@@ -177,7 +177,7 @@ fn unknown_fields_have_a_path_and_the_nearest_name() {
             Some("did you mean `spec`?"),
         ),
     ] {
-        let findings = check(&bad);
+        let findings = check(&invalid);
         let finding = single_diagnostic(&findings);
         assert_eq!((finding.message.as_str(), finding.help.as_deref()), (message, help));
         assert_eq!((finding.code, finding.path.as_deref()), (code::UNKNOWN_FIELD, Some(path)));
@@ -186,10 +186,10 @@ fn unknown_fields_have_a_path_and_the_nearest_name() {
 
 #[test]
 fn all_errors_are_reported_in_order() {
-    let bad = pod("containerz: [], hostNetwork: 'no', containers: \
+    let invalid = pod("containerz: [], hostNetwork: 'no', containers: \
                    [{image: 1, port: 80, ports: [{containerPort: x}, y], args: [on, b, 3]}]");
     assert_eq!(
-        messages(&check(&bad)),
+        messages(&check(&invalid)),
         [
             "unknown field `containerz` in Pod `x`",
             "`spec.hostNetwork` is a string, but a boolean is expected",
@@ -249,8 +249,8 @@ fn messages_never_include_values() {
 
 #[test]
 fn a_huge_list_is_partially_checked_with_a_warning() {
-    let bad = pod(&format!("containers: [{}], hostNetwork: 'no'", "{a: 1},~,".repeat(10_000)));
-    let findings = check(&bad);
+    let invalid = pod(&format!("containers: [{}], hostNetwork: 'no'", "{a: 1},~,".repeat(10_000)));
+    let findings = check(&invalid);
     let codes: Vec<_> = findings.iter().skip(4_999).map(|finding| finding.code).collect();
     assert_eq!(codes, [code::UNKNOWN_FIELD, code::UNCHECKED_OBJECT, code::WRONG_FIELD_TYPE]);
     assert_eq!(findings.iter().nth(5_000).unwrap().path.as_deref(), Some("spec.containers"));

@@ -8,20 +8,20 @@ use crate::yaml::{Entry, Node, Value, parse_bool, parse_int};
 /// The maximum number of list items to check. A two-byte item can cause a diagnostic of several hundred bytes.
 const MAX_ITEMS: usize = 10_000;
 
-/// Checks a node against a type. `root` is the node's path, and `subject` is its name in messages.
-pub(super) fn check(node: &Node, type_name: &str, root: &str, subject: String) -> Diagnostics {
-    let mut validator = Validator { subject, root, steps: Vec::new(), items: 0, diagnostics: Diagnostics::new() };
+/// Checks a node against a type. Messages print `root_path` as the node's path and `object_name` as its name.
+pub(super) fn check(node: &Node, type_name: &str, root_path: &str, object_name: String) -> Diagnostics {
+    let mut validator = Validator { object_name, root_path, steps: Vec::new(), item_count: 0, diagnostics: Diagnostics::new() };
     validator.check_node(node, type_name);
     validator.diagnostics
 }
 
 struct Validator<'a> {
-    subject: String,
-    root: &'a str,
+    object_name: String,
+    root_path: &'a str,
     /// The path from the root. It is formatted only when a diagnostic needs it.
     steps: Vec<Step<'a>>,
     /// The number of list items visited so far.
-    items: usize,
+    item_count: usize,
     diagnostics: Diagnostics,
 }
 
@@ -53,13 +53,13 @@ impl<'a> Validator<'a> {
     fn check_items(&mut self, node: &'a Node, type_name: &str) {
         let Some(items) = node.as_sequence() else { return self.report_type_mismatch(node, "[]") };
         for (index, item) in items.iter().enumerate() {
-            self.items += 1;
-            if self.items == MAX_ITEMS + 1 {
+            self.item_count += 1;
+            if self.item_count == MAX_ITEMS + 1 {
                 let message =
-                    msg!("{} has more than {} list items: the others are not checked", self.subject, MAX_ITEMS);
+                    msg!("{} has more than {} list items: the others are not checked", self.object_name, MAX_ITEMS);
                 self.report(Diagnostic::warning(code::UNCHECKED_OBJECT, message).at(node.location), None);
             }
-            if self.items > MAX_ITEMS {
+            if self.item_count > MAX_ITEMS {
                 return;
             }
             self.steps.push(Step::Index(index));
@@ -78,7 +78,7 @@ impl<'a> Validator<'a> {
     }
 
     fn report_unknown_field(&mut self, entry: &Entry, fields: &[Field]) {
-        let message = msg!("unknown field `{}` in {}", entry.key, self.subject);
+        let message = msg!("unknown field `{}` in {}", entry.key, self.object_name);
         let suggestion = nearest(&entry.key, fields.iter().map(|(name, _)| *name));
         let finding = Diagnostic::error(code::UNKNOWN_FIELD, message).at(entry.key_location);
         self.report(finding, suggestion.map(|name| msg!("did you mean `{}`?", name)));
@@ -106,7 +106,7 @@ impl<'a> Validator<'a> {
     /// Returns the path as the API server prints it: `spec.containers[0].image`, `metadata.labels[a.b/c]`.
     fn path(&self) -> String {
         let is_identifier_char = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
-        self.steps.iter().fold(self.root.to_owned(), |path, step| match step {
+        self.steps.iter().fold(self.root_path.to_owned(), |path, step| match step {
             Step::Index(index) => format!("{path}[{index}]"),
             Step::Key(key) if key.is_empty() || !key.bytes().all(is_identifier_char) => format!("{path}[{key}]"),
             Step::Key(key) if path.is_empty() => (*key).to_owned(),

@@ -16,7 +16,7 @@ pub enum Change {
     Remove(FieldPath),
     /// Replaces the list item at the path with the given items.
     Replace(FieldPath, Vec<Node>),
-    /// Inserts items after the list item at the path.
+    /// Inserts the given items after the list item at the path.
     Follow(FieldPath, Vec<Node>),
 }
 

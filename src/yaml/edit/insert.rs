@@ -8,24 +8,24 @@ pub(super) fn plan_insertion(
     tree: &SyntaxTree<'_>,
     steps: &[Step],
     value: &Node,
-    attempt: EditStrategy,
+    strategy: EditStrategy,
 ) -> Result<Vec<Edit>, CannotEdit> {
     let (step, parent_steps) = steps.split_last().ok_or(CannotEdit::NoSuchPlace)?;
-    let target = tree.find(parent_steps)?;
+    let target = tree.resolve(parent_steps)?;
     let parent = target.node;
     if parent.children.is_empty() && !target.is_in_flow && !(parent.is_flow && parent_steps.is_empty()) {
-        return set::replace(tree, &target, &change::wrap_in_collection(step.clone(), value.clone()));
+        return set::replace_value(tree, &target, &change::wrap_in_collection(step.clone(), value.clone()));
     }
     if parent.keys().any(|key| key.is_merge) {
         return Err(CannotEdit::Merged);
     }
-    let position = match (step, attempt) {
+    let index = match (step, strategy) {
         (Step::Index(index), _) => *index,
-        (Step::Key(_), EditStrategy::First) => parent.children.len(),
-        (Step::Key(_), EditStrategy::Second) => 0,
+        (Step::Key(_), EditStrategy::Preferred) => parent.children.len(),
+        (Step::Key(_), EditStrategy::Fallback) => 0,
     };
     if target.is_in_flow || parent.is_flow {
-        return Ok(vec![flow_insertion_edit(parent, step, value, position)]);
+        return Ok(vec![flow_insertion_edit(parent, step, value, index)]);
     }
     let first = tree.entry_position(parent, 0)?;
     let (mut entry, indent) = (String::new(), " ".repeat(first.column));
@@ -33,21 +33,21 @@ pub(super) fn plan_insertion(
         Step::Key(name) => write::push_entry(&mut entry, name, value, first.column),
         Step::Index(_) => write::push_items(&mut entry, std::slice::from_ref(value), first.column),
     }
-    let Some(before) = position.checked_sub(1) else {
+    let Some(before) = index.checked_sub(1) else {
         return Ok(vec![tree.build_edit(first.start..first.start, &format!("{entry}\n{indent}"))]);
     };
     let (_, end) = tree.entry_position_and_end(parent, before)?;
     Ok(vec![tree.build_edit(end..end, &format!("\n{indent}{entry}"))])
 }
 
-fn flow_insertion_edit(parent: &SyntaxNode, step: &Step, value: &Node, position: usize) -> Edit {
+fn flow_insertion_edit(parent: &SyntaxNode, step: &Step, value: &Node, index: usize) -> Edit {
     let mut text = String::new();
     if let Step::Key(name) = step {
         write::push_flow_key(&mut text, name);
     }
     text.push_str(&write::flow(value));
     let inside = parent.range.start + 1;
-    match position.checked_sub(1).and_then(|before| parent.children.get(before)) {
+    match index.checked_sub(1).and_then(|before| parent.children.get(before)) {
         Some(before) => (before.range.end..before.range.end, format!(", {text}")),
         None if parent.children.is_empty() => (inside..parent.range.end.saturating_sub(1), text),
         None => (inside..inside, format!("{text}, ")),
@@ -68,8 +68,8 @@ pub(super) fn plan_splice(
     items: &[Node],
     mode: SpliceMode,
 ) -> Result<Vec<Edit>, CannotEdit> {
-    let target = tree.find(steps)?;
-    let (parent, position) = target.parent.ok_or(CannotEdit::NoSuchPlace)?;
+    let target = tree.resolve(steps)?;
+    let (parent, index) = target.parent.ok_or(CannotEdit::NoSuchPlace)?;
     if target.is_in_flow {
         let (range, text) = (&target.node.range, items.iter().map(write::flow).collect::<Vec<_>>().join(", "));
         return Ok(vec![match mode {
@@ -77,11 +77,11 @@ pub(super) fn plan_splice(
             SpliceMode::InsertAfter => (range.end..range.end, format!(", {text}")),
         }]);
     }
-    let (slot, end) = tree.entry_position_and_end(parent, position)?;
+    let (entry, end) = tree.entry_position_and_end(parent, index)?;
     let (start, mut text) = match mode {
-        SpliceMode::Replace => (slot.start, String::new()),
-        SpliceMode::InsertAfter => (end, format!("\n{}", " ".repeat(slot.column))),
+        SpliceMode::Replace => (entry.start, String::new()),
+        SpliceMode::InsertAfter => (end, format!("\n{}", " ".repeat(entry.column))),
     };
-    write::push_items(&mut text, items, slot.column);
+    write::push_items(&mut text, items, entry.column);
     Ok(vec![tree.build_edit(start..end, &text)])
 }

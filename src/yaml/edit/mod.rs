@@ -9,7 +9,7 @@
 //!
 //! **Invariant:** an edit is returned only after the edited text has been reparsed and yields the expected value.
 
-mod between;
+mod diff;
 mod change;
 mod insert;
 mod position;
@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
-pub use between::diff;
+pub use diff::diff;
 pub use change::Change;
 
 use super::{Duplicates, FieldPath, Node, Step, parse};
@@ -72,16 +72,16 @@ impl fmt::Display for CannotEdit {
 /// Fails if the change cannot be made in place, or if the edited text does not parse to the expected value.
 pub fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
     let before = parse_document(text)?;
-    let mut planned = before.clone();
-    change.apply(&mut planned)?;
-    if planned.is_same(&before) {
+    let mut expected = before.clone();
+    change.apply(&mut expected)?;
+    if expected.is_same(&before) {
         return Ok(Vec::new());
     }
     let tree = SyntaxTree::read(text)?;
     let mut last_error = CannotEdit::NotReadBack;
-    for attempt in [EditStrategy::First, EditStrategy::Second] {
-        match edits_for_change(&tree, change, &before, attempt) {
-            Ok(edits) if parse_document(&apply(text, &edits)).is_ok_and(|after| after.is_same(&planned)) => {
+    for strategy in [EditStrategy::Preferred, EditStrategy::Fallback] {
+        match edits_for_change(&tree, change, &before, strategy) {
+            Ok(edits) if parse_document(&apply(text, &edits)).is_ok_and(|after| after.is_same(&expected)) => {
                 return Ok(edits);
             }
             Ok(_) => last_error = CannotEdit::NotReadBack,
@@ -104,37 +104,37 @@ pub fn apply_changes(text: &str, changes: &[Change]) -> Result<String, CannotEdi
     };
     // First try to plan all changes against the original text: few changes depend on earlier ones.
     let before = parse_document(text)?;
-    let mut planned = before.clone();
-    changes.iter().try_for_each(|change| change.apply(&mut planned))?;
-    match plan_batch(text, &before, changes, &planned) {
+    let mut expected = before.clone();
+    changes.iter().try_for_each(|change| change.apply(&mut expected))?;
+    match plan_batch(text, &before, changes, &expected) {
         Some(edits) => Ok(apply(text, &edits)),
         None => apply_changes(&apply_changes(text, first)?, rest),
     }
 }
 
-/// Returns the edits that apply all changes to a document. `before` is its parsed tree, `planned` the expected result.
+/// Returns the edits that apply all changes to a document. `before` is its parsed tree, `expected` the result.
 ///
 /// # Errors
 ///
 /// Fails if the changes cannot be made in place. The caller must then reserialize the changed tree.
-pub fn plan_all(text: &str, before: &Node, changes: &[Change], planned: &Node) -> Result<Vec<Edit>, CannotEdit> {
-    if planned.is_same(before) {
+pub fn plan_all(text: &str, before: &Node, changes: &[Change], expected: &Node) -> Result<Vec<Edit>, CannotEdit> {
+    if expected.is_same(before) {
         return Ok(Vec::new());
     }
-    if let Some(edits) = plan_batch(text, before, changes, planned) {
+    if let Some(edits) = plan_batch(text, before, changes, expected) {
         return Ok(edits);
     }
     let (first, rest) = changes.split_at(changes.len() / 2);
     let after = apply_changes(&apply_changes(text, first)?, rest)?;
-    if !parse_document(&after)?.is_same(planned) {
+    if !parse_document(&after)?.is_same(expected) {
         return Err(CannotEdit::NotReadBack);
     }
     Ok(vec![single_diff_edit(text, &after)])
 }
 
-/// Rewrites changes so that all can be planned against the same text. Each `Set` is moved up to the first missing step
-/// of its path, and `Set` changes that then have the same path are merged.
-fn coalesce_changes(before: &Node, changes: &[Change], planned: &Node) -> Vec<Change> {
+/// Makes the changes independent of each other, so that all can be planned against the original text. The path of each
+/// `Set` is cut after its first missing key or index, and `Set` changes that then share a path are merged.
+fn coalesce_changes(before: &Node, changes: &[Change], expected: &Node) -> Vec<Change> {
     let hoist = |change: &Change| match change {
         Change::Set(path, value) => append_as_insert(before, path, value).unwrap_or_else(|| {
             let (path, value) = hoist_to_missing_step(before, path, value);
@@ -147,7 +147,7 @@ fn coalesce_changes(before: &Node, changes: &[Change], planned: &Node) -> Vec<Ch
     for change in changes.iter().map(hoist) {
         let first = index_by_path.get(&change.path().to_string()).and_then(|first| merged.get_mut(*first));
         if let (Some(Change::Set(_, value)), Change::Set(..), Some(combined)) =
-            (first, &change, planned.at(change.path()))
+            (first, &change, expected.at(change.path()))
         {
             value.clone_from(combined);
         } else {
@@ -166,18 +166,18 @@ fn append_as_insert(before: &Node, path: &FieldPath, value: &Node) -> Option<Cha
     (index >= length).then(|| Change::Insert(list.index(length), value.clone()))
 }
 
-/// Plans all changes against the same text. Returns `None` if that fails or the result does not parse to `planned`.
-fn plan_batch(text: &str, before: &Node, changes: &[Change], planned: &Node) -> Option<Vec<Edit>> {
+/// Plans all changes against the same text. Returns `None` if that fails or the result does not parse to `expected`.
+fn plan_batch(text: &str, before: &Node, changes: &[Change], expected: &Node) -> Option<Vec<Edit>> {
     let tree = SyntaxTree::read(text).ok()?;
     let mut all: Vec<(Edit, usize)> = Vec::new();
     let is_new = |change: &Change| match change {
         Change::Set(path, value) => !before.at(path).is_some_and(|old| old.is_same(value)),
         _ => true,
     };
-    for change in coalesce_changes(before, changes, planned).into_iter().filter(is_new) {
+    for change in coalesce_changes(before, changes, expected).into_iter().filter(is_new) {
         let depth = change.path().steps().len();
         all.extend(
-            edits_for_change(&tree, &change, before, EditStrategy::First).ok()?.into_iter().map(|edit| (edit, depth)),
+            edits_for_change(&tree, &change, before, EditStrategy::Preferred).ok()?.into_iter().map(|edit| (edit, depth)),
         );
     }
     // At the same offset, an insertion into an inner collection precedes an insertion into an outer one.
@@ -191,7 +191,7 @@ fn plan_batch(text: &str, before: &Node, changes: &[Change], planned: &Node) -> 
         [(left, _), (right, _)] => left.end <= right.start && (left != right || left.is_empty()),
         _ => true,
     };
-    let round_trips = || parse_document(&apply(text, &all)).is_ok_and(|after| after.is_same(planned));
+    let round_trips = || parse_document(&apply(text, &all)).is_ok_and(|after| after.is_same(expected));
     (all.windows(2).all(is_disjoint) && round_trips()).then_some(all)
 }
 
@@ -221,12 +221,13 @@ pub fn apply(text: &str, edits: &[Edit]) -> String {
     out
 }
 
-/// The editing strategy. If `First` fails verification, `Second` is tried: it inserts a new key at the start of its
-/// mapping instead of the end, and replaces a literal block scalar entirely instead of line by line.
+/// Where and how an edit is placed. `Fallback` is tried if the `Preferred` edit does not reparse to the expected value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum EditStrategy {
-    First,
-    Second,
+    /// Appends a new key to its mapping, and edits only the changed lines of a literal block scalar.
+    Preferred,
+    /// Prepends a new key to its mapping, and replaces a literal block scalar entirely.
+    Fallback,
 }
 
 fn parse_document(text: &str) -> Result<Node, CannotEdit> {
@@ -238,16 +239,16 @@ fn edits_for_change(
     tree: &SyntaxTree<'_>,
     change: &Change,
     before: &Node,
-    attempt: EditStrategy,
+    strategy: EditStrategy,
 ) -> Result<Vec<Edit>, CannotEdit> {
     let steps = change.path().steps();
     match change {
         Change::Set(path, value) => {
             let (path, value) = hoist_to_missing_step(before, path, value);
             let edits = if before.at(&path).is_some() { set::plan_replacement } else { insert::plan_insertion };
-            edits(tree, path.steps(), &value, attempt)
+            edits(tree, path.steps(), &value, strategy)
         }
-        Change::Insert(_, value) => insert::plan_insertion(tree, steps, value, attempt),
+        Change::Insert(_, value) => insert::plan_insertion(tree, steps, value, strategy),
         Change::Replace(_, items) if !items.is_empty() => insert::plan_splice(tree, steps, items, SpliceMode::Replace),
         Change::Remove(_) | Change::Replace(..) => remove::plan_removal(tree, steps),
         Change::Follow(_, items) if items.is_empty() => Ok(Vec::new()),

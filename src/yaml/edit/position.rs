@@ -12,18 +12,18 @@ pub(super) struct EntryPosition {
     /// The offset of the key or the `-`.
     pub(super) start: usize,
     /// The offset just after the `:` or `-`.
-    pub(super) after: usize,
+    pub(super) indicator_end: usize,
     /// The column of the key or the `-`.
     pub(super) column: usize,
-    pub(super) is_item: bool,
+    pub(super) is_list_item: bool,
 }
 
 impl SyntaxTree<'_> {
     /// Returns the position of the key or `-` that introduces a child of a block collection.
-    pub(super) fn entry_position(&self, parent: &SyntaxNode, position: usize) -> Result<EntryPosition, CannotEdit> {
-        match &parent.child(position)?.key {
+    pub(super) fn entry_position(&self, parent: &SyntaxNode, index: usize) -> Result<EntryPosition, CannotEdit> {
+        match &parent.child(index)?.key {
             Some(key) => self.key_position(&key.range),
-            None => self.dash_position(parent, position),
+            None => self.dash_position(parent, index),
         }
     }
 
@@ -31,38 +31,38 @@ impl SyntaxTree<'_> {
     pub(super) fn entry_position_and_end(
         &self,
         parent: &SyntaxNode,
-        position: usize,
+        index: usize,
     ) -> Result<(EntryPosition, usize), CannotEdit> {
-        let slot = self.entry_position(parent, position)?;
-        Ok((slot, self.line_end_after_value(parent.child(position)?.range.end.max(slot.after))?))
+        let entry = self.entry_position(parent, index)?;
+        Ok((entry, self.line_end_after_value(parent.child(index)?.range.end.max(entry.indicator_end))?))
     }
 
     fn key_position(&self, range: &Range<usize>) -> Result<EntryPosition, CannotEdit> {
         let before = self.line_prefix(range.start);
         let rest = self.text.get(range.end..).unwrap_or_default();
-        let gap = rest.len() - rest.trim_start_matches([' ', '\t']).len();
-        let is_usual = before.bytes().all(|byte| matches!(byte, b' ' | b'-'));
-        if !is_usual || rest.as_bytes().get(gap) != Some(&b':') {
+        let padding = rest.len() - rest.trim_start_matches([' ', '\t']).len();
+        let has_plain_prefix = before.bytes().all(|byte| matches!(byte, b' ' | b'-'));
+        if !has_plain_prefix || rest.as_bytes().get(padding) != Some(&b':') {
             return Err(CannotEdit::UnusualLayout);
         }
-        Ok(EntryPosition { start: range.start, after: range.end + gap + 1, column: before.len(), is_item: false })
+        Ok(EntryPosition { start: range.start, indicator_end: range.end + padding + 1, column: before.len(), is_list_item: false })
     }
 
     /// Finds the `-` of a list item, which is in the same column as the `-` of the first item.
-    fn dash_position(&self, list: &SyntaxNode, position: usize) -> Result<EntryPosition, CannotEdit> {
+    fn dash_position(&self, list: &SyntaxNode, index: usize) -> Result<EntryPosition, CannotEdit> {
         let column = self.line_prefix(list.range.start).len();
-        let start = match position.checked_sub(1) {
+        let start = match index.checked_sub(1) {
             None => Some(list.range.start),
-            Some(before) => self.find_dash(list.child(before)?.range.end..list.child(position)?.range.start, column),
+            Some(before) => self.find_dash(list.child(before)?.range.end..list.child(index)?.range.start, column),
         };
         let start = start.filter(|start| self.text.as_bytes().get(*start) == Some(&b'-'));
         let start = start.ok_or(CannotEdit::UnusualLayout)?;
-        Ok(EntryPosition { start, after: start + 1, column, is_item: true })
+        Ok(EntryPosition { start, indicator_end: start + 1, column, is_list_item: true })
     }
 
-    fn find_dash(&self, gap: Range<usize>, column: usize) -> Option<usize> {
-        let mut line = self.next_line_start(gap.start);
-        while line < gap.end {
+    fn find_dash(&self, search_range: Range<usize>, column: usize) -> Option<usize> {
+        let mut line = self.next_line_start(search_range.start);
+        while line < search_range.end {
             let text = self.text.get(line..)?;
             let indent = text.len() - text.trim_start_matches(' ').len();
             if indent == column && text.as_bytes().get(indent) == Some(&b'-') {

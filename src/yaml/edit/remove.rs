@@ -5,32 +5,32 @@ use super::{CannotEdit, Edit, set};
 use crate::yaml::{Mapping, Node, Step};
 
 pub(super) fn plan_removal(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<Edit>, CannotEdit> {
-    let target = tree.find(steps)?;
-    let ((parent, position), (_, parent_steps)) =
+    let target = tree.resolve(steps)?;
+    let ((parent, index), (_, parent_steps)) =
         target.parent.zip(steps.split_last()).ok_or(CannotEdit::NoSuchPlace)?;
     if parent.children.len() == 1 {
         // Removing the last entry must leave `{}` or `[]`, because an empty value is null.
         let empty = if parent.is_mapping { Node::generated(Mapping::new()) } else { Node::generated(Vec::new()) };
-        return set::replace(tree, &tree.find(parent_steps)?, &empty);
+        return set::replace_value(tree, &tree.resolve(parent_steps)?, &empty);
     }
     if target.is_in_flow {
         // Remove one adjacent comma too.
-        let range = match parent.children.get(position + 1) {
+        let range = match parent.children.get(index + 1) {
             Some(next) => target.node.start()..next.start(),
-            None => parent.child(position - 1)?.range.end..target.node.range.end,
+            None => parent.child(index - 1)?.range.end..target.node.range.end,
         };
         return Ok(vec![(range, String::new())]);
     }
-    let (slot, end) = tree.entry_position_and_end(parent, position)?;
-    let range = if !tree.line_prefix(slot.start).trim_start().is_empty() {
+    let (entry, end) = tree.entry_position_and_end(parent, index)?;
+    let range = if !tree.line_prefix(entry.start).trim_start().is_empty() {
         // Keep the dash of `- a: 1`, and move the next entry up to follow it.
         let rest = tree.text.get(end..).unwrap_or_default();
-        slot.start..end + rest.len() - rest.trim_start().len()
-    } else if parent_steps.is_empty() && position == 0 {
+        entry.start..end + rest.len() - rest.trim_start().len()
+    } else if parent_steps.is_empty() && index == 0 {
         // Keep the comments above the first key: they are the document's header.
-        tree.line_start(slot.start)..tree.next_line_start(end)
+        tree.line_start(entry.start)..tree.next_line_start(end)
     } else {
-        tree.attached_comments_start(slot.start)..tree.next_line_start(end)
+        tree.attached_comments_start(entry.start)..tree.next_line_start(end)
     };
     Ok(vec![(range, String::new())])
 }

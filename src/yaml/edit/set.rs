@@ -12,25 +12,25 @@ pub(super) fn plan_replacement(
     tree: &SyntaxTree<'_>,
     steps: &[Step],
     value: &Node,
-    attempt: EditStrategy,
+    strategy: EditStrategy,
 ) -> Result<Vec<Edit>, CannotEdit> {
-    let target = tree.find(steps)?;
+    let target = tree.resolve(steps)?;
     match value.as_str().and_then(|text| edit_literal_block(tree, target.node.range.clone(), text)) {
-        Some(edit) if attempt == EditStrategy::First => Ok(vec![edit]),
-        _ => replace(tree, &target, value),
+        Some(edit) if strategy == EditStrategy::Preferred => Ok(vec![edit]),
+        _ => replace_value(tree, &target, value),
     }
 }
 
 /// Edits only the changed lines of a literal (`|`) block scalar.
 ///
 /// Trailing blank lines are left unchanged, so the caller must verify the result.
-fn edit_literal_block(tree: &SyntaxTree<'_>, old: Range<usize>, text: &str) -> Option<Edit> {
+fn edit_literal_block(tree: &SyntaxTree<'_>, old_range: Range<usize>, text: &str) -> Option<Edit> {
     // Trailing whitespace on the last line is part of the value.
-    let ends_with_newline = tree.text.get(..old.end)?.ends_with('\n');
-    let end = if ends_with_newline { old.end } else { tree.line_end(old.end) };
-    let source = tree.text.get(old.start..end)?.strip_prefix('|')?;
+    let ends_with_newline = tree.text.get(..old_range.end)?.ends_with('\n');
+    let end = if ends_with_newline { old_range.end } else { tree.line_end(old_range.end) };
+    let source = tree.text.get(old_range.start..end)?.strip_prefix('|')?;
     let (header, body) = source.split_once('\n')?;
-    let start = old.start + '|'.len_utf8() + header.len() + '\n'.len_utf8();
+    let start = old_range.start + '|'.len_utf8() + header.len() + '\n'.len_utf8();
     let lines = split_block_lines(body, start);
     let (first, _) = lines.first()?;
     let indent = first.get(..first.len() - first.trim_start_matches(' ').len())?;
@@ -82,13 +82,13 @@ fn line_ending<'a>(tree: &SyntaxTree<'a>, line: &Line<'_>) -> &'a str {
 }
 
 /// Joins the new lines. If the old lines mix LF and CRLF, each unchanged line keeps its line ending.
-fn join_lines(tree: &SyntaxTree<'_>, old: &[Line<'_>], new: &[String]) -> String {
+fn join_lines(tree: &SyntaxTree<'_>, old_lines: &[Line<'_>], new_lines: &[String]) -> String {
     let document_ending = with_line_ends_of(tree.text, "\n".to_owned());
     let default_ending =
-        old.first().map(|line| line_ending(tree, line)).filter(|end| !end.is_empty()).unwrap_or(&document_ending);
-    let is_mixed = old.iter().any(|line| line_ending(tree, line) != default_ending);
-    let (mut rest, mut out) = (old.iter(), String::new());
-    for line in new {
+        old_lines.first().map(|line| line_ending(tree, line)).filter(|end| !end.is_empty()).unwrap_or(&document_ending);
+    let is_mixed = old_lines.iter().any(|line| line_ending(tree, line) != default_ending);
+    let (mut rest, mut out) = (old_lines.iter(), String::new());
+    for line in new_lines {
         let mut ahead = rest.clone();
         let existing = ahead.find(|(text, _)| is_mixed && text == line).map(|existing| line_ending(tree, existing));
         rest = if existing.is_some() { ahead } else { rest };
@@ -97,13 +97,13 @@ fn join_lines(tree: &SyntaxTree<'_>, old: &[Line<'_>], new: &[String]) -> String
     out
 }
 
-/// Replaces the lines from `start` through `to`, keeping the line ending of `to` if possible.
-fn replace_lines(tree: &SyntaxTree<'_>, start: usize, to: &Line<'_>, text: &str) -> Edit {
-    let end = line_ending(tree, to);
+/// Replaces the lines from `start` through `last_line`, keeping the line ending of `last_line` if possible.
+fn replace_lines(tree: &SyntaxTree<'_>, start: usize, last_line: &Line<'_>, text: &str) -> Edit {
+    let end = line_ending(tree, last_line);
     let without_ending = || text.strip_suffix('\n').map(|text| text.strip_suffix('\r').unwrap_or(text));
     match if end.is_empty() { without_ending() } else { text.strip_suffix(end) } {
-        Some(kept) => (start..line_end_offset(to), kept.to_owned()),
-        None => (start..tree.next_line_start(to.1), text.to_owned()),
+        Some(kept) => (start..line_end_offset(last_line), kept.to_owned()),
+        None => (start..tree.next_line_start(last_line.1), text.to_owned()),
     }
 }
 
@@ -121,26 +121,26 @@ fn split_block_lines(body: &str, start: usize) -> Vec<Line<'_>> {
     lines
 }
 
-pub(super) fn replace(tree: &SyntaxTree<'_>, target: &ResolvedNode<'_>, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
-    let old = target.node.range.clone();
+pub(super) fn replace_value(tree: &SyntaxTree<'_>, target: &ResolvedNode<'_>, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
+    let old_range = target.node.range.clone();
     match target.parent {
         None => replace_root(tree, target.node, value),
-        Some(_) if target.is_in_flow => Ok(vec![replace_in_flow(tree, old, value)]),
-        Some((parent, position)) => replace_in_block(tree, tree.entry_position(parent, position)?, old, value),
+        Some(_) if target.is_in_flow => Ok(vec![replace_in_flow(tree, old_range, value)]),
+        Some((parent, index)) => replace_in_block(tree, tree.entry_position(parent, index)?, old_range, value),
     }
 }
 
 /// Replaces a value in a flow collection. A missing value, as in `{a: }` or `{a}`, has an empty range before any colon.
-fn replace_in_flow(tree: &SyntaxTree<'_>, old: Range<usize>, value: &Node) -> Edit {
+fn replace_in_flow(tree: &SyntaxTree<'_>, old_range: Range<usize>, value: &Node) -> Edit {
     let rendered = write::flow(value);
-    let rest = tree.text.get(old.start..).unwrap_or_default();
+    let rest = tree.text.get(old_range.start..).unwrap_or_default();
     match rest.trim_start_matches(' ').strip_prefix(':') {
-        _ if !old.is_empty() => (old, rendered),
+        _ if !old_range.is_empty() => (old_range, rendered),
         Some(after_colon) => {
             let offset = tree.text.len() - after_colon.len();
             (offset..offset, format!(" {rendered}"))
         }
-        None => (old, format!(": {rendered}")),
+        None => (old_range, format!(": {rendered}")),
     }
 }
 
@@ -162,28 +162,28 @@ fn replace_root(tree: &SyntaxTree<'_>, node: &SyntaxNode, value: &Node) -> Resul
 /// the end of that line, which preserves a trailing comment.
 fn replace_in_block(
     tree: &SyntaxTree<'_>,
-    slot: EntryPosition,
-    old: Range<usize>,
+    entry: EntryPosition,
+    old_range: Range<usize>,
     value: &Node,
 ) -> Result<Vec<Edit>, CannotEdit> {
     let mut rendered = String::new();
-    if slot.is_item {
+    if entry.is_list_item {
         rendered.push(' ');
-        write::push_node(&mut rendered, value, slot.column + 2);
+        write::push_node(&mut rendered, value, entry.column + 2);
     } else {
-        write::push_value(&mut rendered, value, slot.column);
+        write::push_value(&mut rendered, value, entry.column);
     }
     let (first, rest) = rendered.split_at(rendered.find('\n').unwrap_or(rendered.len()));
-    let head_end = tree.line_end(slot.after);
-    if old.start > head_end {
-        tree.line_end_after_value(slot.after)?;
-        let end = tree.line_end_after_value(old.end)?;
-        return Ok(vec![tree.build_edit(slot.after..slot.after, first), tree.build_edit(head_end..end, rest)]);
+    let head_end = tree.line_end(entry.indicator_end);
+    if old_range.start > head_end {
+        tree.line_end_after_value(entry.indicator_end)?;
+        let end = tree.line_end_after_value(old_range.end)?;
+        return Ok(vec![tree.build_edit(entry.indicator_end..entry.indicator_end, first), tree.build_edit(head_end..end, rest)]);
     }
-    let end = tree.line_end_after_value(old.end.max(slot.after))?;
-    if let (Some(text), false, "") = (first.strip_prefix(' '), old.is_empty(), rest) {
-        return Ok(vec![tree.build_edit(old, text)]);
+    let end = tree.line_end_after_value(old_range.end.max(entry.indicator_end))?;
+    if let (Some(text), false, "") = (first.strip_prefix(' '), old_range.is_empty(), rest) {
+        return Ok(vec![tree.build_edit(old_range, text)]);
     }
-    let old_end = old.end.max(slot.after);
-    Ok(vec![tree.build_edit(slot.after..old_end, first), tree.build_edit(end..end, rest)])
+    let old_end = old_range.end.max(entry.indicator_end);
+    Ok(vec![tree.build_edit(entry.indicator_end..old_end, first), tree.build_edit(end..end, rest)])
 }

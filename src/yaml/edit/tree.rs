@@ -45,9 +45,9 @@ pub(super) struct ResolvedNode<'a> {
 impl<'a> SyntaxTree<'a> {
     pub(super) fn read(text: &'a str) -> Result<Self, CannotEdit> {
         let root = SyntaxNode { range: text.len()..text.len(), ..SyntaxNode::default() };
-        let mut builder = Builder { root, open: Vec::new() };
-        let sink = |item: SpannedEvent<'_>| {
-            builder.handle_event(&item);
+        let mut builder = Builder { root, stack: Vec::new() };
+        let sink = |spanned: SpannedEvent<'_>| {
+            builder.handle_event(&spanned);
             Ok(())
         };
         event::read(text, 0..text.len(), sink).map_err(|_| CannotEdit::Unreadable)?;
@@ -55,14 +55,14 @@ impl<'a> SyntaxTree<'a> {
     }
 
     /// Resolves a path. Fails at tags, anchors, aliases, merge keys and duplicate keys.
-    pub(super) fn find(&self, steps: &[Step]) -> Result<ResolvedNode<'_>, CannotEdit> {
+    pub(super) fn resolve(&self, steps: &[Step]) -> Result<ResolvedNode<'_>, CannotEdit> {
         let mut target = ResolvedNode { node: self.root.ensure_editable()?, parent: None, is_in_flow: false };
         for step in steps {
-            let position = target.node.child_index(step)?;
-            let node = target.node.child(position)?.ensure_editable()?;
+            let index = target.node.child_index(step)?;
+            let node = target.node.child(index)?.ensure_editable()?;
             target = ResolvedNode {
                 node,
-                parent: Some((target.node, position)),
+                parent: Some((target.node, index)),
                 is_in_flow: target.is_in_flow || target.node.is_flow,
             };
         }
@@ -71,8 +71,8 @@ impl<'a> SyntaxTree<'a> {
 }
 
 impl SyntaxNode {
-    pub(super) fn child(&self, position: usize) -> Result<&Self, CannotEdit> {
-        self.children.get(position).ok_or(CannotEdit::NoSuchPlace)
+    pub(super) fn child(&self, index: usize) -> Result<&Self, CannotEdit> {
+        self.children.get(index).ok_or(CannotEdit::NoSuchPlace)
     }
 
     pub(super) fn keys(&self) -> impl Iterator<Item = &Key> {
@@ -98,32 +98,32 @@ impl SyntaxNode {
             return Err(CannotEdit::Merged);
         }
         let mut matches = self.keys().enumerate().filter(|(_, key)| key.name.as_ref() == Some(name));
-        let (position, _) = matches.next().ok_or(CannotEdit::NoSuchPlace)?;
-        if matches.next().is_some() { Err(CannotEdit::Duplicated) } else { Ok(position) }
+        let (index, _) = matches.next().ok_or(CannotEdit::NoSuchPlace)?;
+        if matches.next().is_some() { Err(CannotEdit::Duplicated) } else { Ok(index) }
     }
 }
 
 struct Builder {
     root: SyntaxNode,
     /// The stack of unfinished collections, each with the key whose value comes next.
-    open: Vec<(SyntaxNode, Option<Key>)>,
+    stack: Vec<(SyntaxNode, Option<Key>)>,
 }
 
 impl Builder {
-    fn handle_event(&mut self, item: &SpannedEvent<'_>) {
-        let is_aliased = item.anchor != 0 || matches!(item.event, Event::Alias(_));
+    fn handle_event(&mut self, spanned: &SpannedEvent<'_>) {
+        let is_aliased = spanned.anchor != 0 || matches!(spanned.event, Event::Alias(_));
         let edit_error =
-            if item.tag.is_some() { Some(CannotEdit::Tagged) } else { is_aliased.then_some(CannotEdit::Aliased) };
-        let node = SyntaxNode { range: item.range.clone(), is_flow: item.is_flow, edit_error, ..SyntaxNode::default() };
-        match &item.event {
+            if spanned.tag.is_some() { Some(CannotEdit::Tagged) } else { is_aliased.then_some(CannotEdit::Aliased) };
+        let node = SyntaxNode { range: spanned.range.clone(), is_flow: spanned.is_flow, edit_error, ..SyntaxNode::default() };
+        match &spanned.event {
             Event::Scalar { text, is_plain } => self.attach(node, text, *is_plain),
             Event::Alias(_) => self.attach(node, "", true),
-            Event::SequenceStart => self.open.push((node, None)),
-            Event::MappingStart => self.open.push((SyntaxNode { is_mapping: true, ..node }, None)),
+            Event::SequenceStart => self.stack.push((node, None)),
+            Event::MappingStart => self.stack.push((SyntaxNode { is_mapping: true, ..node }, None)),
             Event::End => {
-                let Some((mut node, _)) = self.open.pop() else { return };
+                let Some((mut node, _)) = self.stack.pop() else { return };
                 let last = node.children.last().map_or(node.range.start, |last| last.range.end);
-                node.range.end = if node.is_flow { item.range.end } else { last };
+                node.range.end = if node.is_flow { spanned.range.end } else { last };
                 self.attach(node, "", true);
             }
         }
@@ -131,7 +131,7 @@ impl Builder {
 
     /// Attaches a completed node to its parent. `text` is used only if the node is a key.
     fn attach(&mut self, node: SyntaxNode, text: &str, is_plain: bool) {
-        match self.open.last_mut() {
+        match self.stack.last_mut() {
             Some((parent, key @ None)) if parent.is_mapping => {
                 let name = match node.edit_error {
                     Some(_) => None,

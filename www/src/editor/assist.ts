@@ -3,19 +3,19 @@
 import { autocompletion, type Completion, type CompletionContext, type CompletionResult } from "@codemirror/autocomplete";
 import type { Extension } from "@codemirror/state";
 import { hoverTooltip, type EditorView, type Tooltip } from "@codemirror/view";
-import { h, prose } from "../dom";
+import { h, renderInlineCode } from "../dom";
 import type { Engine } from "../engine/engine";
-import type { Hover } from "../engine/protocol";
+import type { HoverHelp } from "../engine/protocol";
 import type { Language } from "../state/state";
 
-export function assist(engine: Engine, language: () => Language): Extension {
+export function completionAndHover(engine: Engine, language: () => Language): Extension {
   return [
-    autocompletion({ override: [(context) => complete(engine, language(), context)], closeOnBlur: true, icons: false }),
-    hoverTooltip((view, position) => hover(engine, language(), view, position), { hideOnChange: true }),
+    autocompletion({ override: [(context) => fetchCompletions(engine, language(), context)], closeOnBlur: true, icons: false }),
+    hoverTooltip((view, position) => fetchHoverTooltip(engine, language(), view, position), { hideOnChange: true }),
   ];
 }
 
-async function complete(engine: Engine, language: Language, context: CompletionContext): Promise<CompletionResult | null> {
+async function fetchCompletions(engine: Engine, language: Language, context: CompletionContext): Promise<CompletionResult | null> {
   if (!context.explicit && context.matchBefore(/[\w.-]+$/) === null) return null;
   const request = { text: context.state.doc.toString(), offset: context.pos };
   const response = await engine.run("complete", request, "complete").catch(() => null);
@@ -27,21 +27,21 @@ async function complete(engine: Engine, language: Language, context: CompletionC
       apply: item.insert,
       boost: -index / 1000,
       ...(item.detail === undefined ? {} : { detail: item.detail }),
-      ...(info === undefined || info === "" ? {} : { info: () => h("span", {}, ...prose(info)) }),
+      ...(info === undefined || info === "" ? {} : { info: () => h("span", {}, ...renderInlineCode(info)) }),
     };
   });
   return { from: response.from ?? context.pos, to: response.to ?? context.pos, options, validFor: /^[\w.-]*$/ };
 }
 
-async function hover(engine: Engine, language: Language, view: EditorView, position: number): Promise<Tooltip | null> {
+async function fetchHoverTooltip(engine: Engine, language: Language, view: EditorView, position: number): Promise<Tooltip | null> {
   const request = { text: view.state.doc.toString(), offset: position };
   const help = (await engine.run("hover", request, "hover").catch(() => null))?.hover ?? null;
   if (help === null) return null;
-  return { pos: help.from, end: help.to, above: true, create: () => ({ dom: tooltip(help, language) }) };
+  return { pos: help.from, end: help.to, above: true, create: () => ({ dom: renderTooltip(help, language) }) };
 }
 
-function tooltip(help: Hover, language: Language): HTMLElement {
+function renderTooltip(help: HoverHelp, language: Language): HTMLElement {
   const signature = [help.type, help.default === undefined ? undefined : `= ${help.default}`].filter(Boolean).join("  ");
   return h("div", { class: "cm-hover" }, h("strong", {}, help.title), signature === "" ? null : `  ${signature}`, "\n",
-    ...prose(language === "zh" && help.docZh !== "" ? help.docZh : help.doc));
+    ...renderInlineCode(language === "zh" && help.docZh !== "" ? help.docZh : help.doc));
 }

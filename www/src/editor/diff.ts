@@ -4,7 +4,7 @@ import { yaml } from "@codemirror/lang-yaml";
 import { unifiedMergeView } from "@codemirror/merge";
 import { EditorState } from "@codemirror/state";
 import { EditorView, lineNumbers } from "@codemirror/view";
-import { phrases } from "./phrases";
+import { localizedPhrases } from "./phrases";
 import { createShadowHost } from "./shadow";
 import { theme } from "./theme";
 import { MAX_HIGHLIGHT_LENGTH } from "./viewer";
@@ -30,7 +30,7 @@ export class DiffView {
       EditorState.readOnly.of(true),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ "aria-label": label, "aria-readonly": "true", tabindex: "0" }),
-      phrases(),
+      localizedPhrases(),
       theme,
       after.length > MAX_HIGHLIGHT_LENGTH ? [] : yaml(),
       unifiedMergeView({

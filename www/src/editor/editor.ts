@@ -9,9 +9,9 @@ import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/sea
 import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { drawSelection, dropCursor, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import type { TextChange, Finding } from "../engine/protocol";
-import { blocks } from "../notes/blocks";
+import { noteBlocks } from "../notes/blocks";
 import { markFindings } from "../notes/marks";
-import { phrases } from "./phrases";
+import { localizedPhrases } from "./phrases";
 import { createShadowHost } from "./shadow";
 import { theme } from "./theme";
 import { minimalChange, MAX_HIGHLIGHT_LENGTH } from "./viewer";
@@ -19,18 +19,18 @@ import { minimalChange, MAX_HIGHLIGHT_LENGTH } from "./viewer";
 export class Editor {
   readonly host: HTMLElement;
   readonly #view: EditorView;
-  readonly #label = new Compartment();
-  readonly #language = new Compartment();
+  readonly #labelCompartment = new Compartment();
+  readonly #languageCompartment = new Compartment();
   readonly #extensions: Extension;
   #isHighlighted = true;
 
-  constructor(text: string, onChange: (text: string) => void, extra: Extension = []) {
+  constructor(text: string, onChange: (text: string) => void, extraExtensions: Extension = []) {
     const { host, root } = createShadowHost("editor");
     this.host = host;
     this.#extensions = [
-      this.#label.of([]),
-      this.#language.of(yaml()),
-      extra,
+      this.#labelCompartment.of([]),
+      this.#languageCompartment.of(yaml()),
+      extraExtensions,
       baseExtensions(),
       EditorView.updateListener.of((update) => {
         if (update.docChanged) onChange(update.state.doc.toString());
@@ -53,9 +53,9 @@ export class Editor {
   }
 
   /** Sets the accessible name and description. */
-  label(label: string, description: string): void {
+  setAccessibleLabel(label: string, description: string): void {
     const attributes = { "aria-label": label, "aria-description": description, tabindex: "0" };
-    this.#view.dispatch({ effects: this.#label.reconfigure([EditorView.contentAttributes.of(attributes), phrases()]) });
+    this.#view.dispatch({ effects: this.#labelCompartment.reconfigure([EditorView.contentAttributes.of(attributes), localizedPhrases()]) });
   }
 
   /** Replaces the text as one undoable step. */
@@ -71,7 +71,7 @@ export class Editor {
   }
 
   /** Applies edits from the form. */
-  change(changes: readonly TextChange[]): void {
+  applyChanges(changes: readonly TextChange[]): void {
     if (changes.length > 0) this.#view.dispatch({ changes: [...changes], userEvent: "input.form" });
   }
 
@@ -84,12 +84,12 @@ export class Editor {
   }
 
   /** Underlines the findings and shows a note below each affected line. */
-  mark(findings: readonly Finding[], file: string, renderNote: (finding: Finding) => HTMLElement): void {
+  showFindings(findings: readonly Finding[], file: string, renderNote: (finding: Finding) => HTMLElement): void {
     markFindings(this.#view, findings, file, renderNote);
   }
 
   /** Moves the cursor to the next finding. */
-  next(): void {
+  goToNextFinding(): void {
     nextDiagnostic(this.#view);
     this.#view.focus();
   }
@@ -111,12 +111,12 @@ export class Editor {
     const isHighlighted = length <= MAX_HIGHLIGHT_LENGTH;
     if (isHighlighted === this.#isHighlighted) return;
     this.#isHighlighted = isHighlighted;
-    this.#view.dispatch({ effects: this.#language.reconfigure(isHighlighted ? yaml() : []) });
+    this.#view.dispatch({ effects: this.#languageCompartment.reconfigure(isHighlighted ? yaml() : []) });
   }
 }
 
 /** Calls `handle` when a paste would replace the whole document. If `handle` returns true, the paste is ignored. */
-export function onPasteOverAll(handle: (text: string) => boolean): Extension {
+export function onPasteReplacingDocument(handle: (text: string) => boolean): Extension {
   return EditorView.domEventHandlers({
     paste: (event, { state }) => {
       const { from, to } = state.selection.main;
@@ -139,7 +139,7 @@ function baseExtensions(): Extension {
     highlightActiveLine(),
     highlightSelectionMatches(),
     search({ top: true }),
-    blocks,
+    noteBlocks,
     EditorView.lineWrapping,
     theme,
     // Tab is left to the browser, so that the keyboard can leave the editor.

@@ -1,7 +1,7 @@
 /** Applies several edits to the values YAML as one undo step. */
 
 import { EngineError } from "../engine/engine";
-import type { Context } from "../page/context";
+import type { AppContext } from "../page/context";
 
 /** Sets the value at `path`, or removes the key if `value` is absent. */
 export interface ValueEdit {
@@ -12,14 +12,14 @@ export interface ValueEdit {
 /**
  * Applies all edits or none, and preserves comments and layout.
  *
- * Returns null on success, else an error message. `plan` computes the edits from the parsed values and their defaults.
+ * Returns null on success, else an error message. `computeEdits` receives the parsed values and their defaults.
  */
-export async function applyEdits({ engine, editor, t }: Context, plan: (tree: unknown, defaults: [string, unknown][]) => ValueEdit[]): Promise<string | null> {
+export async function applyEdits({ engine, editor, t }: AppContext, computeEdits: (tree: unknown, defaults: [string, unknown][]) => ValueEdit[]): Promise<string | null> {
   const before = editor.text;
   let text = before;
   try {
     const { tree, defaults = [] } = await engine.run("given", { text });
-    for (const edit of plan(tree ?? {}, defaults).flatMap(toScalarEdits)) {
+    for (const edit of computeEdits(tree ?? {}, defaults).flatMap(toScalarEdits)) {
       const { changes, diagnostics } = await engine.run("edit", { text, ...edit });
       if (changes === undefined) return t("editFailed", diagnostics[0]?.message ?? "");
       for (const change of [...changes].sort((a, b) => b.from - a.from)) {

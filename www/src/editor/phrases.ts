@@ -36,6 +36,6 @@ const ZH: Record<string, string> = {
 };
 
 /** Returns the translations for the page's current language. */
-export function phrases(): Extension {
+export function localizedPhrases(): Extension {
   return document.documentElement.lang === "zh" ? EditorState.phrases.of(ZH) : [];
 }

@@ -5,8 +5,8 @@ import { foldEffect, foldGutter, foldKeymap } from "@codemirror/language";
 import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
 import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { drawSelection, EditorView, keymap, lineNumbers } from "@codemirror/view";
-import { blocks, setBlocks, type Block } from "../notes/blocks";
-import { phrases } from "./phrases";
+import { noteBlocks, setBlocks, type NoteBlock } from "../notes/blocks";
+import { localizedPhrases } from "./phrases";
 import { createShadowHost } from "./shadow";
 import { theme } from "./theme";
 
@@ -18,8 +18,8 @@ export type Syntax = "yaml" | "plain";
 export class Viewer {
   readonly host: HTMLElement;
   #view: EditorView;
-  #label = new Compartment();
-  #language = new Compartment();
+  #labelCompartment = new Compartment();
+  #languageCompartment = new Compartment();
   #syntax: Syntax = "plain";
   #shown = { label: "", kind: "plain" as Syntax };
 
@@ -35,11 +35,11 @@ export class Viewer {
       keymap.of([...searchKeymap, ...foldKeymap]),
       EditorState.readOnly.of(true),
       EditorView.lineWrapping,
-      phrases(),
-      blocks,
+      localizedPhrases(),
+      noteBlocks,
       theme,
-      this.#label.of(ariaAttributes("")),
-      this.#language.of([]),
+      this.#labelCompartment.of(ariaAttributes("")),
+      this.#languageCompartment.of([]),
     ];
     this.#view = new EditorView({ root, parent: root, state: EditorState.create({ extensions }) });
   }
@@ -48,8 +48,8 @@ export class Viewer {
   show(text: string, label: string, syntax: Syntax = "yaml"): void {
     this.#syntax = text.length > MAX_HIGHLIGHT_LENGTH ? "plain" : syntax;
     const effects = [];
-    if (this.#shown.label !== label) effects.push(this.#label.reconfigure(ariaAttributes(label)));
-    if (this.#shown.kind !== this.#syntax) effects.push(this.#language.reconfigure(this.#syntax === "yaml" ? yaml() : []));
+    if (this.#shown.label !== label) effects.push(this.#labelCompartment.reconfigure(ariaAttributes(label)));
+    if (this.#shown.kind !== this.#syntax) effects.push(this.#languageCompartment.reconfigure(this.#syntax === "yaml" ? yaml() : []));
     const isNewDocument = this.#shown.label !== label;
     this.#shown = { label, kind: this.#syntax };
     const changes = minimalChange(this.#view.state.doc.toString(), text);
@@ -76,7 +76,7 @@ export class Viewer {
   }
 
   /** Shows explanatory notes below the lines that they refer to. */
-  explain(notes: readonly Block[]): void {
+  showNotes(notes: readonly NoteBlock[]): void {
     setBlocks(this.#view, notes);
   }
 

@@ -8,7 +8,7 @@
  * the download of the full module. The small module keeps serving its calls in the meantime.
  */
 
-import type { Call, FromWorker, Module, Request, Response, ToWorker } from "./protocol";
+import type { Call, FromWorker, ModuleVariant, Request, Response, ToWorker } from "./protocol";
 import { createWorker, moduleSource } from "./source";
 
 /** The reason why a request got no response. */
@@ -21,14 +21,15 @@ export class EngineError extends Error {
   }
 }
 
-export type Health = { state: "loading" | "ready" } | { state: "unavailable" | "incomplete" | "restarted"; why: string };
+/** `unavailable`: no WebAssembly module loaded. `incomplete`: only the small startup module loaded. */
+export type EngineStatus = { state: "loading" | "ready" } | { state: "unavailable" | "incomplete" | "restarted"; detail: string };
 
-interface Job {
+interface PendingCall {
   call: Call;
   request: string;
-  key: string | null;
-  done: (response: string) => void;
-  fail: (error: EngineError) => void;
+  coalesceKey: string | null;
+  onResponse: (response: string) => void;
+  onError: (error: EngineError) => void;
 }
 
 /** The worker is restarted if a call takes longer than this. */
@@ -40,89 +41,89 @@ const BACKGROUND_CALLS: readonly Call[] = ["complete", "hover"];
 export class Engine {
   #worker: Worker | null = null;
   /** The calls that the loaded module exports. */
-  #calls = new Set<string>();
+  #exportedCalls = new Set<string>();
   #isFullModuleRequested = false;
-  #queue: Job[] = [];
-  #current: Job | null = null;
-  #id = 0;
+  #queue: PendingCall[] = [];
+  #runningJob: PendingCall | null = null;
+  #lastRequestId = 0;
   #timeout: ReturnType<typeof setTimeout> | undefined;
-  #listeners: ((health: Health) => void)[] = [];
-  health: Health = { state: "loading" };
+  #statusListeners: ((status: EngineStatus) => void)[] = [];
+  status: EngineStatus = { state: "loading" };
 
   constructor() {
     this.start();
   }
 
-  /** Calls a function of the WebAssembly module. While queued, the request is superseded by any with the same `key`. */
-  run<C extends Call>(call: C, request: Request<C>, key: string | null = null): Promise<Response<C>> {
+  /** Calls a function of the WebAssembly module. A later request with the same `coalesceKey` replaces a queued one. */
+  run<C extends Call>(call: C, request: Request<C>, coalesceKey: string | null = null): Promise<Response<C>> {
     return new Promise((resolve, reject) => {
-      const { health } = this;
-      if (health.state === "unavailable" || (health.state === "incomplete" && !this.#calls.has(call))) {
-        reject(new EngineError("unavailable", health.why));
+      const { status } = this;
+      if (status.state === "unavailable" || (status.state === "incomplete" && !this.#exportedCalls.has(call))) {
+        reject(new EngineError("unavailable", status.detail));
         return;
       }
-      this.#supersede(key);
-      const done = (response: string) => resolve(JSON.parse(response) as Response<C>);
-      this.#queue.push({ call, request: JSON.stringify(request), key, done, fail: reject });
+      this.#supersede(coalesceKey);
+      const onResponse = (response: string) => resolve(JSON.parse(response) as Response<C>);
+      this.#queue.push({ call, request: JSON.stringify(request), coalesceKey, onResponse, onError: reject });
       this.#dispatch();
     });
   }
 
-  onHealth(listener: (health: Health) => void): void {
-    this.#listeners.push(listener);
+  onStatusChange(listener: (status: EngineStatus) => void): void {
+    this.#statusListeners.push(listener);
   }
 
   /** Starts a worker, replacing the current one. A request in flight is queued again. */
-  start(health: Health = { state: "loading" }): void {
+  start(status: EngineStatus = { state: "loading" }): void {
     this.#worker?.terminate();
     const job = this.#takeCurrent();
     if (job !== null) this.#queue.unshift(job);
-    this.#calls.clear();
+    this.#exportedCalls.clear();
     this.#isFullModuleRequested = false;
-    this.#setHealth(health);
+    this.#setStatus(status);
     const worker = createWorker();
     this.#worker = worker;
     worker.onmessage = (event: MessageEvent<FromWorker>) => this.#onMessage(event.data);
     worker.onerror = (event) => {
       event.preventDefault();
-      if (this.#calls.size > 0) this.#restart("crashed", event.message || "the worker stopped");
+      if (this.#exportedCalls.size > 0) this.#restart("crashed", event.message || "the worker stopped");
       else this.#onLoadFailure(event.message || "the worker did not start");
     };
-    this.#load("start");
+    this.#loadModule("start");
   }
 
-  #load(module: Module): void {
+  #loadModule(module: ModuleVariant): void {
     moduleSource(module).then(
       (wasm) => this.#send({ module, wasm }, wasm instanceof ArrayBuffer ? [wasm] : []),
       (error: unknown) => this.#onLoadFailure(String(error)),
     );
   }
 
-  #supersede(key: string | null): void {
-    if (key === null) return;
-    const superseded = this.#queue.filter((job) => job.key === key);
-    this.#queue = this.#queue.filter((job) => job.key !== key);
-    for (const job of superseded) job.fail(new EngineError("superseded", "a later request took its place"));
+  #supersede(coalesceKey: string | null): void {
+    if (coalesceKey === null) return;
+    const superseded = this.#queue.filter((job) => job.coalesceKey === coalesceKey);
+    this.#queue = this.#queue.filter((job) => job.coalesceKey !== coalesceKey);
+    for (const job of superseded) job.onError(new EngineError("superseded", "a later request took its place"));
   }
 
   #dispatch(): void {
-    if (this.#calls.size === 0 || this.#current !== null) return;
-    const job = this.#queue.find(({ call }) => this.#calls.has(call));
-    const waiting = this.#queue.filter(({ call }) => !this.#calls.has(call));
+    if (this.#exportedCalls.size === 0 || this.#runningJob !== null) return;
+    const job = this.#queue.find(({ call }) => this.#exportedCalls.has(call));
+    const waiting = this.#queue.filter(({ call }) => !this.#exportedCalls.has(call));
     if (waiting.length > 0) this.#loadFullModule();
-    if (this.health.state === "ready" && waiting.some(({ call }) => !BACKGROUND_CALLS.includes(call))) this.#setHealth({ state: "loading" });
+    if (this.status.state === "ready" && waiting.some(({ call }) => !BACKGROUND_CALLS.includes(call))) this.#setStatus({ state: "loading" });
     if (job === undefined) return;
     this.#queue.splice(this.#queue.indexOf(job), 1);
-    this.#current = job;
-    this.#id += 1;
+    this.#runningJob = job;
+    this.#lastRequestId += 1;
     this.#timeout = setTimeout(() => this.#restart("slow", `no answer within ${TIMEOUT_MS / 1000} s`), TIMEOUT_MS);
-    this.#send({ id: this.#id, call: job.call, request: job.request });
+    this.#send({ id: this.#lastRequestId, call: job.call, request: job.request });
   }
 
   #loadFullModule(): void {
     if (this.#isFullModuleRequested) return;
     this.#isFullModuleRequested = true;
-    this.#load("whole");
+    this.#loadModule("whole");
   }
 
   #send(message: ToWorker, transfer: Transferable[] = []): void {
@@ -131,12 +132,12 @@ export class Engine {
 
   #onMessage(message: FromWorker): void {
     if ("ready" in message) {
-      this.#calls = new Set(message.ready);
-      if (this.health.state === "loading") this.#setHealth({ state: "ready" });
+      this.#exportedCalls = new Set(message.ready);
+      if (this.status.state === "loading") this.#setStatus({ state: "ready" });
       this.#dispatch();
     } else if ("unavailable" in message) {
       this.#onLoadFailure(message.unavailable);
-    } else if (message.id === this.#id) {
+    } else if (message.id === this.#lastRequestId) {
       this.#onResponse(message);
     }
   }
@@ -147,36 +148,36 @@ export class Engine {
       return;
     }
     const job = this.#takeCurrent();
-    if ("response" in message) job?.done(message.response);
-    else job?.fail(new EngineError("rejected", message.failed));
+    if ("response" in message) job?.onResponse(message.response);
+    else job?.onError(new EngineError("rejected", message.failed));
     this.#dispatch();
   }
 
-  #takeCurrent(): Job | null {
+  #takeCurrent(): PendingCall | null {
     clearTimeout(this.#timeout);
-    const job = this.#current;
-    this.#current = null;
+    const job = this.#runningJob;
+    this.#runningJob = null;
     return job;
   }
 
-  #restart(reason: "crashed" | "slow", why: string): void {
+  #restart(reason: "crashed" | "slow", detail: string): void {
     const job = this.#takeCurrent();
-    this.start({ state: "restarted", why });
-    job?.fail(new EngineError(reason, why));
+    this.start({ state: "restarted", detail });
+    job?.onError(new EngineError(reason, detail));
   }
 
   /** Handles a WebAssembly load failure: rejects the requests that the startup module, if loaded, cannot serve. */
-  #onLoadFailure(why: string): void {
-    const hasNoModule = this.#calls.size === 0;
+  #onLoadFailure(detail: string): void {
+    const hasNoModule = this.#exportedCalls.size === 0;
     if (hasNoModule) this.#worker?.terminate();
-    const failed = hasNoModule ? [this.#takeCurrent(), ...this.#queue] : this.#queue.filter(({ call }) => !this.#calls.has(call));
+    const failed = hasNoModule ? [this.#takeCurrent(), ...this.#queue] : this.#queue.filter(({ call }) => !this.#exportedCalls.has(call));
     this.#queue = this.#queue.filter((job) => !failed.includes(job));
-    this.#setHealth({ state: hasNoModule ? "unavailable" : "incomplete", why });
-    for (const job of failed) job?.fail(new EngineError("unavailable", why));
+    this.#setStatus({ state: hasNoModule ? "unavailable" : "incomplete", detail });
+    for (const job of failed) job?.onError(new EngineError("unavailable", detail));
   }
 
-  #setHealth(health: Health): void {
-    this.health = health;
-    for (const listener of this.#listeners) listener(health);
+  #setStatus(status: EngineStatus): void {
+    this.status = status;
+    for (const listener of this.#statusListeners) listener(status);
   }
 }

@@ -58,18 +58,24 @@ export interface RenderedObject {
   to: number;
 }
 
+/** A network endpoint of the cluster, as `rmq addresses` lists it. */
 export interface Address {
   component: string;
   name: string;
+  /** The host and port inside Kubernetes. `outside` is the same for external clients. */
   inside: string;
   outside?: string | null;
   node?: { name: string; address: string; port: number } | null;
+  /** The components or clients that connect to this endpoint. */
   source: string;
   purpose: string;
+  /** A shell command that tests whether the port is reachable. */
   test: string;
 }
 
+/** Whether a client at a given location can connect to the cluster, and what it needs to do so. */
 export interface Reachability {
+  /** The client's location, such as `same-namespace` or `outside`. */
   position: string;
   verdict: "works" | "works-with-names" | "fails";
   /** True if reachability depends on something that the manifests do not show, such as the advertised address. */
@@ -77,6 +83,7 @@ export interface Reachability {
   reason: string;
   remedy?: string;
   nameServers: string[];
+  /** The host names that the client must resolve, each with its address (`leadsTo`) and its resolver (`by`). */
   names: { name: string; leadsTo: string; by: string }[];
   connections: Connection[];
   /** The endpoint for gRPC clients. */
@@ -91,7 +98,7 @@ interface Connection {
 }
 
 /** Explains a generated setting. `from` and `to` are offsets in the YAML of its object. */
-export interface Rationale {
+export interface SettingRationale {
   from: number;
   to: number;
   at: string;
@@ -100,7 +107,7 @@ export interface Rationale {
   rule?: string;
 }
 
-/** A way to install the manifests, such as kubectl or Helm. `word` is its identifier. */
+/** A method of installing the manifests, such as kubectl or Helm. `word` is its identifier. */
 export interface InstallMethod {
   word: string;
   title: string;
@@ -109,6 +116,7 @@ export interface InstallMethod {
 
 export interface InstallStep {
   phase: "before" | "apply" | "try";
+  /** The description of the step. `text` holds its shell commands or file content. */
   about: string;
   aboutZh: string;
   text: string;
@@ -122,6 +130,7 @@ export interface TextChange {
   insert: string;
 }
 
+/** A field of the values schema, from which the form builds a control. */
 export interface Field {
   name: string;
   type:
@@ -132,6 +141,7 @@ export interface Field {
   default?: unknown;
   min?: number;
   max?: number;
+  /** The allowed values of an enum (`choice`) field. */
   words?: string[];
   pattern?: string;
   emptyAllowed?: boolean;
@@ -149,7 +159,7 @@ export interface Completion {
   docZh?: string;
 }
 
-export interface Hover {
+export interface HoverHelp {
   from: number;
   to: number;
   path: string;
@@ -160,18 +170,24 @@ export interface Hover {
   default?: string;
 }
 
-export interface Choices {
+/** The options of the UI's selectors: CoreDNS strategies, Kubernetes distributions, and client properties. */
+export interface SelectorOptions {
   strategies: string[];
   distributions: { word: string; title: string }[];
   languages: string[];
+  /** The client locations, such as `same-namespace`. */
   positions: string[];
+  /** The operating systems for which hosts entries can be generated. */
   systems: string[];
 }
 
-/** What the linter covered: the number of RocketMQ components, the unchecked configs, and any tool to run first. */
+/** How much of the input the linter could check. */
 export interface LintCoverage {
+  /** The number of RocketMQ components that were checked. */
   seen: number;
+  /** One message for each config that could not be checked. */
   unseen: string[];
+  /** The tool that must render the input before it can be linted, if any. */
   tool: "helm" | "kustomize" | null;
 }
 
@@ -183,10 +199,12 @@ export interface ReportSection {
   object: string;
   template: string | null;
   recognised: { role: string | null; container: string | null; because: string }[];
+  /** The names of the objects that were generated from this object. */
   expanded: string[];
   changes: { path: string; before: string | null; after: string | null; why: string | null; pass: string; effect: Effect }[];
   added: { object: string; pass: string; effect: Effect }[];
   skipped: { why: string; passes: string; risksLoss: boolean }[];
+  /** Whether the document was reserialized instead of edited in place, which drops comments. */
   isRewritten: boolean;
 }
 
@@ -201,6 +219,7 @@ export interface PostRenderResult {
 interface MapOptions {
   width: "wide" | "narrow";
   language: "en" | "zh";
+  /** The names of the nodes and Pods to draw as failed. */
   without?: string[];
 }
 
@@ -228,17 +247,19 @@ export interface Calls {
     { stream: SourceFile; harden: boolean; namespace?: string; language: "en" | "zh" },
     Result<PostRenderResult>,
   ];
-  reasons: [{ cluster: ClusterInput; object: string }, Result<{ reasons: Rationale[] }>];
+  reasons: [{ cluster: ClusterInput; object: string }, Result<{ reasons: SettingRationale[] }>];
   commands: [{ cluster: ClusterInput }, Result<{ ways: InstallMethod[] }>];
   map: [{ cluster: ClusterInput; examples: boolean } & MapOptions, MapResponse];
+  /** Draws the map of third-party manifests. */
   survey: [{ files: SourceFile[] } & MapOptions, MapResponse];
-  choices: [Record<string, never>, Result<Choices>];
+  choices: [Record<string, never>, Result<SelectorOptions>];
   fields: [Record<string, never>, Result<{ fields: Field[] }>];
+  /** Parses a values file. `tree` holds the values that it sets explicitly. */
   given: [{ text: string }, Result<{ readable: boolean; tree: unknown; defaults: [string, unknown][] }>];
   edit: [{ text: string; path: (string | number)[]; value?: unknown }, Result<{ changes: TextChange[] }>];
   locate: [{ text: string; path: (string | number)[] }, Result<{ place: { from: number; to: number } | null }>];
   complete: [{ text: string; offset: number }, Result<{ from: number; to: number; items: Completion[] }>];
-  hover: [{ text: string; offset: number }, Result<{ hover: Hover | null }>];
+  hover: [{ text: string; offset: number }, Result<{ hover: HoverHelp | null }>];
 }
 
 export type Call = keyof Calls;
@@ -246,10 +267,10 @@ export type Request<C extends Call> = Calls[C][0];
 export type Response<C extends Call> = Calls[C][1];
 
 /** Which WebAssembly module to load: the small one for startup, or the full one with every call. */
-export type Module = "start" | "whole";
+export type ModuleVariant = "start" | "whole";
 
 /** A message from the main thread to the web worker: a module to load, or a call to run. */
-export type ToWorker = { module: Module; wasm: string | ArrayBuffer } | { id: number; call: Call; request: string };
+export type ToWorker = { module: ModuleVariant; wasm: string | ArrayBuffer } | { id: number; call: Call; request: string };
 
 /** A message from the web worker. `ready` lists the available calls. A worker is unusable after a fatal failure. */
 export type FromWorker =

@@ -2,7 +2,7 @@
 
 import startUrl from "rmq-engine/start/rmq_web_bg.wasm?url";
 import wholeUrl from "rmq-engine/whole/rmq_web_bg.wasm?url";
-import type { Module } from "./protocol";
+import type { ModuleVariant } from "./protocol";
 
 /** Creates a worker that has no module loaded yet. */
 export function createWorker(): Worker {
@@ -17,7 +17,7 @@ export function createWorker(): Worker {
 }
 
 /** Returns the URL of a WebAssembly module or, in the build that is a single HTML file, its embedded bytes. */
-export async function moduleSource(module: Module): Promise<string | ArrayBuffer> {
+export async function moduleSource(module: ModuleVariant): Promise<string | ArrayBuffer> {
   if (!__ONE_FILE__) return new URL(module === "start" ? startUrl : wholeUrl, document.baseURI).href;
   const compressed = Uint8Array.from(atob(embeddedText("rmq-wasm")), (character) => character.charCodeAt(0));
   const decompressed = new Blob([compressed]).stream().pipeThrough(new DecompressionStream("gzip"));

@@ -1,10 +1,10 @@
 /** The web worker. It runs the WebAssembly module off the main thread, so that calls never block typing. */
 
 import * as start from "rmq-engine/start/rmq_web.js";
-import type { FromWorker, Module, ToWorker } from "./protocol";
+import type { FromWorker, ModuleVariant, ToWorker } from "./protocol";
 
 /** The exported functions of the loaded WebAssembly module. They are replaced when the full module has loaded. */
-let calls: Record<string, (request: string) => string> = {};
+let wasmExports: Record<string, (request: string) => string> = {};
 
 self.onmessage = (event: MessageEvent<ToWorker>) => {
   const message = event.data;
@@ -12,12 +12,12 @@ self.onmessage = (event: MessageEvent<ToWorker>) => {
   else handleCall(message.id, message.call, message.request);
 };
 
-async function load(module: Module, wasm: string | ArrayBuffer): Promise<void> {
+async function load(module: ModuleVariant, wasm: string | ArrayBuffer): Promise<void> {
   try {
-    const glue = module === "start" ? start : await import("rmq-engine/whole/rmq_web.js");
-    await glue.default({ module_or_path: wasm });
-    calls = glue as unknown as typeof calls;
-    post({ ready: Object.keys(glue) });
+    const bindings = module === "start" ? start : await import("rmq-engine/whole/rmq_web.js");
+    await bindings.default({ module_or_path: wasm });
+    wasmExports = bindings as unknown as typeof wasmExports;
+    post({ ready: Object.keys(bindings) });
   } catch (error) {
     post({ unavailable: errorMessage(error) });
   }
@@ -25,7 +25,7 @@ async function load(module: Module, wasm: string | ArrayBuffer): Promise<void> {
 
 function handleCall(id: number, call: string, request: string): void {
   try {
-    const handler = calls[call];
+    const handler = wasmExports[call];
     if (handler === undefined) throw new Error(`the module has no call ${call}`);
     post({ id, response: handler(request) });
   } catch (error) {

@@ -1,7 +1,7 @@
 /** The interface of form controls, and the choice of a control for each field type. */
 
 import type { Field } from "../engine/protocol";
-import type { Context } from "../page/context";
+import type { AppContext } from "../page/context";
 import { keyValueControl } from "./key-value";
 import { yamlOnlyControl } from "./yaml-only";
 import { listControl } from "./list";
@@ -15,8 +15,9 @@ export type Path = readonly (string | number)[];
 /** Sets the value at `path`, or removes the key if `value` is absent. */
 export type Edit = (path: Path, value?: unknown) => void;
 
-export interface Binding {
-  context: Context;
+/** Connects a form control to its field in the values YAML. */
+export interface FieldBinding {
+  context: AppContext;
   path: Path;
   /** The default values that depend on the cluster's `mode`, keyed by field path, such as `broker.replicas`. */
   defaults: ReadonlyMap<string, unknown>;
@@ -31,7 +32,7 @@ export interface Control {
   set(value: unknown): void;
 }
 
-export function createControl(field: Field, binding: Binding): Control {
+export function createControl(field: Field, binding: FieldBinding): Control {
   switch (field.type) {
     case "section":
       return sectionControl(field, binding);

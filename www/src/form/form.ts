@@ -1,32 +1,32 @@
 /** The form view of the values: one control for each field of the schema. Controls edit the YAML text. */
 
-import { fill, h, prose, uniqueId } from "../dom";
+import { setChildren, h, renderInlineCode, uniqueId } from "../dom";
 import { EngineError } from "../engine/engine";
 import type { Field, Finding } from "../engine/protocol";
-import { showMessage } from "../notes/note";
-import type { Context } from "../page/context";
+import { showFindingMessage } from "../notes/note";
+import type { AppContext } from "../page/context";
 import { createControl, type Control, type Path } from "./control";
 import { formatValue } from "./scalar";
-import { SECTIONS } from "./section";
+import { SECTIONS_BY_ELEMENT } from "./section";
 
 export class Form {
   readonly element: HTMLElement;
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #body = h("div", { class: "form-body" });
   readonly #notice = h("p", { class: "banner", hidden: true });
   /** The focused field's help text. It has a fixed position, because showing it inline would shift click targets. */
   readonly #helpText = h("p", { class: "about quiet", "aria-hidden": "true" });
   readonly #defaults = new Map<string, unknown>();
   #controls: [Field, Control][] = [];
-  #built: Promise<void> | null = null;
+  #buildPromise: Promise<void> | null = null;
   #findings: readonly Finding[] = [];
-  #edits: Promise<void> = Promise.resolve();
+  #editQueue: Promise<void> = Promise.resolve();
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
     const { t } = context;
     const id = uniqueId("find");
-    const search = h("input", { id, type: "search", on: { input: () => this.#filter(search.value) } });
+    const search = h("input", { id, type: "search", on: { input: () => this.#filterFields(search.value) } });
     this.element = h("div", { class: "form" },
       h("div", { class: "choosers" }, h("label", { for: id }, t("formFind")), search), this.#notice, this.#body, this.#helpText);
     this.element.addEventListener("keydown", (event) => this.#handleUndoKeys(event));
@@ -34,8 +34,8 @@ export class Form {
   }
 
   /** Builds the controls on first use, because the schema needs the full WebAssembly module. */
-  open(): void {
-    this.#built ??= this.#build();
+  ensureBuilt(): void {
+    this.#buildPromise ??= this.#build();
   }
 
   /** Updates the controls from the YAML. */
@@ -58,19 +58,19 @@ export class Form {
   }
 
   /** Sets the value at `path` in the YAML, as if the user had changed its form control. */
-  set(path: Path, value: unknown): void {
+  setValue(path: Path, value: unknown): void {
     this.#edit(path, value);
   }
 
   /** Shows each finding at the control of its field. */
-  mark(findings: readonly Finding[]): void {
+  showFindings(findings: readonly Finding[]): void {
     this.#findings = findings;
     for (const field of this.#body.querySelectorAll<HTMLElement>(".field")) {
       const path = field.dataset["path"] ?? "";
       const finding = findings.find((candidate) => candidate.path === path && candidate.severity !== "info");
       field.classList.toggle("wrong", finding?.severity === "error");
       const errorElement = field.querySelector<HTMLElement>(":scope > .error");
-      if (errorElement !== null) showMessage(this.#context.language, errorElement, finding);
+      if (errorElement !== null) showFindingMessage(this.#context.language, errorElement, finding);
       field.querySelector("input, select, textarea")?.setAttribute("aria-invalid", String(finding?.severity === "error"));
     }
   }
@@ -79,14 +79,14 @@ export class Form {
     const { fields } = await this.#context.engine.run("fields", {}).catch(() => ({ fields: undefined }));
     const binding = { context: this.#context, defaults: this.#defaults, edit: this.#edit, reveal: this.#reveal };
     this.#controls = (fields ?? []).map((field) => [field, createControl(field, { ...binding, path: [field.name] })]);
-    fill(this.#body, ...this.#controls.map(([, control]) => control.element));
-    this.mark(this.#findings);
+    setChildren(this.#body, ...this.#controls.map(([, control]) => control.element));
+    this.showFindings(this.#findings);
     await this.refresh();
   }
 
   /** Edits are serialized: each one applies to the text that the previous one produced. */
   readonly #edit = (path: Path, value?: unknown): void => {
-    this.#edits = this.#edits.then(() => this.#applyEdit(path, value)).catch((error: unknown) => this.#fail(error));
+    this.#editQueue = this.#editQueue.then(() => this.#applyEdit(path, value)).catch((error: unknown) => this.#showEditError(error));
   };
 
   async #applyEdit(path: Path, value: unknown): Promise<void> {
@@ -96,25 +96,25 @@ export class Form {
       const response = await engine.run("edit", { text, path: [...path], ...(value === undefined ? {} : { value }) });
       // The editor's text changed while the WebAssembly call was running, so compute the edit again.
       if (editor.text !== text) continue;
-      if (response.changes !== undefined) editor.change(response.changes);
+      if (response.changes !== undefined) editor.applyChanges(response.changes);
       this.#showNotice(response.changes === undefined ? t("formFailed", response.diagnostics[0]?.message ?? "") : null);
       return;
     }
   }
 
-  #fail(error: unknown): void {
+  #showEditError(error: unknown): void {
     if (error instanceof EngineError) this.#showNotice(this.#context.t("formFailed", error.message));
     else throw error;
   }
 
   #showHelp(target: EventTarget | null): void {
     const help = target instanceof Element ? target.closest(".field")?.querySelector(":scope > .quiet") : null;
-    fill(this.#helpText, ...(help === null || help === undefined ? [] : [...help.childNodes].map((node) => node.cloneNode(true))));
+    setChildren(this.#helpText, ...(help === null || help === undefined ? [] : [...help.childNodes].map((node) => node.cloneNode(true))));
   }
 
   #showNotice(text: string | null): void {
     this.#notice.hidden = text === null;
-    fill(this.#notice, ...prose(text ?? ""));
+    setChildren(this.#notice, ...renderInlineCode(text ?? ""));
   }
 
   readonly #reveal = (path: Path): void => {
@@ -142,10 +142,10 @@ export class Form {
   }
 
   /** Shows only the fields whose name, path or help contains `input`. An empty input shows all fields. */
-  #filter(input: string): void {
+  #filterFields(input: string): void {
     const query = input.trim().toLowerCase();
     const visit = (element: HTMLElement): boolean => {
-      const section = element instanceof HTMLDetailsElement ? SECTIONS.get(element) : undefined;
+      const section = element instanceof HTMLDetailsElement ? SECTIONS_BY_ELEMENT.get(element) : undefined;
       if (section === undefined) {
         const text = `${element.dataset["path"] ?? ""} ${element.textContent}`.toLowerCase();
         element.hidden = query !== "" && !text.includes(query);

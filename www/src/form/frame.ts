@@ -1,20 +1,20 @@
 /** The label, help text and reset button around each control. */
 
-import { button, h, prose, uniqueId } from "../dom";
+import { button, h, renderInlineCode, uniqueId } from "../dom";
 import type { Field } from "../engine/protocol";
-import { formatPath, type Binding } from "./control";
+import { formatPath, type FieldBinding } from "./control";
 
-export interface Frame {
+export interface FieldFrame {
   element: HTMLElement;
   /** The id that the control must use to be associated with its label. */
   id: string;
   describedBy: string;
   /** Marks the field as set or unset in the YAML. Only a set field has a reset button. */
-  mark(isSet: boolean): void;
+  setHasValue(hasValue: boolean): void;
 }
 
 /** Adds a label, help text and reset button to a control. Set `isGroup` if several controls share the label. */
-export function createFrame(field: Field, binding: Binding, body: (id: string, describedBy: string) => HTMLElement, isGroup = false): Frame {
+export function createFrame(field: Field, binding: FieldBinding, createBody: (id: string, describedBy: string) => HTMLElement, isGroup = false): FieldFrame {
   const { t, language } = binding.context;
   const id = uniqueId("field");
   const help = uniqueId("help");
@@ -22,22 +22,22 @@ export function createFrame(field: Field, binding: Binding, body: (id: string, d
   const reset = button("↺", () => binding.edit(binding.path), { class: "reset", "aria-label": `${t("formReset")}: ${field.name}`, title: t("formReset"), hidden: true });
   const describedBy = `${help} ${error}`;
   const label = isGroup ? h("span", { class: "name", id: `${id}-name` }, field.name) : h("label", { class: "name", for: id }, field.name);
-  const content = body(id, describedBy);
+  const content = createBody(id, describedBy);
   if (isGroup) {
     content.setAttribute("role", "group");
     content.setAttribute("aria-labelledby", `${id}-name`);
   }
   const element = h("div", { class: "field", "data-path": formatPath(binding.path) },
     h("div", { class: "field-head" }, label, reset), content,
-    h("p", { class: "quiet", id: help }, ...prose(language === "zh" && field.docZh !== "" ? field.docZh : field.doc)),
+    h("p", { class: "quiet", id: help }, ...renderInlineCode(language === "zh" && field.docZh !== "" ? field.docZh : field.doc)),
     h("p", { class: "error", id: error, lang: "en" }));
   return {
     element,
     id,
     describedBy,
-    mark(isSet) {
-      reset.hidden = !isSet;
-      element.classList.toggle("given", isSet);
+    setHasValue(hasValue) {
+      reset.hidden = !hasValue;
+      element.classList.toggle("given", hasValue);
     },
   };
 }

@@ -1,13 +1,13 @@
 /** The control for a map of scalars: a row for each entry, and a row to add one. */
 
-import { button, fill, h } from "../dom";
+import { button, setChildren, h } from "../dom";
 import type { Field } from "../engine/protocol";
-import type { Control, Binding } from "./control";
+import type { Control, FieldBinding } from "./control";
 import { createFrame } from "./frame";
 import { setInputValue, formatValue } from "./scalar";
 import { suggestKeys } from "./suggestions";
 
-export function keyValueControl(field: Field, binding: Binding): Control {
+export function keyValueControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const list = h("div", { class: "rows" });
   const key = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}: ${t("formKey")}`, placeholder: t("formKey") });
@@ -31,18 +31,18 @@ export function keyValueControl(field: Field, binding: Binding): Control {
       const entries = Object.entries((mapping ?? {}) as Record<string, unknown>);
       if (entries.map(([name]) => name).join("\n") !== [...inputs.keys()].join("\n")) {
         inputs.clear();
-        fill(list, ...entries.map(([name]) => createRow(field, binding, name, inputs)));
+        setChildren(list, ...entries.map(([name]) => createRow(field, binding, name, inputs)));
       }
       for (const [name, entry] of entries) {
         const input = inputs.get(name);
         if (input !== undefined && formatValue(entry) !== input.value) setInputValue(input, entry);
       }
-      frame.mark(mapping !== undefined);
+      frame.setHasValue(mapping !== undefined);
     },
   };
 }
 
-function createRow(field: Field, binding: Binding, name: string, inputs: Map<string, HTMLInputElement>): HTMLElement {
+function createRow(field: Field, binding: FieldBinding, name: string, inputs: Map<string, HTMLInputElement>): HTMLElement {
   const { t } = binding.context;
   const path = [...binding.path, name];
   const input = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}.${name}` });

@@ -1,11 +1,11 @@
 /** The control for a list of objects, such as `nodes`. */
 
-import { button, fill, h } from "../dom";
+import { button, setChildren, h } from "../dom";
 import type { Field } from "../engine/protocol";
-import { createControl, type Control, type Binding } from "./control";
+import { createControl, type Control, type FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
-export function listControl(field: Field, binding: Binding): Control {
+export function listControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const list = h("div", { class: "rows" });
   let controls: Control[][] = [];
@@ -20,19 +20,19 @@ export function listControl(field: Field, binding: Binding): Control {
       const items = Array.isArray(value) ? (value as Record<string, unknown>[]) : [];
       if (items.length !== controls.length) {
         controls = items.map((_, index) => (field.fields ?? []).map((child) => createControl(child, { ...binding, path: [...binding.path, index, child.name] })));
-        fill(list, ...controls.map((row, index) => createItem(field, binding, row, index)));
+        setChildren(list, ...controls.map((row, index) => createItem(field, binding, row, index)));
       }
       items.forEach((entry, index) => {
         (field.fields ?? []).forEach((child, column) => controls[index]?.[column]?.set(entry?.[child.name]));
       });
-      frame.mark(value !== undefined);
+      frame.setHasValue(value !== undefined);
     },
   };
 }
 
-function createItem(field: Field, binding: Binding, row: Control[], index: number): HTMLElement {
+function createItem(field: Field, binding: FieldBinding, row: Control[], index: number): HTMLElement {
   const { t } = binding.context;
   const remove = button("✕", () => binding.edit([...binding.path, index]), { class: "remove", "aria-label": `${t("formRemove")}: ${field.name}[${index}]` });
-  const made = h("div", { class: "item", role: "group", "aria-label": `${field.name}[${index}]` }, ...row.map((control) => control.element), remove);
-  return made;
+  const element = h("div", { class: "item", role: "group", "aria-label": `${field.name}[${index}]` }, ...row.map((control) => control.element), remove);
+  return element;
 }

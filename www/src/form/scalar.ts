@@ -2,19 +2,19 @@
 
 import { h } from "../dom";
 import type { Field } from "../engine/protocol";
-import { formatPath, type Control, type Binding } from "./control";
+import { formatPath, type Control, type FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
-export function booleanControl(field: Field, binding: Binding): Control {
+export function booleanControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   return selectControl(field, binding, [["true", t("formOn")], ["false", t("formOff")]], (option) => option === "true");
 }
 
-export function enumControl(field: Field, binding: Binding): Control {
+export function enumControl(field: Field, binding: FieldBinding): Control {
   return selectControl(field, binding, (field.words ?? []).map((option) => [option, option]), (option) => option);
 }
 
-function selectControl(field: Field, binding: Binding, options: [string, string][], parse: (option: string) => unknown): Control {
+function selectControl(field: Field, binding: FieldBinding, options: [string, string][], parse: (option: string) => unknown): Control {
   const { t } = binding.context;
   const list = h("select", { on: { change: () => (list.value === "" ? binding.edit(binding.path) : binding.edit(binding.path, parse(list.value))) } });
   const defaultLabel = options.find(([option]) => option === String(field.default))?.[1] ?? "";
@@ -23,7 +23,7 @@ function selectControl(field: Field, binding: Binding, options: [string, string]
   return withFrame(field, binding, list, (value) => (list.value = value === undefined || value === null ? "" : String(value)));
 }
 
-export function numberControl(field: Field, binding: Binding): Control {
+export function numberControl(field: Field, binding: FieldBinding): Control {
   const bounds = { min: field.min ?? null, max: field.max ?? null };
   const input = h("input", { type: "number", step: 1, ...bounds, placeholder: defaultText(field, binding) });
   input.addEventListener("input", () => {
@@ -33,13 +33,13 @@ export function numberControl(field: Field, binding: Binding): Control {
   return withFrame(field, binding, input, (value) => setInputValue(input, value));
 }
 
-export function textControl(field: Field, binding: Binding): Control {
+export function textControl(field: Field, binding: FieldBinding): Control {
   const input = h("input", { type: field.secret === true ? "password" : "text", spellcheck: "false", autocomplete: "off", placeholder: defaultText(field, binding) });
   input.addEventListener("input", () => (input.value === "" ? binding.edit(binding.path) : binding.edit(binding.path, input.value)));
   return withFrame(field, binding, input, (value) => setInputValue(input, value));
 }
 
-function defaultText(field: Field, binding: Binding): string {
+function defaultText(field: Field, binding: FieldBinding): string {
   return formatValue(binding.defaults.get(formatPath(binding.path)) ?? field.default);
 }
 
@@ -54,7 +54,7 @@ export function formatValue(value: unknown): string {
   return typeof value === "object" ? JSON.stringify(value) : String(value);
 }
 
-function withFrame(field: Field, binding: Binding, input: HTMLElement, set: (value: unknown) => void): Control {
+function withFrame(field: Field, binding: FieldBinding, input: HTMLElement, set: (value: unknown) => void): Control {
   const frame = createFrame(field, binding, (id, describedBy) => {
     input.id = id;
     input.setAttribute("aria-describedby", describedBy);
@@ -64,7 +64,7 @@ function withFrame(field: Field, binding: Binding, input: HTMLElement, set: (val
     element: frame.element,
     set(value) {
       set(value);
-      frame.mark(value !== undefined);
+      frame.setHasValue(value !== undefined);
     },
   };
 }

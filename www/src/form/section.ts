@@ -1,8 +1,8 @@
 /** A collapsible group of fields. Its controls are built when it is first opened. */
 
-import { h, prose } from "../dom";
+import { h, renderInlineCode } from "../dom";
 import type { Field } from "../engine/protocol";
-import { createControl, formatPath, type Control, type Binding } from "./control";
+import { createControl, formatPath, type Control, type FieldBinding } from "./control";
 
 /** A collapsible form section. The field search calls `build` to create the controls of a closed section. */
 export interface Section extends Control {
@@ -10,11 +10,11 @@ export interface Section extends Control {
   build(): void;
 }
 
-export const SECTIONS = new WeakMap<HTMLDetailsElement, Section>();
+export const SECTIONS_BY_ELEMENT = new WeakMap<HTMLDetailsElement, Section>();
 
-export function sectionControl(field: Field, binding: Binding): Section {
+export function sectionControl(field: Field, binding: FieldBinding): Section {
   const { language } = binding.context;
-  const doc = prose(language === "zh" && field.docZh !== "" ? field.docZh : field.doc);
+  const doc = renderInlineCode(language === "zh" && field.docZh !== "" ? field.docZh : field.doc);
   const body = h("div", { class: "section" });
   const count = h("span", { class: "quiet" });
   const element = h("details", { "data-path": formatPath(binding.path) },
@@ -38,6 +38,6 @@ export function sectionControl(field: Field, binding: Binding): Section {
     },
   };
   element.addEventListener("toggle", () => element.open && section.build());
-  SECTIONS.set(element, section);
+  SECTIONS_BY_ELEMENT.set(element, section);
   return section;
 }

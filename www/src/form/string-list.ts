@@ -2,10 +2,10 @@
 
 import { h } from "../dom";
 import type { Field } from "../engine/protocol";
-import type { Control, Binding } from "./control";
+import type { Control, FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
-export function stringListControl(field: Field, binding: Binding): Control {
+export function stringListControl(field: Field, binding: FieldBinding): Control {
   const area = h("textarea", { rows: 2, spellcheck: "false" });
   const lines = () => area.value.split("\n").map((line) => line.trim()).filter((line) => line !== "");
   area.addEventListener("input", () => (lines().length === 0 ? binding.edit(binding.path) : binding.edit(binding.path, lines())));
@@ -21,7 +21,7 @@ export function stringListControl(field: Field, binding: Binding): Control {
       // Preserve the whitespace and empty lines that the user is typing.
       if (items.join("\n") !== lines().join("\n")) area.value = items.join("\n");
       area.rows = Math.min(Math.max(items.length, 2), 10);
-      frame.mark(value !== undefined);
+      frame.setHasValue(value !== undefined);
     },
   };
 }

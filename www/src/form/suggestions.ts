@@ -1,17 +1,17 @@
 /** Suggests the config keys that are valid for the RocketMQ version in the values. */
 
 import { h, uniqueId } from "../dom";
-import type { Binding } from "./control";
+import type { FieldBinding } from "./control";
 
 /** Attaches a datalist to `input`. The suggestions are loaded when the input gets the focus. */
-export function suggestKeys(binding: Binding, input: HTMLInputElement): HTMLElement {
+export function suggestKeys(binding: FieldBinding, input: HTMLInputElement): HTMLElement {
   const list = h("datalist", { id: uniqueId("keys") });
   input.setAttribute("list", list.id);
   input.addEventListener("focus", () => void loadSuggestions(binding, list));
   return list;
 }
 
-async function loadSuggestions(binding: Binding, list: HTMLElement): Promise<void> {
+async function loadSuggestions(binding: FieldBinding, list: HTMLElement): Promise<void> {
   const { engine, editor } = binding.context;
   const { tree } = await engine.run("given", { text: editor.text }).catch(() => ({ tree: undefined }));
   const version = (tree as Record<string, unknown> | undefined)?.["version"];
@@ -21,6 +21,6 @@ async function loadSuggestions(binding: Binding, list: HTMLElement): Promise<voi
 }
 
 /** Returns the YAML of the parent keys of `path`, ending at the indentation where its first child key would start. */
-function yamlPrefix({ path }: Binding): string {
+function yamlPrefix({ path }: FieldBinding): string {
   return `${path.map((segment, depth) => `${"  ".repeat(depth)}${segment}:\n`).join("")}${"  ".repeat(path.length)}`;
 }

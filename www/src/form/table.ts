@@ -1,11 +1,11 @@
 /** The control for a map of objects, such as `broker.groupOverrides`. */
 
-import { button, fill, h } from "../dom";
+import { button, setChildren, h } from "../dom";
 import type { Field } from "../engine/protocol";
-import { createControl, type Control, type Binding } from "./control";
+import { createControl, type Control, type FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
-export function tableControl(field: Field, binding: Binding): Control {
+export function tableControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const list = h("div", { class: "rows" });
   const key = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}: ${t("formKey")}`, placeholder: t("formKey") });
@@ -24,15 +24,15 @@ export function tableControl(field: Field, binding: Binding): Control {
       if (entries.map(([name]) => name).join("\n") !== [...controls.keys()].join("\n")) {
         const fields = (name: string) => (field.fields ?? []).map((child): [Field, Control] => [child, createControl(child, { ...binding, path: [...binding.path, name, child.name] })]);
         controls = new Map(entries.map(([name]) => [name, fields(name)]));
-        fill(list, ...[...controls].map(([name, row]) => createItem(field, binding, name, row)));
+        setChildren(list, ...[...controls].map(([name, row]) => createItem(field, binding, name, row)));
       }
       for (const [name, entry] of entries) for (const [child, control] of controls.get(name) ?? []) control.set(entry?.[child.name]);
-      frame.mark(value !== undefined);
+      frame.setHasValue(value !== undefined);
     },
   };
 }
 
-function createItem(field: Field, binding: Binding, name: string, row: [Field, Control][]): HTMLElement {
+function createItem(field: Field, binding: FieldBinding, name: string, row: [Field, Control][]): HTMLElement {
   const { t } = binding.context;
   const remove = button("✕", () => binding.edit([...binding.path, name]), { class: "remove", "aria-label": `${t("formRemove")}: ${field.name}.${name}` });
   return h("div", { class: "item", role: "group", "aria-label": `${field.name}.${name}` }, h("code", {}, name), ...row.map(([, control]) => control.element), remove);

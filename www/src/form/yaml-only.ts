@@ -2,10 +2,10 @@
 
 import { button, h } from "../dom";
 import type { Field } from "../engine/protocol";
-import type { Control, Binding } from "./control";
+import type { Control, FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
-export function yamlOnlyControl(field: Field, binding: Binding): Control {
+export function yamlOnlyControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const summary = h("code", { class: "summary" });
   const open = button(t("formInYaml"), () => binding.reveal(binding.path), { "aria-label": `${t("formInYaml")}: ${field.name}` });
@@ -15,7 +15,7 @@ export function yamlOnlyControl(field: Field, binding: Binding): Control {
     set(value) {
       const text = value === undefined ? "" : JSON.stringify(value);
       summary.textContent = text.length > 60 ? `${text.slice(0, 60)}…` : text;
-      frame.mark(value !== undefined);
+      frame.setHasValue(value !== undefined);
     },
   };
 }

@@ -60,10 +60,10 @@ export class Diagram {
   readonly #onActivate: (item: MapItem) => void;
   readonly #writeTitle: TitleWriter;
   readonly #resizeObserver = new ResizeObserver(() => this.#onResize());
-  /** The key of this map's engine requests. It is unique, so that another map's requests do not supersede them. */
+  /** The coalescing key of this map's WebAssembly calls. It is unique, so that other maps do not cancel them. */
   readonly #requestKey = uniqueId("map");
-  #last: { subject: MapInput; without: string[] } | null = null;
-  #width: "wide" | "narrow" = innerWidth < MIN_WIDE_WIDTH ? "narrow" : "wide";
+  #lastRequest: { input: MapInput; without: string[] } | null = null;
+  #layout: "wide" | "narrow" = innerWidth < MIN_WIDE_WIDTH ? "narrow" : "wide";
 
   constructor(engine: Engine, language: Language, onActivate: (item: MapItem) => void, writeTitle: TitleWriter = () => undefined) {
     this.#writeTitle = writeTitle;
@@ -75,20 +75,20 @@ export class Diagram {
   }
 
   /** Draws the cluster as if the nodes and Pods in `without` had failed. On error, the response has no SVG. */
-  async show(subject: MapInput, without: string[] = []): Promise<MapResponse> {
-    const isChanged = this.#last !== null && this.#last.without.join() !== without.join();
-    const last = { subject, without };
-    this.#last = last;
+  async show(input: MapInput, without: string[] = []): Promise<MapResponse> {
+    const failuresChanged = this.#lastRequest !== null && this.#lastRequest.without.join() !== without.join();
+    const last = { input, without };
+    this.#lastRequest = last;
     // Measure only before the first draw. Measuring at every keystroke would force a layout.
-    if (this.#root.firstChild === null) this.#measure();
+    if (this.#root.firstChild === null) this.#updateLayout();
     const response = await this.#request(last, this.#requestKey);
-    if (this.#last === last) this.#draw(response, isChanged);
+    if (this.#lastRequest === last) this.#draw(response, failuresChanged);
     return response;
   }
 
-  #request({ subject, without }: { subject: MapInput; without: string[] }, key: string): Promise<MapResponse> {
-    const options = { width: this.#width, language: this.#language, without };
-    return "cluster" in subject ? this.#engine.run("map", { ...subject, ...options }, key) : this.#engine.run("survey", { ...subject, ...options }, key);
+  #request({ input, without }: { input: MapInput; without: string[] }, key: string): Promise<MapResponse> {
+    const options = { width: this.#layout, language: this.#language, without };
+    return "cluster" in input ? this.#engine.run("map", { ...input, ...options }, key) : this.#engine.run("survey", { ...input, ...options }, key);
   }
 
   /** The nodes on the map. */
@@ -107,15 +107,15 @@ export class Diagram {
   }
 
   /** Inserts the SVG into the DOM. This is safe: the library escapes names, and the CSP would block any script. */
-  #draw({ svg }: MapResponse, isChanged = false): void {
+  #draw({ svg }: MapResponse, failuresChanged = false): void {
     this.host.hidden = svg === undefined;
     if (svg === undefined) return;
     const image = document.importNode(new DOMParser().parseFromString(svg, "image/svg+xml").documentElement, true);
     image.removeAttribute("width");
     image.removeAttribute("height");
-    image.setAttribute("data-width", this.#width);
+    image.setAttribute("data-width", this.#layout);
     image.setAttribute("role", "group");
-    image.classList.toggle("changed", isChanged);
+    image.classList.toggle("changed", failuresChanged);
     for (const kind of ["from", "pod", "finding", "node"] as const) {
       for (const element of image.querySelectorAll<SVGElement>(`[data-${kind}]`)) this.#makeButton(element, readItem(element, kind));
     }
@@ -123,14 +123,14 @@ export class Diagram {
     const focused = this.#root.activeElement?.getAttribute("data-node");
     this.#root.replaceChildren(image);
     [...image.querySelectorAll<SVGElement>("[data-node]")].find(({ dataset }) => dataset["node"] === focused)?.focus({ preventScroll: true });
-    if (isChanged && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.#animateFailover();
+    if (failuresChanged && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.#animateFailover();
   }
 
   /** Moves each master badge from the failed broker to the new master. */
   #animateFailover(): void {
-    const [lost, won] = [".lost", ".won"].map((selector) => [...this.#root.querySelectorAll<SVGGElement>(selector)]);
-    for (const [group, badge] of (won ?? []).entries()) {
-      const [from, to] = [(lost?.[group] ?? badge).getBBox(), badge.getBBox()];
+    const [oldMasterBadges, newMasterBadges] = [".lost", ".won"].map((selector) => [...this.#root.querySelectorAll<SVGGElement>(selector)]);
+    for (const [group, badge] of (newMasterBadges ?? []).entries()) {
+      const [from, to] = [(oldMasterBadges?.[group] ?? badge).getBBox(), badge.getBBox()];
       const offset = `translate(${from.x - to.x}px, ${from.y - to.y}px)`;
       badge.animate({ transform: [offset, offset, "none"], opacity: [0, 1, 1] }, { duration: 1800, easing: "ease-in-out" });
     }
@@ -152,16 +152,16 @@ export class Diagram {
   }
 
   /** Chooses the layout for the container's width. Returns true if the layout changed. */
-  #measure(): boolean {
-    const before = this.#width;
-    if (this.host.clientWidth > 0) this.#width = this.host.clientWidth < MIN_WIDE_WIDTH ? "narrow" : "wide";
-    return this.#width !== before;
+  #updateLayout(): boolean {
+    const before = this.#layout;
+    if (this.host.clientWidth > 0) this.#layout = this.host.clientWidth < MIN_WIDE_WIDTH ? "narrow" : "wide";
+    return this.#layout !== before;
   }
 
   #onResize(): void {
-    const last = this.#last;
-    if (!this.#measure() || last === null) return;
+    const last = this.#lastRequest;
+    if (!this.#updateLayout() || last === null) return;
     // Use a separate request key, so that this redraw does not supersede a request that `show` is waiting for.
-    this.#request(last, `${this.#requestKey} again`).then((response) => this.#last === last && this.#draw(response), () => undefined);
+    this.#request(last, `${this.#requestKey} again`).then((response) => this.#lastRequest === last && this.#draw(response), () => undefined);
   }
 }

@@ -9,7 +9,7 @@ export interface Node {
 
 export const EXAMPLE_DOMAIN = "mq.example.com";
 
-/** The key in `state.options` that records that the user's real nodes match the placeholder names or addresses. */
+/** The key in `state.options` that stores the user's confirmation that nodes which look like placeholders are real. */
 export const NODES_OPTION = "nodes";
 
 export function exampleNodes(count: number): Node[] {

@@ -4,16 +4,16 @@ import { StateEffect, StateField, type Extension, type Text } from "@codemirror/
 import { Decoration, EditorView, WidgetType, type DecorationSet } from "@codemirror/view";
 import { h } from "../dom";
 
-export interface Block {
-  /** Any document offset within the line below which the block appears. */
-  at: number;
+export interface NoteBlock {
+  /** A document offset. The block appears below the line that contains this offset. */
+  offset: number;
   /** Identifies the block. A block with an unchanged key is not redrawn. */
   key: string;
-  make(): HTMLElement;
+  create(): HTMLElement;
 }
 
 class BlockWidget extends WidgetType {
-  constructor(readonly block: Block) {
+  constructor(readonly block: NoteBlock) {
     super();
   }
 
@@ -22,7 +22,7 @@ class BlockWidget extends WidgetType {
   }
 
   override toDOM(view: EditorView): HTMLElement {
-    const element = h("div", { class: "block" }, this.block.make());
+    const element = h("div", { class: "block" }, this.block.create());
     // A note changes its height when it expands on hover, or when its translation loads.
     new ResizeObserver(() => view.requestMeasure()).observe(element);
     return element;
@@ -34,27 +34,27 @@ class BlockWidget extends WidgetType {
   }
 }
 
-const setBlocksEffect = StateEffect.define<readonly Block[]>();
+const setBlocksEffect = StateEffect.define<readonly NoteBlock[]>();
 
 const field = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(current, transaction) {
     const update = transaction.effects.find((effect) => effect.is(setBlocksEffect));
-    return update === undefined ? current.map(transaction.changes) : decorations(update.value as readonly Block[], transaction.state.doc);
+    return update === undefined ? current.map(transaction.changes) : decorations(update.value as readonly NoteBlock[], transaction.state.doc);
   },
   provide: (field) => EditorView.decorations.from(field),
 });
 
-export const blocks: Extension = field;
+export const noteBlocks: Extension = field;
 
 /** Replaces all block widgets that show notes in the editor. */
-export function setBlocks(view: EditorView, items: readonly Block[]): void {
+export function setBlocks(view: EditorView, items: readonly NoteBlock[]): void {
   view.dispatch({ effects: setBlocksEffect.of(items) });
 }
 
-function decorations(items: readonly Block[], text: Text): DecorationSet {
+function decorations(items: readonly NoteBlock[], text: Text): DecorationSet {
   const widgets = items.map((block) => {
-    const line = text.lineAt(Math.min(block.at, text.length));
+    const line = text.lineAt(Math.min(block.offset, text.length));
     return Decoration.widget({ widget: new BlockWidget(block), block: true, side: 1 }).range(line.to);
   });
   return Decoration.set(widgets, true);

@@ -1,12 +1,12 @@
 /** Translates findings with the library's Chinese message catalogue. This chunk is loaded on demand. */
 
-import joints from "../../../src/i18n/chinese/connectors.txt?raw";
-import sentences from "../../../src/i18n/chinese/diagnostics.txt?raw";
+import connectorCatalogue from "../../../src/i18n/chinese/connectors.txt?raw";
+import messageCatalogue from "../../../src/i18n/chinese/diagnostics.txt?raw";
 import type { Finding, Message } from "../engine/protocol";
 import { toSentence } from "./note";
 
-const LINES = [sentences, joints].flatMap((table) => table.split("\n").filter((line) => line !== ""));
-const TABLE = new Map(LINES.flatMap((line, index) => (index % 2 === 0 ? [[line, LINES[index + 1] ?? ""] as const] : [])));
+const LINES = [messageCatalogue, connectorCatalogue].flatMap((table) => table.split("\n").filter((line) => line !== ""));
+const TRANSLATIONS = new Map(LINES.flatMap((line, index) => (index % 2 === 0 ? [[line, LINES[index + 1] ?? ""] as const] : [])));
 
 /** Translates a text of a finding into a full sentence. Falls back to English if the catalogue lacks it. */
 export function toChinese(english: string, { sentences = [] }: Finding): string {
@@ -16,7 +16,7 @@ export function toChinese(english: string, { sentences = [] }: Finding): string 
 
 /** Translates a message, or returns null if its template has no translation. Mirrors src/i18n/chinese/mod.rs. */
 function translate({ template, gaps }: Message): string | null {
-  const translation = TABLE.get(template);
+  const translation = TRANSLATIONS.get(template);
   if (translation === undefined) return null;
   let next = 0;
   let text = "";
@@ -25,7 +25,7 @@ function translate({ template, gaps }: Message): string | null {
     const arg = number === undefined ? piece : (gaps[number === "" ? next++ : Number(number)] ?? "");
     // Text between backticks is user input. Do not translate it, even if it matches a catalogue entry.
     const isCode = text.split("`").length % 2 === 0;
-    const added = typeof arg !== "string" ? (translate(arg) ?? arg.text) : number === undefined || isCode ? arg : (TABLE.get(arg) ?? arg);
+    const added = typeof arg !== "string" ? (translate(arg) ?? arg.text) : number === undefined || isCode ? arg : (TRANSLATIONS.get(arg) ?? arg);
     text += (!isCode && needsSpace(text, added) ? " " : "") + added;
   }
   return text;

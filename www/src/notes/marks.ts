@@ -4,8 +4,8 @@ import { setDiagnostics, type Diagnostic } from "@codemirror/lint";
 import type { EditorView } from "@codemirror/view";
 import { h } from "../dom";
 import type { Finding } from "../engine/protocol";
-import { setBlocks, type Block } from "./blocks";
-import { showMessage } from "./note";
+import { setBlocks, type NoteBlock } from "./blocks";
+import { showFindingMessage } from "./note";
 
 /** Marks the findings of `file`. The editor must still hold the text that produced them. */
 export function markFindings(view: EditorView, findings: readonly Finding[], file: string, renderNote: (finding: Finding) => HTMLElement): void {
@@ -16,15 +16,15 @@ export function markFindings(view: EditorView, findings: readonly Finding[], fil
     const from = Math.min(finding.from, length);
     const renderMessage = () => {
       const text = h("span", {});
-      showMessage(document.documentElement.lang === "zh" ? "zh" : "en", text, finding);
+      showFindingMessage(document.documentElement.lang === "zh" ? "zh" : "en", text, finding);
       return text;
     };
     return [{ from, to: Math.min(Math.max(finding.to, from), length), severity: finding.severity, message: finding.message, renderMessage }];
   });
   view.dispatch(setDiagnostics(view.state, diagnostics));
-  setBlocks(view, inFile.map((finding): Block => ({
-    at: Math.min(finding.from ?? 0, length),
+  setBlocks(view, inFile.map((finding): NoteBlock => ({
+    offset: Math.min(finding.from ?? 0, length),
     key: `${document.documentElement.lang} ${JSON.stringify({ ...finding, from: 0, to: 0, line: 0, column: 0 })}`,
-    make: () => renderNote(finding),
+    create: () => renderNote(finding),
   })));
 }

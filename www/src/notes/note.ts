@@ -1,46 +1,46 @@
 /** Renders a finding as a note with its message, help and details. */
 
-import { button, fill, h, icon, prose } from "../dom";
+import { button, setChildren, h, icon, renderInlineCode } from "../dom";
 import type { Finding } from "../engine/protocol";
-import type { Context } from "../page/context";
-import { hasPage, openRuleDialog } from "../rules/dialog";
+import type { AppContext } from "../page/context";
+import { hasRulePage, openRuleDialog } from "../rules/dialog";
 import type { Language } from "../state/state";
 
 /** Renders a finding as a note. `applyFix` is called when the user accepts the finding's suggested fix. */
-export function renderNote(context: Context, finding: Finding, applyFix?: () => void): HTMLElement {
+export function renderNote(context: AppContext, finding: Finding, applyFix?: () => void): HTMLElement {
   const { t, language } = context;
-  const ruleButton = hasPage(finding.code) ? button(t("why"), () => void openRuleDialog(context, finding.code), { "aria-haspopup": "dialog", title: t("rulePage", finding.code) }) : null;
+  const ruleButton = hasRulePage(finding.code) ? button(t("why"), () => void openRuleDialog(context, finding.code), { "aria-haspopup": "dialog", title: t("rulePage", finding.code) }) : null;
   const body = h("div", { class: "words" }, ...renderBody(finding, toSentence));
   // If the Chinese catalogue fails to load, the English text stays.
-  if (language === "zh") import("./chinese").then(({ toChinese: inChinese }) => fill(body, ...renderBody(finding, inChinese)), () => undefined);
+  if (language === "zh") import("./chinese").then(({ toChinese }) => setChildren(body, ...renderBody(finding, toChinese)), () => undefined);
   return h("article", { class: `note ${finding.severity}${finding.severity === "info" ? " short" : ""}`, "data-code": finding.code },
     icon(finding.severity), body,
     h("div", { class: "do" }, finding.edit !== undefined && applyFix !== undefined ? button(t("setIt"), applyFix) : null, ruleButton, h("span", { class: "quiet" }, finding.code)));
 }
 
 /** Fills an element with the message of a finding, in the user's language. */
-export function showMessage(language: Language, element: HTMLElement, finding: Finding | undefined): void {
-  fill(element, ...prose(finding?.message ?? ""));
+export function showFindingMessage(language: Language, element: HTMLElement, finding: Finding | undefined): void {
+  setChildren(element, ...renderInlineCode(finding?.message ?? ""));
   const english = element.textContent;
   if (language !== "zh" || finding === undefined) return;
-  import("./chinese").then(({ toChinese: inChinese }) => element.textContent === english && fill(element, ...prose(inChinese(finding.message, finding))), () => undefined);
+  import("./chinese").then(({ toChinese }) => element.textContent === english && setChildren(element, ...renderInlineCode(toChinese(finding.message, finding))), () => undefined);
 }
 
 /** Fills an SVG title with one line for each finding. A title cannot hold markup, so backticks are dropped. */
-export function setTooltip(language: Language, title: Element, findings: readonly Finding[]): void {
+export function setFindingsTooltip(language: Language, title: Element, findings: readonly Finding[]): void {
   const write = (format: (text: string, finding: Finding) => string) => {
     title.textContent = findings.map((finding) => `${finding.code}: ${format(finding.message, finding)}`).join("\n").replaceAll("`", "");
   };
   write(toSentence);
-  if (language === "zh") import("./chinese").then(({ toChinese: inChinese }) => write(inChinese), () => undefined);
+  if (language === "zh") import("./chinese").then(({ toChinese }) => write(toChinese), () => undefined);
 }
 
 /** Renders the message and the help, followed by the finding's notes. */
 function renderBody(finding: Finding, format: (text: string, finding: Finding) => string): HTMLElement[] {
   const localize = (text: string) => format(text, finding);
-  const help = finding.help === undefined ? [] : [" ", ...prose(localize(finding.help))];
+  const help = finding.help === undefined ? [] : [" ", ...renderInlineCode(localize(finding.help))];
   const notes = finding.severity === "info" ? [] : finding.notes;
-  return [h("p", {}, h("strong", {}, ...prose(localize(finding.message))), ...help), ...notes.map((note) => h("p", { class: "quiet" }, ...prose(localize(note))))];
+  return [h("p", {}, h("strong", {}, ...renderInlineCode(localize(finding.message))), ...help), ...notes.map((note) => h("p", { class: "quiet" }, ...renderInlineCode(localize(note))))];
 }
 
 /** Capitalizes a message and adds a full stop. Messages have neither, because the CLI prints them after `error:`. */

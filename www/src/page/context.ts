@@ -7,16 +7,17 @@ import type { Translate } from "../i18n/index";
 import type { Language, State } from "../state/state";
 import type { Store } from "../state/store";
 
-export interface Context {
+export interface AppContext {
   engine: Engine;
   store: Store;
   language: Language;
   t: Translate;
-  /** `editor` holds the values, and `streamEditor` holds the manifests of post-render mode. */
+  /** The editor for values.yaml, in cluster mode. */
   editor: Editor;
-  streamEditor: Editor;
+  /** The editor for third-party manifests, in post-render mode. */
+  manifestsEditor: Editor;
   /** Whether the UI shows only the connection card: the addresses and ports that a client needs. */
-  isCard: boolean;
+  isConnectionCardOnly: boolean;
 }
 
 /** The tab id of the input editor, which becomes a tab on a narrow screen. */
@@ -27,22 +28,22 @@ export const VALUES_FILE = "values.yaml";
 export const MANIFESTS_FILE = "manifests.yaml";
 
 /** Returns the input of the current mode: the values or the manifests. */
-export function inputFileOf({ mode, values, stream }: State): SourceFile {
+export function currentInputFile({ mode, values, stream }: State): SourceFile {
   return mode === "cluster" ? { name: VALUES_FILE, text: values } : { name: MANIFESTS_FILE, text: stream };
 }
 
 /** Builds the `cluster` argument of WebAssembly calls from the UI state. */
-export function clusterOf(state: State): ClusterInput {
+export function toClusterInput(state: State): ClusterInput {
   return {
-    values: [inputFileOf(state)],
+    values: [currentInputFile(state)],
     ...(state.name === "" ? {} : { name: state.name }),
     ...(state.namespace === "" ? {} : { namespace: state.namespace }),
   };
 }
 
 /** Selects a range in the current mode's editor, and makes that editor visible. */
-export function reveal({ store, editor, streamEditor }: Context, { from = 0, to = from }: { from?: number; to?: number }): void {
-  const active = store.state.mode === "cluster" ? editor : streamEditor;
+export function revealInEditor({ store, editor, manifestsEditor }: AppContext, { from = 0, to = from }: { from?: number; to?: number }): void {
+  const active = store.state.mode === "cluster" ? editor : manifestsEditor;
   if (active === editor) store.update({ view: "yaml" });
   // On a narrow screen, the editor is in a separate tab.
   if (!active.host.checkVisibility()) store.update({ tab: VALUES_TAB });

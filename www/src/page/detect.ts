@@ -8,7 +8,7 @@ import { VALUES_FILE } from "./context";
 export const MANIFEST_PATTERN = /^(\{\s*)?"?apiVersion"?\s*:(?!\s*["']?rmq\.dev)/m;
 
 /** Returns true if the text may contain Kubernetes objects. Config files and plain values do not. */
-export function hasObjects(text: string): boolean {
+export function mayContainK8sObjects(text: string): boolean {
   return text.includes("apiVersion");
 }
 

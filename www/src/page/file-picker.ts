@@ -1,7 +1,7 @@
 /** Reads files that the user opens or drops. They are never uploaded. */
 
 import { button, h } from "../dom";
-import type { Context } from "./context";
+import type { AppContext } from "./context";
 
 /** Larger files are rejected without being read. */
 const MAX_FILE_BYTES = 64 << 20;
@@ -11,10 +11,10 @@ export class FilePicker {
   readonly element: HTMLElement;
   /** Explains why a file was rejected. */
   readonly error = h("p", { class: "notice", role: "alert", hidden: true });
-  readonly #context: Context;
-  readonly #onLoad: (text: string, file: string) => void;
+  readonly #context: AppContext;
+  readonly #onLoad: (text: string, fileName: string) => void;
 
-  constructor(context: Context, onLoad: (text: string, file: string) => void) {
+  constructor(context: AppContext, onLoad: (text: string, fileName: string) => void) {
     this.#context = context;
     this.#onLoad = onLoad;
     const input = h("input", { type: "file", hidden: true, multiple: true, accept: ".yaml,.yml,.json,.txt,.conf,.properties", on: { change: () => void this.read(input.files) } });
@@ -27,7 +27,7 @@ export class FilePicker {
   }
 
   /** Accepts files that are dropped on `element`, including on an editor inside it. */
-  dropOn(element: HTMLElement): void {
+  acceptDropsOn(element: HTMLElement): void {
     element.addEventListener("dragover", (event) => event.preventDefault());
     element.addEventListener("drop", (event) => {
       const files = event.dataTransfer?.files;

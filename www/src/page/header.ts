@@ -5,27 +5,27 @@ import type { Translate } from "../i18n/index";
 import { ShareLink } from "../share/link";
 import type { Mode, Preferences } from "../state/state";
 import type { Store } from "../state/store";
-import type { Context } from "./context";
+import type { AppContext } from "./context";
 
 export interface HeaderProps {
   preferences: Preferences;
-  prefer(preferences: Preferences): void;
-  enter(mode: Mode): void;
+  onPreferencesChange(preferences: Preferences): void;
+  onModeChange(mode: Mode): void;
 }
 
-export function renderHeader(context: Context, props: HeaderProps, hasResult: boolean): HTMLElement {
+export function renderHeader(context: AppContext, props: HeaderProps, hasResult: boolean): HTMLElement {
   const { store, t } = context;
   const link = new ShareLink(context, "page");
   const { preferences } = props;
   const otherLanguage = context.language === "zh" ? "en" : "zh";
-  const language = button(otherLanguage === "zh" ? "中文" : "English", () => props.prefer({ ...preferences, language: otherLanguage }), { class: "plain", lang: otherLanguage });
+  const language = button(otherLanguage === "zh" ? "中文" : "English", () => props.onPreferencesChange({ ...preferences, language: otherLanguage }), { class: "plain", lang: otherLanguage });
   const isDark = preferences.theme === "dark" || (preferences.theme === "system" && matchMedia("(prefers-color-scheme: dark)").matches);
-  const theme = iconButton(t(isDark ? "themeLight" : "themeDark"), "theme", () => props.prefer({ ...preferences, theme: isDark ? "light" : "dark" }));
+  const theme = iconButton(t(isDark ? "themeLight" : "themeDark"), "theme", () => props.onPreferencesChange({ ...preferences, theme: isDark ? "light" : "dark" }));
   const share = h("button", { type: "button", class: "plain", "aria-label": t("share"), on: { click: () => void link.copy(store.state) } }, icon("share"), h("span", { class: "wide-only" }, t("share")));
   return h("header", { class: "top" },
     hasResult && h("a", { class: "skip", href: "#result", on: { click: (event) => skipToResult(event) } }, t("skip")),
     h("h1", { class: "brand" }, icon("brand"), "rmq", h("span", { class: "visually-hidden" }, `: ${t("title")}`)),
-    context.isCard ? null : modeSwitch(store, t, props), hasResult ? releaseFields(store, t) : null,
+    context.isConnectionCardOnly ? null : renderModeSwitch(store, t, props), hasResult ? renderNameAndNamespace(store, t) : null,
     h("div", { class: "right" }, hasResult ? share : null, language, theme), link.status);
 }
 
@@ -35,16 +35,16 @@ function skipToResult(event: Event): void {
   document.getElementById("result")?.focus();
 }
 
-function modeSwitch(store: Store, t: Translate, props: HeaderProps): HTMLElement {
+function renderModeSwitch(store: Store, t: Translate, props: HeaderProps): HTMLElement {
   const mode = (value: Mode, label: string) => {
-    const element = button(label, () => props.enter(value), { "aria-pressed": String(store.state.mode === value) });
+    const element = button(label, () => props.onModeChange(value), { "aria-pressed": String(store.state.mode === value) });
     store.subscribe((state) => element.setAttribute("aria-pressed", String(state.mode === value)));
     return element;
   };
   return h("div", { class: "modes", role: "group", "aria-label": t("mode") }, mode("cluster", t("modeCluster")), mode("post-render", t("modePostRender")));
 }
 
-function releaseFields(store: Store, t: Translate): HTMLElement {
+function renderNameAndNamespace(store: Store, t: Translate): HTMLElement {
   const field = (name: "name" | "namespace", label: string, placeholder: string) => {
     const input = h("input", { type: "text", "aria-label": label, spellcheck: "false", autocomplete: "off", placeholder });
     input.value = store.state[name];

@@ -1,23 +1,23 @@
 /** The paste box below the values. It loads values, manifests or a config file that the user already has. */
 
-import { button, h, prose, uniqueId } from "../dom";
-import type { Context } from "./context";
+import { button, h, renderInlineCode, uniqueId } from "../dom";
+import type { AppContext } from "./context";
 import { FilePicker } from "./file-picker";
 
 export interface InputActions {
-  askQuestions(): void;
+  openWizard(): void;
   /** Loads a text; `file` is absent if it was pasted or typed. */
-  load(text: string, file?: string): void;
+  loadText(text: string, file?: string): void;
 }
 
 /** Creates the paste box. Files that are dropped on `pane` are loaded like pasted text. */
-export function createPasteBox(context: Context, pane: HTMLElement, { askQuestions, load }: InputActions): HTMLElement {
+export function createPasteBox(context: AppContext, pane: HTMLElement, { openWizard, loadText }: InputActions): HTMLElement {
   const { t } = context;
   const id = uniqueId("box");
-  const picker = new FilePicker(context, load);
-  picker.dropOn(pane);
+  const picker = new FilePicker(context, loadText);
+  picker.acceptDropsOn(pane);
   const submit = () => {
-    load(field.value);
+    loadText(field.value);
     field.value = "";
     loadButton.hidden = true;
   };
@@ -27,11 +27,11 @@ export function createPasteBox(context: Context, pane: HTMLElement, { askQuestio
     // Load a paste immediately only if the box is empty. Otherwise it is only part of what the user is typing.
     if (field.value !== "" || text.trim() === "") return;
     event.preventDefault();
-    load(text);
+    loadText(text);
   };
   const input = () => (loadButton.hidden = field.value.trim() === "");
   const field: HTMLTextAreaElement = h("textarea", { id, rows: 1, spellcheck: "false", autocapitalize: "off", placeholder: t("boxHint"), on: { paste, input } });
   return h("div", { class: "box" },
-    h("label", { for: id }, h("strong", {}, t("boxTitle")), " ", ...prose(t("boxHelp"))), field,
-    h("div", { class: "actions" }, loadButton, picker.element, button(t("questions"), askQuestions)), picker.error);
+    h("label", { for: id }, h("strong", {}, t("boxTitle")), " ", ...renderInlineCode(t("boxHelp"))), field,
+    h("div", { class: "actions" }, loadButton, picker.element, button(t("questions"), openWizard)), picker.error);
 }

@@ -6,18 +6,19 @@ import type { Language, State } from "../state/state";
 import type { Store } from "../state/store";
 import type { MessageKey } from "../i18n/index";
 import { additionalFindings } from "../tabs/components";
-import { clusterOf, MANIFESTS_FILE } from "./context";
-import { hasObjects } from "./detect";
+import { toClusterInput, MANIFESTS_FILE } from "./context";
+import { mayContainK8sObjects } from "./detect";
 
+/** `manifests`: the objects rendered from values. `stream`: third-party manifests, linted and post-rendered. */
 export type PreviewResult =
   | { kind: "manifests"; output: string; objects: RenderedObject[] }
   | {
     kind: "stream";
-    before: string;
-    linted: Partial<LintCoverage>;
-    changed: PostRenderResult | null;
+    input: string;
+    lintCoverage: Partial<LintCoverage>;
+    postRendered: PostRenderResult | null;
     /** The diagnostics that post-rendering reports in addition to `rmq lint`. Only the Report tab shows them. */
-    messages: Finding[];
+    postRenderFindings: Finding[];
   };
 
 export interface Preview {
@@ -30,6 +31,7 @@ export interface Preview {
   error: MessageKey | null;
 }
 
+/** Computes a `Preview` for each change of the inputs, and publishes it to its listeners. */
 export class PreviewSource {
   #listeners: ((preview: Preview) => void)[] = [];
   #pendingListeners: (() => void)[] = [];
@@ -78,7 +80,7 @@ export class PreviewSource {
   }
 
   async #previewValues(state: State): Promise<Preview> {
-    const response = await this.engine.run("render", { cluster: clusterOf(state) }, "preview");
+    const response = await this.engine.run("render", { cluster: toClusterInput(state) }, "preview");
     const { output, objects, diagnostics: findings } = response;
     const isResult = output !== undefined && objects !== undefined;
     return { state, findings, error: null, result: isResult ? { kind: "manifests", output, objects } : null };
@@ -88,14 +90,14 @@ export class PreviewSource {
     if (state.stream.trim() === "") return { state, findings: [], error: null, result: null };
     const namespace = state.namespace === "" ? {} : { namespace: state.namespace };
     const request = { stream: { name: MANIFESTS_FILE, text: state.stream }, harden: state.harden, language: this.language(), ...namespace };
-    const [lint, postRendered] = await Promise.all([
+    const [lint, response] = await Promise.all([
       this.engine.run("lint", { files: [{ name: MANIFESTS_FILE, text: state.stream }], language: this.language() }, "lint"),
-      hasObjects(state.stream) ? this.engine.run("postRender", request, "preview") : null,
+      mayContainK8sObjects(state.stream) ? this.engine.run("postRender", request, "preview") : null,
     ]);
-    const { output, report = "", sections = [], diagnostics = [] } = postRendered ?? {};
-    const changed = output === undefined ? null : { output, report, sections };
-    const messages = additionalFindings(diagnostics, lint.diagnostics);
-    return { state, findings: lint.diagnostics, error: null, result: { kind: "stream", before: state.stream, linted: lint, changed, messages } };
+    const { output, report = "", sections = [], diagnostics = [] } = response ?? {};
+    const postRendered = output === undefined ? null : { output, report, sections };
+    const postRenderFindings = additionalFindings(diagnostics, lint.diagnostics);
+    return { state, findings: lint.diagnostics, error: null, result: { kind: "stream", input: state.stream, lintCoverage: lint, postRendered, postRenderFindings } };
   }
 }
 

@@ -1,9 +1,9 @@
 /** The right pane: the result tabs, and a banner if their content is out of date. */
 
-import { button, fill, h, icon } from "../dom";
+import { button, setChildren, h, icon } from "../dom";
 import { EngineError } from "../engine/engine";
 import type { MessageKey } from "../i18n/index";
-import { reveal, VALUES_FILE, VALUES_TAB, type Context } from "./context";
+import { revealInEditor, VALUES_FILE, VALUES_TAB, type AppContext } from "./context";
 import { failureMessage, type Preview, type PreviewSource } from "./preview";
 import { TABS } from "../tabs/index";
 import type { Tab, TabView } from "../tabs/tab";
@@ -15,21 +15,21 @@ const NARROW_QUERY = "(max-width: 760px)";
 
 export class ResultPane {
   readonly element: HTMLElement;
-  readonly #context: Context;
-  readonly #source: PreviewSource;
+  readonly #context: AppContext;
+  readonly #previewSource: PreviewSource;
   readonly #tabList = h("div", { role: "tablist", class: "tabs" });
   readonly #banner = h("div", { class: "banner", role: "note", hidden: true });
   readonly #panel = h("div", { role: "tabpanel", id: "panel", class: "panel", tabindex: 0 });
   readonly #views = new Map<string, TabView>();
-  readonly #busy = new Map<TabView, Promise<void>>();
-  #shown: Tab | null = null;
+  readonly #pendingUpdates = new Map<TabView, Promise<void>>();
+  #shownTab: Tab | null = null;
   #hasResult = false;
   /** Incremented by each call of `show`. Only the latest call may mark the panel as fresh. */
   #generation = 0;
 
-  constructor(context: Context, source: PreviewSource) {
+  constructor(context: AppContext, source: PreviewSource) {
     this.#context = context;
-    this.#source = source;
+    this.#previewSource = source;
     this.#tabList.setAttribute("aria-label", context.t("result"));
     this.#tabList.addEventListener("keydown", (event) => this.#handleArrowKeys(event));
     this.element = h("section", { class: "pane result", id: "result", "aria-label": context.t("result"), tabindex: -1 },
@@ -43,14 +43,14 @@ export class ResultPane {
     return TABS.filter((tab) => tab.mode === mode || tab.mode === "both");
   }
 
-  get #current(): Tab {
+  get #currentTab(): Tab {
     const tabs = this.#tabs;
     const tab = tabs.find((candidate) => candidate.id === this.#context.store.state.tab) ?? tabs[0];
     if (tab === undefined) throw new Error("a mode without tabs");
     return tab;
   }
 
-  pending(): void {
+  markPending(): void {
     this.#setFreshness("pending");
   }
 
@@ -58,19 +58,19 @@ export class ResultPane {
   async show(preview: Preview): Promise<void> {
     this.#generation += 1;
     const generation = this.#generation;
-    const tab = this.#current;
+    const tab = this.#currentTab;
     this.#updateCounts(preview);
     if (preview.result === null) {
       const isCleared = preview.error === null && preview.findings.length === 0;
-      this.#setFreshness(this.#hasResult && this.#shown === tab && !isCleared ? "stale" : "none", preview);
+      this.#setFreshness(this.#hasResult && this.#shownTab === tab && !isCleared ? "stale" : "none", preview);
       return;
     }
-    const view = this.#view(tab);
-    this.#attach(view);
+    const view = this.#getOrCreateView(tab);
+    this.#attachView(view);
     try {
       // A view makes several requests in sequence. Serialize its updates, so that an older one cannot finish last.
-      const shown = (this.#busy.get(view) ?? Promise.resolve()).then(() => (generation === this.#generation ? view.show(preview) : undefined));
-      this.#busy.set(view, shown.catch(() => undefined));
+      const shown = (this.#pendingUpdates.get(view) ?? Promise.resolve()).then(() => (generation === this.#generation ? view.show(preview) : undefined));
+      this.#pendingUpdates.set(view, shown.catch(() => undefined));
       await shown;
     } catch (error) {
       if (!(error instanceof EngineError)) throw error;
@@ -78,7 +78,7 @@ export class ResultPane {
       if (message !== null && generation === this.#generation) this.#setFreshness("none", { ...preview, error: message });
       return;
     }
-    if (generation !== this.#generation || !this.#source.isCurrent(preview)) return;
+    if (generation !== this.#generation || !this.#previewSource.isCurrent(preview)) return;
     this.#hasResult = true;
     this.#setFreshness("fresh");
   }
@@ -86,17 +86,17 @@ export class ResultPane {
   /** Shows the current preview again, for example after a tab option has changed. */
   redraw(): void {
     this.#setFreshness("pending");
-    if (this.#source.current !== null) void this.show(this.#source.current);
+    if (this.#previewSource.current !== null) void this.show(this.#previewSource.current);
   }
 
   /** Opens the current tab after the mode or the tab has changed. */
-  async open(): Promise<void> {
+  async openCurrentTab(): Promise<void> {
     this.#renderTabs();
     this.#hasResult = false;
-    fill(this.#panel);
-    this.#shown = null;
+    setChildren(this.#panel);
+    this.#shownTab = null;
     this.#setFreshness("pending");
-    const { current } = this.#source;
+    const { current } = this.#previewSource;
     if (current?.state.mode === this.#context.store.state.mode) await this.show(current);
   }
 
@@ -104,17 +104,17 @@ export class ResultPane {
     for (const view of this.#views.values()) view.destroy?.();
   }
 
-  #view(tab: Tab): TabView {
+  #getOrCreateView(tab: Tab): TabView {
     const cached = this.#views.get(tab.id);
     if (cached !== undefined) return cached;
-    const view = tab.make(this.#context);
+    const view = tab.create(this.#context);
     this.#views.set(tab.id, view);
     return view;
   }
 
-  #attach(view: TabView): void {
-    this.#shown = this.#current;
-    if (this.#panel.firstElementChild !== view.element) fill(this.#panel, view.element);
+  #attachView(view: TabView): void {
+    this.#shownTab = this.#currentTab;
+    if (this.#panel.firstElementChild !== view.element) setChildren(this.#panel, view.element);
   }
 
   #setFreshness(freshness: Freshness, preview: Preview | null = null): void {
@@ -123,11 +123,11 @@ export class ResultPane {
     this.#panel.setAttribute("aria-busy", String(freshness === "pending"));
     if (freshness === "pending") return;
     this.#banner.hidden = freshness === "fresh";
-    if (preview !== null) fill(this.#banner, freshness === "stale" && h("strong", { class: "tag" }, this.#context.t("staleTag")), ...this.#bannerContent(freshness, preview));
+    if (preview !== null) setChildren(this.#banner, freshness === "stale" && h("strong", { class: "tag" }, this.#context.t("staleTag")), ...this.#bannerContent(freshness, preview));
     this.#banner.classList.toggle("calm", preview?.findings.length === 0 && preview.error === null);
     if (freshness !== "none") return;
     this.#hasResult = false;
-    fill(this.#panel);
+    setChildren(this.#panel);
   }
 
   /** Explains why the result is missing or stale, with a link to the first error. */
@@ -138,22 +138,22 @@ export class ResultPane {
     const first = findings.find((finding) => finding.severity === "error");
     if (first?.line === undefined || first.file !== VALUES_FILE) return [icon("error"), " ", t(freshness === "stale" ? "stale" : "noResult")];
     const message = t(freshness === "stale" ? "staleAt" : "noResultAt", first.line);
-    return [icon("error"), " ", message, " ", button(t("goTo", first.line), () => reveal(this.#context, first), { class: "link" })];
+    return [icon("error"), " ", message, " ", button(t("goTo", first.line), () => revealInEditor(this.#context, first), { class: "link" })];
   }
 
   #renderTabs(): void {
-    const current = this.#current;
+    const current = this.#currentTab;
     const { t, store } = this.#context;
-    const tabButton = (entry: { id: string; title: MessageKey; isMain?: boolean }, isCurrent: boolean) =>
+    const tabButton = (entry: { id: string; title: MessageKey; isPrimary?: boolean }, isCurrent: boolean) =>
       h("button", {
         type: "button", role: "tab", id: `tab-${entry.id}`, "aria-selected": String(isCurrent), "aria-controls": "panel",
-        class: entry.isMain === true ? "main" : entry.id === VALUES_TAB ? "narrow-only" : "",
+        class: entry.isPrimary === true ? "main" : entry.id === VALUES_TAB ? "narrow-only" : "",
         tabindex: isCurrent ? 0 : -1, on: { click: () => store.update({ tab: entry.id }) },
       }, t(entry.title), h("span", { class: "count", "aria-hidden": "true" }));
     const isValuesTab = store.state.tab === VALUES_TAB && matchMedia(NARROW_QUERY).matches;
-    fill(this.#tabList, tabButton({ id: VALUES_TAB, title: store.state.mode === "cluster" ? "values" : "stream" }, isValuesTab), ...this.#tabs.map((entry) => tabButton(entry, entry === current && !isValuesTab)));
+    setChildren(this.#tabList, tabButton({ id: VALUES_TAB, title: store.state.mode === "cluster" ? "values" : "stream" }, isValuesTab), ...this.#tabs.map((entry) => tabButton(entry, entry === current && !isValuesTab)));
     this.#panel.setAttribute("aria-labelledby", `tab-${current.id}`);
-    if (this.#source.current !== null) this.#updateCounts(this.#source.current);
+    if (this.#previewSource.current !== null) this.#updateCounts(this.#previewSource.current);
   }
 
   #updateCounts(preview: Preview): void {
@@ -166,7 +166,7 @@ export class ResultPane {
 
   #handleArrowKeys(event: KeyboardEvent): void {
     const tabs = this.#tabs;
-    const index = tabs.indexOf(this.#current);
+    const index = tabs.indexOf(this.#currentTab);
     const next = { ArrowRight: index + 1, ArrowLeft: index - 1, Home: 0, End: tabs.length - 1 }[event.key];
     const tab = next === undefined ? undefined : tabs[(next + tabs.length) % tabs.length];
     if (tab === undefined) return;

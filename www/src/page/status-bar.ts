@@ -1,10 +1,10 @@
 /** The status bar below an editor. It shows and announces the finding counts, and links to the next finding. */
 
-import { button, fill, h, icon } from "../dom";
+import { button, setChildren, h, icon } from "../dom";
 import type { Editor } from "../editor/editor";
 import type { Finding } from "../engine/protocol";
 import type { MessageKey } from "../i18n/index";
-import type { Context } from "./context";
+import type { AppContext } from "./context";
 
 const SEVERITIES: readonly (readonly [Finding["severity"], MessageKey, MessageKey])[] = [
   ["error", "oneError", "errors"],
@@ -16,12 +16,12 @@ export class StatusBar {
   readonly element: HTMLElement;
   readonly #counts = h("span", { class: "counts" });
   readonly #liveRegion = h("div", { class: "visually-hidden", role: "status", "aria-live": "polite" });
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #editor: Editor;
-  #announced = "";
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #lastAnnouncement = "";
+  #announceTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(context: Context, editor: Editor) {
+  constructor(context: AppContext, editor: Editor) {
     this.#context = context;
     this.#editor = editor;
     this.element = h("footer", { class: "strip" }, this.#counts, h("span", { class: "quiet wide-only" }, context.t("nextFinding")), this.#liveRegion);
@@ -35,8 +35,8 @@ export class StatusBar {
       const count = findings.filter((finding) => finding.severity === severity).length;
       return { severity, count, text: count === 1 ? t(singular) : t(plural, count) };
     }).filter(({ count }) => count > 0);
-    const next = () => this.#editor.next();
-    fill(this.#counts, ...counts.map(({ severity, text }) => {
+    const next = () => this.#editor.goToNextFinding();
+    setChildren(this.#counts, ...counts.map(({ severity, text }) => {
       const element = button("", next, { class: `plain ${severity}` });
       element.append(icon(severity), " ", text);
       return element;
@@ -49,10 +49,10 @@ export class StatusBar {
 
   /** Announces `text` once typing pauses, so that a screen reader is not interrupted at every keystroke. */
   #announce(text: string): void {
-    clearTimeout(this.#timer);
-    if (text === this.#announced) return;
-    this.#timer = setTimeout(() => {
-      this.#announced = text;
+    clearTimeout(this.#announceTimer);
+    if (text === this.#lastAnnouncement) return;
+    this.#announceTimer = setTimeout(() => {
+      this.#lastAnnouncement = text;
       this.#liveRegion.textContent = text;
     }, 700);
   }

@@ -1,6 +1,6 @@
 /** The left pane in cluster mode: the values as YAML or as a form, with inline findings. */
 
-import { button, fill, h, icon, iconButton, toggle } from "../dom";
+import { button, setChildren, h, icon, iconButton, toggleGroup } from "../dom";
 import type { Finding } from "../engine/protocol";
 import { download } from "../files";
 import { Form } from "../form/form";
@@ -10,13 +10,13 @@ import { renderNote } from "../notes/note";
 import { PRESETS } from "../presets";
 import { createPasteBox, type InputActions } from "./paste-box";
 import type { State, View } from "../state/state";
-import { VALUES_FILE, type Context } from "./context";
+import { VALUES_FILE, type AppContext } from "./context";
 import type { Preview } from "./preview";
 import { StatusBar } from "./status-bar";
 
 export interface FileActions extends InputActions {
   loadExample(text: string): void;
-  startOver(): void;
+  resetToExample(): void;
 }
 
 /** Notes appear only after typing pauses for this long, so that lines do not shift at every keystroke. */
@@ -24,64 +24,64 @@ const NOTES_DELAY_MS = 500;
 
 export class ValuesPane {
   readonly element: HTMLElement;
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #form: Form;
   readonly #body = h("div", { class: "body" });
-  readonly #undo: HTMLButtonElement;
-  readonly #redo: HTMLButtonElement;
+  readonly #undoButton: HTMLButtonElement;
+  readonly #redoButton: HTMLButtonElement;
   readonly #statusBar: StatusBar;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #notesTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(context: Context, actions: FileActions) {
+  constructor(context: AppContext, actions: FileActions) {
     this.#context = context;
     const { t, editor, store } = context;
     this.#form = new Form(context);
     this.#statusBar = new StatusBar(context, editor);
-    this.#undo = iconButton(t("undo"), "undo", () => editor.undo());
-    this.#redo = iconButton(t("redo"), "redo", () => editor.redo());
-    editor.label(t("yamlLabel"), t("yamlKeys"));
+    this.#undoButton = iconButton(t("undo"), "undo", () => editor.undo());
+    this.#redoButton = iconButton(t("redo"), "redo", () => editor.redo());
+    editor.setAccessibleLabel(t("yamlLabel"), t("yamlKeys"));
     const views = [{ value: "yaml", label: t("viewYaml") }, { value: "form", label: t("viewForm") }];
-    const view = toggle(t("view"), views, store.state.view, (selected) => store.update({ view: selected as View }));
+    const view = toggleGroup(t("view"), views, store.state.view, (selected) => store.update({ view: selected as View }));
     store.subscribe((state) => {
       for (const option of view.querySelectorAll<HTMLElement>("button")) option.setAttribute("aria-pressed", String(option.dataset["value"] === state.view));
     });
-    const bar = h("div", { class: "bar" }, view, this.#menu(actions), h("span", { class: "right" }, this.#undo, this.#redo));
+    const bar = h("div", { class: "bar" }, view, this.#renderMenu(actions), h("span", { class: "right" }, this.#undoButton, this.#redoButton));
     this.element = h("section", { class: "pane values", "aria-label": t("values") }, bar, this.#body, this.#statusBar.element);
     this.element.append(createPasteBox(context, this.element, actions));
-    this.layOut();
+    this.showSelectedView();
   }
 
   /** Shows the selected view: the form or the YAML editor. */
-  layOut(): void {
+  showSelectedView(): void {
     const { view } = this.#context.store.state;
-    if (view === "form") this.#form.open();
-    fill(this.#body, view === "form" ? this.#form.element : this.#context.editor.host);
+    if (view === "form") this.#form.ensureBuilt();
+    setChildren(this.#body, view === "form" ? this.#form.element : this.#context.editor.host);
   }
 
   /** Updates the undo buttons and the form after the text has changed. */
-  changed(): void {
-    this.#undo.disabled = !this.#context.editor.canUndo;
-    this.#redo.disabled = !this.#context.editor.canRedo;
+  onTextChange(): void {
+    this.#undoButton.disabled = !this.#context.editor.canUndo;
+    this.#redoButton.disabled = !this.#context.editor.canRedo;
     void this.#form.refresh();
   }
 
   show(preview: Preview): void {
     const { editor } = this.#context;
     if (preview.state.mode !== "cluster") return;
-    this.#statusBar.show(preview.findings, caveatOf(preview.state));
-    this.#form.mark(preview.findings);
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => {
+    this.#statusBar.show(preview.findings, placeholderWarning(preview.state));
+    this.#form.showFindings(preview.findings);
+    clearTimeout(this.#notesTimer);
+    this.#notesTimer = setTimeout(() => {
       // If the user has typed since, the offsets of the findings are stale.
-      if (preview.state.values === editor.text) editor.mark(preview.findings, VALUES_FILE, (finding) => renderNote(this.#context, finding, () => this.#applyFix(finding)));
+      if (preview.state.values === editor.text) editor.showFindings(preview.findings, VALUES_FILE, (finding) => renderNote(this.#context, finding, () => this.#applyFix(finding)));
     }, NOTES_DELAY_MS);
   }
 
   #applyFix({ edit }: Finding): void {
-    if (edit !== undefined) this.#form.set(edit.field.split("."), edit.value);
+    if (edit !== undefined) this.#form.setValue(edit.field.split("."), edit.value);
   }
 
-  #menu(actions: FileActions): HTMLElement {
+  #renderMenu(actions: FileActions): HTMLElement {
     const { t, editor, language } = this.#context;
     const list = h("div", { class: "list" });
     const menu = h("details", { class: "menu" }, h("summary", {}, VALUES_FILE, icon("open")), list);
@@ -96,7 +96,7 @@ export class ValuesPane {
     list.append(
       item(t("downloadValues"), () => download(VALUES_FILE, editor.text)),
       h("h2", {}, t("examples")), ...examples,
-      h("hr", {}), item(t("startOver"), actions.startOver));
+      h("hr", {}), item(t("startOver"), actions.resetToExample));
     menu.addEventListener("keydown", (event) => {
       if (event.key !== "Escape" || !menu.open) return;
       menu.open = false;
@@ -110,7 +110,7 @@ export class ValuesPane {
 }
 
 /** Returns a warning if the values still have placeholder nodes or a placeholder domain, and otherwise null. */
-function caveatOf(state: State): MessageKey | null {
+function placeholderWarning(state: State): MessageKey | null {
   if (hasExampleNodes(state)) return "nodesFirst";
   return hasExampleDomain(state) ? "domainFirst" : null;
 }

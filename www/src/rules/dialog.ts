@@ -1,24 +1,24 @@
 /** Modal dialogs, including the one for a rule's documentation. */
 
-import { fill, h } from "../dom";
-import type { Context } from "../page/context";
-import { hasPage, loadRulePage } from "./pages";
+import { setChildren, h } from "../dom";
+import type { AppContext } from "../page/context";
+import { hasRulePage, loadRulePage } from "./pages";
 
-export { hasPage };
+export { hasRulePage };
 
-export async function openRuleDialog(context: Context, code: string): Promise<void> {
+export async function openRuleDialog(context: AppContext, code: string): Promise<void> {
   const { t, language } = context;
   const body = h("div", { class: "markdown" }, h("p", {}, t("loading")));
   showModal(context, t("rulePage", code), body);
   try {
-    const [{ renderMarkdown: rendered }, page] = await Promise.all([import("./markdown"), loadRulePage(code, language)]);
-    fill(body, ...rendered(page));
+    const [{ renderMarkdown }, page] = await Promise.all([import("./markdown"), loadRulePage(code, language)]);
+    setChildren(body, ...renderMarkdown(page));
   } catch {
-    fill(body, h("p", {}, t("rulePageFailed")));
+    setChildren(body, h("p", {}, t("rulePageFailed")));
   }
 }
 
-export function showModal({ t }: Context, title: string, body: HTMLElement): void {
+export function showModal({ t }: AppContext, title: string, body: HTMLElement): void {
   const close = h("button", { type: "button", on: { click: () => dialog.close() } }, t("close"));
   const dialog: HTMLDialogElement = h("dialog", { class: "rule", "aria-label": title, on: { close: () => dialog.remove() } }, close, body);
   document.body.append(dialog);

@@ -5,7 +5,7 @@ import type { Language } from "../state/state";
 const LANGUAGES = { en: () => import("./english"), zh: () => import("./chinese") } as const;
 
 /** Returns true for a rule code. Other diagnostic codes start with 0 or 1 and have no page. */
-export function hasPage(code: string): boolean {
+export function hasRulePage(code: string): boolean {
   return /^RMQ[2-9]\d\d$/.test(code);
 }
 

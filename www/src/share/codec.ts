@@ -21,17 +21,17 @@ export function encodeFragment(state: State, target: LinkTarget): string {
 }
 
 /** Returns true if the fragment has the prefix of a share link. */
-export function isLink(fragment: string): boolean {
-  return fragment.startsWith(PREFIXES.page) || isCard(fragment);
+export function isShareLink(fragment: string): boolean {
+  return fragment.startsWith(PREFIXES.page) || isConnectionCardLink(fragment);
 }
 
-export function isCard(fragment: string): boolean {
+export function isConnectionCardLink(fragment: string): boolean {
   return fragment.startsWith(PREFIXES.card);
 }
 
 /** Decodes the state from a share link. Returns null for any other fragment, or a truncated or corrupt one. */
 export function decodeFragment(fragment: string): State | null {
-  if (!isLink(fragment)) return null;
+  if (!isShareLink(fragment)) return null;
   try {
     const text = atob(fragment.slice(fragment.indexOf("=") + 1).replaceAll("-", "+").replaceAll("_", "/"));
     const compressed = Uint8Array.from(text, (character) => character.charCodeAt(0));

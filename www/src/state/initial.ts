@@ -2,7 +2,7 @@
 
 import { translator } from "../i18n/index";
 import { exampleNodes } from "../nodes/examples";
-import { INITIAL, type Language, type State } from "./state";
+import { DEFAULT_STATE, type Language, type State } from "./state";
 
 export function initialState(language: Language): State {
   const t = translator(language);
@@ -22,5 +22,5 @@ broker:
   persistence:
     type: local
 `;
-  return { ...INITIAL, values, baseline: { text: values, origin: "example" } };
+  return { ...DEFAULT_STATE, values, baseline: { text: values, origin: "example" } };
 }

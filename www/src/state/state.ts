@@ -21,8 +21,9 @@ export interface State {
   baseline: Baseline;
   name: string;
   namespace: string;
-  /** The input manifests in post-render mode. */
+  /** The third-party manifests that post-render mode takes as input, as multi-document YAML. */
   stream: string;
+  /** Whether post-rendering runs the hardening passes. */
   harden: boolean;
   tab: string;
   view: View;
@@ -38,7 +39,7 @@ export interface Preferences {
   theme: "light" | "dark" | "system";
 }
 
-export const INITIAL: State = {
+export const DEFAULT_STATE: State = {
   mode: "cluster",
   values: "",
   baseline: { text: "", origin: "example" },
@@ -58,15 +59,15 @@ export function parseState(json: unknown, origin: "link" | "visit"): State {
   const oneOf = <T extends string>(name: keyof State, allowed: readonly T[], fallback: T) =>
     allowed.find((candidate) => candidate === fields[name]) ?? fallback;
   return {
-    mode: oneOf("mode", ["cluster", "post-render"], INITIAL.mode),
-    values: text("values", INITIAL.values),
-    baseline: parseBaseline(fields["baseline"]) ?? { text: text("values", INITIAL.values), origin },
-    name: text("name", INITIAL.name),
-    namespace: text("namespace", INITIAL.namespace),
-    stream: text("stream", INITIAL.stream),
+    mode: oneOf("mode", ["cluster", "post-render"], DEFAULT_STATE.mode),
+    values: text("values", DEFAULT_STATE.values),
+    baseline: parseBaseline(fields["baseline"]) ?? { text: text("values", DEFAULT_STATE.values), origin },
+    name: text("name", DEFAULT_STATE.name),
+    namespace: text("namespace", DEFAULT_STATE.namespace),
+    stream: text("stream", DEFAULT_STATE.stream),
     harden: fields["harden"] !== false,
-    tab: text("tab", INITIAL.tab),
-    view: oneOf("view", ["form", "yaml"], INITIAL.view),
+    tab: text("tab", DEFAULT_STATE.tab),
+    view: oneOf("view", ["form", "yaml"], DEFAULT_STATE.view),
     options: parseOptions(fields["options"]),
   };
 }

@@ -3,10 +3,10 @@
 import { h } from "../dom";
 import type { Reachability } from "../engine/protocol";
 import type { MessageKey } from "../i18n/index";
-import type { Context } from "../page/context";
+import type { AppContext } from "../page/context";
 import { commandBlock } from "./components";
 
-export function connectionCard(context: Context, { nameServers, names, connections, grpc }: Reachability): HTMLElement[] {
+export function connectionCard(context: AppContext, { nameServers, names, connections, grpc }: Reachability): HTMLElement[] {
   const all = grpc == null ? connections : [...connections, grpc];
   const endpoints = [...new Set(all.map(({ host, port }) => shellQuote(`${host}:${port}`)))];
   const ports = [...new Set(all.map(({ port }) => port))].sort((a, b) => a - b);

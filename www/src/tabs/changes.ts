@@ -3,22 +3,22 @@
 import { button, h } from "../dom";
 import { DiffView } from "../editor/diff";
 import { download } from "../files";
-import type { Context } from "../page/context";
+import type { AppContext } from "../page/context";
 import type { Preview } from "../page/preview";
 import { copyButton } from "./components";
 import type { Tab, TabView } from "./tab";
 
-export const changes: Tab = { id: "changes", title: "tabDiff", mode: "post-render", make: (context) => new ChangesView(context) };
+export const changes: Tab = { id: "changes", title: "tabDiff", mode: "post-render", create: (context) => new ChangesView(context) };
 
 class ChangesView implements TabView {
   readonly element: HTMLElement;
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #diff = new DiffView();
   readonly #actions: HTMLElement;
   readonly #hint = h("p", { class: "hint" });
   #output = "";
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
     this.#actions = h("div", { class: "actions" },
       copyButton(context, () => this.#output),
@@ -29,11 +29,11 @@ class ChangesView implements TabView {
   show(preview: Preview): void {
     if (preview.result?.kind !== "stream") return;
     const { t } = this.#context;
-    const { before, changed } = preview.result;
-    this.#output = changed?.output ?? before;
-    this.#actions.hidden = changed === null;
-    this.#hint.textContent = t(changed === null ? "changesImpossible" : this.#output === before ? "changesNone" : "changesHelp");
-    this.#diff.show(before, this.#output, t("tabDiff"));
+    const { input, postRendered } = preview.result;
+    this.#output = postRendered?.output ?? input;
+    this.#actions.hidden = postRendered === null;
+    this.#hint.textContent = t(postRendered === null ? "changesImpossible" : this.#output === input ? "changesNone" : "changesHelp");
+    this.#diff.show(input, this.#output, t("tabDiff"));
   }
 
   destroy(): void {

@@ -3,29 +3,29 @@
 import { gzipSync, strToU8 } from "fflate";
 
 const FILES = import.meta.glob<string>("../../../charts/rocketmq/**", { query: "?raw", import: "default", eager: true });
-const BLOCK_SIZE = 512;
+const TAR_BLOCK_SIZE = 512;
 
-export function archive(): Uint8Array<ArrayBuffer> {
+export function buildChartArchive(): Uint8Array<ArrayBuffer> {
   const files = Object.entries(FILES).map(([path, text]) => ({ name: path.replace(/^.*?charts\//, ""), bytes: strToU8(text) }));
-  const entrySize = (bytes: Uint8Array) => BLOCK_SIZE + Math.ceil(bytes.length / BLOCK_SIZE) * BLOCK_SIZE;
+  const entrySize = (bytes: Uint8Array) => TAR_BLOCK_SIZE + Math.ceil(bytes.length / TAR_BLOCK_SIZE) * TAR_BLOCK_SIZE;
   // Two empty blocks end a tar file.
-  const tar = new Uint8Array(files.reduce((sum, { bytes }) => sum + entrySize(bytes), 2 * BLOCK_SIZE));
+  const tar = new Uint8Array(files.reduce((sum, { bytes }) => sum + entrySize(bytes), 2 * TAR_BLOCK_SIZE));
   let offset = 0;
   for (const { name, bytes } of files) {
-    tar.set(header(name, bytes.length), offset);
-    tar.set(bytes, offset + BLOCK_SIZE);
+    tar.set(tarHeader(name, bytes.length), offset);
+    tar.set(bytes, offset + TAR_BLOCK_SIZE);
     offset += entrySize(bytes);
   }
   return gzipSync(tar, { level: 9, mtime: 0 }) as Uint8Array<ArrayBuffer>;
 }
 
 /** Returns the ustar header of a regular file. */
-function header(name: string, size: number): Uint8Array {
-  const block = new Uint8Array(BLOCK_SIZE);
+function tarHeader(name: string, size: number): Uint8Array {
+  const block = new Uint8Array(TAR_BLOCK_SIZE);
   const octal = (number: number, digits: number) => `${number.toString(8).padStart(digits, "0")}\0`;
-  const [mode, owner, time, blankSum] = [octal(0o644, 7), octal(0, 7), octal(0, 11), " ".repeat(8)];
+  const [mode, owner, time, checksumPlaceholder] = [octal(0o644, 7), octal(0, 7), octal(0, 11), " ".repeat(8)];
   block.set(strToU8(name));
-  block.set(strToU8(`${mode}${owner}${owner}${octal(size, 11)}${time}${blankSum}0`), 100);
+  block.set(strToU8(`${mode}${owner}${owner}${octal(size, 11)}${time}${checksumPlaceholder}0`), 100);
   block.set(strToU8("ustar\u000000"), 257);
   block.set(strToU8(octal(block.reduce((sum, byte) => sum + byte, 0), 6)), 148);
   return block;

@@ -1,18 +1,18 @@
 /** Components shared by several tabs. */
 
-import { button, fill, h } from "../dom";
+import { button, setChildren, h } from "../dom";
 import { copy, download } from "../files";
 import { Viewer, type Syntax } from "../editor/viewer";
 import type { Finding } from "../engine/protocol";
 import { renderNote } from "../notes/note";
-import type { Context } from "../page/context";
+import type { AppContext } from "../page/context";
 
-/** Creates a button that copies the current result of `text`, and briefly confirms it. */
-export function copyButton(context: Context, text: () => string): HTMLButtonElement {
+/** Creates a button that copies the current result of `getText`, and briefly confirms it. */
+export function copyButton(context: AppContext, getText: () => string): HTMLButtonElement {
   const { t } = context;
   const element = button(t("copy"), () => void onClick());
   async function onClick(): Promise<void> {
-    if (!(await copy(text()))) return;
+    if (!(await copy(getText()))) return;
     element.textContent = t("copied");
     setTimeout(() => (element.textContent = t("copy")), 1500);
   }
@@ -20,7 +20,7 @@ export function copyButton(context: Context, text: () => string): HTMLButtonElem
 }
 
 /** Creates a code block with a copy button. */
-export function commandBlock(context: Context, text: string): HTMLElement {
+export function commandBlock(context: AppContext, text: string): HTMLElement {
   return h("div", { class: "command" }, h("pre", { tabindex: 0 }, h("code", {}, text)), copyButton(context, () => text));
 }
 
@@ -31,24 +31,24 @@ export class OutputView {
   readonly #findings: HTMLElement;
   readonly #infoFindings = h("div", { class: "findings" });
   readonly #actions: HTMLElement;
-  readonly #context: Context;
-  #file = "output.txt";
+  readonly #context: AppContext;
+  #fileName = "output.txt";
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
     const { t } = context;
-    const save = button(t("download"), () => download(this.#file, this.#viewer.text, "text/plain"));
+    const save = button(t("download"), () => download(this.#fileName, this.#viewer.text, "text/plain"));
     this.#actions = h("div", { class: "actions" }, copyButton(context, () => this.#viewer.text), save);
     this.#findings = h("div", { class: "findings" });
     this.element = h("div", { class: "output-text" }, this.#actions, this.#findings, this.#viewer.host, this.#infoFindings);
   }
 
-  /** Shows a text with errors and warnings above it, and info findings below. Without a text, shows only the findings. */
+  /** Shows a text with errors and warnings above it, and info findings below. Without a text, shows only findings. */
   show(text: string | undefined, label: string, file: string, findings: readonly Finding[] = [], syntax: Syntax = "yaml"): void {
-    this.#file = file;
+    this.#fileName = file;
     const notes = (isInfo: boolean) => findings.filter(({ severity }) => (severity === "info") === isInfo).map((finding) => renderNote(this.#context, finding));
-    fill(this.#findings, ...notes(false));
-    fill(this.#infoFindings, ...notes(true));
+    setChildren(this.#findings, ...notes(false));
+    setChildren(this.#infoFindings, ...notes(true));
     this.#actions.hidden = text === undefined;
     this.#viewer.host.hidden = text === undefined;
     this.#viewer.show(text ?? "", label, syntax);
@@ -61,6 +61,6 @@ export class OutputView {
 
 /** Returns the findings that are not already in `reported`. */
 export function additionalFindings(findings: readonly Finding[], reported: readonly Finding[]): Finding[] {
-  const known = new Set(reported.map((finding) => `${finding.code} ${finding.message}`));
-  return findings.filter((finding) => !known.has(`${finding.code} ${finding.message}`));
+  const reportedKeys = new Set(reported.map((finding) => `${finding.code} ${finding.message}`));
+  return findings.filter((finding) => !reportedKeys.has(`${finding.code} ${finding.message}`));
 }

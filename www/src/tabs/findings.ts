@@ -1,9 +1,9 @@
 /** Lists the findings of manifests by severity, with links to their lines and to the Diff tab. */
 
-import { button, h, prose } from "../dom";
+import { button, h, renderInlineCode } from "../dom";
 import type { Finding } from "../engine/protocol";
 import { renderNote } from "../notes/note";
-import { reveal, type Context } from "../page/context";
+import { revealInEditor, type AppContext } from "../page/context";
 import type { PreviewResult } from "../page/preview";
 import { commandBlock } from "./components";
 
@@ -12,25 +12,25 @@ type PostRenderPreview = Extract<PreviewResult, { kind: "stream" }>;
 const SEVERITY_ORDER: readonly Finding["severity"][] = ["error", "warning", "info"];
 
 /** For input that Helm or Kustomize must render first: the key of a hint message, and the command to run. */
-const TOOLS = {
+const RENDER_TOOL_HINTS = {
   helm: ["needsHelm", "helm template RELEASE CHART -f values.yaml"],
   kustomize: ["needsKustomize", "kubectl kustomize ."],
 } as const;
 
 /** Returns a note for each finding. Without findings, says whether anything was checked. */
-export function renderFindings(context: Context, findings: readonly Finding[], { before, linted, changed }: PostRenderPreview): HTMLElement[] {
+export function renderFindings(context: AppContext, findings: readonly Finding[], { input, lintCoverage, postRendered }: PostRenderPreview): HTMLElement[] {
   const { t, store } = context;
   const notes = SEVERITY_ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity)).map((finding) => {
     const note = renderNote(context, finding);
     const { line } = finding;
-    if (line !== undefined) note.querySelector(".do")?.prepend(button(t("goTo", line), () => reveal(context, finding), { class: "link" }));
+    if (line !== undefined) note.querySelector(".do")?.prepend(button(t("goTo", line), () => revealInEditor(context, finding), { class: "link" }));
     return note;
   });
-  if (linted.tool != null) return [...notes, h("p", {}, t(TOOLS[linted.tool][0])), commandBlock(context, TOOLS[linted.tool][1])];
-  const isChanged = changed !== null && changed.output !== before;
+  if (lintCoverage.tool != null) return [...notes, h("p", {}, t(RENDER_TOOL_HINTS[lintCoverage.tool][0])), commandBlock(context, RENDER_TOOL_HINTS[lintCoverage.tool][1])];
+  const isChanged = postRendered !== null && postRendered.output !== input;
   return [
     ...(isChanged ? [button(t("seeChanges"), () => store.update({ tab: "changes" }), { class: "link" })] : []),
-    ...(linted.unseen ?? []).map((reason) => h("p", { class: "unchecked" }, h("strong", {}, t("notChecked")), ...prose(reason))),
-    ...(notes.length > 0 ? notes : [h("p", {}, t(linted.seen === 0 ? "noRocketmq" : "lintClean"))]),
+    ...(lintCoverage.unseen ?? []).map((reason) => h("p", { class: "unchecked" }, h("strong", {}, t("notChecked")), ...renderInlineCode(reason))),
+    ...(notes.length > 0 ? notes : [h("p", {}, t(lintCoverage.seen === 0 ? "noRocketmq" : "lintClean"))]),
   ];
 }

@@ -1,8 +1,8 @@
 /** The "Where to get rmq" dialog. No binaries are published, so it shows how to install from a Git checkout. */
 
-import { h, prose } from "../dom";
+import { h, renderInlineCode } from "../dom";
 import type { MessageKey } from "../i18n/index";
-import type { Context } from "../page/context";
+import type { AppContext } from "../page/context";
 import { showModal } from "../rules/dialog";
 import { commandBlock } from "./components";
 
@@ -13,8 +13,8 @@ const STEPS: readonly (readonly [MessageKey, string])[] = [
   ["getNativeHelm", "mkdir -p ~/.local/share/rmq/helm4\ncp -R packaging/helm-4 ~/.local/share/rmq/helm4"],
 ];
 
-export function showInstallDialog(context: Context): void {
+export function showInstallDialog(context: AppContext): void {
   const { t } = context;
-  const steps = STEPS.flatMap(([description, text]) => [h("p", {}, ...prose(t(description))), commandBlock(context, text)]);
-  showModal(context, t("whereToGet"), h("div", {}, h("h2", {}, t("whereToGet")), h("p", {}, ...prose(t("getCheckout"))), ...steps));
+  const steps = STEPS.flatMap(([description, text]) => [h("p", {}, ...renderInlineCode(t(description))), commandBlock(context, text)]);
+  showModal(context, t("whereToGet"), h("div", {}, h("h2", {}, t("whereToGet")), h("p", {}, ...renderInlineCode(t("getCheckout"))), ...steps));
 }

@@ -1,88 +1,88 @@
 /** The Install tab: the steps and files that install the cluster with the selected tool. */
 
-import { button, fill, h, prose, toggle } from "../dom";
+import { button, setChildren, h, renderInlineCode, toggleGroup } from "../dom";
 import type { InstallStep, InstallMethod } from "../engine/protocol";
 import { download, downloadZip } from "../files";
 import type { MessageKey } from "../i18n/index";
 import { NodesForm } from "../nodes/form";
-import { clusterOf, VALUES_FILE, type Context } from "../page/context";
+import { toClusterInput, VALUES_FILE, type AppContext } from "../page/context";
 import type { Preview } from "../page/preview";
 import { showInstallDialog } from "./get-rmq";
-import { filesOf } from "./manifests";
+import { toObjectFiles } from "./manifests";
 import { commandBlock } from "./components";
 import type { Tab, TabView } from "./tab";
 
 const ID = "install";
 
-export const install: Tab = { id: ID, title: "tabInstall", mode: "cluster", isMain: true, make: (context) => new InstallView(context) };
+export const install: Tab = { id: ID, title: "tabInstall", mode: "cluster", isPrimary: true, create: (context) => new InstallView(context) };
 
-const SMOKE_TEST = "smoke-test.yaml";
+const SMOKE_TEST_FILE = "smoke-test.yaml";
 
-const APPLICATION = "application.yaml";
+const ARGOCD_APPLICATION_FILE = "application.yaml";
 
 /** Matches the names of the files in an installation step that the web UI can generate for download. */
 const FILE_NAME_PATTERN = /(?<=[ /])(values|manifests|smoke-test|application)\.yaml|(?<= \.\/)rocketmq-[\w.-]+\.tgz/g;
 
-const PHASES: readonly (readonly [InstallStep["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
+const PHASE_TITLES: readonly (readonly [InstallStep["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
 
 class InstallView implements TabView {
   readonly element = h("div", { class: "sheet" });
-  readonly #context: Context;
-  readonly #chooser = h("div", { class: "choosers" });
+  readonly #context: AppContext;
+  readonly #methodChooser = h("div", { class: "choosers" });
   readonly #steps = h("div", { class: "steps" });
-  readonly #nodes: NodesForm;
-  #signature = "";
+  readonly #nodesForm: NodesForm;
+  #renderedMethodJson = "";
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
-    this.#nodes = new NodesForm(context);
-    this.element.append(this.#nodes.element, this.#chooser, this.#steps);
+    this.#nodesForm = new NodesForm(context);
+    this.element.append(this.#nodesForm.element, this.#methodChooser, this.#steps);
   }
 
   async show(preview: Preview): Promise<void> {
     const { engine, store } = this.#context;
-    const { ways = [] } = await engine.run("commands", { cluster: clusterOf(preview.state) }, "commands");
+    const { ways = [] } = await engine.run("commands", { cluster: toClusterInput(preview.state) }, "commands");
     const method = ways.find(({ word }) => word === store.option(ID, "way", "")) ?? ways[0];
     if (method === undefined) return;
-    this.#nodes.show(store.state);
+    this.#nodesForm.show(store.state);
     this.#renderControls(ways, method, preview);
     const signature = JSON.stringify(method);
-    if (signature === this.#signature) return;
-    this.#signature = signature;
-    fill(this.#steps, ...PHASES.map(([phase, title]) => this.#phase(method, phase, title)));
+    if (signature === this.#renderedMethodJson) return;
+    this.#renderedMethodJson = signature;
+    setChildren(this.#steps, ...PHASE_TITLES.map(([phase, title]) => this.#renderPhase(method, phase, title)));
     this.#steps.dataset["way"] = method.word;
   }
 
-  #renderControls(ways: readonly InstallMethod[], method: InstallMethod, { result }: Preview): void {
+  #renderControls(methods: readonly InstallMethod[], method: InstallMethod, { result }: Preview): void {
     const { t, store } = this.#context;
-    const options = ways.map(({ word, title }) => ({ value: word, label: title }));
-    const files = () => (result?.kind === "manifests" ? filesOf(result) : []);
-    fill(this.#chooser, toggle(t("tool"), options, method.word, (name) => store.setOption(ID, "way", name)),
+    const options = methods.map(({ word, title }) => ({ value: word, label: title }));
+    const files = () => (result?.kind === "manifests" ? toObjectFiles(result) : []);
+    setChildren(this.#methodChooser, toggleGroup(t("tool"), options, method.word, (name) => store.setOption(ID, "way", name)),
       button(t("downloadZip"), () => downloadZip("manifests.zip", files())));
   }
 
-  #phase(method: InstallMethod, phase: InstallStep["phase"], title: MessageKey): HTMLElement | null {
+  #renderPhase(method: InstallMethod, phase: InstallStep["phase"], title: MessageKey): HTMLElement | null {
     const steps = method.steps.filter((step) => step.phase === phase);
     if (steps.length === 0) return null;
     const start = method.steps.findIndex((step) => step.phase === phase) + 1;
     return h("section", { "data-phase": phase }, h("h2", {}, this.#context.t(title)),
-      h("ol", { start }, ...steps.map((step) => this.#step(method, step))));
+      h("ol", { start }, ...steps.map((step) => this.#renderStep(method, step))));
   }
 
-  #step(method: InstallMethod, step: InstallStep): HTMLElement {
+  #renderStep(method: InstallMethod, step: InstallStep): HTMLElement {
     const isChinese = this.#context.language === "zh";
     const punctuation = step.text === "" ? (isChinese ? "。" : ".") : isChinese ? "：" : ":";
     const { t } = this.#context;
     const machines = (step.machines ?? []).flatMap(({ node, text }) => [
       h("p", { class: "quiet" }, node === null ? t("onEveryNode") : t("onNode", node)), commandBlock(this.#context, text.trimEnd())]);
     const commands = machines.length > 0 ? machines : step.text === "" ? [] : [commandBlock(this.#context, step.text)];
-    return h("li", {}, h("p", {}, ...prose((isChinese ? step.aboutZh : step.about) + punctuation)), this.#downloadButtons(method, step), ...commands);
+    return h("li", {}, h("p", {}, ...renderInlineCode((isChinese ? step.aboutZh : step.about) + punctuation)), this.#downloadButtons(method, step), ...commands);
   }
 
   /** Returns a download button for each file that this installation step is the first to use. */
   #downloadButtons(method: InstallMethod, step: InstallStep): HTMLElement {
     const { t } = this.#context;
-    const filesIn = ({ about, text }: InstallStep): string[] => (about.includes(APPLICATION) ? about : text).match(FILE_NAME_PATTERN) ?? [];
+    const filesIn = ({ about, text }: InstallStep): string[] => (about.includes(ARGOCD_APPLICATION_FILE) ? about : text).match(FILE_NAME_PATTERN) ?? [];
     const firstUsed = [...new Set(filesIn(step))].filter((name) => method.steps.find((other) => filesIn(other).includes(name)) === step);
     return h("div", { class: "actions" },
       ...firstUsed.map((file) => button(`${t("download")} ${file}`, () => void this.#download(file, step))),
@@ -91,11 +91,11 @@ class InstallView implements TabView {
 
   async #download(file: string, step: InstallStep): Promise<void> {
     const { engine, store } = this.#context;
-    const cluster = clusterOf(store.state);
+    const cluster = toClusterInput(store.state);
     if (file === VALUES_FILE) return download(file, store.state.values);
-    if (file === APPLICATION) return download(file, step.text);
-    if (file.endsWith(".tgz")) return download(file, (await import("./chart")).archive(), "application/gzip");
-    const only = file === SMOKE_TEST ? ["smoke-test"] : [];
+    if (file === ARGOCD_APPLICATION_FILE) return download(file, step.text);
+    if (file.endsWith(".tgz")) return download(file, (await import("./chart")).buildChartArchive(), "application/gzip");
+    const only = file === SMOKE_TEST_FILE ? ["smoke-test"] : [];
     const { output } = await engine.run("render", { cluster, only }, file);
     if (output !== undefined) download(file, output);
   }

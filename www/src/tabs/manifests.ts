@@ -1,10 +1,10 @@
 /** The Manifests tab: the objects grouped by component, and the YAML of one object or of all. */
 
-import { button, fill, h, icon, prose, uniqueId } from "../dom";
+import { button, setChildren, h, icon, renderInlineCode, uniqueId } from "../dom";
 import { Viewer } from "../editor/viewer";
-import type { Rationale, RenderedObject } from "../engine/protocol";
+import type { SettingRationale, RenderedObject } from "../engine/protocol";
 import { download } from "../files";
-import { clusterOf, type Context } from "../page/context";
+import { toClusterInput, type AppContext } from "../page/context";
 import type { Preview, PreviewResult } from "../page/preview";
 import { openRuleDialog } from "../rules/dialog";
 import { copyButton } from "./components";
@@ -17,32 +17,32 @@ export const manifests: Tab = {
   title: "tabManifests",
   mode: "cluster",
   count: ({ result }) => (result?.kind === "manifests" ? result.objects.length : null),
-  make: (context) => new ManifestsView(context),
+  create: (context) => new ManifestsView(context),
 };
 
 type RenderResult = Extract<PreviewResult, { kind: "manifests" }>;
 
 class ManifestsView implements TabView {
   readonly element: HTMLElement;
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #viewer = new Viewer();
-  readonly #tree = h("div", { class: "tree" });
-  readonly #count = h("p", { class: "quiet" });
-  readonly #filter: HTMLInputElement;
+  readonly #objectTree = h("div", { class: "tree" });
+  readonly #countLabel = h("p", { class: "quiet" });
+  readonly #filterInput: HTMLInputElement;
   #result: RenderResult | null = null;
-  #signature = "";
+  #renderedObjectKeys = "";
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
     const { t } = context;
     const id = uniqueId("filter");
-    this.#filter = h("input", { id, type: "search", on: { input: () => this.#renderList() } });
+    this.#filterInput = h("input", { id, type: "search", on: { input: () => this.#renderList() } });
     const actions = h("div", { class: "actions" },
       copyButton(context, () => this.#viewer.text),
       button(t("download"), () => this.#download()),
     );
     const side = h("div", { class: "side" },
-      h("label", { class: "choice", for: id }, t("filter")), this.#filter, this.#count, this.#tree);
+      h("label", { class: "choice", for: id }, t("filter")), this.#filterInput, this.#countLabel, this.#objectTree);
     this.element = h("div", { class: "split-side" }, side, h("div", { class: "output-text" }, actions, this.#viewer.host));
   }
 
@@ -50,49 +50,49 @@ class ManifestsView implements TabView {
     if (preview.result?.kind !== "manifests") return;
     this.#result = preview.result;
     const signature = preview.result.objects.map((object) => `${object.kind}/${object.name}`).join("\n");
-    if (signature !== this.#signature) {
-      this.#signature = signature;
+    if (signature !== this.#renderedObjectKeys) {
+      this.#renderedObjectKeys = signature;
       this.#renderList();
     }
     this.#showSelected();
-    await this.#explain(preview);
+    await this.#showRationales(preview);
   }
 
   destroy(): void {
     this.#viewer.destroy();
   }
 
-  get #selected(): string {
+  get #selectedKey(): string {
     return this.#context.store.option(ID, "object", "");
   }
 
   #renderList(): void {
     const { t } = this.#context;
     const objects = this.#result?.objects ?? [];
-    const query = this.#filter.value.toLowerCase();
+    const query = this.#filterInput.value.toLowerCase();
     const matching = objects.filter((object) => `${object.kind}/${object.name} ${object.component}`.toLowerCase().includes(query));
-    this.#count.textContent = t("objects", matching.length);
-    const all = query === "" ? [this.#row("", t("allObjects"))] : [];
-    const groups = [...groupByComponent(matching)].map(([title, members]) => this.#group(title, members));
-    fill(this.#tree, ...all, ...groups, matching.length === 0 ? h("p", {}, t("filterNone")) : null);
+    this.#countLabel.textContent = t("objects", matching.length);
+    const all = query === "" ? [this.#renderRow("", t("allObjects"))] : [];
+    const groups = [...groupByComponent(matching)].map(([title, members]) => this.#renderGroup(title, members));
+    setChildren(this.#objectTree, ...all, ...groups, matching.length === 0 ? h("p", {}, t("filterNone")) : null);
   }
 
-  #group(title: string, objects: readonly RenderedObject[]): HTMLElement {
-    const rows = objects.map((object) => h("li", {}, this.#row(keyOf(object), object.name, object.kind)));
+  #renderGroup(title: string, objects: readonly RenderedObject[]): HTMLElement {
+    const rows = objects.map((object) => h("li", {}, this.#renderRow(objectKey(object), object.name, object.kind)));
     return h("details", { open: true }, h("summary", {}, title === "shared" ? this.#context.t("shared") : title), h("ul", {}, ...rows));
   }
 
-  #row(key: string, name: string, kind = ""): HTMLElement {
+  #renderRow(key: string, name: string, kind = ""): HTMLElement {
     const label = [h("span", { class: "kind" }, kind), " ", name];
     const row = h("button", { type: "button", class: "row", "data-key": key, on: { click: () => this.#select(key) } }, ...label);
-    if (key === this.#selected) row.setAttribute("aria-current", "true");
+    if (key === this.#selectedKey) row.setAttribute("aria-current", "true");
     return row;
   }
 
   #select(key: string): void {
     this.#context.store.setOption(ID, "object", key);
     // Only highlight the row here. Changing the selection triggers `show`, which updates the YAML viewer.
-    for (const row of this.#tree.querySelectorAll<HTMLElement>(".row")) {
+    for (const row of this.#objectTree.querySelectorAll<HTMLElement>(".row")) {
       if (row.dataset["key"] === key) row.setAttribute("aria-current", "true");
       else row.removeAttribute("aria-current");
     }
@@ -101,50 +101,50 @@ class ManifestsView implements TabView {
   #showSelected(): void {
     if (this.#result === null) return;
     const { t } = this.#context;
-    const object = this.#result.objects.find((candidate) => keyOf(candidate) === this.#selected);
+    const object = this.#result.objects.find((candidate) => objectKey(candidate) === this.#selectedKey);
     const text = object === undefined ? this.#result.output : this.#result.output.slice(object.from, object.to);
-    this.#viewer.show(text, t("manifestLabel", object === undefined ? t("allObjects") : keyOf(object)));
+    this.#viewer.show(text, t("manifestLabel", object === undefined ? t("allObjects") : objectKey(object)));
   }
 
   /** Annotates the lines of the selected object with the reasons for its settings. */
-  async #explain(preview: Preview): Promise<void> {
+  async #showRationales(preview: Preview): Promise<void> {
     const { language, engine } = this.#context;
-    const object = this.#result?.objects.find((candidate) => keyOf(candidate) === this.#selected);
-    if (this.#result === null || object === undefined) return this.#viewer.explain([]);
-    const { reasons = [] } = await engine.run("reasons", { cluster: clusterOf(preview.state), object: keyOf(object) }, ID).catch(() => ({ reasons: [] }));
+    const object = this.#result?.objects.find((candidate) => objectKey(candidate) === this.#selectedKey);
+    if (this.#result === null || object === undefined) return this.#viewer.showNotes([]);
+    const { reasons = [] } = await engine.run("reasons", { cluster: toClusterInput(preview.state), object: objectKey(object) }, ID).catch(() => ({ reasons: [] }));
     // The selection may have changed during the request.
-    if (keyOf(object) !== this.#selected) return;
+    if (objectKey(object) !== this.#selectedKey) return;
     // Skip the first two lines in the viewer: the document separator and the comment that names the template.
     const headerLength = this.#viewer.text.indexOf("\n", this.#viewer.text.indexOf("\n") + 1) + 1;
-    this.#viewer.explain(reasons.map((reason) => ({
-      at: headerLength + reason.from,
+    this.#viewer.showNotes(reasons.map((reason) => ({
+      offset: headerLength + reason.from,
       key: `${language} ${reason.text}`,
-      make: () => this.#renderRationale(reason),
+      create: () => this.#renderRationale(reason),
     })));
   }
 
-  #renderRationale({ text, textZh, rule }: Rationale): HTMLElement {
+  #renderRationale({ text, textZh, rule }: SettingRationale): HTMLElement {
     const { t, language } = this.#context;
     const ruleButton = rule === undefined ? null : button(rule, () => void openRuleDialog(this.#context, rule), { "aria-haspopup": "dialog", title: t("rulePage", rule) });
-    return h("article", { class: "note info short" }, icon("info"), h("p", {}, ...prose(language === "zh" ? textZh : text)), h("div", { class: "do" }, ruleButton));
+    return h("article", { class: "note info short" }, icon("info"), h("p", {}, ...renderInlineCode(language === "zh" ? textZh : text)), h("div", { class: "do" }, ruleButton));
   }
 
   #download(): void {
-    const object = this.#result?.objects.find((candidate) => keyOf(candidate) === this.#selected);
-    download(object === undefined ? "manifests.yaml" : fileNameOf(object), this.#viewer.text);
+    const object = this.#result?.objects.find((candidate) => objectKey(candidate) === this.#selectedKey);
+    download(object === undefined ? "manifests.yaml" : objectFileName(object), this.#viewer.text);
   }
 }
 
 /** Returns one file for each object. */
-export function filesOf({ objects, output }: RenderResult): { name: string; text: string }[] {
-  return objects.map((object) => ({ name: fileNameOf(object), text: output.slice(object.from, object.to) }));
+export function toObjectFiles({ objects, output }: RenderResult): { name: string; text: string }[] {
+  return objects.map((object) => ({ name: objectFileName(object), text: output.slice(object.from, object.to) }));
 }
 
-function keyOf(object: RenderedObject): string {
+function objectKey(object: RenderedObject): string {
   return `${object.kind}/${object.name}`;
 }
 
-function fileNameOf(object: RenderedObject): string {
+function objectFileName(object: RenderedObject): string {
   return `${object.kind.toLowerCase()}-${object.name}.yaml`;
 }
 

@@ -1,15 +1,15 @@
 /** The Map tab: the cluster's topology, client access, findings and failure simulation. */
 
-import { button, fill, h, prose } from "../dom";
+import { button, setChildren, h, renderInlineCode } from "../dom";
 import type { Finding } from "../engine/protocol";
 import { Diagram, type MapItem } from "../map/diagram";
 import { hasExampleNodes } from "../nodes/examples";
 import { NodesForm } from "../nodes/form";
-import { setTooltip } from "../notes/note";
-import { clusterOf, reveal, inputFileOf, type Context } from "../page/context";
+import { setFindingsTooltip } from "../notes/note";
+import { toClusterInput, revealInEditor, currentInputFile, type AppContext } from "../page/context";
 import type { Preview } from "../page/preview";
 import { renderFindings } from "./findings";
-import { FailurePanel } from "./failures";
+import { FailureSimulationPanel } from "./failures";
 import type { Tab, TabView } from "./tab";
 
 export const map: Tab = {
@@ -17,37 +17,37 @@ export const map: Tab = {
   title: "tabMap",
   mode: "both",
   count: ({ findings, result }) => (result?.kind === "stream" ? findings.length : null),
-  make: (context) => new MapView(context),
+  create: (context) => new MapView(context),
 };
 
 class MapView implements TabView {
   readonly element = h("div", { class: "map-view" });
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #diagram: Diagram;
-  readonly #failures: FailurePanel;
+  readonly #failurePanel: FailureSimulationPanel;
   readonly #details = h("section", { class: "left" });
-  readonly #nodes: NodesForm;
+  readonly #nodesForm: NodesForm;
   #preview: Preview | null = null;
-  #visited: Finding | undefined;
+  #lastRevealedFinding: Finding | undefined;
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
-    this.#diagram = new Diagram(context.engine, context.language, (item) => this.#onActivate(item), (title, item) => setTooltip(context.language, title, this.#findingsAt(item)));
-    this.#failures = new FailurePanel(context);
-    this.#nodes = new NodesForm(context);
-    this.element.append(this.#nodes.element, this.#failures.banner, this.#diagram.host, h("div", { class: "below" }, this.#failures.element, this.#details));
+    this.#diagram = new Diagram(context.engine, context.language, (item) => this.#onActivate(item), (title, item) => setFindingsTooltip(context.language, title, this.#findingsAt(item)));
+    this.#failurePanel = new FailureSimulationPanel(context);
+    this.#nodesForm = new NodesForm(context);
+    this.element.append(this.#nodesForm.element, this.#failurePanel.banner, this.#diagram.host, h("div", { class: "below" }, this.#failurePanel.element, this.#details));
   }
 
   async show(preview: Preview): Promise<void> {
     this.#preview = preview;
     const { state, result } = preview;
     const isPostRender = result?.kind === "stream";
-    const subject = isPostRender ? { files: [inputFileOf(state)] } : { cluster: clusterOf(state), examples: hasExampleNodes(this.#context.store.state) };
-    const [response] = await Promise.all([this.#diagram.show(subject, this.#failures.down), isPostRender ? null : this.#showSteps(preview)]);
-    this.#nodes.show(this.#context.store.state);
-    this.#failures.show(response, this.#diagram);
+    const input = isPostRender ? { files: [currentInputFile(state)] } : { cluster: toClusterInput(state), examples: hasExampleNodes(this.#context.store.state) };
+    const [response] = await Promise.all([this.#diagram.show(input, this.#failurePanel.failedNames), isPostRender ? null : this.#showPrerequisites(preview)]);
+    this.#nodesForm.show(this.#context.store.state);
+    this.#failurePanel.show(response, this.#diagram);
     this.element.classList.toggle("of-manifests", isPostRender);
-    if (isPostRender) fill(this.#details, h("h2", {}, this.#context.t("tabFindings")), ...renderFindings(this.#context, preview.findings, result));
+    if (isPostRender) setChildren(this.#details, h("h2", {}, this.#context.t("tabFindings")), ...renderFindings(this.#context, preview.findings, result));
   }
 
   destroy(): void {
@@ -55,13 +55,13 @@ class MapView implements TabView {
   }
 
   /** Shows the prerequisite steps of the installation. */
-  async #showSteps({ state }: Preview): Promise<void> {
+  async #showPrerequisites({ state }: Preview): Promise<void> {
     const { engine, store, language, t } = this.#context;
-    const { ways = [] } = await engine.run("commands", { cluster: clusterOf(state) }, "commands");
+    const { ways = [] } = await engine.run("commands", { cluster: toClusterInput(state) }, "commands");
     const before = ways[0]?.steps.filter((step) => step.phase === "before") ?? [];
-    const items = before.map((step) => h("li", {}, h("span", {}, ...prose(language === "zh" ? step.aboutZh : step.about))));
-    if (items.length === 0) return fill(this.#details);
-    fill(this.#details, h("h2", {}, t("leftToDo")), h("ol", {}, ...items), button(t("allSteps"), () => store.update({ tab: "install" }), { class: "link" }));
+    const items = before.map((step) => h("li", {}, h("span", {}, ...renderInlineCode(language === "zh" ? step.aboutZh : step.about))));
+    if (items.length === 0) return setChildren(this.#details);
+    setChildren(this.#details, h("h2", {}, t("leftToDo")), h("ol", {}, ...items), button(t("allSteps"), () => store.update({ tab: "install" }), { class: "link" }));
   }
 
   /** Returns the findings that a badge on the map counts, in the order in which the badge lists them. */
@@ -73,8 +73,8 @@ class MapView implements TabView {
   /** Selects the next finding of a map badge in the editor. Repeated clicks cycle through the badge's findings. */
   #revealNextFinding(badge: MapItem): void {
     const all = this.#findingsAt(badge);
-    this.#visited = all[(all.findIndex((finding) => finding === this.#visited) + 1) % all.length];
-    reveal(this.#context, this.#visited ?? {});
+    this.#lastRevealedFinding = all[(all.findIndex((finding) => finding === this.#lastRevealedFinding) + 1) % all.length];
+    revealInEditor(this.#context, this.#lastRevealedFinding ?? {});
   }
 
   #onActivate(item: MapItem): void {
@@ -82,7 +82,7 @@ class MapView implements TabView {
     const { store } = this.#context;
     const isPostRender = store.state.mode === "post-render";
     if (kind === "node") {
-      this.#failures.toggle(name);
+      this.#failurePanel.toggleFailure(name);
     } else if (kind === "pod") {
       if (isPostRender) this.#revealWorkload(name);
       else this.#openWorkload(name);
@@ -109,7 +109,7 @@ class MapView implements TabView {
   #revealWorkload(pod: string): void {
     const { stream } = this.#context.store.state;
     const line = [...stream.matchAll(/^[ \t-]*name: *["']?([\w.-]+)["']? *$/gm)].find(([, name = ""]) => workloadNames(pod).includes(name));
-    if (line !== undefined) reveal(this.#context, { from: line.index, to: line.index + line[0].length });
+    if (line !== undefined) revealInEditor(this.#context, { from: line.index, to: line.index + line[0].length });
   }
 }
 

@@ -1,10 +1,10 @@
 /** The Plan tab: like `rmq plan`, reports how changing from the earlier values (the baseline) affects a cluster. */
 
-import { button, fill, h, prose } from "../dom";
+import { button, setChildren, h, renderInlineCode } from "../dom";
 import { DiffView } from "../editor/diff";
 import { Viewer } from "../editor/viewer";
 import type { MessageKey } from "../i18n/index";
-import { VALUES_FILE, type Context } from "../page/context";
+import { VALUES_FILE, type AppContext } from "../page/context";
 import { MANIFEST_PATTERN } from "../page/detect";
 import { FilePicker } from "../page/file-picker";
 import type { Preview } from "../page/preview";
@@ -12,9 +12,9 @@ import type { Baseline } from "../state/state";
 import { OutputView } from "./components";
 import type { Tab, TabView } from "./tab";
 
-export const plan: Tab = { id: "plan", title: "tabPlan", mode: "cluster", make: (context) => new PlanView(context) };
+export const plan: Tab = { id: "plan", title: "tabPlan", mode: "cluster", create: (context) => new PlanView(context) };
 
-const ORIGINS: Record<Baseline["origin"], MessageKey> = {
+const ORIGIN_LABELS: Record<Baseline["origin"], MessageKey> = {
   example: "baselineExample",
   questions: "baselineQuestions",
   file: "baselineFile",
@@ -26,7 +26,7 @@ const ORIGINS: Record<Baseline["origin"], MessageKey> = {
 
 class PlanView implements TabView {
   readonly element: HTMLElement;
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #output: OutputView;
   readonly #origin = h("strong", { class: "origin" });
   readonly #title = h("h2", {});
@@ -34,16 +34,16 @@ class PlanView implements TabView {
   readonly #diff = new DiffView();
   readonly #viewer = new Viewer();
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     const { t, store } = context;
     this.#context = context;
     this.#output = new OutputView(context);
     const picker = new FilePicker(context, (text, file) => store.update({ baseline: { text, origin: "file", file } }));
     const reset = button(t("planNow"), () => store.update({ baseline: { text: store.state.values, origin: "editor" } }));
     this.element = h("div", { class: "sheet plan" },
-      h("p", {}, this.#origin), h("p", { class: "quiet" }, ...prose(t("planHelp"))),
+      h("p", {}, this.#origin), h("p", { class: "quiet" }, ...renderInlineCode(t("planHelp"))),
       h("div", { class: "actions" }, reset, picker.element), picker.error, this.#output.element, this.#title, this.#container);
-    picker.dropOn(this.element);
+    picker.acceptDropsOn(this.element);
   }
 
   async show({ state: { values, name, namespace } }: Preview): Promise<void> {
@@ -70,12 +70,12 @@ class PlanView implements TabView {
   /** Shows a diff from the earlier values to the current values. Manifests and unchanged values get no diff. */
   #showBaseline({ text, origin, file = "" }: Baseline, values: string): void {
     const { t } = this.#context;
-    this.#origin.textContent = t(ORIGINS[origin], file);
+    this.#origin.textContent = t(ORIGIN_LABELS[origin], file);
     const isDiff = text !== values && !MANIFEST_PATTERN.test(text);
     const title = t(isDiff ? "baselineDiff" : "baseline");
     const { host } = isDiff ? this.#diff : this.#viewer;
     this.#title.textContent = title;
-    if (this.#container.firstElementChild !== host) fill(this.#container, host);
+    if (this.#container.firstElementChild !== host) setChildren(this.#container, host);
     if (isDiff) this.#diff.show(text, values, title);
     else this.#viewer.show(text, title);
   }

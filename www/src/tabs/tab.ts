@@ -1,7 +1,7 @@
 /** The interfaces that each result tab implements. */
 
 import type { MessageKey } from "../i18n/index";
-import type { Context } from "../page/context";
+import type { AppContext } from "../page/context";
 import type { Preview } from "../page/preview";
 import type { Mode } from "../state/state";
 
@@ -10,10 +10,10 @@ export interface Tab {
   title: MessageKey;
   mode: Mode | "both";
   /** Whether the tab is styled as the primary action. */
-  isMain?: boolean;
+  isPrimary?: boolean;
   /** The number to show next to the tab's title. */
   count?(preview: Preview): number | null;
-  make(context: Context): TabView;
+  create(context: AppContext): TabView;
 }
 
 export interface TabView {

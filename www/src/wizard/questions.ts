@@ -3,15 +3,20 @@
 import type { MessageKey } from "../i18n/index";
 import { EXAMPLE_DOMAIN } from "../nodes/examples";
 
-export interface Choices {
+export interface RadioAnswers {
+  /** Whether a node failure may lose messages. `trial` is a minimal cluster for one machine. */
   loss: "no" | "yes" | "trial";
+  /** How clients connect: from inside Kubernetes, through node ports, or through load balancers. */
   clients: "inside" | "nodes" | "balancers";
+  /** Where brokers store messages: in PVCs of the default StorageClass, or on local disks. */
   data: "claim" | "local";
+  /** The client protocol: `classic` is Remoting only, and `any` adds a proxy for gRPC clients. */
   library: "classic" | "any";
+  /** Whether ACL is enabled. */
   accounts: "no" | "yes";
 }
 
-export interface Answers extends Choices {
+export interface Answers extends RadioAnswers {
   /** The ExternalDNS domain of the load balancers; empty without ExternalDNS. */
   domain: string;
 }
@@ -20,10 +25,10 @@ export const DEFAULT_ANSWERS: Readonly<Answers> = {
   loss: "no", clients: "inside", data: "claim", library: "classic", accounts: "no", domain: EXAMPLE_DOMAIN,
 };
 
-interface Question<K extends keyof Choices> {
+interface Question<K extends keyof RadioAnswers> {
   id: K;
   title: MessageKey;
-  answers: readonly { value: Choices[K]; label: MessageKey }[];
+  answers: readonly { value: RadioAnswers[K]; label: MessageKey }[];
 }
 
 export const QUESTIONS: readonly [

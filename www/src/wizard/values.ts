@@ -5,7 +5,7 @@ import { exampleNodes } from "../nodes/examples";
 import { QUESTIONS, applyConstraints, type Answers } from "./questions";
 
 /** One line of YAML, or false to leave it out. */
-type Line = string | false;
+type YamlLine = string | false;
 
 const PROXY_SERVICES = { inside: "ClusterIP", nodes: "NodePort", balancers: "LoadBalancer" };
 
@@ -17,19 +17,19 @@ export function generateValues(selected: Answers, t: Translate): string {
   const sections = [
     // Pin `mode` and `version`, because a later rmq can have other defaults.
     [...header, `mode: ${answers.loss === "no" ? "controller" : "standalone"}`, "version: 5.5.0"],
-    nodes(answers, t), external(answers, t), broker(answers), proxy(answers, t), accounts(answers), trial(answers),
+    nodesSection(answers, t), externalSection(answers, t), brokerSection(answers), proxySection(answers, t), aclSection(answers), trialSection(answers),
   ];
   const blocks = sections.map((lines) => lines.filter((line) => line !== false).map((line) => `${line}\n`).join(""));
   return blocks.filter((text) => text !== "").join("\n");
 }
 
-function nodes({ loss, clients, data }: Answers, t: Translate): Line[] {
+function nodesSection({ loss, clients, data }: Answers, t: Translate): YamlLine[] {
   if (data !== "local") return [];
-  const entries = exampleNodes(loss === "no" ? 3 : 1).flatMap(({ name, address }): Line[] => [`- name: ${name}`, clients === "nodes" && `  address: ${address}`]);
+  const entries = exampleNodes(loss === "no" ? 3 : 1).flatMap(({ name, address }): YamlLine[] => [`- name: ${name}`, clients === "nodes" && `  address: ${address}`]);
   return [`# ${t("commentNodes")}`, "nodes:", ...entries];
 }
 
-function external({ clients, domain }: Answers, t: Translate): Line[] {
+function externalSection({ clients, domain }: Answers, t: Translate): YamlLine[] {
   if (clients === "inside") return [];
   if (clients === "nodes") return ["external:", "  type: nodePort", "  advertise: address"];
   const name = domain.trim();
@@ -37,15 +37,15 @@ function external({ clients, domain }: Answers, t: Translate): Line[] {
   return ["external:", "  type: loadBalancer", name !== "" && `  # ${t("commentDomain")}`, name !== "" && `  domain: ${scalar}`];
 }
 
-function broker({ loss, data }: Answers): Line[] {
+function brokerSection({ loss, data }: Answers): YamlLine[] {
   const isTrial = loss === "trial";
   if (!isTrial && data !== "local") return [];
-  const small = ["  jvm: {heap: 256Mi, direct: 320Mi}", "  resources:", "    requests: {cpu: 100m, memory: 512Mi}", "    limits: {memory: 1Gi}"];
-  return ["broker:", ...(isTrial ? small : []), "  persistence:", data === "local" && "    type: local", isTrial && "    size: 3Gi"];
+  const trialResources = ["  jvm: {heap: 256Mi, direct: 320Mi}", "  resources:", "    requests: {cpu: 100m, memory: 512Mi}", "    limits: {memory: 1Gi}"];
+  return ["broker:", ...(isTrial ? trialResources : []), "  persistence:", data === "local" && "    type: local", isTrial && "    size: 3Gi"];
 }
 
 /** Returns the `proxy` values for gRPC clients. Remoting clients bypass the proxy, as some fail through it. */
-function proxy({ loss, clients, library }: Answers, t: Translate): Line[] {
+function proxySection({ loss, clients, library }: Answers, t: Translate): YamlLine[] {
   if (library === "classic") return [];
   return [
     clients === "nodes" && loss === "no" && `# ${t("commentProxy")}`,
@@ -53,7 +53,7 @@ function proxy({ loss, clients, library }: Answers, t: Translate): Line[] {
   ];
 }
 
-function accounts({ accounts: enabled }: Answers): Line[] {
+function aclSection({ accounts: enabled }: Answers): YamlLine[] {
   if (enabled === "no") return [];
   return [
     "acl:", "  enabled: true", "  adminSecret: rocketmq-admin", "  users:", "  - name: orders", "    secret: orders-account", "    rules:",
@@ -62,6 +62,6 @@ function accounts({ accounts: enabled }: Answers): Line[] {
 }
 
 /** Returns the values of a minimal trial cluster. Two name servers avoid lint rule RMQ201, and can share a node. */
-function trial({ loss }: Answers): Line[] {
+function trialSection({ loss }: Answers): YamlLine[] {
   return loss === "trial" ? ["namesrv:", "  replicas: 2", "  jvm: {heap: 128Mi}", "", "console:", "  enabled: false"] : [];
 }

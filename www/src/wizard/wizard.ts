@@ -4,40 +4,40 @@ import { button, h, uniqueId } from "../dom";
 import { EngineError } from "../engine/engine";
 import { Diagram } from "../map/diagram";
 import { exampleNodesSignature } from "../nodes/examples";
-import { VALUES_FILE, type Context } from "../page/context";
+import { VALUES_FILE, type AppContext } from "../page/context";
 import { generateValues } from "./values";
 import { needsLocalDisks, QUESTIONS, applyConstraints, type Answers } from "./questions";
 
 export interface WizardCallbacks {
-  done(values: string): void;
-  cancel(): void;
+  onSubmit(values: string): void;
+  onCancel(): void;
 }
 
 export class Wizard {
   readonly element: HTMLElement;
   readonly #answers: Answers;
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #diagram: Diagram;
   readonly #form: HTMLFormElement;
-  readonly #domain: HTMLElement;
+  readonly #domainField: HTMLElement;
   readonly #localDiskHint: HTMLElement;
 
-  constructor(context: Context, answers: Answers, callbacks: WizardCallbacks) {
+  constructor(context: AppContext, answers: Answers, callbacks: WizardCallbacks) {
     this.#answers = answers;
     this.#context = context;
     const { t, engine, language } = context;
     const title = uniqueId("start");
-    const done = () => callbacks.done(generateValues(answers, t));
+    const onSubmit = () => callbacks.onSubmit(generateValues(answers, t));
     const submit = (event: Event) => {
       event.preventDefault();
-      done();
+      onSubmit();
     };
-    this.#diagram = new Diagram(engine, language, done);
-    this.#domain = this.#domainField();
+    this.#diagram = new Diagram(engine, language, onSubmit);
+    this.#domainField = this.#renderDomainField();
     this.#localDiskHint = h("p", { class: "quiet follow-up" }, t("startDataForced"));
     this.#form = h("form", { "aria-labelledby": title, on: { submit, change: () => void this.#update() } },
-      ...QUESTIONS.map((question) => this.#question(question)),
-      h("div", { class: "choosers" }, h("button", { type: "submit", class: "main" }, t("startGo")), button(t("cancel"), callbacks.cancel)));
+      ...QUESTIONS.map((question) => this.#renderQuestion(question)),
+      h("div", { class: "choosers" }, h("button", { type: "submit", class: "main" }, t("startGo")), button(t("cancel"), callbacks.onCancel)));
     this.element = h("div", { class: "start-split", tabindex: -1 },
       h("div", { class: "questions" }, h("header", {}, h("h2", { id: title }, t("startTitle")), h("p", { class: "quiet" }, t("tagline"))), this.#form),
       h("section", { class: "map-view", "aria-label": t("tabMap") }, this.#diagram.host));
@@ -52,7 +52,7 @@ export class Wizard {
       radio.disabled = radio.name === "data" && !radio.checked && needsLocalDisks(answers);
     }
     this.#localDiskHint.hidden = !needsLocalDisks(answers);
-    this.#domain.hidden = answers.clients !== "balancers";
+    this.#domainField.hidden = answers.clients !== "balancers";
     const text = generateValues(answers, this.#context.t);
     try {
       await this.#diagram.show({ cluster: { values: [{ name: VALUES_FILE, text }] }, examples: exampleNodesSignature(text) !== "" });
@@ -62,16 +62,16 @@ export class Wizard {
     }
   }
 
-  #question({ id, title, answers }: (typeof QUESTIONS)[number]): HTMLElement {
+  #renderQuestion({ id, title, answers }: (typeof QUESTIONS)[number]): HTMLElement {
     const { t } = this.#context;
     const radios = answers.map(({ value, label }) => {
       const radio = h("input", { type: "radio", name: id, value, on: { change: () => Object.assign(this.#answers, { [id]: value }) } });
       return h("label", { class: "answer" }, radio, h("span", {}, t(label)));
     });
-    return h("fieldset", {}, h("legend", {}, t(title)), ...radios, id === "clients" && this.#domain, id === "data" && this.#localDiskHint);
+    return h("fieldset", {}, h("legend", {}, t(title)), ...radios, id === "clients" && this.#domainField, id === "data" && this.#localDiskHint);
   }
 
-  #domainField(): HTMLElement {
+  #renderDomainField(): HTMLElement {
     const { t } = this.#context;
     const id = uniqueId("domain");
     const input: HTMLInputElement = h("input", {

@@ -1,9 +1,9 @@
 /** CoreDNS config for the broker names: a snippet, a distribution's manifest, or a merge into the user's Corefile. */
 
-import { checkbox, fill, h, select, uniqueId } from "../../dom";
+import { checkbox, setChildren, h, labelledSelect, uniqueId } from "../../dom";
 import { DiffView } from "../../editor/diff";
-import type { Choices, Response } from "../../engine/protocol";
-import { clusterOf, type Context } from "../../page/context";
+import type { SelectorOptions, Response } from "../../engine/protocol";
+import { toClusterInput, type AppContext } from "../../page/context";
 import type { Preview } from "../../page/preview";
 import { additionalFindings, OutputView } from "../components";
 import type { TabView } from "../tab";
@@ -13,39 +13,39 @@ const COREFILE = "Corefile";
 
 export class CorednsView implements TabView {
   readonly element = h("div", { class: "column" });
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #controls = h("div", { class: "choosers" });
   readonly #output: OutputView;
   readonly #diff = new DiffView();
-  readonly #merge: HTMLElement;
-  readonly #corefile: HTMLTextAreaElement;
-  #choices: Choices | null = null;
+  readonly #mergeSection: HTMLElement;
+  readonly #corefileInput: HTMLTextAreaElement;
+  #choices: SelectorOptions | null = null;
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
     const { t } = context;
     this.#output = new OutputView(context);
     const id = uniqueId("corefile");
-    this.#corefile = h("textarea", { id, rows: 8, spellcheck: "false", "aria-describedby": `${id}-hint`, on: { input: () => this.#setOption("corefile", this.#corefile.value) } });
-    this.#corefile.value = this.#option("corefile", "");
-    this.#merge = h("div", { class: "column merge" },
-      h("label", { for: id }, t("corefile")), h("p", { class: "quiet", id: `${id}-hint` }, t("corefileHint")), this.#corefile,
+    this.#corefileInput = h("textarea", { id, rows: 8, spellcheck: "false", "aria-describedby": `${id}-hint`, on: { input: () => this.#setOption("corefile", this.#corefileInput.value) } });
+    this.#corefileInput.value = this.#option("corefile", "");
+    this.#mergeSection = h("div", { class: "column merge" },
+      h("label", { for: id }, t("corefile")), h("p", { class: "quiet", id: `${id}-hint` }, t("corefileHint")), this.#corefileInput,
       checkbox(t("remove"), this.#option("job", "put") === "remove", (on) => this.#setOption("job", on ? "remove" : "put")),
       h("h2", {}, t("diff")), this.#diff.host, h("h2", {}, t("merged")));
-    this.element.append(this.#controls, this.#merge, this.#output.element);
+    this.element.append(this.#controls, this.#mergeSection, this.#output.element);
   }
 
   async show(preview: Preview): Promise<void> {
     if (this.#choices === null) {
       const choices = await this.#context.engine.run("choices", {});
-      this.#choices = choices as Choices;
+      this.#choices = choices as SelectorOptions;
       this.#renderControls(this.#choices);
     }
     const target = this.#option("what", "snippet");
-    this.#merge.hidden = target !== "merge";
+    this.#mergeSection.hidden = target !== "merge";
     if (target === "merge") await this.#showMerge(preview);
     else if (target === "snippet") await this.#showSnippet(preview);
-    else await this.#showCustom(preview, target);
+    else await this.#showDistributionConfig(preview, target);
   }
 
   destroy(): void {
@@ -53,7 +53,7 @@ export class CorednsView implements TabView {
     this.#diff.destroy();
   }
 
-  #renderControls(choices: Choices): void {
+  #renderControls(choices: SelectorOptions): void {
     const { t } = this.#context;
     const descriptions = { hosts: "strategyHosts", zone: "strategyZone", rewrite: "strategyRewrite" } as const;
     const title = (name: string) => (name in descriptions ? `${name}: ${t(descriptions[name as keyof typeof descriptions])}` : name);
@@ -64,9 +64,9 @@ export class CorednsView implements TabView {
     ];
     const strategies = choices.strategies.map((name) => ({ value: name, label: title(name) }));
     strategies.unshift({ value: "", label: t("strategyOfValues") });
-    fill(this.#controls,
-      select(t("what"), targets, this.#option("what", "snippet"), (value) => this.#setOption("what", value)),
-      select(t("strategy"), strategies, this.#option("strategy", ""), (value) => this.#setOption("strategy", value)),
+    setChildren(this.#controls,
+      labelledSelect(t("what"), targets, this.#option("what", "snippet"), (value) => this.#setOption("what", value)),
+      labelledSelect(t("strategy"), strategies, this.#option("strategy", ""), (value) => this.#setOption("strategy", value)),
       checkbox(t("nodeLocal"), this.#option("nodeLocal", "") === "yes", (on) => this.#setOption("nodeLocal", on ? "yes" : "")));
   }
 
@@ -86,13 +86,13 @@ export class CorednsView implements TabView {
 
   async #showSnippet(preview: Preview): Promise<void> {
     const { engine, language } = this.#context;
-    const response = await engine.run("coredns", { cluster: clusterOf(preview.state), ...this.#strategy, language }, ID);
+    const response = await engine.run("coredns", { cluster: toClusterInput(preview.state), ...this.#strategy, language }, ID);
     this.#showOutput(preview, response, "rmq.Corefile");
   }
 
-  async #showCustom(preview: Preview, distribution: string): Promise<void> {
+  async #showDistributionConfig(preview: Preview, distribution: string): Promise<void> {
     const request = {
-      cluster: clusterOf(preview.state),
+      cluster: toClusterInput(preview.state),
       distribution,
       ...this.#strategy,
       nodeLocal: this.#option("nodeLocal", "") === "yes",
@@ -105,7 +105,7 @@ export class CorednsView implements TabView {
 
   async #showMerge(preview: Preview): Promise<void> {
     const { t } = this.#context;
-    const text = this.#corefile.value;
+    const text = this.#corefileInput.value;
     if (text.trim() === "") {
       this.#diff.show("", t("corefileEmpty"), t("diff"));
       this.#output.show(undefined, t("merged"), COREFILE);
@@ -114,7 +114,7 @@ export class CorednsView implements TabView {
     const requested = this.#option("job", "put") as "put" | "remove";
     const job = requested === "put" && this.#option("nodeLocal", "") === "yes" ? "nodelocaldns" : requested;
     const strategy = job === "put" ? this.#strategy : {};
-    const request = { cluster: clusterOf(preview.state), file: { name: COREFILE, text }, job, ...strategy } as const;
+    const request = { cluster: toClusterInput(preview.state), file: { name: COREFILE, text }, job, ...strategy } as const;
     const response = await this.#context.engine.run("corednsMerge", request, ID);
     const { before, after } = response;
     this.#diff.show(before ?? "", after ?? "", t("diff"));

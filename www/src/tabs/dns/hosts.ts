@@ -1,8 +1,8 @@
 /** Hosts file entries that resolve the broker names on machines outside Kubernetes. */
 
-import { checkbox, fill, h, select } from "../../dom";
-import type { Choices } from "../../engine/protocol";
-import { clusterOf, type Context } from "../../page/context";
+import { checkbox, setChildren, h, labelledSelect } from "../../dom";
+import type { SelectorOptions } from "../../engine/protocol";
+import { toClusterInput, type AppContext } from "../../page/context";
 import type { Preview } from "../../page/preview";
 import { additionalFindings, OutputView } from "../components";
 import type { TabView } from "../tab";
@@ -11,11 +11,11 @@ const ID = "hosts";
 
 export class HostsView implements TabView {
   readonly element = h("div", { class: "column" });
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #controls = h("div", { class: "choosers" });
   readonly #output: OutputView;
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
     this.#output = new OutputView(context);
     this.element.append(this.#controls, this.#output.element);
@@ -23,8 +23,8 @@ export class HostsView implements TabView {
 
   async show(preview: Preview): Promise<void> {
     const { engine, store, t } = this.#context;
-    if (!this.#controls.hasChildNodes()) this.#renderControls((await engine.run("choices", {})) as Choices);
-    const request = { cluster: clusterOf(preview.state), os: store.option(ID, "os", "linux"), block: store.option(ID, "block", "") === "yes" };
+    if (!this.#controls.hasChildNodes()) this.#renderControls((await engine.run("choices", {})) as SelectorOptions);
+    const request = { cluster: toClusterInput(preview.state), os: store.option(ID, "os", "linux"), block: store.option(ID, "block", "") === "yes" };
     const response = await engine.run("hosts", request, ID);
     this.#output.show(response.output, t("hostsFile"), "hosts", additionalFindings(response.diagnostics, preview.findings), "plain");
   }
@@ -33,11 +33,11 @@ export class HostsView implements TabView {
     this.#output.destroy();
   }
 
-  #renderControls({ systems }: Choices): void {
+  #renderControls({ systems }: SelectorOptions): void {
     const { t, store } = this.#context;
     const options = systems.map((system) => ({ value: system, label: system }));
-    fill(this.#controls,
-      select(t("system"), options, store.option(ID, "os", "linux"), (value) => store.setOption(ID, "os", value)),
+    setChildren(this.#controls,
+      labelledSelect(t("system"), options, store.option(ID, "os", "linux"), (value) => store.setOption(ID, "os", value)),
       checkbox(t("block"), store.option(ID, "block", "") === "yes", (on) => store.setOption(ID, "block", on ? "yes" : "")));
   }
 }

@@ -1,63 +1,63 @@
 /** The CoreDNS tab: resolves the advertised broker names in the cluster DNS and on external machines. */
 
-import { fill, h, toggle } from "../../dom";
+import { setChildren, h, toggleGroup } from "../../dom";
 import { NodesForm } from "../../nodes/form";
-import { clusterOf, type Context } from "../../page/context";
+import { toClusterInput, type AppContext } from "../../page/context";
 import type { Preview } from "../../page/preview";
 import type { Tab, TabView } from "../tab";
 import { CorednsView } from "./coredns";
 import { HostsView } from "./hosts";
-import { NoNamesView } from "./no-names";
+import { NoDnsEntriesView } from "./no-names";
 
 const ID = "dns";
-const NOTHING_TO_RESOLVE = "RMQ029";
+const NO_DNS_ENTRIES_CODE = "RMQ029";
 
-export const dns: Tab = { id: ID, title: "tabDns", mode: "cluster", make: (context) => new DnsView(context) };
+export const dns: Tab = { id: ID, title: "tabDns", mode: "cluster", create: (context) => new DnsView(context) };
 
 class DnsView implements TabView {
   readonly element = h("div", { class: "column" });
-  readonly #context: Context;
-  readonly #coredns: CorednsView;
-  readonly #hosts: HostsView;
-  readonly #noNames: NoNamesView;
-  readonly #nodes: NodesForm;
-  readonly #names: HTMLElement;
+  readonly #context: AppContext;
+  readonly #corednsView: CorednsView;
+  readonly #hostsView: HostsView;
+  readonly #noEntriesView: NoDnsEntriesView;
+  readonly #nodesForm: NodesForm;
+  readonly #entriesSection: HTMLElement;
   readonly #container = h("div", { class: "column" });
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
-    this.#coredns = new CorednsView(context);
-    this.#hosts = new HostsView(context);
-    this.#noNames = new NoNamesView(context);
-    this.#nodes = new NodesForm(context);
+    this.#corednsView = new CorednsView(context);
+    this.#hostsView = new HostsView(context);
+    this.#noEntriesView = new NoDnsEntriesView(context);
+    this.#nodesForm = new NodesForm(context);
     const { t, store } = context;
     const options = [{ value: "coredns", label: t("coredns") }, { value: "hosts", label: t("machines") }];
-    const chooser = toggle(t("dnsWhere"), options, this.#target, (value) => store.setOption(ID, "where", value));
-    this.#names = h("div", { class: "column", hidden: true }, h("div", { class: "choosers" }, chooser), this.#container, this.#nodes.element);
-    this.#noNames.element.hidden = true;
-    this.element.append(this.#names, this.#noNames.element);
+    const chooser = toggleGroup(t("dnsWhere"), options, this.#selectedResolver, (value) => store.setOption(ID, "where", value));
+    this.#entriesSection = h("div", { class: "column", hidden: true }, h("div", { class: "choosers" }, chooser), this.#container, this.#nodesForm.element);
+    this.#noEntriesView.element.hidden = true;
+    this.element.append(this.#entriesSection, this.#noEntriesView.element);
   }
 
-  get #target(): string {
+  get #selectedResolver(): string {
     return this.#context.store.option(ID, "where", "coredns");
   }
 
   async show(preview: Preview): Promise<void> {
     const { engine, language, store } = this.#context;
-    const { diagnostics } = await engine.run("coredns", { cluster: clusterOf(preview.state), language }, ID);
-    const hasNames = diagnostics.every(({ code }) => code !== NOTHING_TO_RESOLVE);
-    if (!hasNames) await this.#noNames.show(preview.state.values);
-    this.#names.hidden = !hasNames;
-    this.#noNames.element.hidden = hasNames;
-    if (!hasNames) return;
-    this.#nodes.show(store.state);
-    const view = this.#target === "hosts" ? this.#hosts : this.#coredns;
-    if (this.#container.firstElementChild !== view.element) fill(this.#container, view.element);
+    const { diagnostics } = await engine.run("coredns", { cluster: toClusterInput(preview.state), language }, ID);
+    const needsDnsEntries = diagnostics.every(({ code }) => code !== NO_DNS_ENTRIES_CODE);
+    if (!needsDnsEntries) await this.#noEntriesView.show(preview.state.values);
+    this.#entriesSection.hidden = !needsDnsEntries;
+    this.#noEntriesView.element.hidden = needsDnsEntries;
+    if (!needsDnsEntries) return;
+    this.#nodesForm.show(store.state);
+    const view = this.#selectedResolver === "hosts" ? this.#hostsView : this.#corednsView;
+    if (this.#container.firstElementChild !== view.element) setChildren(this.#container, view.element);
     await view.show(preview);
   }
 
   destroy(): void {
-    this.#coredns.destroy();
-    this.#hosts.destroy();
+    this.#corednsView.destroy();
+    this.#hostsView.destroy();
   }
 }

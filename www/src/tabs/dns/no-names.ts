@@ -1,10 +1,10 @@
 /** The CoreDNS tab for values that need no DNS entries: explains why, and offers to make brokers advertise names. */
 
-import { button, fill, h, prose } from "../../dom";
+import { button, setChildren, h, renderInlineCode } from "../../dom";
 import { applyEdits, type ValueEdit } from "../../editor/edits";
 import type { MessageKey } from "../../i18n/index";
 import { exampleNodes, type Node } from "../../nodes/examples";
-import type { Context } from "../../page/context";
+import type { AppContext } from "../../page/context";
 
 /** The parts of the values that decide what brokers advertise. */
 interface Values {
@@ -18,29 +18,29 @@ interface Values {
 const DEFAULT_REPLICAS = 3;
 const FIRST_NODE_PORT = 30000;
 
-export class NoNamesView {
+export class NoDnsEntriesView {
   readonly element: HTMLElement;
-  readonly #context: Context;
+  readonly #context: AppContext;
   readonly #reason = h("p", {});
   readonly #failure = h("p", { class: "bad", role: "alert" });
 
-  constructor(context: Context) {
+  constructor(context: AppContext) {
     this.#context = context;
     const { t } = context;
-    const advertise = async () => fill(this.#failure, ...prose((await applyEdits(context, editsToAdvertiseNames)) ?? ""));
+    const advertise = async () => setChildren(this.#failure, ...renderInlineCode((await applyEdits(context, editsToAdvertiseNames)) ?? ""));
     this.element = h("div", { class: "sheet no-names" },
       h("h2", {}, t("dnsNone")), this.#reason, h("p", {}, t("dnsNames")),
-      button(t("dnsSwitch"), () => void advertise(), { class: "main" }), h("p", { class: "quiet" }, ...prose(t("dnsSwitchHelp"))), this.#failure);
+      button(t("dnsSwitch"), () => void advertise(), { class: "main" }), h("p", { class: "quiet" }, ...renderInlineCode(t("dnsSwitchHelp"))), this.#failure);
   }
 
   async show(values: string): Promise<void> {
     const { tree } = await this.#context.engine.run("given", { text: values }, "no names");
-    fill(this.#reason, ...prose(this.#context.t(reasonOf((tree ?? {}) as Values))));
-    fill(this.#failure);
+    setChildren(this.#reason, ...renderInlineCode(this.#context.t(noDnsReason((tree ?? {}) as Values))));
+    setChildren(this.#failure);
   }
 }
 
-function reasonOf({ external }: Values): MessageKey {
+function noDnsReason({ external }: Values): MessageKey {
   const type = external?.type ?? "none";
   if (type === "none") return "dnsWhyService";
   if (type !== "loadBalancer") return "dnsWhyNodes";

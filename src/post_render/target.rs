@@ -22,7 +22,7 @@ pub(super) struct TargetWorkload<'a> {
 }
 
 impl<'a> TargetWorkload<'a> {
-    /// Returns the object as a subject if its Pods run RocketMQ components.
+    /// Returns the object as a hardening target if its Pods run RocketMQ components.
     pub(super) fn new(context: &Context<'a>, object: &'a Object<'_>) -> Option<Self> {
         let components: Vec<&DiscoveredComponent> =
             context.components(object).filter(|component| component.container.is_some()).collect();
