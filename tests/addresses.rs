@@ -10,13 +10,13 @@ use support::render::{parse_object, render, render_valid};
 const NODES: &str =
     "nodes:\n- {name: a, address: 10.0.0.1}\n- {name: b, address: 10.0.0.2}\n- {name: c, address: 10.0.0.3}\n";
 
-/// Values, with the brokers and name servers that they must render.
+/// A test case: input values, and the expected broker and name server addresses.
 struct ExposureCase {
     values: &'static str,
     /// Pod, advertised host and main port.
     brokers: &'static [(&'static str, &'static str, i64)],
     /// Whether each broker has its own NodePort Service.
-    node_ports: bool,
+    has_node_ports: bool,
     /// Pod and node port of each name server that has a node port.
     name_servers: &'static [(&'static str, i64)],
     /// The `hostAliases` (node address, advertised name) of the broker Pods.
@@ -30,7 +30,7 @@ const IN_CLUSTER_CASE: ExposureCase = ExposureCase {
         ("rocketmq-broker-1", "rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local", 10911),
         ("rocketmq-broker-2", "rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local", 10911),
     ],
-    node_ports: false,
+    has_node_ports: false,
     name_servers: &[],
     host_aliases: &[],
 };
@@ -55,7 +55,7 @@ const ADVERTISE_ADDRESS_CASE: ExposureCase = ExposureCase {
         ("rocketmq-broker-1", "10.0.0.2", 30015),
         ("rocketmq-broker-2", "10.0.0.3", 30019),
     ],
-    node_ports: true,
+    has_node_ports: true,
     name_servers: &[("rocketmq-namesrv-0", 30001), ("rocketmq-namesrv-1", 30002), ("rocketmq-namesrv-2", 30003)],
     host_aliases: &[],
 };
@@ -118,19 +118,19 @@ const ADVERTISE_DOMAIN_CASE: ExposureCase = ExposureCase {
 
 #[test]
 fn in_cluster_clients_reach_brokers_by_fqdn() {
-    for row in [IN_CLUSTER_CASE, CUSTOM_PORT_DOMAIN_CASE] {
-        check_exposure(&row, &Objects::render_from(row.values));
+    for case in [IN_CLUSTER_CASE, CUSTOM_PORT_DOMAIN_CASE] {
+        check_exposure(&case, &Objects::render_from(case.values));
     }
 }
 
 #[test]
-fn node_port_brokers_use_one_number_for_container_service_and_node_port() {
-    for row in [ADVERTISE_ADDRESS_CASE, ADVERTISE_NAME_CASE, ADVERTISE_DOMAIN_CASE] {
-        check_exposure(&row, &Objects::render_from(&format!("{NODES}{}", row.values)));
+fn exposed_brokers_have_equal_container_service_and_node_ports() {
+    for case in [ADVERTISE_ADDRESS_CASE, ADVERTISE_NAME_CASE, ADVERTISE_DOMAIN_CASE] {
+        check_exposure(&case, &Objects::render_from(&format!("{NODES}{}", case.values)));
     }
     let nodes = "[{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
-    for row in [TWO_GROUPS_CASE, MIN_PORT_STEP_CASE] {
-        check_exposure(&row, &Objects::render_from(&row.values.replacen('{', &format!("{{nodes: {nodes}, "), 1)));
+    for case in [TWO_GROUPS_CASE, MIN_PORT_STEP_CASE] {
+        check_exposure(&case, &Objects::render_from(&case.values.replacen('{', &format!("{{nodes: {nodes}, "), 1)));
     }
 }
 
@@ -169,8 +169,8 @@ impl Objects {
     }
 
     fn find_object(&self, kind: &str, name: &str) -> &Node {
-        let found = self.of_kind(kind).find(|object| str_at(object, "metadata.name") == name);
-        found.unwrap_or_else(|| panic!("no {kind} {name}"))
+        let object = self.of_kind(kind).find(|object| str_at(object, "metadata.name") == name);
+        object.unwrap_or_else(|| panic!("no {kind} {name}"))
     }
 
     fn node_port_service_count(&self) -> usize {
@@ -180,67 +180,67 @@ impl Objects {
     }
 }
 
-fn check_exposure(row: &ExposureCase, objects: &Objects) {
-    for broker in row.brokers {
-        check_broker(row, objects, *broker);
+fn check_exposure(case: &ExposureCase, objects: &Objects) {
+    for broker in case.brokers {
+        check_broker(case, objects, *broker);
     }
-    for (pod, node_port) in row.name_servers {
+    for (pod, node_port) in case.name_servers {
         check_service(objects.find_object("Service", pod), pod, &[[9876, *node_port]]);
     }
-    let services = row.name_servers.len() + if row.node_ports { row.brokers.len() } else { 0 };
-    assert_eq!(objects.node_port_service_count(), services, "{}", row.values);
+    let services = case.name_servers.len() + if case.has_node_ports { case.brokers.len() } else { 0 };
+    assert_eq!(objects.node_port_service_count(), services, "{}", case.values);
     let brokers = objects.of_kind("ConfigMap").flat_map(|config| entries_at(config, "data"));
-    assert_eq!(brokers.filter(|(file, _)| file.contains("-broker-")).count(), row.brokers.len(), "{}", row.values);
+    assert_eq!(brokers.filter(|(file, _)| file.contains("-broker-")).count(), case.brokers.len(), "{}", case.values);
 }
 
-fn check_broker(row: &ExposureCase, objects: &Objects, (pod, host, port): (&str, &str, i64)) {
+fn check_broker(case: &ExposureCase, objects: &Objects, (pod, host, port): (&str, &str, i64)) {
     let group = pod.rsplit_once('-').unwrap().0;
     let config = objects.find_object("ConfigMap", &format!("{group}-config-controller-v2"));
     let file = entries_at(config, "data").into_iter().find(|(name, _)| *name == format!("{pod}.conf")).unwrap().1;
     let setting = |key: &str| file.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
-    assert_eq!(setting("brokerIP1"), Some(host), "{pod}: {}", row.values);
-    assert_eq!(setting("listenPort"), Some(port.to_string().as_str()), "{pod}: {}", row.values);
+    assert_eq!(setting("brokerIP1"), Some(host), "{pod}: {}", case.values);
+    assert_eq!(setting("listenPort"), Some(port.to_string().as_str()), "{pod}: {}", case.values);
     let headless_host = format!("{pod}.{group}-headless.default.svc.");
-    assert!(setting("brokerIP2").is_some_and(|host| host.starts_with(&headless_host)), "{pod}: {}", row.values);
+    assert!(setting("brokerIP2").is_some_and(|host| host.starts_with(&headless_host)), "{pod}: {}", case.values);
     assert!(setting("namesrvAddr").is_some_and(|list| list.contains("-0.rocketmq-namesrv-headless.default.svc.")));
 
     let pod_spec = node_at(objects.find_object("StatefulSet", group), "spec.template.spec").unwrap();
     let container_ports = items_at(&items_at(pod_spec, "containers")[0], "ports");
     for port in [port, port - 2] {
-        assert!(container_ports.iter().any(|entry| int_at(entry, "containerPort") == port), "{pod}: {}", row.values);
+        assert!(container_ports.iter().any(|entry| int_at(entry, "containerPort") == port), "{pod}: {}", case.values);
     }
-    check_host_aliases(row, pod_spec);
-    if row.node_ports {
+    check_host_aliases(case, pod_spec);
+    if case.has_node_ports {
         return check_service(objects.find_object("Service", pod), pod, &[[port, port], [port - 2, port - 2]]);
     }
     let headless = objects.find_object("Service", &format!("{group}-headless"));
     let entry = items_at(headless, "spec.ports").iter().find(|entry| int_at(entry, "port") == port);
-    assert_eq!(entry.map(|entry| int_at(entry, "targetPort")), Some(port), "{pod}: {}", row.values);
+    assert_eq!(entry.map(|entry| int_at(entry, "targetPort")), Some(port), "{pod}: {}", case.values);
 }
 
-fn check_host_aliases(row: &ExposureCase, pod_spec: &Node) {
+fn check_host_aliases(case: &ExposureCase, pod_spec: &Node) {
     let aliases = pod_spec.get("hostAliases").and_then(Node::as_sequence).unwrap_or_default();
     let actual: Vec<(&str, &str)> =
         aliases.iter().map(|alias| (str_at(alias, "ip"), items_at(alias, "hostnames")[0].as_str().unwrap())).collect();
-    assert_eq!(actual, row.host_aliases, "{}", row.values);
+    assert_eq!(actual, case.host_aliases, "{}", case.values);
 }
 
 #[test]
-fn host_aliases_have_one_entry_per_address_with_the_names_that_the_pod_needs() {
+fn host_aliases_list_only_needed_names_grouped_by_address() {
     let values =
         format!("{NODES}external: {{type: nodePort, advertise: name, domain: mq.example}}\nbroker: {{groups: 2}}\n");
     let objects = Objects::render_from(&values);
-    let first = |kind, name| {
+    let alias_summary = |kind, name| {
         let aliases = items_at(objects.find_object(kind, name), "spec.template.spec.hostAliases");
         let names =
             |alias: &Node| items_at(alias, "hostnames").iter().filter_map(Node::as_str).collect::<Vec<_>>().join(" ");
         (aliases.len(), aliases.first().map(names).unwrap_or_default())
     };
     let (group_0, group_1) = ("rocketmq-broker-0.mq.example", "rocketmq-broker-g1-0.mq.example");
-    assert_eq!(first("StatefulSet", "rocketmq-broker"), (3, group_0.to_owned()));
-    assert_eq!(first("StatefulSet", "rocketmq-broker-g1"), (3, group_1.to_owned()));
-    assert_eq!(first("Deployment", "rocketmq-toolbox"), (3, format!("{group_0} {group_1}")));
-    assert_eq!(first("StatefulSet", "rocketmq-namesrv"), (0, String::new()));
+    assert_eq!(alias_summary("StatefulSet", "rocketmq-broker"), (3, group_0.to_owned()));
+    assert_eq!(alias_summary("StatefulSet", "rocketmq-broker-g1"), (3, group_1.to_owned()));
+    assert_eq!(alias_summary("Deployment", "rocketmq-toolbox"), (3, format!("{group_0} {group_1}")));
+    assert_eq!(alias_summary("StatefulSet", "rocketmq-namesrv"), (0, String::new()));
 }
 
 #[test]

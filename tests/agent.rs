@@ -1,4 +1,4 @@
-//! How the Java agent is rendered: its ConfigMap, its mounts, and values that were written before it existed.
+//! How the Java agent is rendered: its ConfigMap, its mounts, and compatibility with values for older releases.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
 #![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use support::render::{expect_manifests, parse_object, render, render_only, render_valid};
 
-const AGENT_EVERYWHERE_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
+const ALL_COMPONENTS_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
 const NAMESRV_JOIN_VALUES: &str = "namesrv: {join: [\"old.example.com:9876\"]}\n";
 
 fn read_agent_file(path: &str) -> Vec<u8> {
@@ -34,8 +34,8 @@ fn pod_spec(objects: &[Rendered], name: &str) -> Value {
     to_json(object)["spec"]["template"]["spec"].clone()
 }
 
-fn list_items<'a>(owner: &'a Value, list: &str) -> impl Iterator<Item = &'a Value> {
-    owner[list].as_array().into_iter().flatten()
+fn list_items<'a>(object: &'a Value, field: &str) -> impl Iterator<Item = &'a Value> {
+    object[field].as_array().into_iter().flatten()
 }
 
 fn decode_base64(base64: &str) -> Vec<u8> {
@@ -70,7 +70,7 @@ fn assert_mounts_resolve(objects: &[Rendered]) {
 }
 
 #[test]
-fn the_config_map_holds_the_committed_files() {
+fn agent_config_map_contains_the_committed_jar_and_scripts() {
     let objects = render_valid("").objects;
     let object = find_agent_config_map(&objects).unwrap();
     let (map, jar) = (to_json(object), read_agent_file("rmq-agent.jar"));
@@ -96,7 +96,7 @@ fn the_config_map_holds_the_committed_files() {
 }
 
 #[test]
-fn the_config_map_is_rendered_only_if_a_pod_mounts_it() {
+fn agent_config_map_is_rendered_only_if_a_pod_mounts_it() {
     for (values, is_needed) in [
         ("mode: controller\n", true),
         ("mode: replicated\n", true),
@@ -115,7 +115,7 @@ fn the_config_map_is_rendered_only_if_a_pod_mounts_it() {
 }
 
 #[test]
-fn the_broker_agent_is_told_whether_the_coordinator_runs_elections() {
+fn javaagent_option_includes_election_only_if_the_coordinator_elects() {
     for (values, expected) in [
         ("", "broker,election"),
         ("broker: {coordinator: {election: false}}", "broker"),
@@ -129,8 +129,8 @@ fn the_broker_agent_is_told_whether_the_coordinator_runs_elections() {
 }
 
 #[test]
-fn the_only_flag_adds_the_config_map_to_components_that_mount_it() {
-    let only = |selector: &str| expect_manifests(render_only(AGENT_EVERYWHERE_VALUES, &[selector.to_owned()])).objects;
+fn only_flag_includes_the_agent_config_map_if_the_component_mounts_it() {
+    let only = |selector: &str| expect_manifests(render_only(ALL_COMPONENTS_VALUES, &[selector.to_owned()])).objects;
     for selector in ["broker", "broker-g1", "proxy", "toolbox", "topics"] {
         assert_mounts_resolve(&only(selector));
     }
@@ -140,28 +140,28 @@ fn the_only_flag_adds_the_config_map_to_components_that_mount_it() {
 }
 
 #[test]
-fn the_former_names_of_config_maps_still_work() {
-    for former in ["rocketmq-broker-g1-config-controller", "rocketmq-proxy-config"] {
-        let patch = format!("patches: [{{target: {{name: {former}}}, merge: {{metadata: {{labels: {{a: b}}}}}}}}]\n");
+fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
+    for legacy_name in ["rocketmq-broker-g1-config-controller", "rocketmq-proxy-config"] {
+        let patch = format!("patches: [{{target: {{name: {legacy_name}}}, merge: {{metadata: {{labels: {{a: b}}}}}}}}]\n");
         let objects = expect_manifests(render_only(
-            &format!("{AGENT_EVERYWHERE_VALUES}{patch}"),
-            &[format!("ConfigMap/{former}")],
+            &format!("{ALL_COMPONENTS_VALUES}{patch}"),
+            &[format!("ConfigMap/{legacy_name}")],
         ))
         .objects;
         let [object] = objects.as_slice() else { panic!("{objects:?}") };
-        assert_eq!(object.name, format!("{former}-v2"));
+        assert_eq!(object.name, format!("{legacy_name}-v2"));
         assert_eq!(to_json(object)["metadata"]["labels"]["a"], "b");
 
-        let source = json!({"configMap": {"name": former}});
+        let source = json!({"configMap": {"name": legacy_name}});
         let volumes =
             json!([{"name": "a", "configMap": source["configMap"]}, {"name": "b", "projected": {"sources": [source]}}]);
-        let objects = render_valid(&format!("{AGENT_EVERYWHERE_VALUES}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
-        assert_eq!(pod_spec(&objects, "rocketmq-toolbox").to_string().matches(&format!("\"{former}-v2\"")).count(), 2);
+        let objects = render_valid(&format!("{ALL_COMPONENTS_VALUES}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
+        assert_eq!(pod_spec(&objects, "rocketmq-toolbox").to_string().matches(&format!("\"{legacy_name}-v2\"")).count(), 2);
     }
 }
 
 #[test]
-fn the_agent_avoids_the_users_volume_and_mount_path() {
+fn agent_volume_is_renamed_on_collision_with_a_user_volume() {
     let user_volume = "extraVolumes: [{name: rmq-agent, emptyDir: {}}], extraVolumeMounts: [{name: rmq-agent, mountPath: /opt/rmq-agent/}]";
     let values = format!(
         "broker: {{{user_volume}}}\nproxy: {{enabled: true, {user_volume}}}\ntopics: [{{name: a}}]\ntopicsJob: {{{user_volume}}}\n{NAMESRV_JOIN_VALUES}"
@@ -173,7 +173,7 @@ fn the_agent_avoids_the_users_volume_and_mount_path() {
 }
 
 #[test]
-fn a_patch_for_all_config_maps_changes_only_the_metadata_of_the_agent() {
+fn a_patch_for_all_config_maps_keeps_the_agent_data() {
     let unpatched = to_json(find_agent_config_map(&render_valid("").objects).unwrap());
     let values = "patches:
 - {target: {kind: ConfigMap}, merge: {metadata: {labels: {a: b}}, data: {extra: text}}}
@@ -186,7 +186,7 @@ fn a_patch_for_all_config_maps_changes_only_the_metadata_of_the_agent() {
 }
 
 #[test]
-fn a_patch_that_replaces_whole_lists_keeps_the_agent() {
+fn agent_survives_a_patch_that_replaces_volumes_mounts_and_args() {
     let config = json!([{"name": "config", "configMap": {"name": "rocketmq-proxy-config"}}]);
     let values = format!(
         "proxy: {{enabled: true}}
@@ -205,7 +205,7 @@ patches:
 }
 
 #[test]
-fn the_heap_of_the_topics_job_fits_its_limit() {
+fn topics_job_heap_fits_its_memory_limit() {
     for (job, heap, warnings) in [
         ("{}", "256m", 0),
         ("{resources: {limits: {memory: 128Mi}}}", "80m", 0),

@@ -19,17 +19,17 @@ use support::chinese::{is_chinese, is_translated};
 
 /// Returns the template of every `msg!` call in the Rust files under a directory.
 fn collect_msg_templates(directory: &Path) -> Vec<String> {
-    let mut collected = Vec::new();
+    let mut templates = Vec::new();
     for entry in std::fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path()) {
         if entry.is_dir() {
-            collected.extend(collect_msg_templates(&entry));
-        } else if entry.extension().is_some_and(|end| end == "rs") {
+            templates.extend(collect_msg_templates(&entry));
+        } else if entry.extension().is_some_and(|extension| extension == "rs") {
             let code = std::fs::read_to_string(&entry).unwrap();
             let calls = code.split("msg!(").skip(1).filter_map(|call| call.trim_start().strip_prefix('"'));
-            collected.extend(calls.map(parse_string_literal));
+            templates.extend(calls.map(parse_string_literal));
         }
     }
-    collected
+    templates
 }
 
 /// Parses a string literal. `code` starts after the opening quote.
@@ -47,10 +47,10 @@ fn parse_string_literal(code: &str) -> String {
 }
 
 #[test]
-fn every_template_is_in_the_catalogue() {
-    let all = collect_msg_templates(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
-    let unknown: Vec<&String> = all.iter().filter(|text| translate(&text.as_str().into()).is_none()).collect();
-    assert!(all.len() > 300 && unknown.is_empty(), "add them to diagnostics.txt:\n{unknown:#?}");
+fn every_message_template_has_a_translation() {
+    let templates = collect_msg_templates(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    let unknown: Vec<&String> = templates.iter().filter(|text| translate(&text.as_str().into()).is_none()).collect();
+    assert!(templates.len() > 300 && unknown.is_empty(), "add them to diagnostics.txt:\n{unknown:#?}");
 }
 
 #[test]
@@ -61,21 +61,21 @@ fn every_code_is_explained_in_chinese() {
 }
 
 /// Runs `rmq` in a locale, and returns its stdout followed by its stderr.
-fn run_rmq(args: &[&str], language: &str) -> String {
-    let output = Command::new(env!("CARGO_BIN_EXE_rmq")).args(args).env("LC_ALL", language).output().unwrap();
+fn run_rmq(args: &[&str], locale: &str) -> String {
+    let output = Command::new(env!("CARGO_BIN_EXE_rmq")).args(args).env("LC_ALL", locale).output().unwrap();
     String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
 }
 
 /// Returns the help pages of a command and of all its subcommands.
-fn help_pages(args: &[&str], language: &str) -> String {
-    let page = |language| run_rmq(&[args, &["--help"]].concat(), language);
+fn help_pages(args: &[&str], locale: &str) -> String {
+    let page = |locale| run_rmq(&[args, &["--help"]].concat(), locale);
     let english = page("C");
     let commands = english.split_once("Commands:\n").and_then(|(_, rest)| rest.split_once("\n\n"));
     let names =
         commands.into_iter().flat_map(|(lines, _)| lines.lines()).filter_map(|line| line.split_whitespace().next());
-    let inner: String =
-        names.filter(|name| *name != "help").map(|name| help_pages(&[args, &[name]].concat(), language)).collect();
-    page(language) + &inner
+    let subcommand_pages: String =
+        names.filter(|name| *name != "help").map(|name| help_pages(&[args, &[name]].concat(), locale)).collect();
+    page(locale) + &subcommand_pages
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn help_is_translated() {
 }
 
 #[test]
-fn help_and_usage_errors_are_in_the_catalogue() {
+fn help_and_usage_errors_have_translations() {
     let usage_errors: [&[&str]; 12] = [
         &["rendr"],
         &["render", "--onyl", "x"],
@@ -120,21 +120,21 @@ fn help_and_usage_errors_are_in_the_catalogue() {
 
 /// Runs `rmq` on a pseudo-terminal and returns its stderr. Each prompt is answered with `?` first, then with Enter.
 #[cfg(target_os = "linux")]
-fn run_on_terminal(call: &str, language: &str) -> String {
-    let call = format!("'{}' {call} > /dev/null", env!("CARGO_BIN_EXE_rmq"));
+fn run_on_terminal(command_line: &str, locale: &str) -> String {
+    let command_line = format!("'{}' {command_line} > /dev/null", env!("CARGO_BIN_EXE_rmq"));
     let mut terminal = Command::new("script");
-    terminal.args(["-qec", &call, "/dev/null"]).env("LC_ALL", language).stdin(Stdio::piped()).stdout(Stdio::piped());
+    terminal.args(["-qec", &command_line, "/dev/null"]).env("LC_ALL", locale).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut terminal = terminal.spawn().unwrap();
-    let (mut keyboard, mut screen) = (terminal.stdin.take().unwrap(), BufReader::new(terminal.stdout.take().unwrap()));
+    let (mut stdin, mut stdout) = (terminal.stdin.take().unwrap(), BufReader::new(terminal.stdout.take().unwrap()));
     let mut text = String::new();
-    while let Some(chunk) = screen.fill_buf().ok().filter(|chunk| !chunk.is_empty()) {
+    while let Some(chunk) = stdout.fill_buf().ok().filter(|chunk| !chunk.is_empty()) {
         text += &String::from_utf8_lossy(chunk);
         let length = chunk.len();
-        screen.consume(length);
+        stdout.consume(length);
         let line = text.rsplit('\n').next().unwrap_or_default();
         if line.ends_with(": ") && !line.starts_with(' ') {
             let answer = if text.matches(line).count() == 1 { "?\n" } else { "\n" };
-            keyboard.write_all(answer.as_bytes()).unwrap();
+            stdin.write_all(answer.as_bytes()).unwrap();
         }
     }
     terminal.wait().unwrap();
@@ -143,7 +143,7 @@ fn run_on_terminal(call: &str, language: &str) -> String {
 
 #[test]
 #[cfg(target_os = "linux")]
-fn prompts_and_hints_are_in_the_catalogue() {
+fn prompts_and_hints_have_translations() {
     let directory = env!("CARGO_TARGET_TMPDIR");
     let calls = [
         &format!("init '{directory}/values.yaml' --force"),
@@ -225,7 +225,7 @@ fn the_locale_chooses_the_language() {
 }
 
 #[test]
-fn the_matcher_keeps_arguments_unchanged() {
+fn translation_keeps_message_arguments_unchanged() {
     for (english, chinese) in [
         ("`broker.replicas` is a string, but an integer is expected", "`broker.replicas` 是字符串，应为整数"),
         ("cannot read `a {b} is c`: there is no such file", "无法读取 `a {b} is c`：没有这个文件"),

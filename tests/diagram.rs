@@ -23,8 +23,8 @@ fn diagram_from_values(text: &str) -> Diagram {
 }
 
 fn svg_variants(diagram: &Diagram) -> Vec<String> {
-    let looks = Width::ALL.iter().flat_map(|width| Language::ALL.iter().map(move |language| (*width, *language)));
-    looks.map(|(width, language)| svg(diagram, SvgOptions { width, language, is_alone: true })).collect()
+    let variants = Width::ALL.iter().flat_map(|width| Language::ALL.iter().map(move |language| (*width, *language)));
+    variants.map(|(width, language)| svg(diagram, SvgOptions { width, language, is_alone: true })).collect()
 }
 
 /// Returns the attributes and the content of each `<text>` element.
@@ -123,7 +123,7 @@ fn rendered_manifests_and_their_values_show_the_same_pods() {
         let read = |path: String| std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap();
         let from_manifests = manifests_svg(&read(format!("tests/data/golden/{example}.yaml")));
         let from_values = svg_variants(&diagram_from_values(&read(format!("examples/{example}.yaml")))).swap_remove(0);
-        // The exporter is a Pod only in some versions, and the toolbox is not part of the cluster.
+        // Ignore the toolbox Pod, which is not a RocketMQ component.
         let pods = |image| {
             attribute_values(image, "data-pod").into_iter().filter(|pod| !pod.contains("toolbox")).map(str::to_owned)
         };
@@ -150,7 +150,7 @@ fn a_finding_in_a_config_file_is_shown_only_on_the_pods_that_read_it() {
 }
 
 #[test]
-fn a_box_has_one_badge_with_a_count_and_a_sidecar_has_no_box() {
+fn a_pod_with_a_sidecar_is_one_box_with_one_finding_count_badge() {
     let image = manifests_svg(
         "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: broker}\nspec:\n  template:\n    spec:\n      containers:\n      \
          - {name: broker, image: 'apache/rocketmq:latest', command: [sh, mqbroker]}\n      \
@@ -188,7 +188,7 @@ fn a_failed_node_is_shown_with_all_its_pods_down() {
 }
 
 #[test]
-fn the_diagram_quotes_only_a_measured_pause() {
+fn failover_time_is_shown_only_for_measured_configurations() {
     for (values, pause) in [
         ("", "goes on after 6 s, at most 20"),
         ("broker: {coordinator: {enabled: false}}", "resumes after a pause"),

@@ -7,8 +7,8 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-/// The two commands that a newcomer needs. The README shows each in its own code block.
-const NEWCOMER_COMMANDS: [&str; 2] = ["cargo run --release -- render -f examples/minimal.yaml", "cargo xtask test"];
+/// The commands to run and to test the project. The README shows each in its own code block.
+const BASIC_COMMANDS: [&str; 2] = ["cargo run --release -- render -f examples/minimal.yaml", "cargo xtask test"];
 
 fn project_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -46,7 +46,7 @@ struct PageStructure {
     tables: Vec<usize>,
 }
 
-fn parse(text: &str) -> PageStructure {
+fn parse_page(text: &str) -> PageStructure {
     let mut page = PageStructure::default();
     let (mut is_code, mut is_table) = (false, false);
     for line in text.lines() {
@@ -89,14 +89,14 @@ fn without_messages(block: &(String, Vec<String>)) -> (String, Vec<String>) {
 #[test]
 fn both_languages_have_the_same_headings_and_code() {
     for (english, chinese) in translated_page_pairs() {
-        let (first, second) = (parse(&read(&english)), parse(&read(&chinese)));
+        let (first, second) = (parse_page(&read(&english)), parse_page(&read(&chinese)));
         let name = english.display();
         assert_eq!(first.headings, second.headings, "{name}: levels of headings");
         assert_eq!(first.blocks.len(), second.blocks.len(), "{name}: code blocks");
         for (first, second) in first.blocks.iter().zip(&second.blocks) {
             let is_rule_output = first.0 == "text" && english.parent().unwrap().ends_with("rules");
-            let in_common = if is_rule_output { without_messages } else { without_comments };
-            assert_eq!(in_common(first), in_common(second), "{name}");
+            let normalize = if is_rule_output { without_messages } else { without_comments };
+            assert_eq!(normalize(first), normalize(second), "{name}");
         }
     }
 }
@@ -112,7 +112,7 @@ fn both_languages_have_the_same_tables_and_links() {
             targets
         };
         let name = english.display();
-        assert_eq!(parse(&read(&english)).tables, parse(&read(&chinese)).tables, "{name}: lines of tables");
+        assert_eq!(parse_page(&read(&english)).tables, parse_page(&read(&chinese)).tables, "{name}: lines of tables");
         assert_eq!(targets(&english), targets(&chinese), "{name}: links to files");
     }
 }
@@ -128,10 +128,10 @@ fn user_pages_exist_in_both_languages() {
 }
 
 #[test]
-fn the_readme_names_the_two_commands() {
+fn the_readme_shows_the_getting_started_commands() {
     for readme in ["README.md", "README.zh-CN.md"] {
-        let page = parse(&read(&project_root().join(readme)));
-        for command in NEWCOMER_COMMANDS {
+        let page = parse_page(&read(&project_root().join(readme)));
+        for command in BASIC_COMMANDS {
             assert!(page.blocks.iter().any(|(_, lines)| *lines == [command]), "{readme}: {command}");
         }
     }
@@ -139,7 +139,7 @@ fn the_readme_names_the_two_commands() {
 
 #[test]
 fn github_ci_runs_the_quick_start_of_the_readme() {
-    let page = parse(&read(&project_root().join("README.md")));
+    let page = parse_page(&read(&project_root().join("README.md")));
     let first =
         page.blocks.iter().map(|(_, lines)| lines).find(|lines| lines.iter().any(|line| line.contains("smoke-test")));
     let lines: String = first.expect("the quick start").iter().flat_map(|line| ["        ", line, "\n"]).collect();
@@ -147,9 +147,9 @@ fn github_ci_runs_the_quick_start_of_the_readme() {
     assert!(workflow.contains(&format!("      run: |\n{lines}")), "ci.yml does not run\n{lines}");
 }
 
-/// Every version in the README's table must appear in a file that pins what the tests run.
+/// Every version in the README's compatibility table must be pinned in the test tooling or the client templates.
 #[test]
-fn the_readme_names_the_versions_that_tests_run() {
+fn the_readme_lists_only_tested_versions() {
     let mut files = [
         "tests/tools/kubernetes/go.mod",
         "xtask/src/tools/go.rs",
@@ -167,7 +167,7 @@ fn the_readme_names_the_versions_that_tests_run() {
         let text = read(&project_root().join(readme));
         let (_, table) = text.split_once("| Kubernetes | ").expect("a table of versions");
         let table = table.split("\n\n").next().unwrap_or_default();
-        let is_version = |word: &&str| word.split('.').count() == 3 && word.starts_with(|ch: char| ch.is_ascii_digit());
+        let is_version = |part: &&str| part.split('.').count() == 3 && part.starts_with(|ch: char| ch.is_ascii_digit());
         let versions: Vec<&str> =
             table.split(|ch: char| !ch.is_ascii_digit() && ch != '.').filter(is_version).collect();
         assert!(versions.len() > 10, "{readme}: {versions:?}");
@@ -211,8 +211,8 @@ fn links_to_headings_resolve() {
         let text = read(&page);
         for (file, heading) in local_link_targets(&text).filter_map(|target| target.split_once('#')) {
             let target = if file.is_empty() { text.clone() } else { read(&page.parent().unwrap().join(file)) };
-            let is_there = target.lines().any(|line| line.starts_with('#') && anchor(line) == heading);
-            assert!(is_there, "{}: {file}#{heading}", page.display());
+            let heading_exists = target.lines().any(|line| line.starts_with('#') && anchor(line) == heading);
+            assert!(heading_exists, "{}: {file}#{heading}", page.display());
         }
     }
 }
@@ -259,11 +259,11 @@ fn documented_commands_succeed() {
                 std::fs::copy(project_root().join("tests/import").join(file), dir.join(file)).unwrap();
             }
         }
-        let shown: Vec<String> =
-            parse(&read(&project_root().join(page))).blocks.into_iter().flat_map(|(_, lines)| lines).collect();
-        let ours: Vec<&str> = shown.iter().filter_map(|line| rmq_arguments(line)).collect();
-        assert!(ours.len() >= min_count, "{page} shows {} commands", ours.len());
-        for line in ours {
+        let documented: Vec<String> =
+            parse_page(&read(&project_root().join(page))).blocks.into_iter().flat_map(|(_, lines)| lines).collect();
+        let rmq_commands: Vec<&str> = documented.iter().filter_map(|line| rmq_arguments(line)).collect();
+        assert!(rmq_commands.len() >= min_count, "{page} shows {} commands", rmq_commands.len());
+        for line in rmq_commands {
             run_documented_command(&dir, line, page != "README.md");
         }
     }
@@ -286,10 +286,10 @@ fn rmq_arguments(line: &str) -> Option<&str> {
 }
 
 /// Runs the first command of a pipeline. With `> FILE`, writes its stdout to that file.
-fn run_documented_command(dir: &Path, line: &str, has_values: bool) {
+fn run_documented_command(dir: &Path, line: &str, values_file_exists: bool) {
     let call = line.split(" | ").next().unwrap_or_default();
     let (args, file) = call.split_once(" > ").map_or((call, None), |(args, file)| (args, Some(file)));
-    let forced = has_values && args.starts_with("init values.yaml");
+    let forced = values_file_exists && args.starts_with("init values.yaml");
     let args = args.split_whitespace().chain(forced.then_some("--force"));
     let Output { status, stdout, stderr } =
         Command::new(env!("CARGO_BIN_EXE_rmq")).args(args).current_dir(dir).output().unwrap();
@@ -301,7 +301,7 @@ fn run_documented_command(dir: &Path, line: &str, has_values: bool) {
 }
 
 #[test]
-fn every_command_has_its_section() {
+fn every_command_has_a_section_in_the_reference() {
     let help = Command::new(env!("CARGO_BIN_EXE_rmq")).arg("--help").output().unwrap();
     let help = String::from_utf8(help.stdout).unwrap();
     let (_, list) = help.split_once("Commands:\n").unwrap();
@@ -317,8 +317,8 @@ fn every_command_has_its_section() {
 }
 
 #[test]
-fn the_documents_of_the_post_render_page_work() {
-    let blocks = parse(&read(&project_root().join("docs/post-render.md"))).blocks;
+fn yaml_examples_of_the_post_render_page_work() {
+    let blocks = parse_page(&read(&project_root().join("docs/post-render.md"))).blocks;
     let yaml: Vec<String> =
         blocks.into_iter().filter(|(language, _)| language == "yaml").map(|(_, lines)| lines.join("\n")).collect();
     let [cluster, config] = &yaml[..] else { panic!("{} YAML blocks", yaml.len()) };
@@ -346,18 +346,18 @@ fn run_with_file(name: &str, text: &str, args: &[&str]) -> String {
 }
 
 #[test]
-fn the_first_screen_of_the_readme_shows_real_output() {
-    let blocks = parse(&read(&project_root().join("README.md"))).blocks;
+fn the_first_readme_example_matches_the_real_output() {
+    let blocks = parse_page(&read(&project_root().join("README.md"))).blocks;
     let [(_, values), (_, session), ..] = &blocks[..] else { panic!("too few blocks") };
     let session = session.join("\n");
     assert_eq!(session.matches("$ kubectl rmq ").count(), 2);
     for call in session.split("$ kubectl rmq ").skip(1) {
-        let (command, shown) = call.split_once('\n').unwrap();
+        let (command, documented) = call.split_once('\n').unwrap();
         let (args, pattern) = command.split_once(" | grep ").unwrap_or((command, ""));
         let output = run_with_file("values.yaml", &values.join("\n"), &args.split(' ').collect::<Vec<_>>());
         let output = output.lines().filter(|line| line.contains(pattern)).collect::<Vec<_>>().join("\n");
         let mut rest = output.as_str();
-        for excerpt in shown.split('…').map(str::trim) {
+        for excerpt in documented.split('…').map(str::trim) {
             rest = rest.split_once(excerpt).unwrap_or_else(|| panic!("{command} prints no {excerpt}:\n{output}")).1;
         }
         assert_eq!(rest, "", "{command}");
@@ -365,14 +365,14 @@ fn the_first_screen_of_the_readme_shows_real_output() {
 }
 
 #[test]
-fn the_argo_cd_plugin_renders_the_document_of_its_guide() {
-    let blocks = parse(&read(&project_root().join("docs/guides/gitops.md"))).blocks;
+fn the_argo_cd_plugin_renders_the_gitops_guide_example() {
+    let blocks = parse_page(&read(&project_root().join("docs/guides/gitops.md"))).blocks;
     let (_, document) =
         blocks.iter().find(|(_, lines)| lines.iter().any(|line| line == "kind: RocketMQCluster")).unwrap();
     let plugin: serde_json::Value =
         serde_yaml::from_str(&read(&project_root().join("packaging/argo-cd/plugin.yaml"))).unwrap();
     let command = plugin["spec"]["generate"]["command"].as_array().unwrap();
-    let args: Vec<&str> = command.iter().skip(1).map(|word| word.as_str().unwrap()).collect();
+    let args: Vec<&str> = command.iter().skip(1).map(|token| token.as_str().unwrap()).collect();
     let manifests = run_with_file("rocketmq.yaml", &document.join("\n"), &args);
     assert!(manifests.contains("  name: rocketmq-broker\n  namespace: mq\n"), "{manifests}");
     assert!(!manifests.contains("managed-by: Helm") && !manifests.contains(".default.svc"), "{manifests}");
@@ -380,11 +380,11 @@ fn the_argo_cd_plugin_renders_the_document_of_its_guide() {
 
 #[test]
 fn the_post_render_page_names_every_field_of_the_configuration() {
-    fn paths(fields: rmq::values::schema::Fields, parent: &str) -> Vec<String> {
+    fn field_paths(fields: rmq::values::schema::Fields, parent: &str) -> Vec<String> {
         fields.iter().copied().flatten().fold(Vec::new(), |mut all, field| {
             match field.kind {
-                rmq::values::schema::Kind::Section(below) => {
-                    all.extend(paths(below, &format!("{parent}{}.", field.name)));
+                rmq::values::schema::Kind::Section(children) => {
+                    all.extend(field_paths(children, &format!("{parent}{}.", field.name)));
                 }
                 _ => all.push(format!("{parent}{}", field.name)),
             }
@@ -393,7 +393,7 @@ fn the_post_render_page_names_every_field_of_the_configuration() {
     }
     for page in ["docs/post-render.md", "docs/zh/post-render.md"] {
         let text = read(&project_root().join(page));
-        for path in paths(rmq::post_render::config::FIELDS, "") {
+        for path in field_paths(rmq::post_render::config::FIELDS, "") {
             assert!(text.contains(&format!("| `{path}` |")), "{page}: {path}");
         }
     }

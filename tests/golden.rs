@@ -16,7 +16,7 @@ use rmq::yaml::{self, Node};
 use support::mask_agent_build;
 use support::render::{expect_manifests, parse_object, render_only, render_valid};
 
-/// Everything that is printed for one example.
+/// The rendered output of one file in `examples/`.
 struct Example {
     name: String,
     manifests: Manifests,
@@ -68,8 +68,8 @@ fn examples_match_the_golden_files() {
     let examples = render_examples();
     let minimal = examples.iter().find(|example| example.name == "minimal").unwrap();
     for example in &examples {
-        let typed = ApplyCommands::piped("rmq render …");
-        let next_steps = example.manifests.next_steps(&typed, Language::English);
+        let apply_commands = ApplyCommands::piped("rmq render …");
+        let next_steps = example.manifests.next_steps(&apply_commands, Language::English);
         let mut outputs = vec![("yaml", example.manifests_yaml()), ("next-steps.txt", next_steps)];
         // Most examples render the same smoke test as `minimal`, so they need no golden file for it.
         if example.name == minimal.name || example.smoke_test_yaml() != minimal.smoke_test_yaml() {
@@ -149,12 +149,11 @@ fn no_object_is_duplicated() {
     }
 }
 
-/// Returns an object's Argo CD sync wave. Argo CD starts a wave once the previous one is healthy, so only the last
-/// wave blocks nothing.
+/// Returns an object's Argo CD sync wave. An unhealthy object blocks all later waves.
 fn sync_wave(object: &Rendered) -> u32 {
     let document = parse_object(&object.text);
     let annotations = document.get("metadata").and_then(|meta| meta.get("annotations"));
-    let wave = annotations.and_then(|all| all.get("argocd.argoproj.io/sync-wave")).and_then(Node::as_str);
+    let wave = annotations.and_then(|annotations| annotations.get("argocd.argoproj.io/sync-wave")).and_then(Node::as_str);
     wave.map_or(0, |wave| wave.parse().unwrap())
 }
 
@@ -166,16 +165,16 @@ fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
         let last = objects.iter().map(|object| sync_wave(object)).max().unwrap();
         assert!(last > 2, "{}", example.name);
         for object in &objects {
-            let is_balancer = object.kind == "Service" && object.text.contains("\n  type: LoadBalancer\n");
+            let is_load_balancer = object.kind == "Service" && object.text.contains("\n  type: LoadBalancer\n");
             let context = format!("{}, {}/{}", example.name, object.kind, object.name);
-            if is_balancer || ["Ingress", "Job"].contains(&object.kind) {
+            if is_load_balancer || ["Ingress", "Job"].contains(&object.kind) {
                 blocking += 1;
                 let workload =
                     objects.iter().find(|other| other.kind == "StatefulSet" && other.component == object.component);
-                // A broker may wait for its load balancer, which may in turn wait for a backend Pod.
-                let is_with_broker = object.component.role() == Some(Role::Broker)
+                // A broker and its load balancer can each wait for the other, so they may share a wave.
+                let shares_broker_wave = object.component.role() == Some(Role::Broker)
                     && workload.is_some_and(|workload| sync_wave(workload) == sync_wave(object));
-                assert!(sync_wave(object) == last || is_with_broker, "{context} blocks wave {}", sync_wave(object) + 1);
+                assert!(sync_wave(object) == last || shares_broker_wave, "{context} blocks wave {}", sync_wave(object) + 1);
             }
             for name in ["name", "serviceName", "serviceAccountName", "secretName"] {
                 let named = |other: &&&Rendered| object.text.contains(&format!(" {name}: {}\n", other.name));

@@ -10,44 +10,44 @@ use std::process::{Command, Stdio};
 /// A longer file probably has more than one responsibility.
 const MAX_FILE_LINES: usize = 400;
 
-/// Directories that are not source.
-const UNTRACKED: [&str; 4] = ["target", "dist", "node_modules", ".git"];
+/// Build output, dependencies and Git metadata.
+const IGNORED_DIRS: [&str; 4] = ["target", "dist", "node_modules", ".git"];
 
-fn root() -> &'static Path {
+fn project_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
 fn read(path: &str) -> String {
-    std::fs::read_to_string(root().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+    std::fs::read_to_string(project_root().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// Returns every file of the project by its path from the root, with `/` on every system.
-fn files() -> Vec<String> {
-    let git = Command::new("git").args(["ls-files", "-z"]).current_dir(root()).stderr(Stdio::null()).output();
+/// Returns the relative path of every project file, with `/` as the separator on all platforms.
+fn project_files() -> Vec<String> {
+    let git = Command::new("git").args(["ls-files", "-z"]).current_dir(project_root()).stderr(Stdio::null()).output();
     let mut files: Vec<String> = match git {
         Ok(output) if output.status.success() => {
             String::from_utf8_lossy(&output.stdout).split_terminator('\0').map(str::to_owned).collect()
         }
-        // A source archive has no Git index, and no untracked files.
-        _ => walk(root()).iter().map(|path| path.strip_prefix(root()).unwrap().display().to_string()).collect(),
+        // Without Git (as in a source archive), walk the directory tree instead.
+        _ => walk_files(project_root()).iter().map(|path| path.strip_prefix(project_root()).unwrap().display().to_string()).collect(),
     };
-    files.retain(|path| root().join(path).is_file());
+    files.retain(|path| project_root().join(path).is_file());
     files.iter().map(|path| path.replace('\\', "/")).collect()
 }
 
-fn walk(directory: &Path) -> Vec<PathBuf> {
+fn walk_files(directory: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path());
-    let ours = entries.filter(|path| !UNTRACKED.iter().any(|name| path.ends_with(name)));
-    ours.flat_map(|path| if path.is_dir() { walk(&path) } else { vec![path] }).collect()
+    let sources = entries.filter(|path| !IGNORED_DIRS.iter().any(|name| path.ends_with(name)));
+    sources.flat_map(|path| if path.is_dir() { walk_files(&path) } else { vec![path] }).collect()
 }
 
-fn files_under(directory: &str, ending: &str) -> Vec<String> {
-    let is_wanted = |path: &String| path.starts_with(directory) && path.ends_with(ending);
-    files().into_iter().filter(is_wanted).collect()
+fn files_under(directory: &str, suffix: &str) -> Vec<String> {
+    let is_match = |path: &String| path.starts_with(directory) && path.ends_with(suffix);
+    project_files().into_iter().filter(is_match).collect()
 }
 
-/// Returns the rows of the table between two markers: the cells, without the backticks around names.
-fn table(name: &str) -> Vec<Vec<String>> {
+/// Returns the body rows, as cells, of the table between `<!-- NAME -->` and `<!-- /NAME -->` in ARCHITECTURE.md.
+fn architecture_table(name: &str) -> Vec<Vec<String>> {
     let page = read("docs/ARCHITECTURE.md");
     let (begin, end) = (format!("<!-- {name} -->"), format!("<!-- /{name} -->"));
     let inside = page.split_once(&begin).and_then(|(_, rest)| rest.split_once(&end));
@@ -56,8 +56,7 @@ fn table(name: &str) -> Vec<Vec<String>> {
     inside.lines().filter(|line| line.starts_with('|')).skip(2).map(cells).collect()
 }
 
-/// Returns the names in backticks.
-fn names(cell: &str) -> BTreeSet<String> {
+fn backticked_names(cell: &str) -> BTreeSet<String> {
     cell.split('`').skip(1).step_by(2).map(str::to_owned).collect()
 }
 
@@ -67,8 +66,8 @@ fn code(path: &str) -> String {
     read(path).lines().filter(is_code).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns the top-level modules that each library module names through `crate::`.
-fn imports() -> BTreeMap<String, BTreeSet<String>> {
+/// Maps each top-level module to the other top-level modules that it references through `crate::`.
+fn module_imports() -> BTreeMap<String, BTreeSet<String>> {
     let mut imports = BTreeMap::<String, BTreeSet<String>>::new();
     for path in files_under("src/", ".rs") {
         let module = path.split(['/', '.']).nth(1).unwrap();
@@ -77,17 +76,17 @@ fn imports() -> BTreeMap<String, BTreeSet<String>> {
         }
         let code = code(&path);
         assert!(!code.contains("crate::{"), "{path}: use one `use` per module, so that this test can read it");
-        imports.entry(module.to_owned()).or_default().extend(paths(&code, "crate::").filter(|other| other != module));
+        imports.entry(module.to_owned()).or_default().extend(identifiers_after(&code, "crate::").filter(|other| other != module));
     }
     imports
 }
 
 /// Returns the identifier after each occurrence of the prefix that is not part of a longer path.
-fn paths<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item = String> + 'a {
-    let is_name = |character: char| character.is_alphanumeric() || character == '_';
+fn identifiers_after<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item = String> + 'a {
+    let is_name = |ch: char| ch.is_alphanumeric() || ch == '_';
     let starts = code.match_indices(prefix).filter(move |(at, _)| {
         let before = code.get(..*at).and_then(|before| before.chars().next_back());
-        !before.is_some_and(|character| is_name(character) || character == ':' || character == '$')
+        !before.is_some_and(|ch| is_name(ch) || ch == ':' || ch == '$')
     });
     starts.map(move |(at, _)| {
         code.get(at + prefix.len()..).unwrap_or_default().chars().take_while(|c| is_name(*c)).collect()
@@ -96,11 +95,11 @@ fn paths<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item = String> + '
 
 #[test]
 fn modules_import_only_lower_layers() {
-    let imports = imports();
+    let module_imports = module_imports();
     let mut lower = BTreeSet::new();
-    for layer in table("imports").iter().map(|row| names(&row[0])) {
+    for layer in architecture_table("imports").iter().map(|row| backticked_names(&row[0])) {
         for module in &layer {
-            let used = imports.get(module).unwrap_or_else(|| panic!("there is no module {module}"));
+            let used = module_imports.get(module).unwrap_or_else(|| panic!("there is no module {module}"));
             let upward: Vec<&String> = used.difference(&lower).collect();
             assert!(
                 upward.is_empty(),
@@ -109,18 +108,18 @@ fn modules_import_only_lower_layers() {
         }
         lower.extend(layer);
     }
-    assert_eq!(imports.into_keys().collect::<BTreeSet<_>>(), lower, "left: src/, right: docs/ARCHITECTURE.md");
+    assert_eq!(module_imports.into_keys().collect::<BTreeSet<_>>(), lower, "left: src/, right: docs/ARCHITECTURE.md");
 }
 
 #[test]
-fn only_compatibility_tests_use_former_modules() {
-    let former: Vec<String> = read("src/compat/root.rs")
+fn only_compatibility_tests_use_legacy_modules() {
+    let legacy_modules: Vec<String> = read("src/compat/root.rs")
         .lines()
         .filter_map(|line| Some(line.strip_prefix("pub mod ")?.strip_suffix(" {")?.to_owned()))
         .collect();
-    assert!(former.iter().any(|module| module == "foreign"), "{former:?}");
+    assert!(legacy_modules.iter().any(|module| module == "foreign"), "{legacy_modules:?}");
     for path in files_under("", ".rs").iter().filter(|path| !path.starts_with("tests/api_compat/")) {
-        let used: Vec<String> = paths(&code(path), "rmq::").filter(|module| former.contains(module)).collect();
+        let used: Vec<String> = identifiers_after(&code(path), "rmq::").filter(|module| legacy_modules.contains(module)).collect();
         assert!(used.is_empty(), "{path} uses {used:?}");
     }
 }
@@ -130,73 +129,73 @@ fn paths_in_contributor_docs_exist() {
     for page in ["CONTRIBUTING.md", "docs/ARCHITECTURE.md", "docs/recipes.md"] {
         let is_path =
             |name: &String| ["src/", "tests/", "edges/", "xtask/", "www/"].iter().any(|top| name.starts_with(top));
-        for path in read(page).lines().flat_map(names).filter(|name| is_path(name) && !name.contains('<')) {
-            assert!(root().join(&path).exists(), "{page} names {path}");
+        for path in read(page).lines().flat_map(backticked_names).filter(|name| is_path(name) && !name.contains('<')) {
+            assert!(project_root().join(&path).exists(), "{page} names {path}");
         }
     }
 }
 
 #[test]
 fn crates_match_the_dependency_table() {
-    let listed: BTreeSet<String> = table("dependencies").iter().flat_map(|row| names(&row[0])).collect();
+    let listed: BTreeSet<String> = architecture_table("dependencies").iter().flat_map(|row| backticked_names(&row[0])).collect();
     let mut used = BTreeSet::new();
     for path in files_under("", "Cargo.toml") {
-        used.extend(dependencies(&read(&path)));
+        used.extend(dependency_names(&read(&path)));
     }
-    let ours: BTreeSet<String> = files_under("", "Cargo.toml").iter().filter_map(|path| package(&read(path))).collect();
-    let external: BTreeSet<String> = used.difference(&ours).cloned().collect();
+    let workspace_crates: BTreeSet<String> = files_under("", "Cargo.toml").iter().filter_map(|path| package_name(&read(path))).collect();
+    let external: BTreeSet<String> = used.difference(&workspace_crates).cloned().collect();
     assert_eq!(external, listed, "left: Cargo.toml files, right: docs/ARCHITECTURE.md");
 }
 
 #[test]
 fn npm_packages_match_the_dependency_table() {
-    let listed: BTreeSet<String> = table("npm").iter().flat_map(|row| names(&row[0])).collect();
+    let listed: BTreeSet<String> = architecture_table("npm").iter().flat_map(|row| backticked_names(&row[0])).collect();
     let manifest: serde_json::Value = serde_json::from_str(&read("www/package.json")).unwrap();
     let packages = |kind: &str| manifest[kind].as_object().unwrap().keys().cloned().collect::<Vec<_>>();
     let used: BTreeSet<String> = ["dependencies", "devDependencies"].into_iter().flat_map(packages).collect();
     assert_eq!(used, listed, "left: www/package.json, right: docs/ARCHITECTURE.md");
 }
 
-/// Returns the names in every table of dependencies.
-fn dependencies(manifest: &str) -> Vec<String> {
-    let mut found = Vec::new();
+/// Returns the crate names in all `[*dependencies]` sections of a Cargo.toml.
+fn dependency_names(manifest: &str) -> Vec<String> {
+    let mut crate_names = Vec::new();
     let mut is_inside = false;
     for line in manifest.lines() {
-        if let Some(table) = line.strip_prefix('[') {
-            is_inside = table.trim_end().trim_end_matches(']').ends_with("dependencies");
+        if let Some(section) = line.strip_prefix('[') {
+            is_inside = section.trim_end().trim_end_matches(']').ends_with("dependencies");
         } else if let Some((name, _)) = line.split_once('=').filter(|_| is_inside && !line.starts_with(['#', ' '])) {
-            found.push(name.trim().split('.').next().unwrap_or_default().to_owned());
+            crate_names.push(name.trim().split('.').next().unwrap_or_default().to_owned());
         }
     }
-    found
+    crate_names
 }
 
-fn package(manifest: &str) -> Option<String> {
+fn package_name(manifest: &str) -> Option<String> {
     let (_, package) = manifest.split_once("[package]")?;
     let name = package.lines().find_map(|line| line.strip_prefix("name = "))?;
     Some(name.trim_matches('"').to_owned())
 }
 
 #[test]
-fn only_the_helm_plugin_links_the_command_line() {
-    for (arguments, has_command_line) in [
+fn only_the_helm_plugin_depends_on_the_cli_crates() {
+    for (arguments, has_cli) in [
         (&["--package", "rmq", "--no-default-features"][..], false),
         (&["--package", "rmq-web"], false),
         (&["--package", "rmq-helm-wasm", "--target", "wasm32-wasip1"], true),
     ] {
-        let Some(crates) = crates(arguments) else { return };
+        let Some(crates) = dependency_tree(arguments) else { return };
         assert!(crates.contains("minijinja"), "{crates:?}");
         assert!(!crates.contains("k8s-openapi"), "its types are a table here: src/k8s/schema");
-        let found = crates.iter().any(|name| name.starts_with("clap") || name == "annotate-snippets");
-        assert_eq!(found, has_command_line, "{arguments:?}: {crates:?}");
+        let has_cli_crate = crates.iter().any(|name| name.starts_with("clap") || name == "annotate-snippets");
+        assert_eq!(has_cli_crate, has_cli, "{arguments:?}: {crates:?}");
     }
 }
 
 /// Returns a package's dependencies, or `None` if cargo would have to download some first.
-fn crates(arguments: &[&str]) -> Option<BTreeSet<String>> {
+fn dependency_tree(arguments: &[&str]) -> Option<BTreeSet<String>> {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["tree", "--frozen", "--edges", "normal", "--prefix", "none"]);
-    let output = cargo.args(arguments).current_dir(root()).output().unwrap();
+    let output = cargo.args(arguments).current_dir(project_root()).output().unwrap();
     let error = String::from_utf8_lossy(&output.stderr);
     if !output.status.success() && error.contains("--frozen") {
         return None;
@@ -207,9 +206,9 @@ fn crates(arguments: &[&str]) -> Option<BTreeSet<String>> {
 }
 
 #[test]
-fn no_file_is_compiled_twice() {
+fn no_module_uses_the_path_attribute() {
     let files = [files_under("src/", ".rs"), files_under("edges/", ".rs")].concat();
-    // Only rustfmt reads this module.
+    // `rustfmt_modules.rs` is exempt: only rustfmt reads it.
     for path in files.into_iter().filter(|path| !path.ends_with("/rustfmt_modules.rs")) {
         assert!(!read(&path).lines().any(|line| line.starts_with("#[path")), "{path} includes a file by path");
     }
@@ -225,13 +224,13 @@ fn unsafe_code_is_confined_and_has_a_safety_comment() {
             if !is_code
                 || !["unsafe {", "unsafe(", "unsafe fn", "unsafe extern", "unsafe impl"]
                     .iter()
-                    .any(|word| line.contains(*word))
+                    .any(|pattern| line.contains(*pattern))
             {
                 continue;
             }
             let is_allowed = ["edges/helm-wasm/", "edges/launcher/", "src/sys/closed.rs", "src/cli/io/sandbox.rs"]
                 .iter()
-                .any(|edge| path.starts_with(edge));
+                .any(|prefix| path.starts_with(prefix));
             assert!(is_allowed, "{path}:{} is unsafe", number + 1);
             let before =
                 lines.iter().take(number).rev().take_while(|line| line.starts_with("//") || line.starts_with("#["));
@@ -256,11 +255,11 @@ fn every_template_is_embedded_and_none_disables_escaping() {
             assert!(!read(&path).split_whitespace().collect::<String>().contains(concat!("|", "safe")), "{path}");
             continue;
         }
-        let ending = Path::new(name).extension().and_then(|ending| ending.to_str());
-        let (is_template, is_script) = (ending == Some("j2"), ending == Some("sh"));
+        let suffix = Path::new(name).extension().and_then(|suffix| suffix.to_str());
+        let (is_template, is_script) = (suffix == Some("j2"), suffix == Some("sh"));
         assert!(is_template || is_script, "{path} is neither a template nor a script");
-        let place = if is_template { &environment } else { &rendering };
-        assert!(place.contains(&format!("{name}\"")), "{path} is not embedded");
+        let embedding_source = if is_template { &environment } else { &rendering };
+        assert!(embedding_source.contains(&format!("{name}\"")), "{path} is not embedded");
         let text: String = read(&path).split_whitespace().collect();
         assert!(!text.contains(concat!("|", "safe")), "{path} switches the escape off");
     }
@@ -271,8 +270,8 @@ fn the_library_has_no_print_macros() {
     for path in files_under("src/", ".rs") {
         let text = read(&path);
         let code = || text.lines().filter(|line| !line.starts_with("//!"));
-        for word in ["print!(", "println!(", "dbg!("] {
-            assert!(!code().any(|line| line.contains(word)), "{path} holds {word}");
+        for pattern in ["print!(", "println!(", "dbg!("] {
+            assert!(!code().any(|line| line.contains(pattern)), "{path} holds {pattern}");
         }
     }
 }
@@ -281,8 +280,8 @@ fn the_library_has_no_print_macros() {
 fn no_file_exceeds_the_line_limit() {
     let code = ["src/", "tests/", "edges/", "xtask/", "templates/"];
     let is_code = |path: &String| code.iter().any(|directory| path.starts_with(directory));
-    let is_written = |path: &String| [".rs", ".j2", ".sh", ".mjs"].iter().any(|ending| path.ends_with(ending));
-    for path in files().into_iter().filter(|path| is_code(path) && is_written(path)) {
+    let is_source_file = |path: &String| [".rs", ".j2", ".sh", ".mjs"].iter().any(|suffix| path.ends_with(suffix));
+    for path in project_files().into_iter().filter(|path| is_code(path) && is_source_file(path)) {
         let lines = read(&path).lines().count();
         assert!(lines <= MAX_FILE_LINES, "{path} has {lines} lines");
     }
@@ -291,7 +290,7 @@ fn no_file_exceeds_the_line_limit() {
 /// Returns the hosts of package registries and mirrors, which belong in the machine's configuration.
 ///
 /// The names are concatenated, so that this file does not match its own search.
-fn hosts() -> Vec<String> {
+fn registry_hosts() -> Vec<String> {
     let pairs: [(&str, &[&str]); 9] = [
         ("crates", &[".io-index", ".io/api"]),
         ("npm", &["js.org", "mirror.com"]),
@@ -310,25 +309,25 @@ fn hosts() -> Vec<String> {
 fn machine_paths() -> Vec<String> {
     let mut paths: Vec<String> =
         ["Users", "home", "root", "work", "builds"].iter().map(|name| format!("/{name}/")).collect();
-    paths.push(format!("{}/", root().display()));
+    paths.push(format!("{}/", project_root().display()));
     paths.extend(std::env::var("HOME").ok().filter(|home| home.len() > 3).map(|home| format!("{home}/")));
     paths
 }
 
 #[test]
 fn no_file_names_a_machine_path_or_a_registry() {
-    let (hosts, machine_paths) = (hosts(), machine_paths());
-    // The fuzzer mutates `/home/rocketmq` into other paths.
-    for path in files().into_iter().filter(|path| !path.starts_with("tests/fuzz/corpus/")) {
-        let Ok(text) = std::fs::read_to_string(root().join(&path)) else { continue };
-        // Cargo.lock names the index in every entry.
+    let (registry_hosts, machine_paths) = (registry_hosts(), machine_paths());
+    // Skip the fuzz corpus: the fuzzer mutates `/home/rocketmq` into paths that look machine-specific.
+    for path in project_files().into_iter().filter(|path| !path.starts_with("tests/fuzz/corpus/")) {
+        let Ok(text) = std::fs::read_to_string(project_root().join(&path)) else { continue };
+        // Every Cargo.lock entry has the URL of the default registry index, which is allowed.
         let index = format!("registry+https://github.com/rust-lang/{}{}", "crates", ".io-index");
         let text = if path == "Cargo.lock" { text.replace(&index, "") } else { text };
         for (number, line) in text.lines().enumerate() {
-            let host = hosts.iter().find(|host| line.contains(host.as_str()));
+            let host = registry_hosts.iter().find(|host| line.contains(host.as_str()));
             assert!(host.is_none(), "{path}:{} names {host:?}", number + 1);
-            let found = machine_paths.iter().find(|found| contains_path(line, found));
-            assert!(found.is_none(), "{path}:{} names {found:?}", number + 1);
+            let machine_path = machine_paths.iter().find(|machine_path| contains_path(line, machine_path));
+            assert!(machine_path.is_none(), "{path}:{} names {machine_path:?}", number + 1);
         }
     }
 }
@@ -339,7 +338,7 @@ fn no_file_names_a_machine_path_or_a_registry() {
 fn contains_path(line: &str, path: &str) -> bool {
     line.match_indices(path).any(|(at, _)| {
         let before = line.get(..at).and_then(|before| before.chars().next_back());
-        let is_longer = before.is_some_and(|character| character.is_alphanumeric() || "._-$}/".contains(character));
+        let is_longer = before.is_some_and(|ch| ch.is_alphanumeric() || "._-$}/".contains(ch));
         let is_user = |user| line.get(at..).is_some_and(|rest| rest.starts_with(&format!("{path}{user}")));
         let is_image = is_user("rocketmq") || is_user("argocd");
         !is_longer && !is_image

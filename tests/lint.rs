@@ -24,8 +24,8 @@ fn lint_findings(name: &str, text: &str) -> Vec<String> {
         .iter()
         .map(|finding| {
             support::chinese::assert_translated(finding);
-            let at = finding.location.unwrap();
-            let line = sources.get(at.source).unwrap().position(u32::try_from(at.span.range().start).unwrap()).line;
+            let location = finding.location.unwrap();
+            let line = sources.get(location.source).unwrap().position(u32::try_from(location.span.range().start).unwrap()).line;
             format!("{} {} | {}", finding.severity.as_str(), finding.code, text.lines().nth(line - 1).unwrap().trim())
         })
         .collect();
@@ -34,9 +34,9 @@ fn lint_findings(name: &str, text: &str) -> Vec<String> {
 }
 
 /// Returns the missing and the unexpected findings.
-fn describe_mismatches(actual: &[String], wanted: &[String]) -> Vec<String> {
-    let missed = wanted.iter().filter(|line| !actual.contains(line)).map(|line| format!("  missed: {line}"));
-    let unexpected = actual.iter().filter(|line| !wanted.contains(line)).map(|line| format!("  more:   {line}"));
+fn describe_mismatches(actual: &[String], expected: &[String]) -> Vec<String> {
+    let missed = expected.iter().filter(|line| !actual.contains(line)).map(|line| format!("  missed: {line}"));
+    let unexpected = actual.iter().filter(|line| !expected.contains(line)).map(|line| format!("  more:   {line}"));
     missed.chain(unexpected).collect()
 }
 
@@ -57,7 +57,7 @@ fn files_have_their_annotated_findings() {
 }
 
 #[test]
-fn each_fault_is_found_and_each_near_miss_is_not() {
+fn each_injected_fault_has_exactly_its_expected_findings() {
     let mut failures = Vec::new();
     for case in faults::read(data_directory()).unwrap() {
         let lines = describe_mismatches(&lint_findings(&case.base, &case.text), &case.expected_findings);

@@ -11,8 +11,8 @@ use rmq::yaml::{Node, Value};
 use support::render::{expect_manifests, parse_object, render_only, render_valid};
 
 fn find_object<'a>(objects: &'a [Rendered], kind: &str, name: &str) -> &'a Rendered {
-    let found = objects.iter().find(|object| object.kind == kind && object.name == name);
-    found.unwrap_or_else(|| panic!("no {kind}/{name}"))
+    let object = objects.iter().find(|object| object.kind == kind && object.name == name);
+    object.unwrap_or_else(|| panic!("no {kind}/{name}"))
 }
 
 /// Returns the names of all keys in a tree.
@@ -28,7 +28,7 @@ fn collect_keys(node: &Node, names: &mut Vec<String>) {
 }
 
 #[test]
-fn no_pod_sets_user_or_group_ids_without_fixed_ids() {
+fn disabling_fixed_ids_omits_user_and_group_ids() {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
     let mut pods = 0;
     for entry in std::fs::read_dir(dir).unwrap() {
@@ -42,7 +42,7 @@ fn no_pod_sets_user_or_group_ids_without_fixed_ids() {
             for name in ["runAsUser", "runAsGroup", "fsGroup"] {
                 assert!(!names.iter().any(|key| key == name), "{context}: {name}");
             }
-            // The image installs RocketMQ in a home directory that only its group can read.
+            // Pods need supplemental group 3000: only that group can read the RocketMQ directory in the image.
             let is_pod = names.iter().any(|key| key == "containers");
             assert_eq!(object.text.contains("        supplementalGroups:\n        - 3000\n"), is_pod, "{context}");
             assert_eq!(names.iter().any(|key| key == "runAsNonRoot"), is_pod, "{context}");
@@ -121,7 +121,7 @@ fn config_lines_from_a_secret_follow_those_from_the_config_map() {
 }
 
 #[test]
-fn need_wait_for_service_is_set_only_where_the_wait_ends() {
+fn need_wait_for_service_is_set_only_for_versions_where_it_works() {
     for (version, waits) in [("5.2.0", false), ("5.3.1", false), ("5.5.0", true)] {
         let rendered = render_valid(&format!("version: {version}\n"));
         let config = find_object(&rendered.objects, "ConfigMap", "rocketmq-namesrv-config");

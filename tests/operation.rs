@@ -1,4 +1,4 @@
-//! What the rendered objects guarantee when disks fill, JVMs crash, nodes are busy or drained, and a test is repeated.
+//! Operational defaults of the rendered objects: timer messages, resource requests, node drains and smoke test reruns.
 
 #![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
@@ -19,9 +19,9 @@ fn component_label(object: &Value) -> &str {
 }
 
 /// Returns the main container of a component.
-fn main_container(values: &str, name: &str) -> Value {
+fn main_container(values: &str, component: &str) -> Value {
     let mut workloads = ["StatefulSet", "Deployment", "Job"].into_iter().flat_map(|kind| render_objects(values, kind));
-    workloads.find(|object| component_label(object) == name).unwrap()["spec"]["template"]["spec"]["containers"][0]
+    workloads.find(|object| component_label(object) == component).unwrap()["spec"]["template"]["spec"]["containers"][0]
         .clone()
 }
 
@@ -34,7 +34,7 @@ fn broker_setting(version: &str, config: &str, key: &str) -> Vec<String> {
 }
 
 #[test]
-fn timer_messages_are_retried_where_the_version_can() {
+fn timer_retry_is_enabled_in_versions_that_support_it() {
     for (version, config, expected) in [
         ("5.5.0", "", &["true"][..]),
         ("5.3.2", "", &["true"]),
@@ -47,7 +47,7 @@ fn timer_messages_are_retried_where_the_version_can() {
 }
 
 #[test]
-fn only_versions_with_a_timer_and_without_the_retry_key_get_a_warning() {
+fn versions_with_timer_messages_but_no_timer_retry_get_a_warning() {
     for (version, expected) in [("4.9.7", false), ("5.0.0", true), ("5.3.1", true), ("5.3.2", false), ("5.5.0", false)]
     {
         let diagnostics = render(&format!("{{mode: standalone, version: {version}}}")).diagnostics;
@@ -56,20 +56,20 @@ fn only_versions_with_a_timer_and_without_the_retry_key_get_a_warning() {
 }
 
 #[test]
-fn the_retry_key_is_known_in_a_version_without_a_key_list() {
+fn the_timer_retry_key_is_accepted_in_a_version_without_a_key_list() {
     let values = "{mode: standalone, version: 5.3.2, broker: {config: {timerEnableRetryUntilSuccess: true}}}";
     assert!(render(values).diagnostics.iter().all(|finding| finding.code.number != 302));
 }
 
 #[test]
-fn the_roll_window_of_the_timer_fits_into_a_short_retention() {
+fn timer_roll_window_shrinks_to_fit_a_short_retention() {
     for (version, config, expected) in [
         ("5.5.0", "", &[][..]),
         ("5.5.0", "fileReservedTime: 49", &[]),
         ("5.5.0", "fileReservedTime: 48", &["86400"]),
         ("5.0.0", "fileReservedTime: 1", &["1800"]),
         ("4.9.7", "fileReservedTime: 12", &[]),
-        // With slots of 100 ms, the default window is 4.8 hours.
+        // With a timer precision of 100 ms, the default roll window is 4.8 hours.
         ("5.5.0", "fileReservedTime: 12, timerPrecisionMs: 100", &[]),
         ("5.5.0", "fileReservedTime: 4, timerPrecisionMs: 100", &["72000"]),
         ("5.5.0", "fileReservedTime: 12, timerRollWindowSlot: 172800", &["172800"]),
@@ -110,7 +110,7 @@ fn every_container_requests_cpu_and_memory() {
 }
 
 #[test]
-fn a_limit_replaces_the_default_request_of_a_tool() {
+fn a_cpu_limit_removes_the_default_cpu_request_of_auxiliary_pods() {
     for (section, name) in
         [("toolbox", "toolbox"), ("console", "console"), ("smokeTest", "smoke-test"), ("topicsJob", "topics")]
     {
@@ -126,9 +126,9 @@ fn a_limit_replaces_the_default_request_of_a_tool() {
 
 /// A Job's Pod template is immutable, so a change of its resource requests must also change the Job's name.
 #[test]
-fn a_job_with_other_requests_has_another_name() {
-    let names = |more: &str| {
-        let jobs = render_objects(&format!("{{topics: [{{name: orders}}], {more}}}"), "Job");
+fn changing_resource_requests_changes_the_job_name() {
+    let names = |extra_values: &str| {
+        let jobs = render_objects(&format!("{{topics: [{{name: orders}}], {extra_values}}}"), "Job");
         jobs.iter().map(|job| job["metadata"]["name"].clone()).collect::<Vec<_>>()
     };
     let none = "{resources: {requests: {cpu: null, memory: null}}}";
@@ -150,14 +150,14 @@ fn unready_pods_block_a_drain_only_where_an_eviction_can_lose_data() {
         ("{broker: {persistence: {type: hostPath}}, controller: {placement: namesrv}}", &[]),
         (without_field, &[]),
     ] {
-        let budgets = render_objects(values, "PodDisruptionBudget");
-        let allowing = budgets.iter().filter(|budget| budget["spec"]["unhealthyPodEvictionPolicy"] == "AlwaysAllow");
+        let pdbs = render_objects(values, "PodDisruptionBudget");
+        let allowing = pdbs.iter().filter(|pdb| pdb["spec"]["unhealthyPodEvictionPolicy"] == "AlwaysAllow");
         assert_eq!(allowing.map(component_label).collect::<Vec<_>>(), expected, "{values}");
     }
 }
 
 #[test]
-fn documented_smoke_tests_delete_the_jobs_whose_result_they_would_read() {
+fn documented_smoke_test_steps_delete_stale_jobs_first() {
     for text in [
         include_str!("../README.md"),
         include_str!("../README.zh-CN.md"),

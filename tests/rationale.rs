@@ -33,15 +33,15 @@ fn every_rationale_matches_an_object_of_its_template() {
     let objects = render_example_objects();
     let templates: BTreeSet<&str> = objects.iter().map(|object| object.template).collect();
     for template in templates {
-        let of_template: Vec<&Rendered> = objects.iter().filter(|object| object.template == template).collect();
-        let matched_at: Vec<Anchor> = of_template
+        let template_objects: Vec<&Rendered> = objects.iter().filter(|object| object.template == template).collect();
+        let matched_at: Vec<Anchor> = template_objects
             .iter()
             .flat_map(|object| rationale::annotate(object))
             .map(|matched| matched.reason.at)
             .collect();
-        let all = rationale::all(template);
-        assert!(!all.is_empty(), "{template} has no reason");
-        for reason in all {
+        let rationales = rationale::all(template);
+        assert!(!rationales.is_empty(), "{template} has no reason");
+        for reason in rationales {
             assert!(matched_at.contains(&reason.at), "{template}: no {:?} in any example", reason.at);
         }
     }
@@ -50,9 +50,9 @@ fn every_rationale_matches_an_object_of_its_template() {
 #[test]
 fn a_rationale_points_at_its_key() {
     for object in render_example_objects() {
-        let all = rationale::annotate(&object);
-        assert!(all.windows(2).all(|pair| pair[0].range.start <= pair[1].range.start));
-        for matched in all {
+        let rationales = rationale::annotate(&object);
+        assert!(rationales.windows(2).all(|pair| pair[0].range.start <= pair[1].range.start));
+        for matched in rationales {
             let text = &object.text[matched.range.clone()];
             let (Anchor::Field(at) | Anchor::Line(at)) = matched.reason.at;
             assert!(at.trim_end_matches(']').ends_with(text) || text.starts_with(at), "{at}: {text}");

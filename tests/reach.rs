@@ -15,11 +15,11 @@ const NODES: &str =
     "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]\n";
 
 const IN_CLUSTER_VALUES: &str = "";
-const ADDRESS_VALUES: &str = "external: {type: nodePort}\n";
-const NAME_VALUES: &str = "external: {type: nodePort, advertise: name}\n";
+const ADVERTISE_ADDRESS_VALUES: &str = "external: {type: nodePort}\n";
+const ADVERTISE_NAME_VALUES: &str = "external: {type: nodePort, advertise: name}\n";
 const DNS_REWRITE_VALUES: &str =
     "external: {type: nodePort, advertise: name, domain: mq.example.com}\ndns: {strategy: rewrite}\n";
-const DOMAIN_VALUES: &str = "external: {type: nodePort, advertise: name, domain: mq.example.com}\n";
+const ADVERTISE_DOMAIN_VALUES: &str = "external: {type: nodePort, advertise: name, domain: mq.example.com}\n";
 
 fn analyze_reachability(values: &str, position: Position) -> Reach {
     let mut sources = Sources::new();
@@ -56,24 +56,24 @@ fn every_exposure_has_the_expected_verdict_for_every_client_location() {
         (IN_CLUSTER_VALUES, OtherNamespace, Works, fqdn, pod(10911)),
         (IN_CLUSTER_VALUES, OtherCluster, Fails, None, None),
         (IN_CLUSTER_VALUES, Outside, Fails, None, None),
-        (ADDRESS_VALUES, SameNamespace, Works, None, node),
-        (ADDRESS_VALUES, OtherNamespace, Works, None, node),
-        (ADDRESS_VALUES, OtherCluster, Works, None, node),
-        (ADDRESS_VALUES, Outside, Works, None, node),
+        (ADVERTISE_ADDRESS_VALUES, SameNamespace, Works, None, node),
+        (ADVERTISE_ADDRESS_VALUES, OtherNamespace, Works, None, node),
+        (ADVERTISE_ADDRESS_VALUES, OtherCluster, Works, None, node),
+        (ADVERTISE_ADDRESS_VALUES, Outside, Works, None, node),
         (
-            NAME_VALUES,
+            ADVERTISE_NAME_VALUES,
             SameNamespace,
             Works,
             bare("rocketmq-broker-1.mq.svc.cluster.local", Resolver::ClusterDns),
             pod(30015),
         ),
-        (NAME_VALUES, OtherNamespace, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
-        (NAME_VALUES, OtherCluster, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
-        (NAME_VALUES, Outside, WorksWithNames, bare("10.0.0.2", Resolver::HostsFile), node),
-        (DOMAIN_VALUES, SameNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
-        (DOMAIN_VALUES, OtherNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
-        (DOMAIN_VALUES, OtherCluster, WorksWithNames, domain(Resolver::ToldClusterDns), node),
-        (DOMAIN_VALUES, Outside, WorksWithNames, domain(Resolver::HostsFile), node),
+        (ADVERTISE_NAME_VALUES, OtherNamespace, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
+        (ADVERTISE_NAME_VALUES, OtherCluster, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
+        (ADVERTISE_NAME_VALUES, Outside, WorksWithNames, bare("10.0.0.2", Resolver::HostsFile), node),
+        (ADVERTISE_DOMAIN_VALUES, SameNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
+        (ADVERTISE_DOMAIN_VALUES, OtherNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
+        (ADVERTISE_DOMAIN_VALUES, OtherCluster, WorksWithNames, domain(Resolver::ToldClusterDns), node),
+        (ADVERTISE_DOMAIN_VALUES, Outside, WorksWithNames, domain(Resolver::HostsFile), node),
         (DNS_REWRITE_VALUES, SameNamespace, WorksWithNames, service, pod(30015)),
         (DNS_REWRITE_VALUES, OtherNamespace, WorksWithNames, service, pod(30015)),
         (DNS_REWRITE_VALUES, OtherCluster, WorksWithNames, domain(Resolver::ToldClusterDns), node),
@@ -95,10 +95,10 @@ fn every_exposure_has_the_expected_verdict_for_every_client_location() {
 fn name_servers_are_given_by_name_inside_and_by_address_outside() {
     for (values, position, first) in [
         (IN_CLUSTER_VALUES, OtherNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
-        (NAME_VALUES, SameNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
-        (NAME_VALUES, OtherCluster, "10.0.0.1:30001"),
-        (DOMAIN_VALUES, Outside, "10.0.0.1:30001"),
-        (ADDRESS_VALUES, Outside, "10.0.0.1:30001"),
+        (ADVERTISE_NAME_VALUES, SameNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
+        (ADVERTISE_NAME_VALUES, OtherCluster, "10.0.0.1:30001"),
+        (ADVERTISE_DOMAIN_VALUES, Outside, "10.0.0.1:30001"),
+        (ADVERTISE_ADDRESS_VALUES, Outside, "10.0.0.1:30001"),
     ] {
         let reach = analyze_reachability(values, position);
         assert_eq!((reach.name_servers.len(), reach.name_servers[0].as_str()), (3, first), "{values}{position:?}");

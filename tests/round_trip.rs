@@ -105,16 +105,16 @@ fn replicas_listeners_and_addresses_match_the_cluster() {
                     Replication::Standalone => assert_eq!(get("brokerId"), "0"),
                 }
                 assert_eq!(get("namesrvAddr"), *example.cluster.name_servers.address_list);
-                let listens = example.inventory.listen_ports(component, member.ordinal).unwrap();
-                let on =
-                    |listener| listens.iter().find(|(kind, _)| *kind == listener).map(|(_, port)| u32::from(*port));
-                assert_eq!(on(Listener::Main), Some(member.port));
-                assert_eq!(on(Listener::Vip), Some(member.port - 2));
+                let listen_ports = example.inventory.listen_ports(component, member.ordinal).unwrap();
+                let port_of =
+                    |listener| listen_ports.iter().find(|(kind, _)| *kind == listener).map(|(_, port)| u32::from(*port));
+                assert_eq!(port_of(Listener::Main), Some(member.port));
+                assert_eq!(port_of(Listener::Vip), Some(member.port - 2));
                 // A broker without replicas still opens the replication port.
                 let default = (Listener::Replication, member.port + 1);
                 let (listener, expected) = group.copy_port().unwrap_or(default);
-                assert_eq!(on(listener), Some(expected));
-                assert_eq!(on(Listener::Raft).is_some(), listener == Listener::Raft);
+                assert_eq!(port_of(listener), Some(expected));
+                assert_eq!(port_of(Listener::Raft).is_some(), listener == Listener::Raft);
             }
         }
     }

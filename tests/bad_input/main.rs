@@ -11,7 +11,7 @@ use support::{CommandOutput, Invocation, TempDir};
 
 const CASES_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/bad_input/cases.txt");
 
-/// The values for the cases that merge names into a Corefile.
+/// The values file for the `coredns merge` cases.
 const COREFILE_CASE_VALUES: &str = "\
 external: {type: nodePort, advertise: name, domain: mq.example}
 nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]
@@ -55,7 +55,7 @@ fn error_output_is_translated_to_chinese() {
 }
 
 /// Runs the command of a case in a directory that contains only its input files.
-fn run_case(case: &Case, language: &str) -> CommandOutput {
+fn run_case(case: &Case, locale: &str) -> CommandOutput {
     let args: Vec<&str> = case.results[0].split(' ').skip(1).collect();
     let dir = match case.name.as_str() {
         "a-directory" => TempDir::new().with_file("values.yaml/file", ""),
@@ -67,7 +67,7 @@ fn run_case(case: &Case, language: &str) -> CommandOutput {
         _ if case.text.is_empty() => TempDir::new(),
         _ => TempDir::new().with_file("values.yaml", &case.text),
     };
-    Invocation::new(env!("CARGO_BIN_EXE_rmq"), args).current_dir(dir.path()).env("LC_ALL", language).run()
+    Invocation::new(env!("CARGO_BIN_EXE_rmq"), args).current_dir(dir.path()).env("LC_ALL", locale).run()
 }
 
 fn check_error_output(case: &Case, output: &CommandOutput) {

@@ -14,7 +14,7 @@ fn table_rows<'a>(table: &'a str, title: &str) -> Vec<Vec<&'a str>> {
 }
 
 #[test]
-fn the_table_has_every_port_once() {
+fn address_table_lists_every_port_once() {
     let table = run_addresses(&[]);
     assert!(
         table.starts_with("Inside the Kubernetes cluster, where these names end in .mq.svc.cluster.local:\n"),
@@ -84,7 +84,7 @@ fn firewalld_opens_the_ports_in_use_on_each_node() {
 }
 
 #[test]
-fn from_prints_what_a_client_location_needs() {
+fn from_flag_prints_the_requirements_for_that_client_location() {
     let outside = run_addresses(&["--from", "outside"]);
     assert!(outside.starts_with("Clients outside: works once the names resolve\n"), "{outside}");
     assert!(outside.contains("\n  192.168.1.176:29870;192.168.1.177:29871;192.168.1.178:29872\n"), "{outside}");
@@ -102,7 +102,7 @@ fn from_prints_what_a_client_location_needs() {
 #[test]
 fn load_balancers_are_not_treated_as_nodes() {
     let example = ["addresses", "-f", "examples/load-balancers.yaml"];
-    let run = |more: &[&str]| rmq(example.iter().chain(more)).run().success();
+    let run = |extra_args: &[&str]| rmq(example.iter().chain(extra_args)).run().success();
     assert_eq!(run(&["--from", "outside"]).matches("192.168.1.241:9876").count(), 2);
     assert_eq!(run(&[]).matches("192.168.1.241 9876").count(), 1);
     assert!(run(&["-o", "firewalld"]).starts_with("# no node has a port to open"));

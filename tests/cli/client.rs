@@ -6,7 +6,7 @@ use crate::rmq;
 const GRPC_LANGUAGES: [&str; 4] = ["java-grpc", "go-grpc", "python", "node"];
 
 fn client_command(args: &[&str]) -> Invocation {
-    let is_grpc = args.iter().any(|word| GRPC_LANGUAGES.contains(word));
+    let is_grpc = args.iter().any(|arg| GRPC_LANGUAGES.contains(arg));
     let example = if is_grpc { "examples/proxies.yaml" } else { "examples/three-nodes.yaml" };
     rmq(["client", "-f", example, "-n", "mq"].iter().chain(args))
 }

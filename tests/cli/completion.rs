@@ -7,7 +7,7 @@ fn run_completion(args: &[&str]) -> String {
 }
 
 #[test]
-fn every_shell_has_a_script() {
+fn every_shell_has_a_completion_script() {
     for (shell, marker) in [
         ("bash", "complete -F _rmq"),
         ("zsh", "#compdef rmq"),

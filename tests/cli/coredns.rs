@@ -31,7 +31,7 @@ hosts {
 }
 
 #[test]
-fn a_zone_covers_the_domain_or_else_each_name() {
+fn zone_block_covers_the_domain_or_each_bare_name() {
     let domain =
         coredns_command(&["zone", "--port", "8053", "--set", "external.domain=mq.example.com"]).run().success();
     assert!(

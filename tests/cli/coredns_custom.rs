@@ -41,7 +41,7 @@ fn output_with_comments(output: &CommandOutput) -> String {
 }
 
 #[test]
-fn every_distribution_gets_what_it_supports() {
+fn output_for_each_distribution_matches_the_case_file() {
     let path = Path::new("tests/data/coredns/custom.txt");
     let mut cases = casebook::read(path).expect("the cases");
     for case in &mut cases {

@@ -53,13 +53,13 @@ fn merge_is_idempotent_and_remove_restores_the_corefile() {
 }
 
 #[test]
-fn a_brace_without_a_space_is_named_as_the_cause() {
+fn a_missing_space_before_a_brace_is_reported() {
     let corefile =
         ".:53 {\n    hosts example.org{\n        ttl 30\n        fallthrough\n    }\n    forward . 192.0.2.53\n}\n";
-    let call = |text: &str| merge_command(&fixture_dir(), &["--message-format", "concise", "-"]).stdin(text).run();
-    let error = call(corefile).failure();
+    let run = |text: &str| merge_command(&fixture_dir(), &["--message-format", "concise", "-"]).stdin(text).run();
+    let error = run(corefile).failure();
     assert!(error.contains("<stdin>:2:11: error[RMQ031] there is no space before this `{`"), "{error}");
-    assert!(!call(&corefile.replace("org{", "org {")).transcript().contains("no space"));
+    assert!(!run(&corefile.replace("org{", "org {")).transcript().contains("no space"));
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn diff_prints_only_the_changes() {
 }
 
 #[test]
-fn a_config_map_keeps_every_other_byte() {
+fn merging_into_a_config_map_changes_only_the_corefile() {
     let dir = fixture_dir();
     let indented = |text: &str| -> String { text.lines().flat_map(|line| ["    ", line, "\n"]).collect() };
     let (head, tail) = (

@@ -97,25 +97,25 @@ fn hosts_files_and_corefiles_keep_their_encoding() {
         (&["coredns", "merge", "x", "-"], COREFILE),
         (&["coredns", "merge", "x", "-"], config_map),
     ] {
-        let call = |more: &[&str], text: Vec<u8>| rmq(args.iter().chain(&values).chain(more)).stdin(text).run_bytes();
-        let (code, expected) = call(&[], text.into());
+        let run = |extra_args: &[&str], text: Vec<u8>| rmq(args.iter().chain(&values).chain(extra_args)).stdin(text).run_bytes();
+        let (code, expected) = run(&[], text.into());
         let expected = String::from_utf8(expected).unwrap();
         assert!(code == 0 && expected.contains("rocketmq-broker-2") || expected.contains("x-broker-2"), "{expected}");
         for encode in ENCODERS {
-            assert_eq!(call(&[], encode(text)), (0, encode(&expected)));
-            assert_eq!(call(&["--remove"], encode(&expected)), (0, encode(text)));
+            assert_eq!(run(&[], encode(text)), (0, encode(&expected)));
+            assert_eq!(run(&["--remove"], encode(&expected)), (0, encode(text)));
         }
         // A GBK character can end with the byte of a brace. Other byte sequences happen to be valid UTF-8, or to match
         // the code points that rmq uses to preserve invalid bytes.
         let invalid = b"\xb1\xbe\xbb\xfa\x81\x7b \xc4\xa3 \xe4\xb8 \xf4\x8f\xba\x80 \x85\xa0\xff";
         let text = [text.as_bytes(), b"#", invalid, b"\r\n"].concat();
-        let (code, merged) = call(&[], text.clone());
+        let (code, merged) = run(&[], text.clone());
         assert!(
             code == 0 && merged.windows(invalid.len()).any(|part| part == invalid),
             "{}",
             String::from_utf8_lossy(&merged)
         );
-        assert_eq!(call(&["--remove"], merged), (0, text));
+        assert_eq!(run(&["--remove"], merged), (0, text));
     }
 }
 
@@ -154,11 +154,11 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
     }
     // PowerShell appends UTF-16 to a file of any encoding, and encodes a program's UTF-16 output a second time.
     let appended = |first: &str, then: &str| [first.as_bytes(), &utf16_le(then)].concat();
-    let twice: String = "ÿþ".chars().chain(CLUSTER_DOCUMENT.chars().flat_map(|ch| [ch, '\0'])).collect();
+    let double_encoded: String = "ÿþ".chars().chain(CLUSTER_DOCUMENT.chars().flat_map(|ch| [ch, '\0'])).collect();
     for (args, bytes, expected) in [
         (&["render", "-f", "-"][..], appended("broker: {groups: 2}\n", "mode: controller\n"), ":2:1 are not UTF-8"),
         (&["post-render"], appended(UNRELATED_CONFIG_MAP, &format!("---\n{CLUSTER_DOCUMENT}")), ":5:1 are not UTF-8"),
-        (&["post-render"], BOM_ENCODERS[1](&twice), ":1:3 are not UTF-8"),
+        (&["post-render"], BOM_ENCODERS[1](&double_encoded), ":1:3 are not UTF-8"),
         (&["hosts", "-f", "examples/three-nodes.yaml", "--apply", "-"], appended("::1 a\n", "::1 b\n"), ":2:1 are"),
     ] {
         let stderr = rmq(args).stdin(bytes).run().failure();

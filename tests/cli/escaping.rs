@@ -29,7 +29,7 @@ fn hostile_manifests() -> Vec<String> {
     let quoted = |name: &str| {
         HEALTHY_MANIFESTS.replace(&format!("{{name: {name},"), &format!("{{name: \"{INJECTION_PAYLOAD}\","))
     };
-    let all = vec![
+    let variants = vec![
         quoted("mq-broker"),
         quoted("mq-namesrv"),
         quoted("mq-proxy"),
@@ -37,12 +37,12 @@ fn hostile_manifests() -> Vec<String> {
         HEALTHY_MANIFESTS.replace("brokerIP1=192.0.2.11", r"brokerIP1=$(touch a)\n::error::INJECTED\u001b"),
         HEALTHY_MANIFESTS.replace("brokerName=", r"brokerName=\n::error::INJECTED\u001b"),
     ];
-    assert!(all.iter().all(|text| text != HEALTHY_MANIFESTS));
-    all
+    assert!(variants.iter().all(|text| text != HEALTHY_MANIFESTS));
+    variants
 }
 
 #[test]
-fn no_name_becomes_a_line_a_control_sequence_or_a_command() {
+fn names_cannot_inject_lines_control_sequences_or_commands() {
     for manifests in hostile_manifests() {
         let dir = TempDir::new().with_file("old", HEALTHY_MANIFESTS).with_file("new", manifests);
         for args in COMMANDS {
@@ -61,7 +61,7 @@ fn no_name_becomes_a_line_a_control_sequence_or_a_command() {
 
 #[test]
 #[cfg(unix)]
-fn file_names_stay_text() {
+fn file_names_are_escaped_in_every_message_format() {
     let name = "a\n::error::x $(b) #1.yaml";
     let dir = TempDir::new().with_file(name, "replicaCount: 1\na: 1\nb: 1\n");
     let run = |format| rmq(["lint", name, "--message-format", format]).current_dir(dir.path()).run();

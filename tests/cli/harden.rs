@@ -27,7 +27,7 @@ fn post_render_stderr(args: &[&str], stream: &str) -> String {
 }
 
 #[test]
-fn one_line_counts_changed_and_skipped_workloads() {
+fn summary_line_counts_changed_and_skipped_workloads() {
     let expected =
         "--harden: RocketMQ workloads changed: 1 (1 with skipped passes), skipped: 1; add `--report -` for details\n";
     assert!(

@@ -1,4 +1,4 @@
-//! `rmq` as a Helm plugin. Helm consumes `-n` itself, and always passes a namespace in `HELM_NAMESPACE`.
+//! `rmq` as a Helm plugin. Helm parses `-n` itself, and always passes a namespace in `HELM_NAMESPACE`.
 
 use support::{Invocation, TempDir};
 

@@ -45,7 +45,7 @@ fn apply_is_idempotent_and_remove_restores_the_hosts_file() {
 }
 
 #[test]
-fn lines_are_removed_also_when_names_are_no_longer_advertised() {
+fn remove_flag_works_when_names_are_no_longer_advertised() {
     let applied = hosts_command(&["--apply", "-"]).stdin("x\n").run().success();
     let by_address = ["hosts", "-f", "examples/by-address.yaml", "-n", "mq", "--apply", "-", "--remove"];
     assert_eq!(rmq(by_address).stdin(applied.as_str()).run().success(), "x\n");

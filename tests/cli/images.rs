@@ -15,7 +15,7 @@ fn images_are_listed_with_a_hint_on_stderr() {
 }
 
 #[test]
-fn images_are_copied_to_a_registry() {
+fn script_flag_prints_commands_that_copy_images_to_a_registry() {
     let script = rmq(["images", "--script", "skopeo", "--to", "r.example:5000"]).run().success();
     let line = "skopeo copy --all --preserve-digests docker://docker.io/apache/rocketmq:5.5.0 \
                 docker://r.example:5000/apache/rocketmq:5.5.0\n";
@@ -66,13 +66,13 @@ fn every_registry_option_rejects_an_invalid_registry_with_the_same_help() {
 fn an_invalid_image_reference_is_reported_and_not_copied() {
     let values = "broker: {sidecars: [{name: a, image: \"$(x)\\n'\"}]}\n";
     let dir = TempDir::new().with_file("values.yaml", values);
-    let call = ["images", "-f", "values.yaml", "--script", "ctr", "--to", "r.example"];
-    let script = rmq(call).current_dir(dir.path()).run().success();
+    let args = ["images", "-f", "values.yaml", "--script", "ctr", "--to", "r.example"];
+    let script = rmq(args).current_dir(dir.path()).run().success();
     assert!(script.contains("\n# \"$(x)\\n'\" is no image that can be copied\n"), "{script}");
 }
 
 #[test]
-fn a_copy_without_a_target_is_an_error() {
+fn a_copy_script_without_a_target_registry_is_an_error() {
     let stderr = rmq(["images", "--script", "nerdctl"]).run().failure();
     assert!(stderr.contains("give one with `--to`"), "{stderr}");
 }

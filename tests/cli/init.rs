@@ -12,7 +12,7 @@ fn starter_values_are_printed_without_a_prompt() {
 }
 
 #[test]
-fn flags_end_up_in_the_values() {
+fn init_writes_its_flags_into_the_values() {
     let nodes = ["--node", "a=10.0.0.1", "--node", "b=10.0.0.2", "--node", "c=10.0.0.3"];
     let rest = ["--registry", "r.example:5000/", "--storage", "local", "--path", "/data"];
     let values = rmq([&["init"][..], &nodes, &rest].concat()).run().success();
@@ -66,7 +66,7 @@ fn invalid_flags_write_no_file() {
 }
 
 #[test]
-fn comments_are_in_the_language_of_the_user() {
+fn comments_follow_the_lang_flag_or_the_locale() {
     let english = rmq(["init", "-q"]).run().success();
     let chinese = rmq(["init", "-q", "--lang", "zh"]).run().success();
     assert_ne!(english, chinese);

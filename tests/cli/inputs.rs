@@ -6,8 +6,8 @@ use crate::rmq;
 #[test]
 fn every_unreadable_file_is_reported() {
     let dir = TempDir::new().with_file("file", "");
-    let call = rmq(["render", "-f", "missing.yaml", "-f", ".", "-f", "file/below.yaml", "--set-file", "patches=gone"]);
-    assert_snapshot!(call.current_dir(dir.path()).run().failure(), @r"
+    let command = rmq(["render", "-f", "missing.yaml", "-f", ".", "-f", "file/below.yaml", "--set-file", "patches=gone"]);
+    assert_snapshot!(command.current_dir(dir.path()).run().failure(), @r"
     error[RMQ007]: cannot read `.`: it is a folder
      |
      = help: name a file in it
@@ -29,8 +29,8 @@ fn every_unreadable_file_is_reported() {
 #[test]
 fn binary_or_invalidly_encoded_input_is_rejected() {
     let dir = TempDir::new().with_file("latin1.yaml", b"a: 1\nb: caf\xe9\n").with_file("utf16.yaml", b"\xff\xfea\0:");
-    let call = rmq(["render", "-f", "latin1.yaml", "-f", "utf16.yaml", "--message-format", "concise"]);
-    assert_snapshot!(call.current_dir(dir.path()).run().failure(), @r"
+    let command = rmq(["render", "-f", "latin1.yaml", "-f", "utf16.yaml", "--message-format", "concise"]);
+    assert_snapshot!(command.current_dir(dir.path()).run().failure(), @r"
     rmq: error[RMQ006] the bytes at latin1.yaml:2:7 are not UTF-8
     rmq: error[RMQ006] the bytes at utf16.yaml:1:2 are not UTF-16
     ");
@@ -53,7 +53,7 @@ fn an_endless_input_is_rejected() {
 }
 
 #[test]
-fn no_values_and_empty_values_are_the_same_cluster() {
+fn empty_values_render_the_default_cluster() {
     let dir = TempDir::new().with_file("empty.yaml", "");
     let none = rmq(["render"]).run().success();
     assert!(none.starts_with("---\n# Source: rmq/templates/"), "{none}");
@@ -70,7 +70,7 @@ fn empty_stdin_is_an_error_instead_of_the_default_cluster() {
 }
 
 #[test]
-fn stdin_is_read_once() {
+fn passing_stdin_twice_is_an_error() {
     let stderr = rmq(["render", "-f", "-", "-f", "-"]).run().failure();
     assert!(stderr.contains("error[RMQ015]: `-f -` is given twice"), "{stderr}");
 }
@@ -88,7 +88,7 @@ fn an_invalid_set_file_expression_is_reported_at_the_expression() {
 }
 
 #[test]
-fn an_image_of_another_version_is_rejected_unless_its_home_is_set() {
+fn an_image_tag_that_contradicts_version_needs_image_home() {
     for (image, expected) in [
         ("{tag: 5.3.0}", "error[RMQ015] `image.tag` holds RocketMQ 5.3.0, but `version` is 5.5.0"),
         ("{tag: 5.3.0-alpine}", "error[RMQ015]"),

@@ -24,9 +24,9 @@ fn read_files(dir: &TempDir, subdir: &str) -> Files {
 }
 
 /// Runs `rmq render` for two namespaces, each into its own directory, and returns the files of each directory.
-fn render_both(dir: &TempDir, more: &[&str]) -> (Files, Files) {
+fn render_two_namespaces(dir: &TempDir, extra_args: &[&str]) -> (Files, Files) {
     let [first, second] = [(FIRST_RENDER_ARGS, "one"), (SECOND_RENDER_ARGS, "other")].map(|(call, name)| {
-        rmq([&call[..], &[name], more].concat()).current_dir(dir.path()).run().success();
+        rmq([&call[..], &[name], extra_args].concat()).current_dir(dir.path()).run().success();
         read_files(dir, name)
     });
     assert!(
@@ -45,7 +45,7 @@ fn assert_no_partial_files(actual: &Files, (first, second): &(Files, Files), con
 #[test]
 fn concurrent_runs_in_one_directory_leave_complete_files() {
     let dir = TempDir::new();
-    let expected = render_both(&dir, &[]);
+    let expected = render_two_namespaces(&dir, &[]);
     for round in 0..12 {
         thread::scope(|scope| {
             for call in [FIRST_RENDER_ARGS, SECOND_RENDER_ARGS, FIRST_RENDER_ARGS] {
@@ -62,27 +62,27 @@ fn concurrent_runs_in_one_directory_leave_complete_files() {
 #[test]
 fn a_killed_run_leaves_complete_files_and_the_next_run_cleans_up() {
     use std::os::unix::fs::MetadataExt as _;
-    let many = ["--set", "broker.groups=30"];
+    let large_cluster_args = ["--set", "broker.groups=30"];
     let dir = TempDir::new();
-    let expected = render_both(&dir, &many);
+    let expected = render_two_namespaces(&dir, &large_cluster_args);
     let out = dir.path().join("one");
     let inode = || fs::metadata(out.join("ServiceAccount-rocketmq.yaml")).map(|file| file.ino()).ok();
     let is_temporary = |name: &String| name.ends_with(".rmq-part");
     for round in 0..4 {
-        let (old, is_early) = (inode(), round % 2 == 0);
-        let args = [&SECOND_RENDER_ARGS[..], &["one"], &many].concat();
+        let (old, kills_before_rename) = (inode(), round % 2 == 0);
+        let args = [&SECOND_RENDER_ARGS[..], &["one"], &large_cluster_args].concat();
         let mut command = Command::new(env!("CARGO_BIN_EXE_rmq"));
         let mut run = command.args(args).current_dir(dir.path()).stderr(Stdio::null()).spawn().unwrap();
         while run.try_wait().unwrap().is_none() {
             // Kill alternately while the temporary files are written and while they are renamed.
-            let is_time = if is_early { dir.list("one").iter().any(is_temporary) } else { inode() != old };
-            if is_time {
+            let should_kill = if kills_before_rename { dir.list("one").iter().any(is_temporary) } else { inode() != old };
+            if should_kill {
                 run.kill().unwrap();
             }
         }
         let remaining = read_files(&dir, "one").into_iter().filter(|(name, _)| !is_temporary(name)).collect();
         assert_no_partial_files(&remaining, &expected, &format!("round {round}"));
-        rmq([&FIRST_RENDER_ARGS[..], &["one"], &many].concat()).current_dir(dir.path()).run().success();
+        rmq([&FIRST_RENDER_ARGS[..], &["one"], &large_cluster_args].concat()).current_dir(dir.path()).run().success();
         assert!(read_files(&dir, "one") == expected.0, "round {round}");
     }
 }
@@ -96,8 +96,8 @@ fn temporary_files_of_older_versions_are_removed() {
         .with_file("out/.mine", "")
         .with_file("out/a.rmq-part", "");
     rmq([&FIRST_RENDER_ARGS[..], &["out"]].concat()).current_dir(dir.path()).run().success();
-    let others: Vec<String> = dir.list("out").into_iter().filter(|name| !name.contains("-rocketmq")).collect();
-    assert_eq!(others, [".folder.rmq-part", ".mine", "a.rmq-part"]);
+    let unrelated: Vec<String> = dir.list("out").into_iter().filter(|name| !name.contains("-rocketmq")).collect();
+    assert_eq!(unrelated, [".folder.rmq-part", ".mine", "a.rmq-part"]);
 }
 
 #[cfg(unix)]
@@ -108,16 +108,16 @@ fn a_pipe_or_symlink_at_an_output_path_is_rejected_and_never_opened() {
     let before = read_files(&dir, "out");
     let occupied = dir.path().join("out/StatefulSet-rocketmq-broker.yaml");
     fs::rename(&occupied, dir.path().join("moved")).unwrap();
-    let make_pipe = || assert!(Command::new("mkfifo").arg(&occupied).status().unwrap().success());
-    let make_link = || std::os::unix::fs::symlink("../moved", &occupied).unwrap();
-    for (make, reason) in [(&make_pipe as &dyn Fn(), "is not a regular file"), (&make_link, "is a link")] {
-        make();
+    let create_pipe = || assert!(Command::new("mkfifo").arg(&occupied).status().unwrap().success());
+    let create_link = || std::os::unix::fs::symlink("../moved", &occupied).unwrap();
+    for (create, reason) in [(&create_pipe as &dyn Fn(), "is not a regular file"), (&create_link, "is a link")] {
+        create();
         let stderr = rmq([&SECOND_RENDER_ARGS[..], &["out"]].concat()).current_dir(dir.path()).run().failure();
         assert!(
             stderr.contains("StatefulSet-rocketmq-broker.yaml` is already there") && stderr.contains(reason),
             "{stderr}"
         );
-        // Rendering another cluster into this directory scans it for stale manifests, and must not open the file.
+        // The scan for stale manifests, which rendering another cluster triggers, must not open the pipe or symlink.
         rmq(["render", "b", "--output-dir", "out"]).current_dir(dir.path()).run().success();
         fs::remove_file(&occupied).unwrap();
     }

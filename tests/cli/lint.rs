@@ -39,7 +39,7 @@ fn the_exit_code_reflects_the_findings() {
 }
 
 #[test]
-fn manifests_of_several_files_are_one_cluster() {
+fn manifests_in_several_files_are_linted_together() {
     let dir = TempDir::new().with_file("values.yaml", "broker: {config: {fileReservedTime: 72}}\n");
     let render = ["render", "-f", "values.yaml", "--output-dir", "out"];
     rmq(render).current_dir(dir.path()).run().success();
@@ -80,7 +80,7 @@ fn a_directory_is_scanned_and_helm_templates_are_skipped() {
 }
 
 #[test]
-fn findings_are_ignored_with_a_reason() {
+fn ignore_comments_and_the_ignore_flag_suppress_findings() {
     for (head, line, expected) in [
         ("", "brokerIP1=127.0.0.1", &["RMQ510"][..]),
         ("", "# rmq:ignore RMQ510 clients run here\nbrokerIP1=127.0.0.1", &[]),
@@ -146,7 +146,7 @@ fn codes_and_keys_are_explained() {
 }
 
 #[test]
-fn a_document_with_values_is_checked_in_a_stream() {
+fn a_cluster_document_in_multi_document_yaml_is_linted() {
     let stream = "kind: Namespace\napiVersion: v1\nmetadata: {name: mq}\n---\napiVersion: rmq.dev/v1alpha1\n\
                   kind: RocketMQCluster\nspec: {broker: {replicas: 1}}\n";
     let output = rmq(["lint", "--message-format", "json", "-"]).stdin(stream).run();
@@ -259,7 +259,7 @@ fn an_external_client_needs_an_exposed_name_server_or_proxy() {
         let inside = exposed.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}");
         inside.replace(", nodePort: 30911", "").replacen("        lifecycle:", &ports, 1)
     };
-    let on_nodes = unexposed.replace(
+    let host_network = unexposed.replace(
         "      containers:",
         "      hostNetwork: true\n      dnsPolicy: ClusterFirstWithHostNet\n      containers:",
     );
@@ -267,8 +267,8 @@ fn an_external_client_needs_an_exposed_name_server_or_proxy() {
         (by_proxy, "192.0.2.11:30080 (mq-proxy)"),
         (&unexposed, "cannot work\n  the name servers have no fixed port outside"),
         (&exposed, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
-        (&on_nodes, "NODE:9876 (mq-namesrv)"),
-        (&on_nodes.replace("IP1=192.0.2.11", "IP1=mq-broker.shop.svc"), "leads to the proxies, not to brokers"),
+        (&host_network, "NODE:9876 (mq-namesrv)"),
+        (&host_network.replace("IP1=192.0.2.11", "IP1=mq-broker.shop.svc"), "leads to the proxies, not to brokers"),
         (
             &exposed.replace(", nodePort: 30876", ""),
             "client:\n  NODE:PORT\n\nTCP connections that must be let through:\n  192.0.2.11",
@@ -361,9 +361,9 @@ fn a_file_is_classified_by_its_content() {
     }
 }
 
-/// With kustomize's `configMapGenerator`, no manifest contains the file that the broker mounts.
+/// With kustomize's `configMapGenerator`, broker.conf is a separate file, and the manifests have no ConfigMap.
 #[test]
-fn a_config_file_replaces_a_missing_config_map() {
+fn a_local_config_file_is_used_if_its_config_map_is_missing() {
     let workload = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: mq}\nspec:\n  serviceName: mq\n  \
         selector: {matchLabels: {app: mq}}\n  template:\n    metadata: {labels: {app: mq}}\n    spec:\n      \
         containers:\n        - name: broker\n          image: apache/rocketmq:5.3.2\n          \
@@ -371,10 +371,10 @@ fn a_config_file_replaces_a_missing_config_map() {
         volumeMounts: [{name: data, mountPath: /data}, {name: config, mountPath: /etc/mq}]\n      \
         volumes: [{name: config, configMap: {name: mq}}]\n  volumeClaimTemplates:\n    - metadata: {name: data}\n      \
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}\n";
-    for (store, lost) in [("/data/store", false), ("/home/rocketmq/store", true)] {
+    for (store, is_store_lost) in [("/data/store", false), ("/home/rocketmq/store", true)] {
         let config = format!("namesrvAddr=mq-namesrv:9876\nstorePathRootDir={store}\n");
         let dir = TempDir::new().with_file("mq.yaml", workload).with_file("broker.conf", &config);
         let output = rmq(["lint", "--message-format", "concise", "."]).current_dir(dir.path()).run();
-        assert_eq!(output.stdout.contains("RMQ601"), lost, "{store}: {}{}", output.stdout, output.stderr);
+        assert_eq!(output.stdout.contains("RMQ601"), is_store_lost, "{store}: {}{}", output.stdout, output.stderr);
     }
 }

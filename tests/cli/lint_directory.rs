@@ -1,4 +1,4 @@
-//! `rmq lint DIR` checks every file, reports it as unreadable, or says why it skipped it.
+//! `rmq lint DIR` accounts for every file: each is checked, reported as unreadable, or skipped with a reason.
 
 use support::{CommandOutput, TempDir};
 
@@ -62,7 +62,7 @@ fn every_skipped_path_is_named_with_its_reason() {
 }
 
 #[test]
-fn config_files_are_found_even_if_most_of_them_is_wrong() {
+fn config_files_are_detected_even_if_mostly_invalid() {
     for (name, contents, expected) in [
         ("rmq-proxy.json", r#"{"grpcPort": 1, "cluster": "a"}"#, "`grpcPort`"),
         ("a.yaml", "metadata: {name: a}\ndata:\n  a.conf: |\n    brokerName=a\n    brokerIP1=127.0.0.1\n", "RMQ510"),
@@ -73,7 +73,7 @@ fn config_files_are_found_even_if_most_of_them_is_wrong() {
 }
 
 #[test]
-fn values_belong_to_the_chart_in_their_directory() {
+fn chart_values_are_linted_only_for_the_rmq_chart() {
     let chart = |template: &str| {
         let dir = TempDir::new()
             .with_file("deploy/healthy.yaml", HEALTHY_MANIFESTS)
@@ -119,7 +119,7 @@ fn symbolic_links_are_followed_once() {
 }
 
 #[test]
-fn alternatives_of_one_cluster_are_checked_separately() {
+fn dev_and_prod_variants_of_a_cluster_are_linted_separately() {
     let dir = TempDir::new()
         .with_file("deploy/dev/a.yaml", HEALTHY_MANIFESTS)
         .with_file("deploy/prod/a.yaml", loopback_manifests());
@@ -134,7 +134,7 @@ fn alternatives_of_one_cluster_are_checked_separately() {
 }
 
 #[test]
-fn manifests_have_one_size_limit() {
+fn all_commands_share_the_manifest_size_limit() {
     let dir = TempDir::new()
         .with_file("a.yaml", HEALTHY_MANIFESTS.to_owned() + &format!("# {}\n", "x".repeat(1000)).repeat(9000));
     std::fs::File::create(dir.path().join("rocketmq.yaml")).unwrap().set_len((64 << 20) + 1).unwrap();

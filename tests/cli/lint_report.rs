@@ -15,7 +15,7 @@ fn config_maps_with_findings(count: usize) -> String {
 }
 
 #[test]
-fn one_cause_is_one_finding_and_the_worst_comes_first() {
+fn findings_are_grouped_by_cause_and_sorted_by_severity() {
     let output = rmq(["lint", "-"]).stdin(config_maps_with_findings(4)).run();
     let titles: Vec<&str> = output.stdout.lines().filter_map(|line| Some(line.split_once("]: ")?.0)).collect();
     assert_eq!(titles, ["error[RMQ510", "info[RMQ333"], "{}", output.stdout);

@@ -52,7 +52,7 @@ fn run_without_leak(old: &str, args: &[&str]) -> String {
 }
 
 #[test]
-fn lint_prints_no_marker() {
+fn lint_leaks_no_password() {
     for text in serialized_variants(MANIFESTS) {
         for format in MESSAGE_FORMATS {
             let output = run_without_leak(&text, &["lint", "old", "--message-format", format]);
@@ -67,7 +67,7 @@ fn lint_prints_no_marker() {
 }
 
 #[test]
-fn plan_shows_that_free_text_changed_but_not_the_text() {
+fn plan_names_changed_free_text_fields_without_their_values() {
     for format in ["text", "markdown", "json"] {
         let manifests = run_without_leak(MANIFESTS, &["plan", "old", "new", "-o", format]);
         assert!(manifests.contains("~ containers[broker].env[ROCKETMQ_SK].value"), "{manifests}");
@@ -79,17 +79,17 @@ fn plan_shows_that_free_text_changed_but_not_the_text() {
 }
 
 #[test]
-fn other_reports_print_no_marker() {
+fn other_reports_leak_no_password() {
     // Hardening rewrites this command, so the report shows it.
     let command = r#"[sh, -c, "login -p MARKshell; sh mqnamesrv"]"#;
     let hardened = include_str!("../data/lint/healthy.yaml").replace("[sh, mqnamesrv]", command);
-    for form in ["text", "json"] {
-        let harden = ["post-render", "old", "--harden", "--report", "-", "--report-format", form];
+    for report_format in ["text", "json"] {
+        let harden = ["post-render", "old", "--harden", "--report", "-", "--report-format", report_format];
         assert!(run_without_leak(&hardened, &harden).contains("exec java"));
         assert!(run_without_leak(&MANIFESTS.replace(":latest", ":5.3.0"), &harden).contains("RMQ302"));
         for text in [MANIFESTS, VALUES] {
-            assert!(run_without_leak(text, &["survives", "-f", "old", "-o", form]).len() > 200);
-            assert!(run_without_leak(text, &["addresses", "-f", "old", "--message-format", form]).len() > 200);
+            assert!(run_without_leak(text, &["survives", "-f", "old", "-o", report_format]).len() > 200);
+            assert!(run_without_leak(text, &["addresses", "-f", "old", "--message-format", report_format]).len() > 200);
         }
     }
     assert!(run_without_leak(VALUES, &["render", "-f", "old", "--show-values"]).contains("- \"-p\""));

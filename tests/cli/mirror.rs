@@ -6,8 +6,8 @@ use crate::rmq;
 
 fn run_with_mirror(stream: &str) -> (CommandOutput, String) {
     let dir = TempDir::new().with_file("config.yaml", "images: {registry: r.example}\n");
-    let call = rmq(["post-render", "--config", "config.yaml", "--report", "report"]).current_dir(dir.path());
-    let output = call.stdin(stream).run();
+    let command = rmq(["post-render", "--config", "config.yaml", "--report", "report"]).current_dir(dir.path());
+    let output = command.stdin(stream).run();
     (output, dir.read("report"))
 }
 
@@ -54,7 +54,7 @@ fn an_unparsable_document_that_may_contain_images_is_an_error() {
 }
 
 #[test]
-fn text_after_a_helm_source_comment_does_not_become_a_key() {
+fn a_carriage_return_in_a_helm_source_comment_cannot_inject_a_key() {
     let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq, namespace: prod}\n";
     let text = rmq(["post-render"]).stdin(format!("# Source: a/b.yaml\rstatus: {{x: 1}}\n{cluster}")).run().success();
     assert!(text.starts_with("---\n# Source: a/b.yaml\n") && !text.contains("status:"), "{text}");

@@ -5,7 +5,7 @@ use support::TempDir;
 use crate::rmq;
 
 #[test]
-fn an_error_message_in_place_of_manifests_is_quoted() {
+fn an_error_message_given_as_input_is_quoted_in_the_diagnostic() {
     for (text, excerpt) in [
         ("Error: chart not found\n", "1 | Error: chart not found\n"),
         ("\n# a\n---\nError: INSTALLATION FAILED: x: y\n", "4 | Error: INSTALLATION FAILED: x: y\n"),

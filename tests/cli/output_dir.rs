@@ -4,8 +4,8 @@ use support::{CommandOutput, TempDir};
 
 use crate::rmq;
 
-fn render_to_dir(dir: &TempDir, only: &[&str]) -> CommandOutput {
-    let args = [&["render", "--output-dir", "out"], only].concat();
+fn render_to_dir(dir: &TempDir, extra_args: &[&str]) -> CommandOutput {
+    let args = [&["render", "--output-dir", "out"], extra_args].concat();
     rmq(args).current_dir(dir.path()).run()
 }
 
@@ -17,9 +17,9 @@ fn every_object_gets_a_file_and_nothing_else_is_touched() {
     assert_eq!(render_to_dir(&dir, &[]).success(), "");
     let stream = rmq(["render"]).run().success();
     let names = dir.list("out");
-    let ours: Vec<&String> = names.iter().filter(|name| name.contains("-rocketmq")).collect();
-    let size: usize = ours.iter().map(|name| dir.read(&format!("out/{name}")).len()).sum();
-    assert_eq!((size, ours.len() + 2), (stream.len(), names.len()), "{names:?}");
+    let rendered: Vec<&String> = names.iter().filter(|name| name.contains("-rocketmq")).collect();
+    let size: usize = rendered.iter().map(|name| dir.read(&format!("out/{name}")).len()).sum();
+    assert_eq!((size, rendered.len() + 2), (stream.len(), names.len()), "{names:?}");
     assert!(dir.read("out/StatefulSet-rocketmq-broker.yaml").starts_with("---\n# Source: rmq/templates/"));
     assert_eq!((dir.read("out/README.md"), dir.read("out/other.yaml")), ("mine".into(), "kind: Mine\n".into()));
 }
@@ -72,7 +72,7 @@ fn a_directory_that_cannot_be_created_is_an_error() {
 #[test]
 fn invalid_values_create_no_directory() {
     let dir = TempDir::new();
-    let call = rmq(["render", "--output-dir", "out", "-f", "-"]).stdin("nonsense: 1\n");
-    call.current_dir(dir.path()).run().failure();
+    let command = rmq(["render", "--output-dir", "out", "-f", "-"]).stdin("nonsense: 1\n");
+    command.current_dir(dir.path()).run().failure();
     assert_eq!(dir.list(""), Vec::<String>::new());
 }

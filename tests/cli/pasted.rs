@@ -53,7 +53,7 @@ fn every_command_reads_the_manifests_and_reports_the_ignored_text() {
 }
 
 #[test]
-fn lint_points_into_the_original_text() {
+fn lint_offsets_refer_to_the_original_pasted_text() {
     for (text, cause) in terminal_paste_variants(&HEALTHY_MANIFESTS.replace("brokerId=0", "brokerIP1=127.0.0.1")) {
         let dir = TempDir::new().with_file("a.yaml", &text);
         let output = rmq(["lint", ".", "--message-format", "json"]).current_dir(dir.path()).run();
@@ -98,7 +98,7 @@ fn incomplete_input_is_an_error_in_every_command() {
 }
 
 #[test]
-fn values_and_exports_are_read_below_other_lines() {
+fn leading_terminal_output_is_ignored_in_values_and_exports() {
     let clean = rmq(["render", "-f", "-"]).stdin("mode: standalone\n").run().success();
     for line in ["USER-SUPPLIED VALUES:\n", "$ cat values.yaml\n"] {
         assert_eq!(rmq(["render", "-f", "-"]).stdin(format!("{line}mode: standalone\n")).run().success(), clean);

@@ -29,7 +29,7 @@ fn run(args: &[&str], values: &str) -> CommandOutput {
 }
 
 #[test]
-fn patches_change_their_objects_in_place_and_no_others() {
+fn patches_edit_only_their_targets_and_keep_comments() {
     let unpatched = run(&["render"], "broker: {groups: 2}\n").success();
     let patched = run(&["render"], VALUES).success();
     let (before, after): (Vec<&str>, Vec<&str>) =
@@ -53,7 +53,7 @@ fn the_smoke_test_and_single_objects_are_patched_too() {
 
 /// The API server rejects changes to a Job's template.
 #[test]
-fn a_patched_job_gets_another_name() {
+fn patching_a_job_changes_its_name() {
     let unpatched = "topics: [{name: orders}]\n";
     let patch = "patches: [{target: {component: topics}, merge: {spec: {backoffLimit: 2}}}]\n";
     let args = ["render", "--only", "topics", "-o", "name"];
@@ -65,20 +65,20 @@ fn a_patched_job_gets_another_name() {
 }
 
 #[test]
-fn images_of_patches_are_listed() {
+fn images_added_by_patches_are_listed() {
     let listed = run(&["images"], VALUES).success();
     assert!(listed.contains("example.com/agent:1"), "{listed}");
     assert!(!run(&["images"], "broker: {groups: 2}\n").success().contains("agent"));
 }
 
 #[test]
-fn clusters_in_streams_are_patched() {
+fn post_render_applies_the_patches_of_a_cluster_document() {
     let spec = VALUES.lines().map(|line| format!("  {line}")).collect::<Vec<_>>().join("\n");
     let cluster = format!("apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nspec:\n{spec}");
     let stream = rmq(["post-render"]).stdin(cluster.as_str()).run().success();
     assert!(stream.contains("      - name: agent\n"), "{stream}");
-    let wrong = rmq(["post-render"]).stdin(cluster.replace("kind: ConfigMap", "kind: ConfgMap")).run().failure();
-    assert!(wrong.contains("RMQ025") && wrong.contains("did you mean `ConfigMap`?"), "{wrong}");
+    let stderr = rmq(["post-render"]).stdin(cluster.replace("kind: ConfigMap", "kind: ConfgMap")).run().failure();
+    assert!(stderr.contains("RMQ025") && stderr.contains("did you mean `ConfigMap`?"), "{stderr}");
 }
 
 #[test]

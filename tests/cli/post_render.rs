@@ -48,7 +48,7 @@ fn a_third_party_stream_keeps_every_byte() {
 }
 
 #[test]
-fn a_cluster_is_expanded_between_documents_that_keep_their_bytes() {
+fn expanding_a_cluster_leaves_other_documents_unchanged() {
     let (before, after) = (helm_stream(&[WEB_DEPLOYMENT]), helm_stream(&[WEB_DEPLOYMENT]));
     let text = rmq(["post-render"]).stdin(before.clone() + &helm_stream(&[CLUSTER_DOCUMENT]) + &after).run().success();
     let inner = text.strip_prefix(&before).and_then(|text| text.strip_suffix(&after)).expect("both kept");
@@ -112,8 +112,8 @@ fn in_helm_4_the_smoke_test_becomes_a_hook_unless_the_chart_has_one() {
     assert_eq!(count(&alone, "postrender-filename: mq/templates/c.yaml\n"), count(&alone, "\nkind: "));
     let with_hook = rmq(["post-render"]).stdin(helm_stream(&[hook, &annotated])).run().success();
     assert_eq!((count(&with_hook, "kind: Job\n"), count(&with_hook, "helm.sh/hook: test\n")), (0, 1), "{with_hook}");
-    let of_subchart = hook.replace("mq/templates/", "mq/charts/other/templates/");
-    let with_hook = rmq(["post-render"]).stdin(helm_stream(&[&of_subchart, &annotated])).run().success();
+    let subchart_hook = hook.replace("mq/templates/", "mq/charts/other/templates/");
+    let with_hook = rmq(["post-render"]).stdin(helm_stream(&[&subchart_hook, &annotated])).run().success();
     assert_eq!((count(&with_hook, "kind: Job\n"), count(&with_hook, "helm.sh/hook: test\n")), (1, 2), "{with_hook}");
     let helm_3 = rmq(["post-render"]).stdin(helm_stream(&[CLUSTER_DOCUMENT])).run().success();
     assert_eq!(count(&helm_3, "kind: Job\n"), 0);
@@ -188,18 +188,18 @@ fn a_failure_prints_no_manifests_and_is_in_the_report() {
 }
 
 #[test]
-fn rmq_report_sets_the_report_path_for_helm_4() {
+fn rmq_report_env_var_sets_the_report_path() {
     let dir = TempDir::new();
     let call = rmq(["post-render"]).current_dir(dir.path()).env("RMQ_REPORT", "report.txt");
     call.stdin(helm_stream(&[CLUSTER_DOCUMENT])).run().success();
     let report = dir.read("report.txt");
     assert!(report.starts_with("expanded RocketMQCluster prod/mq (mq/templates/x.yaml): "), "{report}");
-    let nowhere = rmq(["post-render", "--report", "no/such/folder"]).current_dir(dir.path());
-    assert!(nowhere.stdin(CLUSTER_DOCUMENT).run().failure().contains("cannot write `no/such/folder`"));
+    let unwritable = rmq(["post-render", "--report", "no/such/folder"]).current_dir(dir.path());
+    assert!(unwritable.stdin(CLUSTER_DOCUMENT).run().failure().contains("cannot write `no/such/folder`"));
 }
 
 #[test]
-fn the_configuration_is_checked_and_named_in_messages() {
+fn config_errors_name_the_config_file() {
     for (config, expected) in [
         ("image: {}", "RMQ010"),
         ("passes: [images]", "the name of a hardening pass"),
@@ -252,7 +252,7 @@ fn the_report_lists_discovered_components_with_their_evidence() {
 }
 
 #[test]
-fn a_stream_without_an_object_is_an_error_unless_it_is_allowed() {
+fn input_without_objects_is_an_error_without_allow_empty() {
     for text in ["", "\n", "---\n", "\u{feff}", "---\r\n# nothing\r\n--- # x\n...\n"] {
         let stderr = rmq(["post-render"]).stdin(text).run().failure();
         assert!(stderr.contains("RMQ028") && stderr.contains("--allow-empty"), "{stderr}");

@@ -9,18 +9,18 @@ fn count_documents(stream: &str) -> usize {
 #[test]
 fn an_error_in_values_prints_no_manifest() {
     let dir = TempDir::new().with_file("values.yaml", "# mine\nnonsense: 1\n");
-    let call = |format: &str| {
+    let run = |format: &str| {
         rmq(["render", "-f", "values.yaml", "--message-format", format]).current_dir(dir.path()).run().failure()
     };
-    let text = call("text");
+    let text = run("text");
     assert!(text.starts_with("error[RMQ010]: ") && text.contains("--> values.yaml:2:1\n"), "{text}");
-    assert!(call("concise").starts_with("values.yaml:2:1: error[RMQ010] "));
-    let json: serde_json::Value = serde_json::from_str(call("json").lines().next().expect("a line")).expect("JSON");
+    assert!(run("concise").starts_with("values.yaml:2:1: error[RMQ010] "));
+    let json: serde_json::Value = serde_json::from_str(run("json").lines().next().expect("a line")).expect("JSON");
     assert_eq!((&json["code"], &json["line"]), (&"RMQ010".into(), &2.into()));
 }
 
 #[test]
-fn a_string_in_place_of_a_list_is_not_mistaken_for_a_missing_space() {
+fn help_distinguishes_a_wrong_type_from_a_missing_space() {
     let error = |values: &str| rmq(["render", "-f", "-"]).stdin(values).run().failure();
     assert!(error("namesrv: {join: 'old-0:9876;old-1:9876'}").contains("help: write a list"));
     assert!(error("namesrv:\n  replicas:3\n").contains("space"));
@@ -88,7 +88,7 @@ fn a_full_disk_is_a_failure() {
 }
 
 #[test]
-fn secrets_are_shown_in_no_format() {
+fn no_message_format_leaks_a_secret() {
     let values = "console:\n  extraEnv:\n    - {name: A, value: hunter2, nonsense: 1}\n  password: hunter2\n";
     for format in ["text", "concise", "json"] {
         let args = ["render", "-f", "-", "--set", "acl.password=hunter2", "--message-format", format];

@@ -72,7 +72,7 @@ fn a_list_that_needs_no_change_keeps_every_byte() {
 }
 
 #[test]
-fn clusters_are_expanded_between_items_that_keep_their_bytes() {
+fn expanding_a_cluster_leaves_other_items_unchanged() {
     let (text, results) = post_render(&resource_list(&[WEB_ITEM, CLUSTER_ITEM, SENTINEL_ITEM, LAST_ITEM]));
     let inner =
         text.strip_prefix(&resource_list(&[WEB_ITEM, "# about mq\n"])).and_then(|text| text.strip_suffix(LAST_ITEM));
@@ -81,7 +81,7 @@ fn clusters_are_expanded_between_items_that_keep_their_bytes() {
     let (objects, annotated) =
         (inner.matches("\n  kind: ").count(), inner.matches("\n      example.com/team: a\n").count());
     assert!(objects == 16 && annotated >= objects, "{inner}");
-    // These annotations identify the source item and file of the cluster, so the generated objects must not copy them.
+    // Generated objects must not inherit the kustomize ID and path annotations of the `RocketMQCluster` item.
     assert!(
         !text.contains("RocketMQCluster") && !inner.contains("config.k8s.io") && !inner.contains("kubernetes.io/path")
     );
@@ -163,7 +163,7 @@ fn hardening_treats_list_items_like_documents() {
 }
 
 #[test]
-fn json_stays_json() {
+fn json_input_gives_json_output() {
     let yaml: serde_json::Value =
         serde_yaml::from_str(&resource_list(&[WEB_ITEM, CLUSTER_ITEM, LAST_ITEM, FUNCTION_CONFIG])).unwrap();
     let printed = rmq(["post-render"]).stdin(yaml.to_string()).run().success();
@@ -187,9 +187,9 @@ fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
         let old = [before, "    name: mq-toolbox\n", &toolbox.replacen("    annotations:\n", path, 1)].concat();
         let old = old.replacen("    replicas: 1\n", "    replicas: 7\n", 1);
         assert_ne!(old, once);
-        let (renewed, _) = post_render(&old);
-        assert_eq!(renewed.matches("name: mq-toolbox\n").count(), once.matches("name: mq-toolbox\n").count());
-        assert!(renewed.contains("config.kubernetes.io/path: t.yaml") && !renewed.contains("replicas: 7"), "{renewed}");
+        let (regenerated, _) = post_render(&old);
+        assert_eq!(regenerated.matches("name: mq-toolbox\n").count(), once.matches("name: mq-toolbox\n").count());
+        assert!(regenerated.contains("config.kubernetes.io/path: t.yaml") && !regenerated.contains("replicas: 7"), "{regenerated}");
     }
 }
 
@@ -234,7 +234,7 @@ fn a_failure_returns_the_items_with_an_error_result() {
 }
 
 #[test]
-fn a_warning_is_a_result_too() {
+fn warnings_are_included_in_the_results() {
     let warned = CLUSTER_ITEM.replace("{console: {enabled: false}}", "{namesrv: {replicas: 1}}");
     let (_, results) = post_render(&resource_list(&[&warned]));
     assert!(results.contains("  severity: warning\n") && results.contains("expanded: "), "{results}");
@@ -245,12 +245,12 @@ fn a_config_file_must_match_the_function_config() {
     let dir = TempDir::new()
         .with_file("same.yaml", "images: {registry: mirror.local}\n")
         .with_file("other.yaml", "images: {registry: other.local}\n");
-    let call = |file: &str| {
+    let run = |file: &str| {
         let args = ["post-render", "--config", file];
         rmq(args).current_dir(dir.path()).stdin(resource_list(&[WEB_ITEM, FUNCTION_CONFIG])).run()
     };
-    assert!(call("same.yaml").success().contains("mirror.local/nginx"));
-    let other = call("other.yaml");
+    assert!(run("same.yaml").success().contains("mirror.local/nginx"));
+    let other = run("other.yaml");
     assert!(
         other.code == 2 && other.stderr.contains("RMQ015") && other.stdout.contains("RMQ015"),
         "{}",

@@ -136,7 +136,7 @@ fn with_stdin_args<'a>(args: &[&'a str], format: &'a str) -> Vec<&'a str> {
 }
 
 #[test]
-fn credential_keys_of_rocketmq_are_recognized() {
+fn rocketmq_credential_keys_are_recognized() {
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
     let mut actual: Vec<&str> = Vec::new();
     for table in Table::all() {
@@ -226,9 +226,9 @@ fn no_error_in_a_set_expression_leaks_a_secret() {
 #[test]
 fn no_report_leaks_a_secret_of_third_party_manifests() {
     for harden in [&[][..], &["--harden"]] {
-        for form in ["text", "json"] {
+        for report_format in ["text", "json"] {
             for format in MESSAGE_FORMATS {
-                let args = ["post-render", "--report", "-", "--report-format", form, "--message-format", format];
+                let args = ["post-render", "--report", "-", "--report-format", report_format, "--message-format", format];
                 let output = rmq(args.iter().chain(harden)).stdin(MANIFESTS).run();
                 assert!(output.code == 0 && output.stdout.contains(SECRET), "{}", output.transcript());
                 assert!(!output.stderr.contains(SECRET), "{}", output.stderr);

@@ -30,7 +30,7 @@ fn a_failed_pod_affects_only_its_own_cluster() {
 }
 
 #[test]
-fn clusters_that_share_their_name_servers_are_one() {
+fn brokers_that_share_name_servers_count_as_one_cluster() {
     let joined = render_two_clusters(["mq", "mq"], "namesrv.replicas=1");
     let joined = joined.replace("b-namesrv-0.b-namesrv-headless", "a-namesrv-0.a-namesrv-headless");
     assert!(!run_survives(&joined, "").1.contains("several independent clusters"));
@@ -51,7 +51,7 @@ fn addresses_describes_one_cluster_and_names_it() {
 }
 
 #[test]
-fn no_cluster_document_is_chosen_silently() {
+fn the_chosen_cluster_document_is_reported_if_there_are_several() {
     let cluster = |name: &str, spec: &str| {
         format!("{{apiVersion: rmq.dev/v1alpha1, kind: RocketMQCluster, metadata: {{name: {name}}}, spec: {spec}}}")
     };

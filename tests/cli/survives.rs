@@ -26,15 +26,15 @@ fn a_warning_is_printed_once_for_both_verdicts() {
 }
 
 /// Runs `rmq survives` on values or manifests, and returns the exit code and stdout.
-pub(crate) fn run_survives(input: &str, without: &str) -> (i32, String) {
-    let without = if without.is_empty() { vec![] } else { vec!["--without", without] };
-    let output = rmq(["survives", "-q", "-f", "-"].into_iter().chain(without)).stdin(input).run();
+pub(crate) fn run_survives(input: &str, failed: &str) -> (i32, String) {
+    let failed = if failed.is_empty() { vec![] } else { vec!["--without", failed] };
+    let output = rmq(["survives", "-q", "-f", "-"].into_iter().chain(failed)).stdin(input).run();
     assert!(output.code < 2, "{}", output.stderr);
     (output.code, output.stdout)
 }
 
-fn survives_verdict(input: &str, without: &str) -> (i32, String) {
-    let (code, text) = run_survives(input, without);
+fn survives_verdict(input: &str, failed: &str) -> (i32, String) {
+    let (code, text) = run_survives(input, failed);
     (code, text.lines().next().unwrap().split_once(": ").unwrap().1.to_owned())
 }
 
@@ -58,19 +58,19 @@ fn a_verdict_that_depends_on_preferred_anti_affinity_states_the_condition() {
 }
 
 #[test]
-fn a_placement_that_is_known_to_be_bad_fails() {
+fn colocated_or_unschedulable_pods_give_a_failing_verdict() {
     let patch = |component, pod| {
         let target = format!("{{kind: StatefulSet, component: {component}}}");
         format!("patches: [{{target: {target}, strategic: {{spec: {{template: {{spec: {pod}}}}}}}}}]")
     };
-    let among = |component, nodes| {
+    let node_affinity = |component, nodes| {
         let term = format!("{{matchExpressions: [{{key: kubernetes.io/hostname, operator: In, values: [{nodes}]}}]}}");
         let rule = format!("{{requiredDuringSchedulingIgnoredDuringExecution: {{nodeSelectorTerms: [{term}]}}}}");
         format!("{component}: {{affinity: {{nodeAffinity: {rule}}}}}")
     };
     let pinned = "namesrv: {nodeSelector: {kubernetes.io/hostname: node1}}";
     for values in
-        [pinned, &patch("namesrv", "{nodeName: node1}"), &patch("namesrv", "{affinity: null}"), &among("namesrv", "a")]
+        [pinned, &patch("namesrv", "{nodeName: node1}"), &patch("namesrv", "{affinity: null}"), &node_affinity("namesrv", "a")]
     {
         assert_eq!(survives_verdict(values, ""), (1, OUTAGE_VERDICT.to_owned()), "{values}");
     }
@@ -79,15 +79,15 @@ fn a_placement_that_is_known_to_be_bad_fails() {
         (1, format!("{DATA_LOSS_VERDICT}{}", SPREAD_CONDITION.replace("holds only if", "assumes that")))
     );
     assert!(run_survives(pinned, "").1.contains("The worst case is the failure of node1."));
-    assert_eq!(survives_verdict(&among("broker", "a, b, c"), "").0, 0);
-    for values in [&among("broker", "a, b"), "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}]"] {
+    assert_eq!(survives_verdict(&node_affinity("broker", "a, b, c"), "").0, 0);
+    for values in [&node_affinity("broker", "a, b"), "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}]"] {
         let (code, text) = run_survives(values, "");
         assert!(code == 1 && text.contains("leaves no node for them: rocketmq-broker-2."), "{text}");
     }
 }
 
 #[test]
-fn an_unknown_name_never_gives_an_unqualified_answer() {
+fn an_unknown_name_in_the_without_flag_gives_a_conditional_verdict() {
     let condition = " This holds only if eu-west-1a is a single node and the name servers run on different nodes.";
     assert_eq!(survives_verdict("{}", "eu-west-1a"), (0, format!("{RESUME_VERDICT}{condition}")));
     assert_eq!(survives_verdict("{}", "eu-west-1a,eu-west-1a").0, 0);
@@ -141,7 +141,7 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
 }
 
 #[test]
-fn a_pause_is_quoted_only_where_it_was_measured() {
+fn failover_time_is_stated_only_for_measured_configurations() {
     for values in [
         "{mode: dledger, version: 4.9.7}",
         "broker: {coordinator: {enabled: false}}",

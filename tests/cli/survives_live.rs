@@ -18,7 +18,9 @@ fn pod_item(name: &str, owner: &str, node: &str, ready: &str) -> String {
     )
 }
 
-/// Returns the Pods of the three StatefulSets. Each letter is one Pod: `a` runs on `node-a`, and `A` is also not ready.
+/// Returns the Pods of the three StatefulSets as YAML list items.
+///
+/// Each character describes one Pod: `a` is a ready Pod on `node-a`, and `A` is an unready Pod on `node-a`.
 fn pod_items([name_servers, controllers, brokers]: [&str; 3]) -> String {
     let mut items = String::new();
     for (component, nodes) in [("namesrv", name_servers), ("controller", controllers), ("broker", brokers)] {
@@ -32,25 +34,25 @@ fn pod_items([name_servers, controllers, brokers]: [&str; 3]) -> String {
     items
 }
 
-fn node_item(suffix: char, zone: &str, rest: &str) -> String {
+fn node_item(suffix: char, zone: &str, extra_fields: &str) -> String {
     let metadata = format!("{{name: node-{suffix}, labels: {{topology.kubernetes.io/zone: {zone}}}}}");
-    format!("- {{apiVersion: v1, kind: Node, metadata: {metadata}, {rest}}}\n")
+    format!("- {{apiVersion: v1, kind: Node, metadata: {metadata}, {extra_fields}}}\n")
 }
 
 fn append_list(manifests: &str, items: &[String]) -> String {
     format!("{manifests}---\napiVersion: v1\nkind: List\nitems:\n{}", items.concat())
 }
 
-fn assert_report(input: &str, without: &str, code: i32, parts: &[&str]) {
-    let (actual_code, text) = run_survives(input, without);
+fn assert_report(input: &str, failed: &str, code: i32, expected_texts: &[&str]) {
+    let (actual_code, text) = run_survives(input, failed);
     assert!(
-        actual_code == code && parts.iter().all(|part| text.contains(part)),
-        "{actual_code}, expected {parts:?}:\n{text}"
+        actual_code == code && expected_texts.iter().all(|part| text.contains(part)),
+        "{actual_code}, expected {expected_texts:?}:\n{text}"
     );
 }
 
 #[test]
-fn pods_fail_with_the_nodes_that_they_run_on() {
+fn a_node_failure_takes_down_the_pods_on_that_node() {
     let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
     assert_report(&live(["abc", "abc", "abc"]), "", 0, &[&format!("one node fails: {RESUME_VERDICT}\n")]);
     assert_report(
@@ -73,7 +75,7 @@ fn pods_fail_with_the_nodes_that_they_run_on() {
 }
 
 #[test]
-fn unready_pods_are_down_already() {
+fn unready_pods_count_as_down() {
     let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
     assert_report(&live(["abc", "abc", "abC"]), "", 1, &[OUTAGE_VERDICT, "counted as down: rocketmq-broker-2."]);
     assert_report(&live(["abc", "abc", "abC"]), "node-c", 0, &["producers continue"]);
@@ -89,13 +91,13 @@ fn unready_pods_are_down_already() {
 }
 
 #[test]
-fn the_status_of_a_stateful_set_counts_without_its_pods() {
+fn stateful_set_status_is_used_if_its_pods_are_not_listed() {
     let header = "kind: StatefulSet\nmetadata:\n  name: rocketmq-broker\n";
     let live = |status| MINIMAL_MANIFESTS.replace(header, &format!("status: {status}\n{header}"));
-    for without in ["", "rocketmq-broker-0", "rocketmq-broker-2"] {
+    for failed in ["", "rocketmq-broker-0", "rocketmq-broker-2"] {
         assert_report(
             &live("{replicas: 3, readyReplicas: 2}"),
-            without,
+            failed,
             1,
             &[OUTAGE_VERDICT, "status of rocketmq-broker"],
         );

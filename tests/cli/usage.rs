@@ -82,9 +82,9 @@ fn every_flag_has_a_description_that_does_not_repeat_its_name() {
         let help = rmq([command, "--help"]).run().success();
         let options = help.split("Options:\n").nth(1).expect("options").split("\n\n").next().expect("a block");
         for line in options.lines() {
-            let (flag, about) = line.trim().rsplit_once("  ").expect("a flag and what it does");
-            let flag = flag.split(['<', ' ']).find(|word| word.starts_with("--")).expect("a long flag");
-            assert!(about.len() > 8 && !about.contains(flag), "{command}: {line}");
+            let (flag, description) = line.trim().rsplit_once("  ").expect("a flag and what it does");
+            let flag = flag.split(['<', ' ']).find(|token| token.starts_with("--")).expect("a long flag");
+            assert!(description.len() > 8 && !description.contains(flag), "{command}: {line}");
         }
     }
 }

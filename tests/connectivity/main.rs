@@ -20,10 +20,10 @@ const MANIFESTS: &str = include_str!("cluster.yaml");
 const CLIENT_LOCATIONS: [Position; 4] =
     [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
 
-fn run_pipeline<T>(text: &str, call: impl FnOnce(&Sources, &[Input], &RequestedRelease) -> Report<T>) -> Report<T> {
+fn run_pipeline<T>(text: &str, pipeline_fn: impl FnOnce(&Sources, &[Input], &RequestedRelease) -> Report<T>) -> Report<T> {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("input.yaml", text));
-    call(&sources, &[input], &RequestedRelease { namespace: Some("mq".to_owned()), ..RequestedRelease::default() })
+    pipeline_fn(&sources, &[input], &RequestedRelease { namespace: Some("mq".to_owned()), ..RequestedRelease::default() })
 }
 
 fn analyze_connectivity(text: &str) -> Connectivity {
@@ -32,7 +32,7 @@ fn analyze_connectivity(text: &str) -> Connectivity {
     report.value.unwrap()
 }
 
-/// Returns the verdicts for the same namespace, other namespaces and outside, one word each.
+/// Summarizes whether clients can connect from the same namespace, other namespaces and outside, e.g. `yes may no`.
 fn verdict_summary(connectivity: &Connectivity) -> String {
     let verdict = |position| {
         let answer = connectivity.answer(position);

@@ -1,7 +1,7 @@
 //! Property: the connectivity analysis gives the same result for values and for their manifests, patches included.
 //!
-//! Manifests omit some node and load balancer addresses. The result then has a placeholder, which matches any address.
-//! A name server's node port works on every node, so the address of any node matches for it.
+//! Manifests omit some node and load balancer addresses, so the comparison has two tolerances. A placeholder matches
+//! any address. For a name server's node port, any node's address matches, because the port is open on every node.
 
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
@@ -31,7 +31,7 @@ const VALUES_OVERRIDES: &[&str] = &[
     "acl: {enabled: true, adminSecret: admin}",
     "tls: {enabled: true, issuer: ca, mode: offered}",
     "toolbox: {enabled: false}",
-    // Manifests for 4.9 do not show message types, because that version has none.
+    // Use 5.5.0: RocketMQ 4.9 has no message types, so its manifests would not show `fifo`.
     "{version: 5.5.0, topics: [{name: steps, type: fifo}, {name: events}]}",
     "external: {type: loadBalancer}",
     "external: {type: loadBalancer, domain: mq.example.com}",
@@ -78,9 +78,9 @@ pub(crate) fn read_example(name: &str) -> String {
 
 fn read_examples() -> Vec<String> {
     let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/examples")).unwrap();
-    let mut all: Vec<String> = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
-    all.sort();
-    all
+    let mut items: Vec<String> = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
+    items.sort();
+    items
 }
 
 /// Returns `None` for values that do not render.
@@ -90,25 +90,25 @@ pub(crate) fn render(values: &str) -> Option<String> {
     Some(manifests.objects.iter().map(|object| object.text.as_str()).collect::<Vec<_>>().join("---\n"))
 }
 
-fn deep_merge(base: &mut Value, change: Value) {
-    match (base, change) {
-        (Value::Mapping(base), Value::Mapping(change)) => {
-            change.into_iter().for_each(|(key, value)| deep_merge(base.entry(key).or_insert(Value::Null), value));
+fn deep_merge(base: &mut Value, overlay: Value) {
+    match (base, overlay) {
+        (Value::Mapping(base), Value::Mapping(overlay)) => {
+            overlay.into_iter().for_each(|(key, value)| deep_merge(base.entry(key).or_insert(Value::Null), value));
         }
-        (base, change) => *base = change,
+        (base, overlay) => *base = overlay,
     }
 }
 
-fn apply_overrides(values: &str, changes: &[&str]) -> String {
+fn apply_overrides(values: &str, overrides: &[&str]) -> String {
     let mut values = serde_yaml::from_str(values).unwrap();
-    for change in changes {
-        deep_merge(&mut values, serde_yaml::from_str(change).unwrap());
+    for overlay in overrides {
+        deep_merge(&mut values, serde_yaml::from_str(overlay).unwrap());
     }
     serde_yaml::to_string(&values).unwrap()
 }
 
-fn patch_values(text: &str) -> String {
-    format!("patches: [{{target: {text}}}]")
+fn values_with_patch(patch: &str) -> String {
+    format!("patches: [{{target: {patch}}}]")
 }
 
 /// Returns whether the cluster has a broker Pod. Manifests without brokers do not show how brokers would be exposed, so
@@ -119,7 +119,7 @@ fn has_brokers(connectivity: &Connectivity) -> bool {
 
 /// Returns the results that must be equal for values and manifests, one per line. Explanations are omitted, because
 /// for values they name fields of the values.
-fn comparable_facts(connectivity: &Connectivity) -> Vec<String> {
+fn comparable_results(connectivity: &Connectivity) -> Vec<String> {
     let access = &connectivity.access;
     let mut lines = vec![verdict_summary(connectivity)];
     lines.push(format!("{:?}", (&access.release, &access.cluster_name, &access.cluster_domain, &access.topic)));
@@ -146,7 +146,7 @@ fn comparable_facts(connectivity: &Connectivity) -> Vec<String> {
 fn check_parity(values: &str) -> bool {
     let Some(manifests) = render(values) else { return false };
     let (declared, discovered) = (analyze_connectivity(values), analyze_connectivity(&manifests));
-    let (expected, actual) = (comparable_facts(&declared), comparable_facts(&discovered));
+    let (expected, actual) = (comparable_results(&declared), comparable_results(&discovered));
     let is_placeholder = |line: &&String| line.starts_with("NODE:") || line.starts_with("LOAD-BALANCER:");
     let name_server_ports: Vec<u32> = (declared.access.endpoints.iter())
         .filter_map(|endpoint| {
@@ -163,7 +163,7 @@ fn check_parity(values: &str) -> bool {
         assert!(expected == actual || has_same_port, "{values}\nvalues:    {expected}\nmanifests: {actual}");
     }
     assert_eq!(expected.len(), actual.len(), "{values}");
-    // Client programs contain external addresses even for a blocked route, so compare programs only if those match.
+    // Generated clients embed external addresses even for a blocked route. Compare them only if the addresses match.
     let external = |side: &Connectivity| -> Vec<String> {
         let endpoints = addresses(&side.access).into_iter().filter(|address| address.component != "console");
         endpoints.filter_map(|address| Some(address.node?.address)).collect()
@@ -180,7 +180,7 @@ fn check_parity(values: &str) -> bool {
 }
 
 #[test]
-fn examples_and_their_manifests_agree_and_work() {
+fn examples_are_reachable_and_agree_with_their_manifests() {
     for example in read_examples() {
         for values in [example.clone(), apply_overrides(&example, &["networkPolicy: {enabled: true}"])] {
             assert!(check_parity(&values), "{values}");
@@ -200,21 +200,21 @@ fn values_and_manifests_agree_for_each_mutation() {
 }
 
 #[test]
-fn patches_change_the_answer_for_values() {
+fn patches_change_the_verdict_for_values() {
     for (text, name, expected) in PATCH_CASES {
-        let values = apply_overrides(&read_example(name), &[&patch_values(text)]);
+        let values = apply_overrides(&read_example(name), &[&values_with_patch(text)]);
         assert!(check_parity(&values), "{text} does not render");
         assert_eq!(verdict_summary(&analyze_connectivity(&values)), *expected, "{text}");
     }
     let moved = PATCH_CASES.iter().find(|(text, ..)| text.contains("31000")).unwrap().0;
-    let answer = analyze_connectivity(&apply_overrides(&read_example("by-address"), &[&patch_values(moved)]))
+    let answer = analyze_connectivity(&apply_overrides(&read_example("by-address"), &[&values_with_patch(moved)]))
         .answer(CLIENT_LOCATIONS[3]);
     assert_eq!(answer.reach.name_servers, ["192.168.1.176:31000", "192.168.1.177:30002", "192.168.1.178:30003"]);
 }
 
 #[test]
-fn load_balancers_without_brokers_agree() {
-    let no_brokers = patch_values("{kind: StatefulSet, name: rocketmq-broker}, merge: {spec: {replicas: 0}}");
+fn values_and_manifests_agree_for_load_balancers_without_brokers() {
+    let no_brokers = values_with_patch("{kind: StatefulSet, name: rocketmq-broker}, merge: {spec: {replicas: 0}}");
     for mutation in VALUES_OVERRIDES.iter().filter(|mutation| mutation.contains("type: loadBalancer")) {
         assert!(check_parity(&apply_overrides(&read_example("host-network"), &[mutation, &no_brokers])), "{mutation}");
     }
@@ -222,7 +222,7 @@ fn load_balancers_without_brokers_agree() {
 
 #[test]
 fn values_that_do_not_render_get_an_uncertain_verdict() {
-    let values = patch_values("{kind: Service, name: missing}, merge: {spec: {type: NodePort}}");
+    let values = values_with_patch("{kind: Service, name: missing}, merge: {spec: {type: NodePort}}");
     assert!(!run_pipeline(&values, pipeline::connectivity).diagnostics.has_errors());
     assert_eq!(verdict_summary(&analyze_connectivity(&values)), "may may no");
 }
@@ -231,14 +231,14 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, max_shrink_iters: 20, ..ProptestConfig::default() })]
 
     #[test]
-    fn combinations_agree(
+    fn values_and_manifests_agree_for_random_combinations(
         example in select(read_examples()),
-        changes in subsequence(VALUES_OVERRIDES, 0..4),
+        overrides in subsequence(VALUES_OVERRIDES, 0..4),
         patched in proptest::option::of(select(PATCH_CASES)),
     ) {
-        let patch = patched.map(|(text, ..)| patch_values(text));
-        let mut all: Vec<&str> = changes;
-        all.extend(patch.as_deref());
-        check_parity(&apply_overrides(&example, &all));
+        let patch = patched.map(|(text, ..)| values_with_patch(text));
+        let mut items: Vec<&str> = overrides;
+        items.extend(patch.as_deref());
+        check_parity(&apply_overrides(&example, &items));
     }
 }

@@ -1,4 +1,5 @@
-//! Client programs generated from manifests use the cluster's ACL and TLS settings, and warn about each assumption.
+//! Client programs generated from manifests use the cluster's ACL and TLS settings, and the generator warns about
+//! each assumption.
 
 use rmq::clients::{code, hosts};
 use rmq::cluster::reach::Position;
@@ -60,7 +61,7 @@ fn each_assumption_gets_a_warning() {
 }
 
 #[test]
-fn hosts_lines_need_node_addresses() {
+fn hosts_file_entries_require_node_addresses() {
     let access = analyze_connectivity(&render(&read_example("three-nodes")).unwrap()).access;
     let error = hosts::lines(&access, hosts::Os::Linux, hosts::Form::Lines).unwrap_err();
     assert_eq!(

@@ -30,15 +30,15 @@ fn node_port_manifests() -> String {
 
 #[track_caller]
 fn check_verdicts(cases: impl IntoIterator<Item = (String, String, &'static str)>) {
-    let wrong = cases.into_iter().filter_map(|(name, text, expected)| {
+    let mismatches = cases.into_iter().filter_map(|(name, text, expected)| {
         let actual = verdict_summary(&analyze_connectivity(&text));
         (actual != expected).then(|| format!("{name}: expected `{expected}`, found `{actual}`"))
     });
-    assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(mismatches.collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]
-fn ingress_rules_follow_kubernetes() {
+fn network_policy_ingress_rules_follow_kubernetes_semantics() {
     let cases = [
         ("[]", "no no no"),
         ("[{}]", "yes yes no"),
@@ -73,7 +73,7 @@ fn ingress_rules_follow_kubernetes() {
 }
 
 #[test]
-fn policies_add_up_and_apply_only_to_what_they_select() {
+fn network_policies_are_additive_and_apply_only_to_selected_pods() {
     let deny = network_policy("deny", "{podSelector: {}}");
     let egress =
         |rules: &str| network_policy("out", &format!("{{podSelector: {{}}, policyTypes: [Egress], egress: {rules}}}"));
@@ -131,16 +131,16 @@ fn in_cluster_services_and_addresses_are_checked() {
 
 #[test]
 fn routes_from_outside_are_checked() {
-    let open = node_port_manifests();
-    let balanced = |ranges: &str| format!("type: LoadBalancer\n  loadBalancerSourceRanges: [{ranges}]");
+    let exposed = node_port_manifests();
+    let load_balancer = |ranges: &str| format!("type: LoadBalancer\n  loadBalancerSourceRanges: [{ranges}]");
     let cases = [
         ("# namesrv", String::new(), "yes yes yes"),
         ("# namesrv", "\n  externalTrafficPolicy: Local".to_owned(), "yes yes may"),
         ("# 0", "\n  externalTrafficPolicy: Local".to_owned(), "may may may"),
-        ("type: NodePort # namesrv", balanced("203.0.113.0/24"), "yes yes only"),
-        ("type: NodePort # namesrv", balanced("0.0.0.0/0"), "yes yes yes"),
+        ("type: NodePort # namesrv", load_balancer("203.0.113.0/24"), "yes yes only"),
+        ("type: NodePort # namesrv", load_balancer("0.0.0.0/0"), "yes yes yes"),
         ("type: NodePort # namesrv", "type: ClusterIP".to_owned(), "yes yes no"),
-        ("type: NodePort # 0", balanced("203.0.113.0/24"), "may may only"),
+        ("type: NodePort # 0", load_balancer("203.0.113.0/24"), "may may only"),
         ("type: NodePort # 0", "type: LoadBalancer\n  loadBalancerIP: 192.0.2.9".to_owned(), "may may may"),
         ("type: NodePort # 0", "type: ClusterIP".to_owned(), "may may no"),
         ("nodePort: 30911", "nodePort: 30900".to_owned(), "may may no"),
@@ -148,7 +148,7 @@ fn routes_from_outside_are_checked() {
     ];
     check_verdicts(
         cases.map(|(old, new, expected)| {
-            (format!("{old} -> {new}"), apply_replacements(&open, &[(old, &new)]), expected)
+            (format!("{old} -> {new}"), apply_replacements(&exposed, &[(old, &new)]), expected)
         }),
     );
     let cases = [
@@ -160,14 +160,14 @@ fn routes_from_outside_are_checked() {
     check_verdicts(cases.map(|(rules, expected)| {
         (
             rules.to_owned(),
-            open.clone() + &network_policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")),
+            exposed.clone() + &network_policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")),
             expected,
         )
     }));
 }
 
 #[test]
-fn an_answer_names_the_allowed_clients_and_the_object() {
+fn a_restricted_verdict_names_the_allowed_clients_and_the_policy() {
     let rules = "[{from: [{podSelector: {}}, {namespaceSelector: {matchLabels: {team: a}}}]}]";
     let text = MANIFESTS.to_owned() + &network_policy("teams", &format!("{{podSelector: {{}}, ingress: {rules}}}"));
     let answer = analyze_connectivity(&text).answer(Position::OtherNamespace);

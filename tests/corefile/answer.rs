@@ -17,11 +17,11 @@ pub(crate) fn parse_to_json(text: &str) -> Value {
 }
 
 /// Returns whether rmq's and CoreDNS' parsers agree. If CoreDNS imports files, rmq must find an `import` or fail.
-pub(crate) fn parsers_agree(text: &str, ours: &Value, theirs: &Value) -> bool {
-    if theirs.as_str() == Some(NEEDS_IMPORTS_RESULT) {
+pub(crate) fn parsers_agree(text: &str, rmq_result: &Value, coredns_result: &Value) -> bool {
+    if coredns_result.as_str() == Some(NEEDS_IMPORTS_RESULT) {
         return Corefile::parse(text).map_or(true, |corefile| !corefile.imports.is_empty());
     }
-    ours == theirs
+    rmq_result == coredns_result
 }
 
 fn block_to_json(block: &ServerBlock) -> Value {
@@ -30,9 +30,9 @@ fn block_to_json(block: &ServerBlock) -> Value {
     let mut directives = Map::new();
     for directive in &block.directives {
         let tokens = directive.tokens.iter().map(|token| json!([token.line, token.text]));
-        let all = directives.entry(directive.name.clone()).or_insert_with(|| json!([]));
-        if let Value::Array(all) = all {
-            all.extend(tokens);
+        let entries = directives.entry(directive.name.clone()).or_insert_with(|| json!([]));
+        if let Value::Array(entries) = entries {
+            entries.extend(tokens);
         }
     }
     json!({ "keys": keys, "directives": directives })

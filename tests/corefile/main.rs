@@ -28,13 +28,13 @@ fn coredns_result(case: &Case) -> Value {
 fn every_case_is_parsed_as_coredns_parses_it() {
     let cases = cases();
     assert!(cases.len() >= 60, "{}", cases.len());
-    let wrong: Vec<String> = cases
+    let mismatches: Vec<String> = cases
         .iter()
         .map(|case| (case, answer::parse_to_json(&case.text), coredns_result(case)))
-        .filter(|(case, ours, theirs)| !answer::parsers_agree(&case.text, ours, theirs))
-        .map(|(case, ours, theirs)| format!("{}\n  ours   {ours}\n  theirs {theirs}", case.name))
+        .filter(|(case, actual, expected)| !answer::parsers_agree(&case.text, actual, expected))
+        .map(|(case, actual, expected)| format!("{}\n  ours   {actual}\n  theirs {expected}", case.name))
         .collect();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }
 
 #[test]

@@ -23,11 +23,11 @@ fn coredns_config_map(value: &str) -> String {
 const COREFILE_BLOCK_SCALAR: &str = "|\n    .:53 {\n        errors\n        reload\n    }";
 
 #[test]
-fn a_block_scalar_keeps_its_lines_and_gains_the_new_ones() {
+fn editing_a_block_scalar_preserves_existing_lines() {
     let stream = coredns_config_map(COREFILE_BLOCK_SCALAR);
-    let live = extract_corefile(&stream).unwrap();
-    assert_eq!(live.corefile, COREFILE);
-    let merged = live.with(".:53 {\n    errors\n    # ours\n    reload\n}\n# more\n").unwrap();
+    let input = extract_corefile(&stream).unwrap();
+    assert_eq!(input.corefile, COREFILE);
+    let merged = input.with(".:53 {\n    errors\n    # ours\n    reload\n}\n# more\n").unwrap();
     let expected =
         coredns_config_map("|\n    .:53 {\n        errors\n        # ours\n        reload\n    }\n    # more");
     assert_eq!(merged, expected);
@@ -49,14 +49,14 @@ fn every_scalar_style_round_trips() {
         format!("{{\n  \"apiVersion\": \"v1\",\n  \"kind\": \"List\",\n  \"items\": [{{\"kind\": \"ConfigMap\", \"data\": {{\"Corefile\": {json}}}}}]\n}}\n"),
         "apiVersion: v1\nkind: List\nitems:\n- kind: ConfigMap\n  data:\n    Corefile: |\n      a {\n      }\n- kind: Service\n".to_owned(),
     ] {
-        let live = self::extract_corefile(&stream).unwrap();
-        let new = live.corefile.clone() + "# ours: \"quoted\"\n";
-        let merged = live.with(&new).unwrap();
+        let input = self::extract_corefile(&stream).unwrap();
+        let new = input.corefile.clone() + "# ours: \"quoted\"\n";
+        let merged = input.with(&new).unwrap();
         assert_eq!(self::extract_corefile(&merged).unwrap().corefile, new, "{merged}");
-        let back = self::extract_corefile(&merged).unwrap().with(&live.corefile).unwrap();
-        assert_eq!(self::extract_corefile(&back).unwrap().corefile, live.corefile, "{back}");
+        let restored = self::extract_corefile(&merged).unwrap().with(&input.corefile).unwrap();
+        assert_eq!(self::extract_corefile(&restored).unwrap().corefile, input.corefile, "{restored}");
         if stream.contains('|') && !stream.contains("|-") {
-            assert_eq!(back, stream, "a block scalar round-trips byte for byte");
+            assert_eq!(restored, stream, "a block scalar round-trips byte for byte");
         }
         if stream.ends_with(tail) {
             assert!(merged.ends_with(tail), "{merged}");
@@ -70,9 +70,9 @@ fn server_populated_fields_are_removed() {
     let annotations = "  annotations:\n    kubectl.kubernetes.io/last-applied-configuration: '{}'\n";
     let bare = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations;
     let full = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations + server_fields;
-    let live = self::extract_corefile(&full).unwrap();
-    assert_eq!(live.with(&live.corefile).unwrap(), bare, "whether the Corefile changes or not");
-    let merged = live.with(".:53 {\n}\n").unwrap();
+    let input = self::extract_corefile(&full).unwrap();
+    assert_eq!(input.with(&input.corefile).unwrap(), bare, "whether the Corefile changes or not");
+    let merged = input.with(".:53 {\n}\n").unwrap();
     assert_eq!(merged, self::extract_corefile(&bare).unwrap().with(".:53 {\n}\n").unwrap());
     let json = r#"{"kind":"ConfigMap","metadata":{"uid":"0f1e","name":"a","resourceVersion":"7"},"data":{"Corefile":"a {\n}\n"}}"#;
     let merged = self::extract_corefile(json).unwrap().with("b").unwrap();
@@ -82,7 +82,7 @@ fn server_populated_fields_are_removed() {
 }
 
 #[test]
-fn a_managed_config_map_gets_a_warning_for_its_manager() {
+fn a_config_map_managed_by_another_tool_gets_a_warning() {
     for (labels, expected) in [
         ("{eks.amazonaws.com/component: coredns, k8s-app: kube-dns}", "--distribution eks"),
         ("{addonmanager.kubernetes.io/mode: Reconcile}", "--distribution aks"),
@@ -114,7 +114,7 @@ fn a_document_that_cannot_be_edited_in_place_is_rejected() {
 }
 
 #[test]
-fn a_text_without_an_object_is_a_corefile() {
+fn non_manifest_input_is_treated_as_a_raw_corefile() {
     for text in [
         "",
         COREFILE,
@@ -128,7 +128,7 @@ fn a_text_without_an_object_is_a_corefile() {
 }
 
 #[test]
-fn a_stream_without_exactly_one_corefile_is_rejected_with_its_contents() {
+fn a_missing_or_ambiguous_corefile_error_lists_the_objects_found() {
     let custom = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: coredns-custom, namespace: kube-system}\ndata: {a.server: x}\n";
     let other = coredns_config_map(COREFILE_BLOCK_SCALAR).replace("name: coredns\n", "name: other\n");
     for (stream, expected) in [

@@ -62,12 +62,12 @@ proptest! {
     }
 
     #[test]
-    fn no_stream_causes_a_panic(text in any_mutated_corefile(), lead in "(apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: [|>\"']?\n?)?") {
+    fn no_stream_causes_a_panic(text in any_mutated_corefile(), prefix in "(apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: [|>\"']?\n?)?") {
         let mut sources = Sources::new();
-        let stream = format!("{lead}{text}");
+        let stream = format!("{prefix}{text}");
         let source = sources.add("stream", &stream);
-        if let Ok(live) = merge::find_corefile(source, &stream) {
-            let _ = live.with("other");
+        if let Ok(input) = merge::find_corefile(source, &stream) {
+            let _ = input.with("other");
         }
     }
 }
@@ -86,13 +86,13 @@ fn merge_error(text: &str, strategy: Strategy) -> Option<(u16, String)> {
     Some((error.code.number, excerpt.to_owned()))
 }
 
-pub(crate) fn server_block(inside: &str) -> String {
-    format!(".:53 {{\n    kubernetes cluster.local\n{inside}}}\n")
+pub(crate) fn server_block(body: &str) -> String {
+    format!(".:53 {{\n    kubernetes cluster.local\n{body}}}\n")
 }
 
 #[test]
 fn an_unsafe_merge_is_rejected_with_its_location() {
-    for (inside, code, location) in [
+    for (body, code, location) in [
         ("    hosts /etc/coredns/NodeHosts {\n        fallthrough\n    }\n", 34, "/etc/coredns/NodeHosts"),
         ("    hosts {$FILE} {\n        fallthrough\n    }\n", 34, "{$FILE}"),
         ("    hosts {\n        import names.conf\n        fallthrough\n    }\n", 34, "import names.conf"),
@@ -124,7 +124,7 @@ fn an_unsafe_merge_is_rejected_with_its_location() {
         ("    // names\n    hosts {\n        fallthrough\n    }\n", 31, "//"),
         ("    forward . 10.0.0.1 {\n", 31, "{"),
     ] {
-        assert_eq!(merge_error(&server_block(inside), Strategy::Hosts), Some((code, location.to_owned())), "{inside}");
+        assert_eq!(merge_error(&server_block(body), Strategy::Hosts), Some((code, location.to_owned())), "{body}");
     }
 }
 
@@ -194,7 +194,7 @@ fn the_most_specific_zone_gets_the_entries() {
 }
 
 #[test]
-fn entries_go_before_the_options_and_copy_the_indentation() {
+fn hosts_entries_precede_the_options_and_match_the_indentation() {
     let text =
         ".:53 {\r\n\thosts {\r\n\t\t10.0.0.9 x\r\n\t\t# the last word\r\n\t\tttl 5\r\n\t\tfallthrough\r\n\t}\r\n}\r\n";
     let merged = merge_block(&cluster_access("one", ""), text, Strategy::Hosts).unwrap();
@@ -256,7 +256,7 @@ fn the_managed_block_of_another_cluster_is_not_touched() {
 
 #[test]
 fn caveats_are_reported() {
-    for (inside, codes) in [
+    for (body, codes) in [
         ("    hosts {\n        10.0.0.9 x\n    }\n", &[39][..]),
         ("    hosts {\n        no_reverse\n        fallthrough\n    }\n", &[39]),
         ("    hosts {\n        10.0.0.1 one-broker-0.mq.example\n        fallthrough\n    }\n", &[35]),
@@ -270,9 +270,9 @@ fn caveats_are_reported() {
         ("    hosts {\n        fallthrough\n    }\n", &[]),
     ] {
         let report =
-            run_merge(&cluster_access("one", "mq.example"), &server_block(inside), MergeAction::Put(Strategy::Hosts));
+            run_merge(&cluster_access("one", "mq.example"), &server_block(body), MergeAction::Put(Strategy::Hosts));
         let actual: Vec<u16> = report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect();
-        assert_eq!((report.value.is_some(), actual.as_slice()), (true, codes), "{inside}");
+        assert_eq!((report.value.is_some(), actual.as_slice()), (true, codes), "{body}");
     }
     let text = server_block("") + "import custom/*.server\n";
     let report = run_merge(&cluster_access("one", "mq.example"), &text, MergeAction::Put(Strategy::Zone));

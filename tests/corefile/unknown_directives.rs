@@ -31,18 +31,18 @@ fn a_finding_is_on_the_line_where_coredns_fails() {
 
 #[test]
 fn findings_suggest_a_fix() {
-    for (inside, severity, message, help) in [
+    for (body, severity, message, help) in [
         ("rewirte name a b", Severity::Warning, "no plugin `rewirte`", "did you mean `rewrite`?"),
         ("proxy . 10.0.0.1", Severity::Warning, "CoreDNS 1.5.0 and later", "write `forward`"),
         ("kubernetes a {\n upstream\n}", Severity::Warning, "option `upstream` in `kubernetes`", "take the line out"),
         ("forward . a {\n max_fail 1\n}", Severity::Warning, "option `max_fail` in `forward`", "`max_fails`"),
-        // Plugins that distributions build in.
+        // External plugins, which some distributions compile into CoreDNS.
         ("netbox {\n token x\n}", Severity::Info, "built with it", "leave it"),
         ("kubernetai a {\n upstream\n}", Severity::Warning, "`kubernetai`", "Leave it only if"),
     ] {
-        let findings = syntax_findings(&server_block(&format!("{inside}\n")));
-        let [(_, finding)] = findings.as_slice() else { panic!("{inside}: {findings:?}") };
-        assert_eq!(finding.severity, severity, "{inside}");
+        let findings = syntax_findings(&server_block(&format!("{body}\n")));
+        let [(_, finding)] = findings.as_slice() else { panic!("{body}: {findings:?}") };
+        assert_eq!(finding.severity, severity, "{body}");
         assert!(finding.message.contains(message), "{}", finding.message);
         assert!(finding.help.as_ref().unwrap().contains(help), "{finding:?}");
     }

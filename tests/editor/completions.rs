@@ -3,9 +3,9 @@
 use rmq::values::editor;
 
 /// Returns the labels offered at the cursor, and the text after accepting the first one.
-fn complete_at_cursor(marked: &str) -> (Vec<String>, String) {
-    let offset = marked.find('▮').expect("a mark");
-    let text = marked.replace('▮', "");
+fn complete_at_cursor(text_with_cursor: &str) -> (Vec<String>, String) {
+    let offset = text_with_cursor.find('▮').expect("a mark");
+    let text = text_with_cursor.replace('▮', "");
     let Some(completion) = editor::complete(&text, offset) else { return (Vec::new(), text) };
     let first = completion.items.first().expect("an item").insert.clone();
     let after = format!("{}{first}{}", &text[..completion.range.start], &text[completion.range.end..]);
@@ -14,7 +14,7 @@ fn complete_at_cursor(marked: &str) -> (Vec<String>, String) {
 
 #[test]
 fn keys_are_offered_where_they_are_valid() {
-    for (marked, offered, after) in [
+    for (text_with_cursor, offered, after) in [
         ("ver▮", "version", "version: "),
         ("# 中文\nbro▮", "broker", "# 中文\nbroker:\n  "),
         ("broker:\n  rep▮", "replicas", "broker:\n  replicas: "),
@@ -50,39 +50,39 @@ fn keys_are_offered_where_they_are_valid() {
             "kind: ConfigMap\n---\nkind: RocketMQCluster\nspec:\n    nodes:\n    -   name: ",
         ),
     ] {
-        let (labels, text) = complete_at_cursor(marked);
-        assert_eq!(labels.first().map(String::as_str), Some(offered), "{marked}");
+        let (labels, text) = complete_at_cursor(text_with_cursor);
+        assert_eq!(labels.first().map(String::as_str), Some(offered), "{text_with_cursor}");
         assert_eq!(text, after);
     }
 }
 
 #[test]
 fn values_are_offered_after_their_keys() {
-    for (marked, offered) in [
+    for (text_with_cursor, offered) in [
         ("external:\n  type: ▮", &["none", "nodePort"][..]),
         ("external:\n  type:▮", &["none", "nodePort"]),
         ("console:\n  enabled: ▮", &["true", "false"]),
         ("broker:\n  config:\n    flushDiskType: ▮", &["SYNC_FLUSH", "ASYNC_FLUSH"]),
         ("broker:\n  config:\n    autoCreateTopicEnable: f▮", &["false"]),
     ] {
-        let (labels, text) = complete_at_cursor(marked);
-        assert!(offered.iter().all(|expected| labels.iter().any(|label| label == expected)), "{marked}: {labels:?}");
+        let (labels, text) = complete_at_cursor(text_with_cursor);
+        assert!(offered.iter().all(|expected| labels.iter().any(|label| label == expected)), "{text_with_cursor}: {labels:?}");
         assert!(text.contains(": "), "{text}");
     }
-    for (marked, after) in [
+    for (text_with_cursor, after) in [
         ("mode: dl▮xyz # 模式\n", "mode: dledger # 模式\n"),
         ("version: \"4.9.7▮\"\n", "version: \"4.9.7\"\n"),
         ("version: '5.5▮", "version: '5.5.0"),
         ("console: # 中\n  enabled:▮\r\n", "console: # 中\n  enabled: true\r\n"),
     ] {
-        assert_eq!(complete_at_cursor(marked).1, after, "{marked}");
+        assert_eq!(complete_at_cursor(text_with_cursor).1, after, "{text_with_cursor}");
     }
     assert!(complete_at_cursor("version: ▮").0.contains(&"4.9.7".to_owned()));
 }
 
 #[test]
 fn existing_and_unsupported_keys_are_not_offered() {
-    let offered = |marked: &str| complete_at_cursor(marked).0;
+    let offered = |text_with_cursor: &str| complete_at_cursor(text_with_cursor).0;
     assert!(
         !offered("broker:\n  replicas: 3\n  ▮\n  groups: 1\n").iter().any(|key| key == "replicas" || key == "groups")
     );
@@ -105,7 +105,7 @@ fn existing_and_unsupported_keys_are_not_offered() {
 #[test]
 fn hover_documents_the_key_under_the_cursor() {
     let text = "# 中文\nbroker:\n  config:\n    flushDiskType: SYNC_FLUSH\n  replicas: 3\n";
-    let at = |word: &str| editor::hover(text, text.find(word).expect("the word") + 1);
+    let at = |needle: &str| editor::hover(text, text.find(needle).expect("the word") + 1);
     let replicas = at("replicas").expect("a field");
     assert_eq!(
         (&text[replicas.range.clone()], replicas.path.as_str(), replicas.default.as_deref()),

@@ -16,17 +16,17 @@ fn parse_path(dotted: &str) -> FieldPath {
     })
 }
 
-fn apply_edit(text: &str, at: &str, value: Option<Value>) -> String {
-    let edits = editor::edit(text, &parse_path(at), value.map(Node::generated)).expect("edits");
+fn apply_edit(text: &str, path: &str, value: Option<Value>) -> String {
+    let edits = editor::edit(text, &parse_path(path), value.map(Node::generated)).expect("edits");
     rmq::yaml::edit::apply(text, &edits)
 }
 
-fn set_value(text: &str, at: &str, value: impl Into<Value>) -> String {
-    apply_edit(text, at, Some(value.into()))
+fn set_value(text: &str, path: &str, value: impl Into<Value>) -> String {
+    apply_edit(text, path, Some(value.into()))
 }
 
-fn remove_value(text: &str, at: &str) -> String {
-    apply_edit(text, at, None)
+fn remove_value(text: &str, path: &str) -> String {
+    apply_edit(text, path, None)
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn flow_style_and_crlf_are_preserved() {
 }
 
 #[test]
-fn a_wrapped_document_is_changed_below_its_spec() {
+fn edits_to_a_cluster_document_apply_under_spec() {
     let text = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nspec:\n  mode: dledger\n";
     assert_eq!(set_value(text, "version", "4.9.7"), format!("{text}  version: \"4.9.7\"\n"));
     assert_eq!(
@@ -68,9 +68,9 @@ fn a_wrapped_document_is_changed_below_its_spec() {
 
 #[test]
 fn quoted_numbers_and_booleans_are_coerced_to_the_field_type() {
-    let given = editor::explicit_values("console: {enabled: 'yes'}\nbroker: {groups: \"2\"}\nclusterName: \"2\"\n");
+    let explicit = editor::explicit_values("console: {enabled: 'yes'}\nbroker: {groups: \"2\"}\nclusterName: \"2\"\n");
     let expected = r#"{"console":{"enabled":true},"broker":{"groups":2},"clusterName":"2"}"#;
-    assert_eq!(serde_json::to_string(&given).expect("JSON"), expected);
+    assert_eq!(serde_json::to_string(&explicit).expect("JSON"), expected);
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn an_edit_that_cannot_be_made_in_place_is_rejected_with_the_reason() {
 }
 
 #[test]
-fn place_returns_the_value_or_its_nearest_parent() {
+fn locate_returns_the_value_or_its_nearest_parent() {
     let text = "# 中文\nbroker:\n  replicas: 3\n";
     let locate = |at: &str| editor::locate(text, &parse_path(at)).map(|range| text[range].trim_end());
     assert_eq!(locate("broker.replicas"), Some("3"));

@@ -58,19 +58,19 @@ proptest! {
     ) {
         let text = &example_texts()[example];
         let Ok(edits) = editor::edit(text, &parse_path(at), Some(Node::generated(input.as_str()))) else {
-            // An edit may fail only for an item of a missing list, which no generated path refers to.
+            // No generated path indexes into a missing list, so the edit must succeed.
             prop_assert!(false, "{at} of {text}");
             return Ok(());
         };
         let after = rmq::yaml::edit::apply(text, &edits);
-        let given = editor::explicit_values(&after).expect("a readable text");
+        let explicit = editor::explicit_values(&after).expect("a readable text");
         // A quoted number or boolean is coerced in a field of that type.
         let read = match at {
             "broker.replicas" => parse_int(&input).map(Value::from),
             "console.enabled" => parse_bool(&input).map(Value::from),
             _ => None,
         };
-        prop_assert_eq!(given.at(&parse_path(at)).map(|node| &node.value), Some(&read.unwrap_or_else(|| input.as_str().into())));
+        prop_assert_eq!(explicit.at(&parse_path(at)).map(|node| &node.value), Some(&read.unwrap_or_else(|| input.as_str().into())));
         let comments = |text: &str| text.lines().filter(|line| line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>();
         prop_assert_eq!(comments(&after), comments(text));
         let lost = text.lines().filter(|line| !after.lines().any(|kept| kept == *line)).count();

@@ -41,7 +41,7 @@ fn expressible_permissions_are_kept_without_a_warning() {
 }
 
 #[test]
-fn other_permissions_are_reduced_and_reported() {
+fn inexpressible_permissions_are_narrowed_with_a_warning() {
     let rows = [
         ("defaultTopicPerm: PUB|SUB, topicPerms: [a=SUB]", "topic:*=sub topic:a=sub", "`shop` (topicPerms: a=SUB)"),
         ("defaultTopicPerm: PUB, topicPerms: [a=SUB]", "topic:a=sub", "`shop` (topicPerms: a=SUB)"),
@@ -65,7 +65,7 @@ fn other_permissions_are_reduced_and_reported() {
 }
 
 #[test]
-fn a_reduced_default_still_covers_the_imported_topics() {
+fn a_narrowed_default_permission_still_covers_imported_topics() {
     let importer = Importer::new("listed");
     let account = "- {accessKey: shop, secretKey: abcdefgh, defaultTopicPerm: PUB|SUB, topicPerms: [archive=DENY]}";
     let (values, warnings) = importer.import(&[&format!("{ADMIN_ACL_FILE}{account}"), &importer.read("metadata.json")]);
@@ -74,7 +74,7 @@ fn a_reduced_default_still_covers_the_imported_topics() {
 }
 
 #[test]
-fn added_rules_do_not_grow_with_accounts_times_topics() {
+fn generated_acl_rule_count_is_not_quadratic() {
     let importer = Importer::new("bounded");
     let mut text = ADMIN_ACL_FILE.to_owned();
     for number in 0..500 {
@@ -100,7 +100,7 @@ fn a_restricted_administrator_does_not_become_a_superuser() {
 }
 
 #[test]
-fn definitions_of_one_account_are_intersected() {
+fn a_duplicated_account_gets_the_intersection_of_its_permissions() {
     let importer = Importer::new("twice");
     let first = format!("{ADMIN_ACL_FILE}- {{accessKey: shop, secretKey: first, defaultTopicPerm: PUB|SUB}}");
     let (once, _) = importer.import(&[&first]);
@@ -115,7 +115,7 @@ fn definitions_of_one_account_are_intersected() {
 }
 
 #[test]
-fn credentials_keep_their_text() {
+fn number_like_credentials_are_imported_verbatim() {
     let importer = Importer::new("text");
     let converted = ["01234567", "08765432", "1234_5678", "1234567e8", "0x1234abcd", "1.50", "2024-01-31", "off"];
     let unchanged = ["12345678", "123456789012345678901234567890", "1.2.3.4", "12e45abc", "true"];
@@ -156,7 +156,7 @@ fn an_acl_file_without_usable_accounts_still_enables_acl() {
 }
 
 #[test]
-fn a_misplaced_password_is_in_no_message() {
+fn a_password_in_a_malformed_account_is_never_printed() {
     let importer = Importer::new("misplaced");
     for account in [
         "{accessKey: shop, secretkey: MARKER}",

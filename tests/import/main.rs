@@ -189,10 +189,10 @@ fn ten_thousand_topics_are_imported_quickly() {
         write!(text, r#"{separator}"topic-{number}":{{"order":true,"perm":6,"writeQueueNums":8}}"#).unwrap();
     }
     importer.write("many.json", text + "}}");
-    let begin = Instant::now();
+    let start = Instant::now();
     let (values, stderr) = importer.run_ok("import many.json");
     assert_eq!(values.lines().filter(|line| !line.starts_with('#')).count(), 20_001);
     assert!(stderr.contains("and 9995 more") && stderr.len() < 1000, "{stderr}");
     assert!(values.contains("\n#   `topic-9999` (order: true)\n"), "a comment names what the warning omits");
-    assert!(begin.elapsed().as_secs() < 30, "{:?}", begin.elapsed());
+    assert!(start.elapsed().as_secs() < 30, "{:?}", start.elapsed());
 }

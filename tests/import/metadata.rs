@@ -6,8 +6,8 @@ fn topic_table_json(entries: &str) -> String {
     format!(r#"{{"topicConfigTable":{{{entries}}}}}"#)
 }
 
-fn has_warning(warnings: &str, warning: &str) -> bool {
-    warnings.contains(warning) && warnings.is_empty() == warning.is_empty()
+fn warnings_match(warnings: &str, expected: &str) -> bool {
+    warnings.contains(expected) && warnings.is_empty() == expected.is_empty()
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn each_topic_field_is_kept_or_reported() {
         let (values, warnings) =
             importer.import(&[&topic_table_json(&format!(r#""t":{{"writeQueueNums":4,{fields}}}"#))]);
         assert_eq!(values, format!("topics:\n- name: t\n  queues: 4\n{expected}"), "{fields}");
-        assert!(has_warning(&warnings, warning), "{fields}: {warnings}");
+        assert!(warnings_match(&warnings, warning), "{fields}: {warnings}");
     }
 }
 
@@ -73,32 +73,32 @@ fn only_real_system_topics_are_skipped() {
             |(name, perm, queues): &(&str, u8, u8)| format!(r#""{name}":{{"perm":{perm},"writeQueueNums":{queues}}}"#);
         topic_table_json(&rows.iter().map(row).collect::<Vec<_>>().join(","))
     };
-    let four = [("TBW102", 7, 8), ("prod", 7, 16), ("prod_REPLY_TOPIC", 6, 1), ("b-a", 7, 1), ("%RETRY%g", 6, 1)];
-    let five = [("rmq_sys_REVIVE_LOG_prod", 6, 8), ("rmq_sys_SYNC_BROKER_MEMBER_b-a", 1, 1)];
+    let v4_system_topics = [("TBW102", 7, 8), ("prod", 7, 16), ("prod_REPLY_TOPIC", 6, 1), ("b-a", 7, 1), ("%RETRY%g", 6, 1)];
+    let v5_system_topics = [("rmq_sys_REVIVE_LOG_prod", 6, 8), ("rmq_sys_SYNC_BROKER_MEMBER_b-a", 1, 1)];
     let similar = [("DefaultHeartBeatSyncerTopic2", 6, 1), ("pay_REPLY_TOPIC", 6, 1)];
     let pay = [("pay", 7, 1)];
     for (rows, expected, warning) in [
-        ([&four[..], &similar].concat(), "DefaultHeartBeatSyncerTopic2 pay_REPLY_TOPIC", ""),
-        ([&four[..], &five, &pay, &similar[1..]].concat(), "pay pay_REPLY_TOPIC", "imported: `pay` (perm: 7)"),
+        ([&v4_system_topics[..], &similar].concat(), "DefaultHeartBeatSyncerTopic2 pay_REPLY_TOPIC", ""),
+        ([&v4_system_topics[..], &v5_system_topics, &pay, &similar[1..]].concat(), "pay pay_REPLY_TOPIC", "imported: `pay` (perm: 7)"),
         // In a RocketMQ 4 export, either `b-a` or `pay` could be the system topic named after the broker.
-        ([&four[..], &pay].concat(), "b-a pay", "`b-a` (perm: 7), `pay` (perm: 7)"),
+        ([&v4_system_topics[..], &pay].concat(), "b-a pay", "`b-a` (perm: 7), `pay` (perm: 7)"),
     ] {
         let (values, warnings) = importer.import(&[&table(&rows)]);
         let names: Vec<&str> = values.lines().filter_map(|line| line.strip_prefix("- name: ")).collect();
         assert_eq!(names.join(" "), expected);
-        assert!(has_warning(&warnings, warning), "{warnings}");
+        assert!(warnings_match(&warnings, warning), "{warnings}");
     }
 }
 
 #[test]
 fn differences_and_repetitions_between_files_are_reported() {
     let importer = Importer::new("between");
-    let [closed, open] = [4, 6].map(|perm| topic_table_json(&format!(r#""t":{{"perm":{perm},"writeQueueNums":4}}"#)));
-    let (values, warnings) = importer.import(&[&closed, &open]);
+    let [read_only, read_write] = [4, 6].map(|perm| topic_table_json(&format!(r#""t":{{"perm":{perm},"writeQueueNums":4}}"#)));
+    let (values, warnings) = importer.import(&[&read_only, &read_write]);
     assert_eq!(values, "topics:\n- name: t\n  queues: 8\n  allow: sub\n");
     assert!(warnings.contains("`t` (perm)"), "{warnings}");
-    assert!(importer.import(&[&open, &open]).1.contains("counted again: `1:1`"));
-    assert!(importer.import(&[&format!("{open}\n---\n\noffsetTable: {{a: 1}}\n")]).1.contains("(offsetTable, 0:4)"));
+    assert!(importer.import(&[&read_write, &read_write]).1.contains("counted again: `1:1`"));
+    assert!(importer.import(&[&format!("{read_write}\n---\n\noffsetTable: {{a: 1}}\n")]).1.contains("(offsetTable, 0:4)"));
 }
 
 #[test]
@@ -137,12 +137,12 @@ fn each_group_field_is_kept_or_reported() {
         let groups = format!(r#""CID_RMQ_SYS_TRANS":{{}},"CID_SYS_RMQ_mine":{{}},"g":{{{fields}}}"#);
         let (values, warnings) = importer.import(&[&format!(r#"{{"subscriptionGroupTable":{{{groups}}},{rest}}}"#)]);
         assert_eq!(values, format!("groups:\n- name: CID_SYS_RMQ_mine\n{}", if is_kept { "- name: g\n" } else { "" }));
-        assert!(has_warning(&warnings, warning), "{fields} {rest}: {warnings}");
+        assert!(warnings_match(&warnings, warning), "{fields} {rest}: {warnings}");
     }
 }
 
 #[test]
-fn a_name_cannot_escape_from_the_comment_that_lists_it() {
+fn a_topic_name_cannot_inject_yaml_through_a_comment() {
     let entries: Vec<String> = (0..60).map(|number| format!(r#""{number}\nmode: x\u2028mode: y":{{}}"#)).collect();
     let (values, _) = Importer::new("comment").import(&[&topic_table_json(&entries.join(","))]);
     assert_eq!(values.lines().count(), 61);

@@ -2,27 +2,27 @@
 
 use crate::run::{Case, Expected, check_pass, run_pass};
 
-/// A StatefulSet of brokers, its headless Service and its broker.conf.
-fn broker_manifests(namespace: &str, replicas: u32, file: &str, conf: &str, service: &str) -> String {
+/// Returns a broker StatefulSet with its headless Service and its ConfigMap.
+fn broker_manifests(namespace_field: &str, replicas: u32, conf_file: &str, config_data: &str, service_fields: &str) -> String {
     format!(
         "apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: c{namespace}
-data:{conf}
+  name: c{namespace_field}
+data:{config_data}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: headless{namespace}
+  name: headless{namespace_field}
 spec:
   selector: {{app: b}}
-  ports: [{{port: 10911}}]{service}
+  ports: [{{port: 10911}}]{service_fields}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: b{namespace}
+  name: b{namespace_field}
 spec:
   serviceName: headless
   replicas: {replicas}
@@ -33,7 +33,7 @@ spec:
       containers:
       - name: broker
         image: apache/rocketmq:4.9.7
-        command: [sh, mqbroker, -c, /etc/mq/{file}]
+        command: [sh, mqbroker, -c, /etc/mq/{conf_file}]
         env: [{{name: POD, valueFrom: {{fieldRef: {{fieldPath: metadata.name}}}}}}]
         volumeMounts: [{{name: config, mountPath: /etc/mq}}, {{name: store, mountPath: /home/rocketmq/store}}]
       volumes: [{{name: config, configMap: {{name: c}}}}, {{name: store, persistentVolumeClaim: {{claimName: s}}}}]
@@ -46,7 +46,7 @@ const SINGLE_CONF_DATA: &str = "\n  broker.conf: |\n    brokerName=a";
 const MQ_NAMESPACE: &str = "\n  namespace: mq";
 
 #[test]
-fn a_pod_with_a_stable_name_and_its_own_config_advertises_that_name() {
+fn a_stateful_set_pod_with_its_own_config_advertises_its_dns_name() {
     let both = |host: [&'static str; 2]| Expected::Changed { added: host.to_vec(), removed: vec![] };
     let per_pod = "\n  b-0.conf: |\n    brokerName=a\n    brokerIP1=x\n  b-1.conf: |\n    # 第二\n    brokerName=a\n    brokerIP2=y";
     check_pass(
@@ -106,7 +106,7 @@ fn a_configured_address_is_unchanged() {
 }
 
 #[test]
-fn an_uncertain_address_is_not_written() {
+fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
     let outside = broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
         + "---\napiVersion: v1\nkind: Service\nmetadata: {name: outside, namespace: mq}\nspec: {type: NodePort, selector: {app: b}, ports: [{port: 10911}]}\n";
     let with = |line: &str| {

@@ -4,7 +4,7 @@ use rmq::post_render::Config;
 
 use crate::run::{Case, Expected, check_pass, run, run_pass};
 
-fn broker_manifests(conf: &str, metadata: &str) -> String {
+fn broker_manifests(conf_line: &str, pod_metadata: &str) -> String {
     format!(
         "apiVersion: apps/v1
 kind: StatefulSet
@@ -14,7 +14,7 @@ spec:
   selector: {{matchLabels: {{app: b}}}}
   template:
     metadata:
-      labels: {{app: b}}{metadata}
+      labels: {{app: b}}{pod_metadata}
     spec:
       containers:
       - name: broker
@@ -30,13 +30,13 @@ metadata:
 data:
   broker.conf: |
     brokerName=a
-    {conf}
+    {conf_line}
   other.txt: b
 "
     )
 }
 
-/// Returns the hash that the pass writes.
+/// Runs the `checksum` pass, and returns the value of the annotation that it adds.
 fn written_checksum(stream: &str) -> String {
     let output = run_pass("checksum", stream).text;
     let line = output
@@ -74,12 +74,12 @@ fn the_checksum_covers_exactly_the_mounted_content() {
 }
 
 #[test]
-fn keys_that_are_not_mounted_do_not_count() {
+fn unmounted_keys_do_not_affect_the_checksum() {
     let all_keys = "configMap: {name: c}";
     let one_key = "configMap: {name: c, items: [{key: broker.conf, path: broker.conf}]}";
     let sub_path = ("mountPath: /etc/mq}", "mountPath: /etc/mq/broker.conf, subPath: broker.conf}");
     let first = broker_manifests("brokerId=0", "");
-    for (stream, is_all) in [
+    for (stream, mounts_all_keys) in [
         (first.clone(), true),
         (first.replace(all_keys, one_key), false),
         (first.replace(sub_path.0, sub_path.1), false),
@@ -89,7 +89,7 @@ fn keys_that_are_not_mounted_do_not_count() {
         let before = written_checksum(&stream);
         assert_eq!(
             written_checksum(&stream.replace("other.txt: b", "other.txt: secret")) != before,
-            is_all,
+            mounts_all_keys,
             "{stream}"
         );
         assert_ne!(written_checksum(&stream.replace("brokerId=0", "brokerId=1")), before, "{stream}");
@@ -133,21 +133,21 @@ fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
     );
     let dirty = broker_manifests("isolateLogs=true", chart_checksum);
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
-    let both = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
-    let once = both(&dirty);
+    let run_both_passes = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
+    let once = run_both_passes(&dirty);
     assert!(once.contains("mounted-config-checksum") && !once.contains("isolateLogs"), "{once}");
-    assert_eq!(both(&once), once);
+    assert_eq!(run_both_passes(&once), once);
 }
 
 #[test]
 fn the_checksum_covers_the_edited_file_in_any_document_order() {
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
-    let both = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
+    let run_both_passes = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
     let (set, map) = broker_manifests("isolateLogs=true", "")
         .split_once("---\n")
         .map(|(a, b)| (a.to_owned(), b.to_owned()))
         .unwrap();
-    let (before, after) = (both(&format!("{map}---\n{set}")), both(&format!("{set}---\n{map}")));
+    let (before, after) = (run_both_passes(&format!("{map}---\n{set}")), run_both_passes(&format!("{set}---\n{map}")));
     let checksum_line =
         |text: &str| text.lines().find(|line| line.contains("mounted-config")).map(str::to_owned).unwrap();
     assert_eq!(checksum_line(&before), checksum_line(&after));

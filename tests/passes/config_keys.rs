@@ -157,7 +157,7 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
 }
 
 #[test]
-fn a_file_with_an_uncertain_reader_is_unchanged() {
+fn a_config_file_is_unchanged_unless_exactly_one_known_version_reads_it() {
     let conf = "brokerName=a\nbrokerClusterName=c\nnoSuchKey=1";
     let elsewhere = broker_manifests(IMAGE_V4, conf).replace("-c, /etc/mq/broker.conf", "-c, /tmp/broker.conf");
     let other = format!(

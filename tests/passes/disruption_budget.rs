@@ -116,7 +116,7 @@ fn workloads_with_the_same_selector_share_a_pdb() {
 }
 
 #[test]
-fn a_new_pdb_follows_helm_annotations_line_endings_and_lists() {
+fn a_new_pdb_matches_the_helm_annotations_and_format_of_the_input() {
     let servers = namesrv_manifest("ns", 3, "", "{app: ns}");
     let annotated = servers.replace(
         "  name: ns\n",

@@ -2,9 +2,9 @@
 
 use crate::run::{Case, Expected, check_pass, run_pass};
 
-fn broker_manifest(image: &str, container: &str, pod: &str) -> String {
+fn broker_manifest(image: &str, container_fields: &str, pod_fields: &str) -> String {
     let store = "\n        volumeMounts: [{name: store, mountPath: /home/rocketmq/store}]";
-    let mounts = if container.contains("volumeMounts") { "" } else { store };
+    let mounts = if container_fields.contains("volumeMounts") { "" } else { store };
     format!(
         "apiVersion: apps/v1
 kind: StatefulSet
@@ -14,11 +14,11 @@ spec:
   selector: {{matchLabels: {{app: b}}}}
   template:
     metadata: {{labels: {{app: b}}}}
-    spec:{pod}
+    spec:{pod_fields}
       containers:
       - name: broker
         image: {image}
-        {container}{mounts}
+        {container_fields}{mounts}
   volumeClaimTemplates: [{{metadata: {{name: store}}, spec: {{}}}}]
 "
     )

@@ -2,8 +2,8 @@
 
 use crate::run::{Case, Expected, check_pass, harden, indent, run_pass};
 
-/// A StatefulSet of brokers with a broker.conf of these lines.
-fn broker_manifests(name: &str, replicas: u32, labels: &str, conf: &str, spec: &str) -> String {
+/// Returns a broker StatefulSet, and a ConfigMap with `conf` as its broker.conf.
+fn broker_manifests(name: &str, replicas: u32, labels: &str, conf: &str, pod_fields: &str) -> String {
     let conf = indent(conf, 4);
     format!(
         "---
@@ -27,7 +27,7 @@ spec:
   template:
     metadata:
       labels: {labels}
-    spec:{spec}
+    spec:{pod_fields}
       containers:
       - name: broker
         image: apache/rocketmq:4.9.7
@@ -81,10 +81,10 @@ const ANTI_AFFINITY: [&str; 7] = [
     "topologyKey: kubernetes.io/hostname",
 ];
 
-fn anti_affinity_yaml(topology: &str, selector: &str, more: &str) -> String {
+fn anti_affinity_yaml(topology_key: &str, selector: &str, extra_fields: &str) -> String {
     format!(
         "\n      affinity:\n        podAntiAffinity:\n          requiredDuringSchedulingIgnoredDuringExecution:\n          - \
-         topologyKey: {topology}\n            labelSelector: {selector}{more}"
+         topologyKey: {topology_key}\n            labelSelector: {selector}{extra_fields}"
     )
 }
 
@@ -92,7 +92,7 @@ fn anti_affinity_yaml(topology: &str, selector: &str, more: &str) -> String {
 fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
     let (new, mut group) = (&ANTI_AFFINITY, ANTI_AFFINITY);
     group[5] = "app: b";
-    let more = &["- labelSelector:", "matchLabels:", "app: b", "topologyKey: kubernetes.io/hostname"];
+    let added_term = &["- labelSelector:", "matchLabels:", "app: b", "topologyKey: kubernetes.io/hostname"];
     check_pass(
         "placement",
         vec![
@@ -115,7 +115,7 @@ fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
                     GROUP_CONF,
                     &anti_affinity_yaml("kubernetes.io/hostname", "{matchLabels: {app: db}}", ""),
                 ),
-                expected: Expected::Changed { added: more.to_vec(), removed: vec![] },
+                expected: Expected::Changed { added: added_term.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a rule for another namespace does not count",
@@ -130,7 +130,7 @@ fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
                         "\n            namespaces: [other]",
                     ),
                 ),
-                expected: Expected::Changed { added: more.to_vec(), removed: vec![] },
+                expected: Expected::Changed { added: added_term.to_vec(), removed: vec![] },
             },
         ],
     );
@@ -151,7 +151,7 @@ fn a_deployment_also_gets_a_strategy_without_surge() {
 }
 
 #[test]
-fn an_existing_rule_that_is_as_strict_suffices() {
+fn equivalent_existing_anti_affinity_is_left_unchanged() {
     for (topology, selector) in [
         ("kubernetes.io/hostname", "{matchLabels: {app: b}}"),
         ("topology.kubernetes.io/zone", "{matchLabels: {app: b}}"),
@@ -232,7 +232,7 @@ fn a_raft_group_with_a_generated_config_is_recognized_by_its_peers() {
 }
 
 #[test]
-fn a_group_in_many_workloads_gets_one_rule_for_all_of_them() {
+fn a_group_in_many_workloads_gets_one_term_on_a_shared_label() {
     let replica = |number: u32, labels: &str| {
         let conf = format!("{GROUP_CONF}\nbrokerId={number}");
         broker_manifests(&format!("b{number}"), 1, &labels.replace('#', &number.to_string()), &conf, "")
@@ -272,8 +272,8 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
     };
     let replica =
         |name: &str| broker_manifests(name, 1, &format!("{{app: {name}}}"), GROUP_CONF, "\n      nodeName: n1");
-    let free = broker_manifests("b", 2, "{app: b}", GROUP_CONF, "");
-    let shared = free.replace(
+    let unpinned = broker_manifests("b", 2, "{app: b}", GROUP_CONF, "");
+    let shared = unpinned.replace(
         "      volumes:\n",
         "      volumes:\n      - {name: logs, persistentVolumeClaim: {claimName: logs}}\n",
     );
@@ -283,7 +283,7 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
         ("nodeName", with("nodeName: n1"), pinned),
         ("node affinity", nodes("matchExpressions", "kubernetes.io/hostname", "n1"), pinned),
         ("node affinity by field", nodes("matchFields", "metadata.name", "n1"), "leave one Pending"),
-        ("local volumes", free.clone() + &volume(0, "n1") + &volume(1, "n1"), pinned),
+        ("local volumes", unpinned.clone() + &volume(0, "n1") + &volume(1, "n1"), pinned),
         ("two workloads", replica("a") + &replica("b"), pinned),
     ];
     check_pass(
@@ -296,7 +296,7 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
         assert!(!hardened.text.contains("podAntiAffinity") && hardened.report.contains(reason), "{}", hardened.report);
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
-    for stream in [with("nodeSelector: {pool: mq}"), free + &volume(0, "n1") + &volume(1, "n2")] {
+    for stream in [with("nodeSelector: {pool: mq}"), unpinned + &volume(0, "n1") + &volume(1, "n2")] {
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::run::{Case, Expected, check_pass, run_pass};
 
-/// A broker with a broker.conf of these lines, declared ports, and a Service with these ports.
-fn broker_manifests(conf: &str, declared: &str, service: &str) -> String {
+/// Returns a broker's ConfigMap, Service and StatefulSet. The arguments are YAML or broker.conf lines to insert.
+fn broker_manifests(conf: &str, container_ports: &str, service: &str) -> String {
     format!(
         "apiVersion: v1
 kind: ConfigMap
@@ -34,16 +34,16 @@ spec:
       - name: broker
         image: apache/rocketmq:4.9.7
         command: [sh, mqbroker, -c, /etc/mq/broker.conf]
-{declared}        volumeMounts: [{{name: config, mountPath: /etc/mq}}, {{name: store, mountPath: /home/rocketmq/store}}]
+{container_ports}        volumeMounts: [{{name: config, mountPath: /etc/mq}}, {{name: store, mountPath: /home/rocketmq/store}}]
       volumes: [{{name: config, configMap: {{name: c}}}}, {{name: store, persistentVolumeClaim: {{claimName: s}}}}]
 "
     )
 }
 
-/// Returns a Service of this type with these ports.
-fn service_spec(kind: &str, ports: &[&str]) -> String {
+/// Returns the `type` and `ports` fields of a Service spec.
+fn service_spec(service_type: &str, ports: &[&str]) -> String {
     let ports: String = ports.iter().flat_map(|port| ["  - ", port, "\n"]).collect();
-    format!("  type: {kind}\n  ports:\n{ports}")
+    format!("  type: {service_type}\n  ports:\n{ports}")
 }
 
 const DLEDGER_CONF_PREFIX: &str =
@@ -203,8 +203,8 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
 
 #[test]
 fn container_ports_without_a_listener_are_removed() {
-    let declared = |more: &str| {
-        format!("        ports:\n        - containerPort: 10911   # main\n        - containerPort: 10912\n{more}")
+    let declared = |extra_lines: &str| {
+        format!("        ports:\n        - containerPort: 10911   # main\n        - containerPort: 10912\n{extra_lines}")
     };
     let cluster_ip = service_spec("ClusterIP", &["{port: 10911, targetPort: old}"]);
     let stale = "        - containerPort: 20911\n          hostPort: 20911\n        - containerPort: 10909\n";

@@ -1,4 +1,4 @@
-//! Restarts caused by hardening: none that can lose messages, and a warning for those that can cause downtime.
+//! Hardening never triggers a restart that can lose messages, and warns about restarts that can cause downtime.
 
 use rmq::post_render;
 
@@ -200,8 +200,8 @@ fn a_controller_that_would_lose_its_state_is_not_restarted() {
 
 #[test]
 fn the_store_path_depends_on_the_version_and_the_user() {
-    let moved = |image, more: &str, pod| {
-        let conf = format!("{CONTROLLER_MODE_CONF}\nstorePathRootDir=/data/store{more}");
+    let moved = |image, extra_conf: &str, pod| {
+        let conf = format!("{CONTROLLER_MODE_CONF}\nstorePathRootDir=/data/store{extra_conf}");
         let container = "        - {name: disk, mountPath: /data}\n";
         harden(&Broker { image, conf, container, pod, ..Broker::default() }.to_yaml()).report
     };
@@ -216,11 +216,11 @@ fn the_store_path_depends_on_the_version_and_the_user() {
 
 #[test]
 fn a_broker_with_a_persistent_store_is_hardened() {
-    let bound = "      nodeSelector: {kubernetes.io/hostname: a}\n";
+    let node_selector = "      nodeSelector: {kubernetes.io/hostname: a}\n";
     for (container, pod) in [
         (STORE_MOUNT, ""),
         ("        - {name: share, mountPath: /home/rocketmq}\n", ""),
-        ("        - {name: node, mountPath: /home/rocketmq/store}\n", bound),
+        ("        - {name: node, mountPath: /home/rocketmq/store}\n", node_selector),
         ("        - {name: disk, mountPath: /home/rocketmq/store, subPathExpr: $(POD)}\n", ""),
     ] {
         let output = harden(&Broker { container, pod, ..Broker::default() }.to_yaml());
@@ -234,7 +234,7 @@ fn a_broker_with_a_persistent_store_is_hardened() {
 }
 
 #[test]
-fn an_unknown_store_is_assumed_to_be_at_a_default_path() {
+fn an_unknown_store_path_is_assumed_to_be_the_default() {
     for (image, container, is_kept) in [
         ("corp/rocketmq:1", "        - {name: disk, mountPath: /root}\n", true),
         ("corp/rocketmq:1", "        - {name: disk, mountPath: /opt/data}\n", false),
@@ -255,12 +255,12 @@ fn a_sub_path_with_the_pod_name_is_not_persistent_in_a_deployment() {
     let container = "        - {name: share, mountPath: /home/rocketmq/store, subPathExpr: $(POD)}\n";
     let output = harden(&Broker { kind: "Deployment", container, ..Broker::default() }.to_yaml());
     assert!(output.report.contains("is named like the Pod"), "{}", output.report);
-    // The strategy change restarts nothing, but is useful only with the changes that were skipped.
+    // The update strategy is unchanged too: `maxSurge` matters only for the Pod changes, which were skipped.
     assert!(!output.text.contains("maxSurge"), "{}", output.text);
 }
 
 #[test]
-fn the_config_map_of_an_unsafe_broker_is_skipped_if_a_change_restarts_it() {
+fn a_config_map_is_skipped_if_editing_it_restarts_an_ephemeral_broker() {
     let conf = format!("{CONTROLLER_MODE_CONF}\nsendMessageThreadPoolNums=16 ");
     let output = run_pass("config-keys", &Broker { conf, ..Broker::default() }.to_yaml());
     let reason = "left alone ConfigMap mq/b: StatefulSet mq/b mounts it, and a restart can cost its messages";
@@ -279,7 +279,7 @@ fn the_config_map_of_an_unsafe_broker_is_skipped_if_a_change_restarts_it() {
 }
 
 #[test]
-fn a_group_in_several_workloads_gets_a_warning() {
+fn simultaneous_restarts_within_a_broker_group_get_a_warning() {
     let broker = |name, conf: &str, container| {
         Broker { name, conf: conf.to_owned(), replicas: 1, container, ..Broker::default() }.to_yaml()
     };
@@ -301,7 +301,7 @@ fn a_group_in_several_workloads_gets_a_warning() {
 }
 
 #[test]
-fn brokers_whose_names_the_image_derives_may_be_one_group() {
+fn the_broker_name_env_var_identifies_groups_for_the_restart_warning() {
     let broker = |name, variable: &str| {
         let stream = Broker { name, replicas: 1, container: STORE_MOUNT, ..Broker::default() }.to_yaml();
         let env = format!("env: [{{name: BROKER_NAME, value: {variable}}}, ");

@@ -120,16 +120,16 @@ fn to_strings(lines: &[&str]) -> Vec<String> {
 
 /// Returns the lines that only `old` has and the lines that only `new` has, in order.
 fn diff_lines(old: &[String], new: &[String]) -> (Vec<String>, Vec<String>) {
-    let only = |left: &[String], right: &[String]| {
+    let difference = |left: &[String], right: &[String]| {
         let mut rest = right.to_vec();
-        let mut only = Vec::new();
+        let mut difference = Vec::new();
         for line in left {
             match rest.iter().position(|other| other == line) {
                 Some(index) => drop(rest.remove(index)),
-                None => only.push(line.clone()),
+                None => difference.push(line.clone()),
             }
         }
-        only
+        difference
     };
-    (only(old, new), only(new, old))
+    (difference(old, new), difference(new, old))
 }

@@ -2,8 +2,8 @@
 
 use crate::run::{Case, Expected, check_pass, run_pass};
 
-/// A StatefulSet of brokers with these lines in its container and in its Pod.
-fn broker_manifest(image: &str, container: &str, pod: &str) -> String {
+/// Returns a broker StatefulSet with extra YAML lines in its container and in its Pod spec.
+fn broker_manifest(image: &str, container_fields: &str, pod_fields: &str) -> String {
     format!(
         "apiVersion: apps/v1
 kind: StatefulSet
@@ -18,7 +18,7 @@ spec:
       - name: broker
         image: {image}
         command: [sh, mqbroker]
-{container}{pod}"
+{container_fields}{pod_fields}"
     )
 }
 
@@ -38,12 +38,12 @@ const SECURITY_CONTEXT: [&str; 9] = [
     "drop:",
 ];
 
-fn expect_added(new: &[&[&'static str]]) -> Expected {
-    Expected::Changed { added: new.concat(), removed: vec![] }
+fn expect_added(line_groups: &[&[&'static str]]) -> Expected {
+    Expected::Changed { added: line_groups.concat(), removed: vec![] }
 }
 
 #[test]
-fn servers_of_the_official_image_run_as_its_user() {
+fn containers_of_the_official_image_run_as_its_non_root_user() {
     let mounted = "        volumeMounts:\n        - {name: store, mountPath: /home/rocketmq/store}\n";
     let home = "        volumeMounts:\n        - {name: store, mountPath: /home/rocketmq}\n        - {name: tmp, mountPath: /tmp}\n      volumes:\n      - {name: tmp, emptyDir: {}}\n";
     check_pass(

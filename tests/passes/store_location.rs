@@ -4,7 +4,7 @@
 use crate::run::harden;
 
 /// Returns a broker with a volume at /data, and a ConfigMap at /config that sets the store path to /data.
-fn broker_manifests(image: &str, command: &str, more: &str) -> String {
+fn broker_manifests(image: &str, command: &str, extra_mounts: &str) -> String {
     format!(
         "apiVersion: v1
 kind: ConfigMap
@@ -33,7 +33,7 @@ spec:
         volumeMounts:
         - {{name: conf, mountPath: /config}}
         - {{name: data, mountPath: /data}}
-{more}      volumes:
+{extra_mounts}      volumes:
       - {{name: conf, configMap: {{name: b}}}}
       - {{name: made, emptyDir: {{}}}}
   volumeClaimTemplates:
@@ -51,7 +51,7 @@ fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
     let unproven = "nothing says that its store lies in a volume";
     let elsewhere =
         "        - {name: conf, mountPath: /home/rocketmq/rocketmq-4.9.7/conf/broker.conf, subPath: broker.conf}\n";
-    for (image, command, more, reason) in [
+    for (image, command, extra_mounts, reason) in [
         (OFFICIAL_IMAGE, "[sh, mqbroker, -c, ../conf/broker.conf]", "", in_no_volume),
         (
             OFFICIAL_IMAGE,
@@ -67,7 +67,7 @@ fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
         ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker]", "", unproven),
         ("registry.example/mq/rocketmq:5.3.0", "[sh, /home/rocketmq/rocketmq-5.3.0/bin/mqbroker]", "", in_no_volume),
     ] {
-        let stream = broker_manifests(image, command, more);
+        let stream = broker_manifests(image, command, extra_mounts);
         let output = harden(&stream);
         assert_eq!(output.text, stream, "{command}: {}", output.report);
         let first = output.report.lines().next().unwrap();
@@ -79,13 +79,13 @@ fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
 #[test]
 fn a_broker_that_reads_the_mounted_config_is_hardened() {
     let generated = "        - {name: made, mountPath: /run/mq}\n";
-    for (image, command, more) in [
+    for (image, command, extra_mounts) in [
         (OFFICIAL_IMAGE, "[sh, mqbroker, -c, /config/broker.conf]", ""),
         (OFFICIAL_IMAGE, "[sh, -c, 'cp /config/broker.conf ../conf/ && exec ./mqbroker -c ../conf/broker.conf']", ""),
         (OFFICIAL_IMAGE, "[sh, -c, 'sh /config/start.sh; exec ./mqbroker -c /run/mq/broker.conf']", generated),
         ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker, -c, /config/broker.conf]", ""),
     ] {
-        let output = harden(&broker_manifests(image, command, more));
+        let output = harden(&broker_manifests(image, command, extra_mounts));
         assert!(output.text.contains("seccompProfile"), "{command}: {}", output.report);
         assert!(!output.report.contains("not restarted"), "{command}: {}", output.report);
     }

@@ -4,7 +4,7 @@ use rmq::analysis::plan::{Assessment, Severity};
 
 use super::{apply_replacements, assess, plan_text, read, render, worst_severity};
 
-const AGENT_EVERYWHERE_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
+const ALL_COMPONENTS_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
 
 fn assert_only_restarts(assessment: &Assessment) {
     let printed = plan_text(assessment);
@@ -13,7 +13,7 @@ fn assert_only_restarts(assessment: &Assessment) {
     assert!(printed.len() < 4000, "{printed}");
 }
 
-/// Returns the manifests as another build of the agent would give them.
+/// Simulates a different agent build by changing the jar and the object names that contain its hash.
 fn with_other_agent_build(manifests: &str) -> String {
     let jar = "rmq-agent.jar: \"";
     apply_replacements(
@@ -42,7 +42,7 @@ fn the_upgrade_from_the_last_release_only_restarts_and_its_rollback_is_assessed(
 }
 
 #[test]
-fn a_proxy_that_a_script_started_only_restarts() {
+fn upgrading_a_script_launched_proxy_only_restarts_it() {
     let new = render("mode: standalone\nproxy: {enabled: true}\n");
     let volume =
         new.lines().skip_while(|line| *line != "      - name: rmq-agent").take(3).collect::<Vec<_>>().join("\n");
@@ -67,7 +67,7 @@ fn a_proxy_that_a_script_started_only_restarts() {
 #[test]
 fn only_the_released_join_script_is_equivalent_to_the_agent() {
     let new = render("mode: standalone\nnamesrv: {join: ['old:9876']}\n");
-    let lists_the_script = |script: &str| {
+    let is_script_unassessed = |script: &str| {
         let argument = format!("        - {}\n", serde_json::Value::from(script));
         let edits = [
             ("- /opt/rmq-agent/run.sh", "- -c"),
@@ -77,13 +77,13 @@ fn only_the_released_join_script_is_equivalent_to_the_agent() {
         let assessment = assess(&apply_replacements(&without_agent_config_map(&new), &edits), &new);
         assessment.not_assessed.iter().any(|change| format!("{change:?}").contains("initContainers[join].args[0]"))
     };
-    assert!(!lists_the_script(&read("tests/data/plan/released-join.txt")));
-    assert!(lists_the_script("check-something-else"));
+    assert!(!is_script_unassessed(&read("tests/data/plan/released-join.txt")));
+    assert!(is_script_unassessed("check-something-else"));
 }
 
 #[test]
-fn another_agent_build_only_restarts() {
-    for values in [AGENT_EVERYWHERE_VALUES, "mode: standalone\nproxy: {enabled: true}\n"] {
+fn a_new_agent_build_only_restarts_pods() {
+    for values in [ALL_COMPONENTS_VALUES, "mode: standalone\nproxy: {enabled: true}\n"] {
         let old = render(&format!("{values}groups: [{{name: billing}}]\n"));
         let assessment = assess(&old, &with_other_agent_build(&old));
         assert_only_restarts(&assessment);
@@ -92,7 +92,7 @@ fn another_agent_build_only_restarts() {
 }
 
 #[test]
-fn a_broken_use_of_the_agent_is_not_harmless() {
+fn edits_that_break_the_agent_are_reported_as_unassessed() {
     let old = render("");
     for edit in [
         ("        - \"-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election\"\n", ""),

@@ -19,9 +19,9 @@ fn render_as_live(values: &str, broker_fields: &str) -> String {
     )
 }
 
-fn live_object(kind: &str, name: &str, rest: &str) -> String {
+fn live_object(kind: &str, name: &str, extra_fields: &str) -> String {
     format!(
-        "---\napiVersion: v1\nkind: {kind}\nmetadata: {{uid: x, name: {name}, namespace: default, labels: {{app.kubernetes.io/instance: rocketmq}}}}\n{rest}\n"
+        "---\napiVersion: v1\nkind: {kind}\nmetadata: {{uid: x, name: {name}, namespace: default, labels: {{app.kubernetes.io/instance: rocketmq}}}}\n{extra_fields}\n"
     )
 }
 
@@ -32,7 +32,7 @@ fn objects_from_a_real_api_server_equal_their_manifests() {
 }
 
 #[test]
-fn objects_that_an_apply_does_not_touch_are_no_change() {
+fn live_objects_that_apply_would_not_touch_are_ignored() {
     let other =
         render_as_live("", "").replace("rocketmq-", "orders-").replace("instance: rocketmq", "instance: orders");
     let pvc = live_object("PersistentVolumeClaim", "store-rocketmq-broker-0", "spec: {volumeName: pvc-1}");
@@ -50,20 +50,20 @@ fn objects_that_an_apply_does_not_touch_are_no_change() {
     for old in [render_as_live("", "") + &pvc, other + &render_as_live("", ""), restarted] {
         assert_eq!(plan_text(&assess(&old, "")), "Nothing changes.\n");
     }
-    // The checksums depend on the namespace, so only the names are compared here.
+    // The config checksums depend on the namespace, so a restart is allowed, but no added object.
     let result = assess(&by_helm, "");
     assert!(result.plan.added == 0 && worst_severity(&result) <= Some(Severity::Restart), "{}", plan_text(&result));
 }
 
 #[test]
-fn a_change_is_found_among_the_defaults() {
+fn a_changed_field_is_detected_in_live_objects() {
     let result = assess(&render_as_live("", ""), RESTARTING_VALUES);
     assert_eq!(result.restarts, ["StatefulSet rocketmq-broker"]);
     assert_eq!(result.plan.effects[0].changes, ["containers[broker].resources.limits.memory: 3072Mi → 8Gi"]);
 }
 
 #[test]
-fn only_fields_of_the_applying_manager_are_removed() {
+fn only_fields_owned_by_the_applying_field_manager_count_as_removed() {
     let values = "broker: {podAnnotations: {example.com/inject: 'yes'}}";
     for (owned, is_restarted) in [("f:example.com/inject", true), ("f:other", false)] {
         let fields = format!("{{f:spec: {{f:template: {{f:metadata: {{f:annotations: {{{owned}: {{}}}}}}}}}}}}");
@@ -77,7 +77,7 @@ fn only_fields_of_the_applying_manager_are_removed() {
 }
 
 #[test]
-fn a_restart_counts_the_pods_that_are_not_ready() {
+fn a_restart_with_unready_pods_is_an_outage() {
     for (ready, severity) in [(3, Severity::Restart), (2, Severity::Stop)] {
         let result =
             assess(&render_as_live("", &format!("status: {{replicas: 3, readyReplicas: {ready}}}")), RESTARTING_VALUES);
@@ -86,7 +86,7 @@ fn a_restart_counts_the_pods_that_are_not_ready() {
 }
 
 #[test]
-fn a_restart_needs_schedulable_nodes_with_room() {
+fn a_restart_needs_schedulable_nodes_with_enough_memory() {
     let nodes = |cordoned: bool, memory: &str| -> String {
         let node = |name: &str| {
             live_object(
@@ -112,7 +112,7 @@ fn a_restart_needs_schedulable_nodes_with_room() {
 }
 
 #[test]
-fn a_kind_that_was_not_listed_is_not_compared() {
+fn a_kind_missing_from_the_live_objects_is_not_compared() {
     let without = |kind: &str| {
         render_as_live("", "")
             .split("---\n")

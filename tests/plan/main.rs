@@ -36,11 +36,11 @@ fn worst_severity(assessment: &Assessment) -> Option<Severity> {
     assessment.plan.effects.first().map(|effect| effect.severity)
 }
 
-/// Renders values with an optional `--set-json`; `None` if they are invalid.
-fn try_render(values: &str, set: Option<&str>) -> Option<String> {
+/// Renders values with an optional `--set_json-json`; `None` if they are invalid.
+fn try_render(values: &str, set_json: Option<&str>) -> Option<String> {
     let mut sources = Sources::new();
     let mut inputs = vec![Input::File(sources.add("values.yaml", values))];
-    inputs.extend(set.map(|expression| Input::SetJson(sources.add("--set-json[0]", expression))));
+    inputs.extend(set_json.map(|expression| Input::SetJson(sources.add("--set-json[0]", expression))));
     let manifests = pipeline::render(&sources, &inputs, &RequestedRelease::default(), &[]).value?;
     Some(rmq::output::manifest::yaml(&manifests.objects))
 }

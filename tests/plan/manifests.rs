@@ -17,21 +17,21 @@ fn assess_edits(before: &str, edits: &[(&str, &str)]) -> Assessment {
 
 #[test]
 fn messages_are_lost_when_the_store_moves_to_another_directory() {
-    const CLAIM: &str = "persistentVolumeClaim: {claimName: one}";
-    const ROOT: &str = "storePathRootDir=/data/store";
-    let on = |source: &str| HANDWRITTEN_MANIFESTS.replace(CLAIM, source);
-    let (node, share) = (on("hostPath: {path: /mnt/mq}"), on("nfs: {server: nas.example, path: /mq}"));
+    const PVC_SOURCE: &str = "persistentVolumeClaim: {claimName: one}";
+    const STORE_ROOT: &str = "storePathRootDir=/data/store";
+    let with_volume = |source: &str| HANDWRITTEN_MANIFESTS.replace(PVC_SOURCE, source);
+    let (host_path, nfs) = (with_volume("hostPath: {path: /mnt/mq}"), with_volume("nfs: {server: nas.example, path: /mq}"));
     let by_script = HANDWRITTEN_MANIFESTS.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
     let old = HANDWRITTEN_MANIFESTS.replace("5.3.0", "4.9.0").replace("mountPath: /data", "mountPath: /home/rocketmq");
     let old = old.replace("/data/store", "/home/rocketmq/other");
     for (before, edits, is_lost) in [
         (HANDWRITTEN_MANIFESTS, &[("claimName: one", "claimName: two")][..], true),
-        (HANDWRITTEN_MANIFESTS, &[(ROOT, "storePathRootDir=/data/store\n    storePathCommitLog=/data/log")], true),
+        (HANDWRITTEN_MANIFESTS, &[(STORE_ROOT, "storePathRootDir=/data/store\n    storePathCommitLog=/data/log")], true),
         (HANDWRITTEN_MANIFESTS, &[("mountPath: /data", "mountPath: /data, subPath: mq")], true),
-        (HANDWRITTEN_MANIFESTS, &[(CLAIM, "emptyDir: {}")], true),
-        (HANDWRITTEN_MANIFESTS, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true")], true),
-        (&node, &[("/mnt/mq", "/mnt/other")], true),
-        (&share, &[("nas.example", "other.example")], true),
+        (HANDWRITTEN_MANIFESTS, &[(PVC_SOURCE, "emptyDir: {}")], true),
+        (HANDWRITTEN_MANIFESTS, &[(STORE_ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true")], true),
+        (&host_path, &[("/mnt/mq", "/mnt/other")], true),
+        (&nfs, &[("nas.example", "other.example")], true),
         (&by_script, &[("claimName: one", "claimName: two")], true),
         // Before 4.9.2, `storePathRootDir` does not move the messages.
         (&old, &[("4.9.0", "4.9.7")], true),
@@ -39,14 +39,14 @@ fn messages_are_lost_when_the_store_moves_to_another_directory() {
         (HANDWRITTEN_MANIFESTS, &[("/data", "/var/mq")], false),
         (
             HANDWRITTEN_MANIFESTS,
-            &[(ROOT, "storePathRootDir=/data/store/\n    storePathCommitLog=/data/store/commitlog,/data/more")],
+            &[(STORE_ROOT, "storePathRootDir=/data/store/\n    storePathCommitLog=/data/store/commitlog,/data/more")],
             false,
         ),
         (HANDWRITTEN_MANIFESTS, &[("mountPath: /data", "mountPath: /data/store, subPath: store")], false),
         // With a trailing space, Java parses `true ` as false.
-        (HANDWRITTEN_MANIFESTS, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true ")], false),
-        (&node, &[("/mnt/mq", "/mnt"), ("mountPath: /data", "mountPath: /data, subPath: mq")], false),
-        (&share, &[("path: /mq", "path: /mq, readOnly: false")], false),
+        (HANDWRITTEN_MANIFESTS, &[(STORE_ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true ")], false),
+        (&host_path, &[("/mnt/mq", "/mnt"), ("mountPath: /data", "mountPath: /data, subPath: mq")], false),
+        (&nfs, &[("path: /mq", "path: /mq, readOnly: false")], false),
         (&by_script, &[("name: data", "name: disk")], false),
     ] {
         let plan = assess_edits(before, edits);
@@ -128,7 +128,7 @@ fn an_unknown_change_is_not_assessed() {
                 false,
                 "not assessed",
             ),
-            // These Pods would receive the name servers' traffic.
+            // With this label, the name server Service also selects the web Pods.
             (&[("labels: {app: web}", "labels: {app: web, role: namesrv}")], None, false, "not assessed"),
         ],
     );
@@ -163,7 +163,7 @@ fn an_equivalent_spelling_is_not_a_change() {
 }
 
 #[test]
-fn services_are_followed_to_their_pods() {
+fn service_changes_are_assessed_by_the_pods_they_select() {
     use Severity::{Refused, Stop, Unread};
     check_edit_cases(
         CHART_MANIFESTS,
@@ -208,7 +208,7 @@ fn services_are_followed_to_their_pods() {
 }
 
 #[test]
-fn a_rollout_follows_its_strategy() {
+fn rollout_impact_depends_on_the_update_strategy() {
     use Severity::{Behind, Restart, Stop};
     const RESTART: (&str, &str) = ("chart: mq-1", "chart: mq-2");
     check_edit_cases(
@@ -249,7 +249,7 @@ fn a_rollout_follows_its_strategy() {
 }
 
 #[test]
-fn removed_objects_are_assessed_by_what_needs_them() {
+fn removed_objects_are_assessed_by_their_dependents() {
     use Severity::{Loss, Restart, Stop};
     let without = |name: &str| {
         CHART_MANIFESTS.split("---\n").filter(|object| !object.contains(name)).collect::<Vec<_>>().join("---\n")

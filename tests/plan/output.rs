@@ -7,7 +7,7 @@ use rmq::output;
 use crate::{assess, plan_text};
 
 #[test]
-fn a_pull_request_gets_no_green_mark_for_an_unknown_effect() {
+fn markdown_marks_an_unassessed_change_with_a_question_mark() {
     let plan = Plan { unknown: vec!["whether a Service changes".into()], ..Plan::default() };
     let expected = "❓ **1 change is not assessed: its effect is unknown.**\n\n- Not assessed:\n  ```text\n  whether a Service changes\n  ```\n";
     assert_eq!(output::plan::markdown(&plan, Language::English), expected);

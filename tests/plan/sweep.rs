@@ -1,6 +1,6 @@
 //! Mutates every field of the values and every leaf of three examples' manifests. No mutation may go unnoticed.
 //!
-//! The golden files list the mutations that `plan` calls harmless. Review each new line: it is a promise to users.
+//! The golden files list the mutations that `plan` calls harmless. Review each new line, because users rely on it.
 
 use std::collections::BTreeSet;
 
@@ -36,7 +36,7 @@ fn harmless_verdict(result: &Assessment) -> Option<String> {
     }
 }
 
-/// Compares manifests with each named mutation of them, and returns one line per harmless mutation.
+/// Runs `plan` from `old` to each `(name, manifests)` mutant, and returns one line per harmless mutation.
 fn list_harmless_mutations(old: &str, mutants: impl Iterator<Item = (String, String)>) -> Vec<String> {
     let mut sources = Sources::new();
     let file = sources.add("old.yaml", old);
@@ -157,7 +157,7 @@ fn every_leaf_of_the_manifests_gets_a_verdict() {
         let mutant = |(index, leaf, mutant): &(usize, String, String)| {
             let mut new = texts.clone();
             new[*index].clone_from(mutant);
-            // Labels and sync waves repeat on every object.
+            // Metadata (labels, sync waves) is the same for all kinds, so list those mutations once, under `*`.
             let kind = if leaf.starts_with("/metadata/") { "*" } else { objects[*index]["kind"].as_str().unwrap() };
             (format!("{kind} {}", leaf.replace("~1", "/")), new.join("\n---\n"))
         };

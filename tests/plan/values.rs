@@ -70,7 +70,7 @@ fn ordinary_changes_are_assessed() {
 }
 
 #[test]
-fn the_operational_defaults_are_assessed_for_a_cluster_without_them() {
+fn adding_or_removing_the_operational_defaults_is_assessed() {
     let new = render("{proxy: {enabled: true}, broker: {config: {fileReservedTime: 12}}}");
     let old = apply_replacements(
         &new,

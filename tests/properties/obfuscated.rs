@@ -16,7 +16,7 @@ fn deployment_manifest(container: &str) -> String {
 }
 
 #[test]
-fn no_spelling_hides_a_component_from_the_fast_path() {
+fn the_fast_path_detects_obfuscated_commands() {
     let settings = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata:\n  a: |\n    ";
     let mounting = deployment_manifest("{name: broker, image: a}");
     for stream in [

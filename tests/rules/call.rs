@@ -16,11 +16,11 @@ pub(crate) struct RenderResult {
     pub(crate) diagnostics: Diagnostics,
 }
 
-/// Renders one values file, with an optional `--set-json` expression.
-pub(crate) fn render(name: &str, text: &str, set: Option<&str>, only: &[&str]) -> RenderResult {
+/// Renders one values file, with an optional `--set_json-json` expression.
+pub(crate) fn render(name: &str, text: &str, set_json: Option<&str>, only: &[&str]) -> RenderResult {
     let mut sources = Sources::new();
     let mut inputs = vec![Input::File(sources.add(name, text))];
-    inputs.extend(set.map(|expression| Input::SetJson(sources.add("--set-json[0]", expression))));
+    inputs.extend(set_json.map(|expression| Input::SetJson(sources.add("--set-json[0]", expression))));
     let only: Vec<String> = only.iter().map(|selector| (*selector).to_owned()).collect();
     let report = pipeline::render(&sources, &inputs, &RequestedRelease::default(), &only);
     RenderResult { sources, manifests: report.value, diagnostics: report.diagnostics }
@@ -82,8 +82,8 @@ pub(crate) fn list_file_names(relative: &str) -> Vec<String> {
 
 /// Returns the sorted names of the YAML files in `directory` that start with `prefix`.
 pub(crate) fn values_files(directory: &str, prefix: &str) -> Vec<String> {
-    let is_wanted = |name: &String| {
+    let is_match = |name: &String| {
         name.starts_with(prefix) && Path::new(name).extension().is_some_and(|extension| extension == "yaml")
     };
-    list_file_names(directory).into_iter().filter(is_wanted).collect()
+    list_file_names(directory).into_iter().filter(is_match).collect()
 }

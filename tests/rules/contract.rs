@@ -21,7 +21,7 @@ fn rule_codes() -> impl Iterator<Item = Code> {
 }
 
 #[test]
-fn codes_ascend_and_no_number_or_name_is_used_twice() {
+fn rule_codes_are_sorted_and_unique() {
     let model_codes: Vec<Code> = MODEL_RULES.iter().map(|rule| rule.code).collect();
     assert!(model_codes.is_sorted_by_key(|code| code.number), "{model_codes:?}");
     assert!(CODES.is_sorted_by_key(|code| code.number), "{CODES:?}");
@@ -68,7 +68,7 @@ fn every_directory_is_a_rule_and_has_its_files() {
 }
 
 #[test]
-fn pages_have_the_same_form_in_both_languages() {
+fn rule_docs_have_the_same_structure_in_both_languages() {
     for rule in MODEL_RULES {
         let directory = rule_directory(rule);
         let (english, chinese) = (read(&format!("{directory}/doc.md")), read(&format!("{directory}/doc.zh.md")));
@@ -81,8 +81,8 @@ fn pages_have_the_same_form_in_both_languages() {
         );
         for line in english.lines().filter(|line| is_prose_line(line)) {
             assert!(line.ends_with(['.', ':']), "{directory}/doc.md: {line}");
-            let inner = line.split(". ").skip(1).any(|rest| rest.starts_with(|c: char| c.is_uppercase()));
-            assert!(!inner, "{directory}/doc.md has two sentences in a line: {line}");
+            let has_second_sentence = line.split(". ").skip(1).any(|rest| rest.starts_with(|c: char| c.is_uppercase()));
+            assert!(!has_second_sentence, "{directory}/doc.md has two sentences in a line: {line}");
         }
         for line in chinese.lines().filter(|line| is_prose_line(line)) {
             assert!(line.ends_with(['。', '：']), "{directory}/doc.zh.md: {line}");
@@ -121,9 +121,9 @@ pub(crate) fn assert_finding_style(finding: &Diagnostic, case: &str) {
     assert_translated(finding);
     let help = finding.help.as_deref().unwrap_or_else(|| panic!("{case}: no help: {}", finding.message));
     for text in finding.notes.iter().chain([&finding.message]).map(String::as_str).chain([help]) {
-        let begins_well = text.starts_with(|c: char| c.is_lowercase() || c.is_ascii_digit() || c == '`' || c == '-');
+        let has_valid_start = text.starts_with(|c: char| c.is_lowercase() || c.is_ascii_digit() || c == '`' || c == '-');
         let is_name = ["RocketMQ", "Raft", "Java", "DLedger", "Kubernetes"].iter().any(|name| text.starts_with(name));
-        assert!(begins_well || (is_name && text != finding.message), "{case}: begins with a capital: {text}");
+        assert!(has_valid_start || (is_name && text != finding.message), "{case}: begins with a capital: {text}");
         assert!(!text.ends_with('.') && !text.is_empty(), "{case}: ends with a period: {text}");
         assert!(!text.contains("RMQ"), "{case}: holds a code: {text}");
         assert!(text.matches('`').count() % 2 == 0, "{case}: a backtick is open: {text}");

@@ -9,7 +9,7 @@ use crate::contract::assert_finding_style;
 const FINDINGS_PATH: &str = "tests/data/findings/examples.findings";
 
 #[test]
-fn examples_render_with_the_findings_that_are_listed() {
+fn example_findings_match_the_golden_file() {
     let mut actual = String::new();
     for name in values_files("examples", "") {
         let outcome = render(&name, &read(&format!("examples/{name}")), None, &[]);

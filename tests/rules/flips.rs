@@ -41,11 +41,11 @@ fn a_value_without_effect_is_reported() {
         let before = render_with_smoke_test(&base, None);
         for (path, row) in parse_mutation_table().iter().filter(|(_, row)| !row.is_rejected) {
             let after = render_with_smoke_test(&base, Some(&set_json_arg(path, row)));
-            let is_named = |finding: &Diagnostic| {
+            let is_about_path = |finding: &Diagnostic| {
                 finding.code == code::IGNORED_KEY
-                    && finding.path.as_ref().is_some_and(|named| is_path_prefix(named, path))
+                    && finding.path.as_ref().is_some_and(|prefix| is_path_prefix(prefix, path))
             };
-            let is_reported = after.iter().flat_map(|outcome| outcome.diagnostics.iter()).any(is_named);
+            let is_reported = after.iter().flat_map(|outcome| outcome.diagnostics.iter()).any(is_about_path);
             if observable_output(&before) == observable_output(&after) && !is_reported {
                 silent.insert(format!("{path} in `{name}`"));
             }
@@ -56,8 +56,8 @@ fn a_value_without_effect_is_reported() {
     assert!(silent.is_empty(), "{silent:#?}");
 }
 
-/// Fields whose change may have no effect without a warning: an unused opt-in, disabling a component that is absent
-/// anyway, or a value that the base values already have.
+/// Fields that need no "key is ignored" warning when changing them has no effect. Reasons: the field is an unused
+/// opt-in, it disables an absent component, or the base values already have the new value.
 const NO_WARNING_NEEDED: &[&str] = &[
     "acceptKnownDataLoss in",
     "acl.enabled in",
@@ -71,7 +71,7 @@ const NO_WARNING_NEEDED: &[&str] = &[
     "tls.enabled in",
 ];
 
-/// Returns each valid change in `flips.txt` as the text of its base values and a `--set-json` expression.
+/// Returns each valid change in `flips.txt` as the text of its base values and a `--set_json-json` expression.
 pub(crate) fn mutations() -> Vec<(String, String)> {
     parse_mutation_table()
         .iter()
@@ -80,9 +80,9 @@ pub(crate) fn mutations() -> Vec<(String, String)> {
         .collect()
 }
 
-fn is_path_prefix(named: &str, path: &str) -> bool {
+fn is_path_prefix(prefix: &str, path: &str) -> bool {
     let path = concrete_path(path);
-    path == named || path.strip_prefix(named).is_some_and(|rest| rest.starts_with(['.', '[']))
+    path == prefix || path.strip_prefix(prefix).is_some_and(|rest| rest.starts_with(['.', '[']))
 }
 
 #[test]
@@ -97,10 +97,10 @@ fn labels_and_annotations_reach_every_object_of_a_component() {
         ("topicsJob", "topics", "topics"),
     ] {
         for field in ["labels", "annotations"] {
-            let set = format!("{value}.{field}={{\"example.com/team\": \"mq\"}}");
-            let manifests = render("base.yaml", &read_base_values(values), Some(&set), &[name]).manifests.unwrap();
+            let set_json = format!("{value}.{field}={{\"example.com/team\": \"mq\"}}");
+            let manifests = render("base.yaml", &read_base_values(values), Some(&set_json), &[name]).manifests.unwrap();
             for object in manifests.objects.iter().filter(|object| object.component.matches(name)) {
-                assert!(object.text.contains("example.com/team: mq"), "{set}: {}/{}", object.kind, object.name);
+                assert!(object.text.contains("example.com/team: mq"), "{set_json}: {}/{}", object.kind, object.name);
             }
         }
     }
@@ -109,16 +109,16 @@ fn labels_and_annotations_reach_every_object_of_a_component() {
 /// Returns a failure message if the change in a row of `flips.txt` is rejected or has no effect.
 fn describe_failure(path: &str, row: &FieldMutation) -> Option<String> {
     let base = read_base_values(row.base);
-    let set = set_json_arg(path, row);
-    let (before, after) = (render_with_smoke_test(&base, None), render_with_smoke_test(&base, Some(&set)));
+    let set_json = set_json_arg(path, row);
+    let (before, after) = (render_with_smoke_test(&base, None), render_with_smoke_test(&base, Some(&set_json)));
     for finding in after.iter().flat_map(|outcome| outcome.diagnostics.iter()) {
-        assert_finding_style(finding, &set);
+        assert_finding_style(finding, &set_json);
         if finding.code.number < 100 && finding.code != code::IGNORED_KEY && !row.is_rejected {
-            return Some(format!("{set} is not accepted in `{}`: {}", row.base, finding.message));
+            return Some(format!("{set_json} is not accepted in `{}`: {}", row.base, finding.message));
         }
     }
     (observable_output(&before) == observable_output(&after))
-        .then(|| format!("{set} changes nothing in `{}`", row.base))
+        .then(|| format!("{set_json} changes nothing in `{}`", row.base))
 }
 
 fn concrete_path(path: &str) -> String {
@@ -129,8 +129,8 @@ fn set_json_arg(path: &str, row: &FieldMutation) -> String {
     format!("{}={}", concrete_path(path), row.value)
 }
 
-fn render_with_smoke_test(base: &str, set: Option<&str>) -> [RenderResult; 2] {
-    [render("base.yaml", base, set, &[]), render("base.yaml", base, set, &["smoke-test"])]
+fn render_with_smoke_test(base: &str, set_json: Option<&str>) -> [RenderResult; 2] {
+    [render("base.yaml", base, set_json, &[]), render("base.yaml", base, set_json, &["smoke-test"])]
 }
 
 /// Returns all output that a change can affect, except the warning about an ineffective key.

@@ -50,16 +50,16 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 24, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn names_and_ports_are_stable(
+    fn scaling_up_keeps_names_and_ports(
         mode in prop::sample::select(Mode::ALL),
         is_external: bool,
-        (groups, more_groups) in (1..5_u32, 0..4_u32),
-        (replicas, more_replicas) in (0..3_usize, 0..3_usize),
+        (groups, added_groups) in (1..5_u32, 0..4_u32),
+        (replicas, added_replicas) in (0..3_usize, 0..3_usize),
     ) {
         let sizes = if mode == Mode::Standalone { [1; 5] } else { [3, 3, 5, 7, 9] };
-        let (small, large) = (sizes[replicas], sizes[(replicas + more_replicas).min(4)]);
+        let (small, large) = (sizes[replicas], sizes[(replicas + added_replicas).min(4)]);
         let before = render_ports(mode, is_external, groups, small);
-        let after = render_ports(mode, is_external, groups + more_groups, large);
+        let after = render_ports(mode, is_external, groups + added_groups, large);
         for (object, ports) in before {
             let Some(grown) = after.get(&object) else { return Err(TestCaseError::fail(format!("{object} is gone"))) };
             let lost: Vec<_> = ports.difference(grown).collect();

@@ -9,7 +9,7 @@ use crate::call::render;
 #[test]
 fn ineffective_keys_are_reported() {
     let local = "nodes: [{name: a, address: 10.0.0.1}, {name: b}, {name: c}]\nbroker: {persistence: {type: local}}\n";
-    for (values, want) in [
+    for (values, expected) in [
         (local, &["nodes[0].address"][..]),
         ("nodes: [{name: a}]\nbroker: {antiAffinity: preferred}\n", &["nodes"]),
         ("console: {service: NodePort, auth: {existingSecret: users, open: true}}\n", &["console.auth.open"]),
@@ -19,7 +19,7 @@ fn ineffective_keys_are_reported() {
         let outcome = render("values.yaml", values, None, &[]);
         let ignored = outcome.diagnostics.iter().filter(|finding| finding.code == code::IGNORED_KEY);
         let paths: Vec<&str> = ignored.filter_map(|finding| finding.path.as_deref()).collect();
-        assert_eq!(paths, want, "{values}");
+        assert_eq!(paths, expected, "{values}");
         assert!(outcome.diagnostics.iter().all(|finding| finding.code.number != 506), "{values}");
     }
 }

@@ -33,16 +33,16 @@ fn edit_fixture(name: &str, edits: &[(&str, &str)]) -> String {
 }
 
 #[track_caller]
-fn assert_findings(name: &str, text: &str, want: &[&str]) {
+fn assert_findings(name: &str, text: &str, expected: &[&str]) {
     let actual = lint_findings(&[(name, text)]);
-    let is_same = actual.len() == want.len() && actual.iter().zip(want).all(|(actual, want)| actual.contains(want));
-    assert!(is_same, "want {want:#?}, got {actual:#?}");
+    let is_same = actual.len() == expected.len() && actual.iter().zip(expected).all(|(actual, expected)| actual.contains(expected));
+    assert!(is_same, "want {expected:#?}, got {actual:#?}");
 }
 
 #[test]
-fn messages_quote_the_figures_of_the_input() {
+fn messages_include_the_numbers_from_the_input() {
     let flush = "flushDiskType=ASYNC_FLUSH";
-    for (edits, want) in [
+    for (edits, expected) in [
         (
             &[("initialDelaySeconds: 60", "initialDelaySeconds: 7, periodSeconds: 4, failureThreshold: 6")][..],
             "about 27 s",
@@ -59,15 +59,15 @@ fn messages_quote_the_figures_of_the_input() {
             "uses 3 GiB, and the memory limit is 2048 MiB",
         ),
     ] {
-        assert_findings("mq.yaml", &edit_fixture("healthy", edits), &[want]);
+        assert_findings("mq.yaml", &edit_fixture("healthy", edits), &[expected]);
     }
 }
 
 #[test]
-fn each_renamed_key_on_one_line_gets_its_new_name() {
+fn each_renamed_key_on_one_line_is_reported_with_its_new_name() {
     let keys = r#""grpcTlsTestModeEnable": false, "grpcTlsKeyPath": "/k", "grpcTlsCertPath": "/c""#;
-    let want = ["write `tlsCertPath`", "write `tlsKeyPath`", "write `tlsTestModeEnable`"];
-    assert_findings("proxy.json", &format!(r#"{{"rocketMQClusterName": "shop", {keys}}}"#), &want);
+    let expected = ["write `tlsCertPath`", "write `tlsKeyPath`", "write `tlsTestModeEnable`"];
+    assert_findings("proxy.json", &format!(r#"{{"rocketMQClusterName": "shop", {keys}}}"#), &expected);
     let with = |version: &str, keys: &str| {
         let cluster = format!("{keys}, \"rocketMQClusterName\"");
         let text = edit_fixture("healthy-outside", &[("\"rocketMQClusterName\"", &cluster), ("5.3.0", version)]);
@@ -87,13 +87,13 @@ fn each_ignored_key_in_a_quoted_file_is_reported() {
 #[test]
 fn config_files_are_recognised_when_most_keys_are_wrong() {
     let json = r#"{"grpcPort": 8081, "nameServer": "mq:9876"}"#;
-    let want = ["warning[RMQ302] `grpcPort`", "warning[RMQ302] `nameServer`"];
-    assert_findings("conf/rmq-proxy.json", json, &want);
+    let expected = ["warning[RMQ302] `grpcPort`", "warning[RMQ302] `nameServer`"];
+    assert_findings("conf/rmq-proxy.json", json, &expected);
     assert_findings("settings.json", json, &[]);
-    assert_findings("a.json", &json.replace('{', r#"{"rocketMQClusterName": "a", "#), &want);
+    assert_findings("a.json", &json.replace('{', r#"{"rocketMQClusterName": "a", "#), &expected);
     assert_findings("rmq-proxy.json", "{\n  \"proxyMode\": \"CLUSTER\",\n", &["2 error[RMQ325] the proxy exits"]);
     let map = format!("metadata: {{name: a}}\ndata:\n  rmq-proxy.json: '{json}'\n");
-    assert_findings("mq.yaml", &map, &["1 error[RMQ124]", want[0], want[1]]);
+    assert_findings("mq.yaml", &map, &["1 error[RMQ124]", expected[0], expected[1]]);
     assert_findings("mq.yaml", &map.replace("rmq-proxy", "other"), &[]);
     assert_findings("broker.conf", "brokerName=a\nfirst=1\nsecond=2\n", &["`first`", "`second`"]);
     assert!(
@@ -115,7 +115,7 @@ fn findings_in_an_acl_file_point_at_their_own_line() {
 }
 
 #[test]
-fn findings_about_lines_do_not_quote_values() {
+fn findings_about_config_lines_do_not_leak_values() {
     for line in
         ["brokerIP2=a$MARKER", "brokerIP2=a # MARKER", "brokerIP2=a brokerId=MARKER", "brokerIP1=a MARKER", "a＝MARKER"]
     {
@@ -128,9 +128,9 @@ fn findings_about_lines_do_not_quote_values() {
 fn a_policy_finding_lists_ports_and_connections() {
     let policy =
         "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: p}\nspec: {podSelector: {}}\n";
-    let want =
+    let expected =
         "needs: 9876, 10911; the broker cannot reach the name server on port 9876; no client can reach the name server";
-    assert_findings("mq.yaml", &(edit_fixture("healthy", &[]) + policy), &[want]);
+    assert_findings("mq.yaml", &(edit_fixture("healthy", &[]) + policy), &[expected]);
 }
 
 #[test]

@@ -8,10 +8,10 @@ use crate::messages::lint_findings;
 const NODES: &str =
     "nodes: [{name: n1, address: 192.0.2.1}, {name: n2, address: 192.0.2.2}, {name: n3, address: 192.0.2.3}]";
 
-/// Returns a `RocketMQCluster` whose ports start at `first` times 1000.
-fn cluster_document(name: &str, exposure: &str, first: u16) -> String {
+/// Returns a `RocketMQCluster` whose ports start at `port_thousands` times 1000.
+fn cluster_document(name: &str, exposure: &str, port_thousands: u16) -> String {
     let ports =
-        format!("broker: {{port: {first}011, persistence: {{type: local}}}}, namesrv: {{nodePort: {first}001}}");
+        format!("broker: {{port: {port_thousands}011, persistence: {{type: local}}}}, namesrv: {{nodePort: {port_thousands}001}}");
     let spec = format!("{{external: {{type: {exposure}}}, {NODES}, {ports}}}");
     format!(
         "---\napiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {{name: {name}, namespace: mq}}\nspec: {spec}\n"
@@ -25,8 +25,8 @@ fn render_document(document: &str) -> String {
 /// Returns the severity and the code of each port clash.
 fn port_clash_codes(files: &[&str]) -> Vec<String> {
     let files: Vec<_> = files.iter().map(|text| ("mq.yaml", *text)).collect();
-    let heads = lint_findings(&files).into_iter().filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()));
-    heads.filter(|head| head.contains("RMQ504") || head.contains("RMQ521")).collect()
+    let labels = lint_findings(&files).into_iter().filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()));
+    labels.filter(|label| label.contains("RMQ504") || label.contains("RMQ521")).collect()
 }
 
 #[test]

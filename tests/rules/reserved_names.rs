@@ -7,8 +7,7 @@ use rmq::yaml::{self, Duplicates, Node};
 
 use crate::call::{read, render};
 
-/// Returns a values list and an item for it (such as an `extraEnv` entry) for each name that the rendered Pod or its
-/// first container already uses.
+/// Returns `(values field, JSON item)` pairs, such as an `extraEnv` entry, that each collide with a name in the Pod.
 fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     let container = &pod.get("containers").unwrap().as_sequence().unwrap()[0];
     let texts = |node: &Node, list: &str, key: &str| -> Vec<String> {
@@ -41,7 +40,7 @@ const ACCOUNTS_EXAMPLE_PATH: &str = "examples/accounts.yaml";
 #[test]
 fn rendered_names_cannot_be_reused() {
     for role in Role::ALL {
-        // No mode has both controllers and an exporter.
+        // Each role needs base values that render it. No mode has both controllers and an exporter.
         let bases: &[&str] = match role {
             Role::Controller => &["examples/minimal.yaml", ACCOUNTS_EXAMPLE_PATH],
             Role::Proxy | Role::Topics => &["examples/proxies.yaml", ACCOUNTS_EXAMPLE_PATH],
@@ -72,7 +71,7 @@ fn assert_names_are_rejected(role: Role, base: &str) {
 
 #[test]
 fn duplicate_names_are_rejected() {
-    for (set, want) in [
+    for (set, expected) in [
         (r#"broker.extraEnv=[{"name": "A"}, {"name": "A"}]"#, "broker.extraEnv[1].name"),
         (
             r#"broker={"initContainers": [{"name": "a", "image": "x"}], "sidecars": [{"name": "a", "image": "x"}]}"#,
@@ -92,12 +91,12 @@ fn duplicate_names_are_rejected() {
     ] {
         let outcome = render("values.yaml", "", Some(set), &[]);
         let paths: Vec<_> = outcome.diagnostics.iter().filter_map(|finding| finding.path.clone()).collect();
-        assert!(outcome.manifests.is_none() && paths.contains(&want.to_owned()), "{set}: {paths:?}");
+        assert!(outcome.manifests.is_none() && paths.contains(&expected.to_owned()), "{set}: {paths:?}");
     }
 }
 
 #[test]
-fn a_sidecar_of_the_first_release_keeps_the_name_coordinator() {
+fn a_user_sidecar_named_coordinator_keeps_its_name() {
     let outcome = render("values.yaml", "broker: {sidecars: [{name: coordinator, image: x}]}", None, &[]);
     let manifests = rmq::output::manifest::yaml(&outcome.manifests.unwrap().objects);
     let count = |name: &str| manifests.matches(&format!("name: {name}\n")).count();

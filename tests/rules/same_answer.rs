@@ -1,4 +1,4 @@
-//! Values and the manifests rendered from them get the same answer from `lint` and `survives`.
+//! Values and the manifests rendered from them get the same result from `lint` and `survives`.
 
 use std::collections::BTreeSet;
 
@@ -62,16 +62,16 @@ fn values_with_manifests(step: usize) -> Vec<(String, String)> {
         |values: &String| Some(manifest::yaml(&render("values.yaml", values, None, &[]).manifests?.objects));
     let mut all: Vec<_> =
         all.iter().map(|values| (values.clone(), manifests(values).unwrap_or_else(|| panic!("{values}")))).collect();
-    let mutated = mutations().into_iter().step_by(step).filter_map(|(base, set)| apply_set_json(&base, &set));
+    let mutated = mutations().into_iter().step_by(step).filter_map(|(base, set_json)| apply_set_json(&base, &set_json));
     all.extend(mutated.filter_map(|values| Some((values.clone(), manifests(&values)?))));
     assert!(all.len() > 50 + 200 / step, "{}", all.len());
     all
 }
 
-/// Returns values with a `--set-json` expression applied: `lint` reads only files.
-fn apply_set_json(base: &str, set: &str) -> Option<String> {
+/// Returns values with a `--set_json-json` expression applied: `lint` reads only files.
+fn apply_set_json(base: &str, set_json: &str) -> Option<String> {
     let mut sources = Sources::new();
-    let inputs = [Input::File(sources.add("base.yaml", base)), Input::SetJson(sources.add("--set-json[0]", set))];
+    let inputs = [Input::File(sources.add("base.yaml", base)), Input::SetJson(sources.add("--set-json[0]", set_json))];
     Some(write::document(&rmq::values::load(&sources, &inputs).value?.tree))
 }
 
@@ -119,29 +119,29 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("values.yaml", values));
     let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
-    let (from_values, mut others) = (load_failure_setup(values), vec![]);
-    // Only values list the nodes, which determine the addresses of external clients and whether each broker has a node.
+    let (from_values, mut other_setups) = (load_failure_setup(values), vec![]);
+    // Manifests have no node list. Skip them if the result depends on it: an exposed proxy, or too few nodes.
     let model = from_values.model();
     let has_external_proxy = model.proxies.iter().any(|proxies| proxies.entrance.is_some());
     if !has_external_proxy && !(1..*cluster.brokers.replicas as usize).contains(&model.nodes.len()) {
-        others.push(("manifests", load_failure_setup(manifests)));
+        other_setups.push(("manifests", load_failure_setup(manifests)));
     }
-    // The web UI reads values without rendering them, so it ignores patches and says so.
+    // The web UI analyzes values without rendering them, so its result is comparable only without patches.
     if cluster.patches.is_empty() {
-        others.push(("page", Setup::from(&cluster)));
+        other_setups.push(("page", Setup::from(&cluster)));
     }
     let master = model.brokers[0].teams[0].pods[0].clone();
     let mut differences = Vec::new();
-    for loss in
+    for failure in
         [Failure::OneNode, Failure::TwoNodes, Failure::Named(vec![master]), Failure::Named(vec!["node1".to_owned()])]
     {
         let answer = |setup: &Setup| {
-            setup.assess(&loss).map(|result: Assessment| (result.outcome().clone(), result.is_pause_measured()))
+            setup.assess(&failure).map(|result: Assessment| (result.outcome().clone(), result.is_pause_measured()))
         };
         let expected = answer(&from_values);
-        differences.extend(expected.as_ref().err().map(|why| format!("{loss:?} is unknown: {why}")));
-        for (name, actual) in others.iter().map(|(name, other)| (name, answer(other))) {
-            differences.extend((actual != expected).then(|| format!("{loss:?}: {expected:?}, but {name}: {actual:?}")));
+        differences.extend(expected.as_ref().err().map(|reason| format!("{failure:?} is unknown: {reason}")));
+        for (name, actual) in other_setups.iter().map(|(name, other)| (name, answer(other))) {
+            differences.extend((actual != expected).then(|| format!("{failure:?}: {expected:?}, but {name}: {actual:?}")));
         }
     }
     differences
@@ -149,7 +149,7 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
 
 /// Checks every 11th change in `flips.txt`. With `RMQ_ALL_CASES` set it checks all of them, which takes minutes.
 #[test]
-fn values_and_their_manifests_get_the_same_answer() {
+fn values_and_their_manifests_get_the_same_findings_and_verdicts() {
     let step = if std::env::var_os("RMQ_ALL_CASES").is_some() { 1 } else { 11 };
     let mut failures = Vec::new();
     for (values, manifests) in values_with_manifests(step) {
@@ -160,12 +160,12 @@ fn values_and_their_manifests_get_the_same_answer() {
 }
 
 #[test]
-fn references_to_secrets_are_not_passwords() {
+fn secret_references_are_not_reported_as_passwords() {
     assert_eq!(lint(&read("examples/accounts.yaml")), BTreeSet::new());
 }
 
 #[test]
-fn a_finding_of_the_manifests_is_a_warning_at_the_value_that_causes_it() {
+fn manifest_findings_are_mapped_to_warnings_at_the_causing_value() {
     let patch = "patches:\n- target: {component: console}\n  merge: {metadata: {labels: {team: mq}}}\n- target: {kind: StatefulSet, component: namesrv}\n  merge: {spec: {replicas: 1}}";
     for (values, code, line, path) in [
         (

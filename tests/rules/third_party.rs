@@ -31,12 +31,12 @@ fn broker_manifests(config: &str, command: &str) -> String {
 fn pods_that_share_a_config_file_clash_unless_they_get_distinct_identities() {
     let clash = "error `StatefulSet b` makes 2 brokers with the same name `a` and the same id | brokerName=a";
     let simple = "[sh, mqbroker, -c, /c/b.conf]";
-    for (config, command, want) in [
+    for (config, command, expected) in [
         ("brokerName=a brokerId=0", simple, &[clash][..]),
         ("brokerName=a", simple, &[clash]),
         ("brokerName=a brokerId=1 brokerRole=SLAVE", simple, &[clash]),
         ("brokerName=a", "[sh, -c, 'cd ../bin && exec sh mqbroker -c /c/b.conf']", &[clash]),
-        // Each broker is named after its Pod.
+        // Without `brokerName`, the name defaults to the Pod name, which is unique.
         ("brokerId=0", simple, &[]),
         // The master is elected, so the IDs do not matter.
         ("brokerName=a brokerId=0 enableControllerMode=true", simple, &[]),
@@ -48,14 +48,14 @@ fn pods_that_share_a_config_file_clash_unless_they_get_distinct_identities() {
         // Each broker has its own name server.
         ("brokerName=a", "[sh, -c, 'sh mqnamesrv & sh mqbroker -c /c/b.conf']", &[]),
     ] {
-        assert_eq!(findings_with_code("RMQ311", broker_manifests(config, command)), want, "{config}, {command}");
+        assert_eq!(findings_with_code("RMQ311", broker_manifests(config, command)), expected, "{config}, {command}");
     }
 }
 
 #[test]
 fn every_way_to_require_a_dashboard_login_is_recognised() {
     let open = "error everyone who reaches the console from outside can use it without a login | type: NodePort";
-    for (entry, want) in [
+    for (entry, expected) in [
         ("{name: rocketmq.config.loginRequired, value: 'true'}", &[][..]),
         ("{name: ROCKETMQ_CONFIG_LOGINREQUIRED, value: 'true'}", &[]),
         ("{name: ROCKETMQ_CONFIG_LOGIN_REQUIRED, value: 'TRUE'}", &[]),
@@ -68,14 +68,14 @@ fn every_way_to_require_a_dashboard_login_is_recognised() {
              apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: d}}\nspec: {{template: {{metadata: {{labels: {{app: \
              d}}}}, spec: {{containers: [{{image: apacherocketmq/rocketmq-dashboard, env: [{entry}]}}]}}}}}}\n"
         );
-        assert_eq!(findings_with_code("RMQ701", manifests), want, "{entry}");
+        assert_eq!(findings_with_code("RMQ701", manifests), expected, "{entry}");
     }
 }
 
 #[test]
-fn a_small_java_process_fits_into_a_small_container() {
+fn heap_headroom_check_allows_small_jvms() {
     let (fits, error, warning) = (None, Some("error"), Some("warning"));
-    for (heap, limit, want) in [
+    for (heap, limit, expected) in [
         ("128m", "256Mi", fits),
         ("128m", "180Mi", error),
         ("1g", "1Gi", error),
@@ -88,7 +88,7 @@ fn a_small_java_process_fits_into_a_small_container() {
              resources: {{limits: {{memory: {limit}}}}}\n"
         );
         let findings = findings_with_code("RMQ306", manifests);
-        assert_eq!(findings.first().and_then(|line| line.split(' ').next()), want, "{heap} in {limit}: {findings:?}");
+        assert_eq!(findings.first().and_then(|line| line.split(' ').next()), expected, "{heap} in {limit}: {findings:?}");
     }
 }
 
@@ -96,7 +96,7 @@ fn a_small_java_process_fits_into_a_small_container() {
 fn controllers_are_counted_from_replicas_autoscaler_or_operator_resource() {
     let set = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: c}\nspec:\n  template: {spec: {containers: \
                [{command: [sh, mqcontroller]}]}}\n";
-    let scaler = |name: &str, count: u32| {
+    let hpa = |name: &str, count: u32| {
         format!(
             "---\napiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {{name: h}}\nspec:\n  \
              scaleTargetRef: {{kind: StatefulSet, name: {name}}}\n  minReplicas: {count}\n"
@@ -109,27 +109,27 @@ fn controllers_are_counted_from_replicas_autoscaler_or_operator_resource() {
     };
     let two = |field: &str| vec![format!("error two controllers stop when either of them fails | {field}: 2")];
     let one = |field: &str| vec![format!("warning there is only one controller | {field}")];
-    for (manifests, want) in [
+    for (manifests, expected) in [
         (set.to_owned(), one("metadata: {name: c}")),
-        (format!("{set}  replicas: 3\n{}", scaler("c", 1)), Vec::new()),
-        (format!("{set}  replicas: 1\n{}", scaler("c", 3)), Vec::new()),
-        (format!("{set}{}", scaler("c", 3)), Vec::new()),
-        (format!("{set}{}", scaler("c", 2)), two("minReplicas")),
-        (format!("{set}{}", scaler("d", 3)), one("metadata: {name: c}")),
+        (format!("{set}  replicas: 3\n{}", hpa("c", 1)), Vec::new()),
+        (format!("{set}  replicas: 1\n{}", hpa("c", 3)), Vec::new()),
+        (format!("{set}{}", hpa("c", 3)), Vec::new()),
+        (format!("{set}{}", hpa("c", 2)), two("minReplicas")),
+        (format!("{set}{}", hpa("d", 3)), one("metadata: {name: c}")),
         (resource(3), Vec::new()),
         (resource(2), two("size")),
         (resource(1), one("size: 1")),
     ] {
-        assert_eq!(findings_with_code("RMQ401", manifests.clone()), want, "{manifests}");
+        assert_eq!(findings_with_code("RMQ401", manifests.clone()), expected, "{manifests}");
     }
 }
 
 #[test]
-fn a_store_is_found_in_images_under_any_name() {
+fn the_store_volume_is_checked_for_custom_images() {
     let (ephemeral, host_path) = (Some("RMQ601"), Some("RMQ602"));
     let mount = |volume: &str, path: &str| format!("{{name: {volume}, mountPath: {path}}}");
     let default_path = "/home/rocketmq/store";
-    for (command, mounts, want) in [
+    for (command, mounts, expected) in [
         ("[sh, mqbroker]", mount("empty", default_path), ephemeral),
         ("[sh, mqbroker]", mount("empty", "/root"), ephemeral),
         ("[sh, mqbroker]", mount("node", default_path), host_path),
@@ -156,13 +156,13 @@ fn a_store_is_found_in_images_under_any_name() {
         );
         let actual =
             ["RMQ601", "RMQ602"].into_iter().find(|code| !findings_with_code(code, manifests.clone()).is_empty());
-        assert_eq!(actual, want, "{command}, {mounts}");
+        assert_eq!(actual, expected, "{command}, {mounts}");
     }
 }
 
 #[test]
 fn a_pvc_size_without_a_suffix_is_reported_in_bytes() {
-    for (size, want) in [("10", "a volume of 10 B "), ("1Mi", "a volume of 1Mi "), ("2Gi", "a volume of 2Gi ")] {
+    for (size, expected) in [("10", "a volume of 10 B "), ("1Mi", "a volume of 1Mi "), ("2Gi", "a volume of 2Gi ")] {
         let manifests = format!(
             "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {{name: b}}\nspec:\n  template:\n    spec:\n      \
              containers:\n      - image: apache/rocketmq:5.5.0\n        command: [sh, mqbroker]\n        \
@@ -170,6 +170,6 @@ fn a_pvc_size_without_a_suffix_is_reported_in_bytes() {
              - {{metadata: {{name: store}}, spec: {{resources: {{requests: {{storage: '{size}'}}}}}}}}\n"
         );
         let findings = findings_with_code("RMQ604", manifests).concat();
-        assert!(findings.contains(want), "{size}: {findings}");
+        assert!(findings.contains(expected), "{size}: {findings}");
     }
 }

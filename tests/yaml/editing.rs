@@ -28,7 +28,7 @@ fn edits_match_the_case_file() {
 }
 
 #[test]
-fn a_second_edit_changes_nothing() {
+fn edits_are_idempotent() {
     for case in cases() {
         let idempotent: Vec<Change> = parse_changes(&case).into_iter().filter(is_idempotent).collect();
         if let Ok(once) = edit::apply_changes(&case.text, &idempotent) {
@@ -47,7 +47,7 @@ fn is_idempotent(change: &Change) -> bool {
 }
 
 #[test]
-fn most_objects_of_the_reading_cases_accept_an_annotation() {
+fn an_annotation_can_be_added_to_most_parser_test_documents() {
     // About half of the cases in reading.txt are lists or invalid YAML, and cannot be annotated.
     assert!(annotated_documents().len() > 100, "{}", annotated_documents().len());
 }

@@ -36,7 +36,7 @@ fn deep_nesting_through_aliases_is_rejected() {
 }
 
 #[test]
-fn allowed_depth_is_read_written_and_dropped() {
+fn nesting_just_below_the_limit_round_trips() {
     let text = format!("{}x{}", "[".repeat(998), "]".repeat(998));
     let node = parse(&text).unwrap();
     assert!(parse(&yaml::write::document(&node)).unwrap().is_same(&node));

@@ -16,32 +16,32 @@ struct ComparisonCounts {
 }
 
 #[test]
-fn serde_yaml_silently_returns_other_values() {
-    let mut tally = ComparisonCounts::default();
+fn serde_yaml_silently_disagrees_with_kubernetes() {
+    let mut counts = ComparisonCounts::default();
     for case in crate::cases() {
-        let theirs = kubernetes_result(case);
-        if theirs.error.is_some() || theirs.documents.is_empty() {
+        let oracle_result = kubernetes_result(case);
+        if oracle_result.error.is_some() || oracle_result.documents.is_empty() {
             continue;
         }
-        let parsed: Result<Vec<Json>, _> = theirs.documents.iter().map(|text| serde_json::from_str(text)).collect();
+        let parsed: Result<Vec<Json>, _> = oracle_result.documents.iter().map(|text| serde_json::from_str(text)).collect();
         // The cases with deep nesting exceed the depth limit of serde_json too.
         let Ok(expected) = parsed else { continue };
         match parse_with_serde_yaml(&case.text) {
-            None => tally.rejected += 1,
+            None => counts.rejected += 1,
             Some(actual)
                 if actual.len() == expected.len() && actual.iter().zip(&expected).all(|(a, b)| is_same_json(a, b)) =>
             {
-                tally.same += 1;
+                counts.same += 1;
             }
-            Some(_) => tally.different.push(&case.name),
+            Some(_) => counts.different.push(&case.name),
         }
     }
-    assert_eq!((tally.same, tally.rejected, tally.different.len()), (84, 18, 31), "same, rejected, different");
+    assert_eq!((counts.same, counts.rejected, counts.different.len()), (84, 18, 31), "same, rejected, different");
     for case in ["bool", "octal", "merge"] {
         assert!(
-            tally.different.contains(&case),
+            counts.different.contains(&case),
             "serde_yaml now reads {case} as Kubernetes does: {:?}",
-            tally.different
+            counts.different
         );
     }
 }

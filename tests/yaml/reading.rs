@@ -34,11 +34,11 @@ const DEVIATIONS: &[(&str, Deviation, &str)] = &[
 fn cases_are_parsed_as_kubernetes_parses_them() {
     let mut failures = String::new();
     for case in crate::cases() {
-        let (name, theirs, ours) = (&case.name, kubernetes_result(case), ParseResult::from_rmq(&case.text));
-        let actual = compare_results(&ours, &theirs);
+        let (name, oracle_result, rmq_result) = (&case.name, kubernetes_result(case), ParseResult::from_rmq(&case.text));
+        let actual = compare_results(&rmq_result, &oracle_result);
         let expected = DEVIATIONS.iter().find(|(case, ..)| case == name).map(|(_, deviation, _)| Ok(*deviation));
         if actual != expected {
-            writeln!(failures, "{name}: {actual:?}, expected {expected:?}\n  ours   {ours:?}\n  theirs {theirs:?}")
+            writeln!(failures, "{name}: {actual:?}, expected {expected:?}\n  ours   {rmq_result:?}\n  theirs {oracle_result:?}")
                 .unwrap();
         }
     }
@@ -46,7 +46,7 @@ fn cases_are_parsed_as_kubernetes_parses_them() {
 }
 
 #[test]
-fn every_deviation_has_its_case() {
+fn every_listed_deviation_names_an_existing_case() {
     for (case, _, reason) in DEVIATIONS {
         assert!(crate::cases().iter().any(|known| known.name == *case), "{case} ({reason})");
     }

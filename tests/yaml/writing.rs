@@ -263,7 +263,7 @@ fn write_in_all_styles(node: &Node) -> Vec<String> {
     styles
 }
 
-/// Returns the expected JSON for each style, in the order of `styles`.
+/// Returns the expected JSON for each style, in the order of `write_in_all_styles`.
 fn expected_values(node: &Node) -> Vec<Json> {
     let json = serde_json::to_value(node).unwrap();
     let root = |value: &Json| serde_json::json!({ "root": value });
@@ -344,7 +344,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(400) })]
 
     #[test]
-    fn writing_then_reading_changes_nothing(node in any_node()) {
+    fn any_node_round_trips(node in any_node()) {
         let node = mapping([entry("root", node.value)]);
         for text in [yaml::write::document(&node), yaml::write::flow(&node)] {
             prop_assert!(parse_yaml(&text).is_same(&node), "{}", text);
@@ -352,7 +352,7 @@ proptest! {
     }
 
     #[test]
-    fn broken_cases_never_panic(case in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>(), junk in any_text()) {
+    fn corrupted_input_never_panics(case in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>(), junk in any_text()) {
         let cases = crate::cases();
         let mut broken = case.get(cases).text.clone();
         let mut offset = cut.index(broken.len() + 1);

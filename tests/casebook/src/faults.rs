@@ -29,11 +29,11 @@ pub fn read(dir: &Path) -> Result<Vec<Fault>> {
 
 fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
     let mut lines = case.lines().take_while(|line| !line.is_empty() && !line.starts_with('#')).peekable();
-    let head = lines.next().unwrap_or_default();
-    let invalid = |line: &str| Error::other(format!("{head}: `{line}` is invalid or does not match"));
-    let (base, about) = head.split_once(": ").ok_or_else(|| invalid(head))?;
+    let header = lines.next().unwrap_or_default();
+    let invalid = |line: &str| Error::other(format!("{header}: `{line}` is invalid or does not match"));
+    let (base, description) = header.split_once(": ").ok_or_else(|| invalid(header))?;
     let mut text = fs::read_to_string(dir.join(base))?;
-    let mut wanted = annotated_findings(&text);
+    let mut expected_findings = annotated_findings(&text);
     while let Some(line) = lines.next() {
         match line.split_at_checked(2) {
             Some(("- ", old)) => {
@@ -41,14 +41,14 @@ fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
                 let new: Vec<&str> = new.map(|line| line.get(2..).unwrap_or_default()).collect();
                 replace_once(&mut text, old, &new.join("\n")).ok_or_else(|| invalid(line))?;
             }
-            Some(("! ", finding)) => wanted.push(finding.to_owned()),
+            Some(("! ", finding)) => expected_findings.push(finding.to_owned()),
             Some(("? ", fixed)) => {
-                wanted.remove(wanted.iter().position(|finding| finding == fixed).ok_or_else(|| invalid(line))?);
+                expected_findings.remove(expected_findings.iter().position(|finding| finding == fixed).ok_or_else(|| invalid(line))?);
             }
             _ => return Err(invalid(line)),
         }
     }
-    Ok(Fault { base: base.to_owned(), description: about.to_owned(), text, expected_findings: wanted })
+    Ok(Fault { base: base.to_owned(), description: description.to_owned(), text, expected_findings })
 }
 
 /// Replaces the only occurrence of `old`. If `old` is `OLD | ANCHOR`, replaces the last `OLD` before `ANCHOR`.

@@ -101,10 +101,10 @@ fn escape(line: &str) -> String {
         let after = rest.trim_start_matches(ch);
         let (run, code) = (rest.strip_suffix(after).unwrap_or(rest), u32::from(ch));
         let is_ambiguous = ch == ' ' && after.is_empty() || ch == '\\' && after.starts_with("u{");
-        let is_hidden = is_invisible(ch) || is_ambiguous || is_syntax && rest.len() == line.len();
+        let needs_escape = is_invisible(ch) || is_ambiguous || is_syntax && rest.len() == line.len();
         let _ = match run.chars().count() {
-            1 if is_hidden => write!(escaped, "\\u{{{code:x}}}"),
-            count if is_hidden || count >= MIN_RUN_LENGTH => write!(escaped, "\\u{{{code:x}*{count}}}"),
+            1 if needs_escape => write!(escaped, "\\u{{{code:x}}}"),
+            count if needs_escape || count >= MIN_RUN_LENGTH => write!(escaped, "\\u{{{code:x}*{count}}}"),
             _ => write!(escaped, "{run}"),
         };
         rest = after;

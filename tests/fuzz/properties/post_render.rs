@@ -20,7 +20,7 @@ pub fn check(input: &str) {
     assert_eq!(result.value.is_none(), result.diagnostics.has_errors(), "{:?}", result.diagnostics);
     let once = result.value.as_ref().map(|result| output_text(stream, result));
     let full = run(FULL_PATH, stream, &config);
-    // The fast path passes a third-party stream with an invalid separator line through. Kubernetes rejects it later.
+    // Allowed difference: only the full path rejects an invalid `---` line in a stream without RocketMQ objects.
     let is_passed_through = full.is_none() && once.as_deref() == Some(stream);
     assert!(once == full || is_passed_through, "the fast path gives {once:?}, the full path {full:?}");
     if let Some(result) = result.value {
@@ -34,14 +34,14 @@ pub fn check(input: &str) {
 fn config_from_bits(bits: u32) -> Config {
     let images = if bits & 1 == 1 { mirror_config().images } else { Config::default().images };
     let harden = if bits & 2 == 2 { harden_config().harden } else { false };
-    // Only the fast path checks for an empty stream.
+    // Set `allow_empty` so that both paths agree: only the fast path rejects empty input.
     Config { images, harden, allow_empty: true, ..Config::default() }
 }
 
 /// Checks that no diagnostic reports a bug in `rmq` itself.
 fn assert_no_internal_error(diagnostics: &Diagnostics) {
-    let defect = diagnostics.iter().find(|error| [code::NOT_READ_BACK, code::TEMPLATE_FAILURE].contains(&error.code));
-    assert!(defect.is_none(), "{defect:?}");
+    let internal_error = diagnostics.iter().find(|error| [code::NOT_READ_BACK, code::TEMPLATE_FAILURE].contains(&error.code));
+    assert!(internal_error.is_none(), "{internal_error:?}");
 }
 
 /// Checks that every edited document parses to a different value than before.

@@ -22,24 +22,24 @@ const ALLOWED_ERRORS: &[&str] = &[
 ///
 /// rmq must also accept objects in simple YAML. tests/yaml/reading.rs lists the inputs that only Kubernetes accepts.
 pub fn check(text: &str, oracle_output: &str) {
-    let (ours, theirs) = (ParseResult::from_rmq(text), ParseResult::from_oracle(oracle_output));
-    let are_objects = theirs.documents.iter().all(|document| document.starts_with('{'));
-    let mismatch = match compare_results(&ours, &theirs) {
+    let (rmq_result, kubernetes_result) = (ParseResult::from_rmq(text), ParseResult::from_oracle(oracle_output));
+    let are_objects = kubernetes_result.documents.iter().all(|document| document.starts_with('{'));
+    let mismatch = match compare_results(&rmq_result, &kubernetes_result) {
         // The keys `1`, `1.0` and `"1"` collide only in JSON, and Kubernetes then keeps either value.
         Some(Err(_)) if has_duplicate_keys(text) => return,
         // The result has a number that `serde_json` cannot represent.
-        Some(Err(_)) if theirs.documents.iter().any(|document| serde_json::from_str::<Value>(document).is_err()) => {
+        Some(Err(_)) if kubernetes_result.documents.iter().any(|document| serde_json::from_str::<Value>(document).is_err()) => {
             return;
         }
         // `0.0` and `-0.0` are one key in YAML, but two in JSON.
-        Some(Err(_)) if ours.documents.iter().any(|document| document.contains("\"-0\":")) => return,
+        Some(Err(_)) if rmq_result.documents.iter().any(|document| document.contains("\"-0\":")) => return,
         // After JSON objects, Kubernetes parses `00` as two numbers. Neither is an object, so no cluster accepts them.
         Some(Err(_)) if !are_objects && text.trim_start().starts_with('{') => return,
         Some(Err(message)) => message,
-        Some(Ok(Deviation::Strict)) if are_objects && is_simple_yaml(text) && !is_allowed_error(&ours) => "rejected",
+        Some(Ok(Deviation::Strict)) if are_objects && is_simple_yaml(text) && !is_allowed_error(&rmq_result) => "rejected",
         _ => return,
     };
-    panic!("{mismatch}: {text:?}\n  ours   {ours:?}\n  theirs {theirs:?}");
+    panic!("{mismatch}: {text:?}\n  ours   {rmq_result:?}\n  theirs {kubernetes_result:?}");
 }
 
 fn has_duplicate_keys(text: &str) -> bool {
@@ -60,5 +60,5 @@ fn is_simple_yaml(text: &str) -> bool {
 }
 
 fn is_allowed_error(result: &ParseResult) -> bool {
-    result.error.iter().any(|reason| ALLOWED_ERRORS.iter().any(|known| reason.starts_with(known)))
+    result.error.iter().any(|reason| ALLOWED_ERRORS.iter().any(|allowed| reason.starts_with(allowed)))
 }

@@ -70,8 +70,8 @@ fn sanitize(node: &Node) -> Node {
     })
 }
 
-fn is_special(character: char) -> bool {
-    character.is_whitespace() || character.is_control() || "\"'`\\{}[]#&*!|>%@?,$<;()".contains(character)
+fn is_special(ch: char) -> bool {
+    ch.is_whitespace() || ch.is_control() || "\"'`\\{}[]#&*!|>%@?,$<;()".contains(ch)
 }
 
 /// Returns whether both nodes have the same keys, list lengths and types.

@@ -27,9 +27,9 @@ pub fn cluster_access(name: &str, domain: &str) -> Access {
 }
 
 /// Runs a merge or a removal on a Corefile.
-pub fn run_merge(cluster: &Access, text: &str, job: MergeAction) -> Report<String> {
-    let places = SourceMap::from_plain_text(Sources::new().add("Corefile", text));
-    merge::merge(cluster, text, &places, job, None)
+pub fn run_merge(cluster: &Access, text: &str, action: MergeAction) -> Report<String> {
+    let source_map = SourceMap::from_plain_text(Sources::new().add("Corefile", text));
+    merge::merge(cluster, text, &source_map, action, None)
 }
 
 /// Returns the Corefile with the cluster's block, or `None` if the merge fails.

@@ -57,46 +57,46 @@ impl ParseResult {
 }
 
 /// Returns how the results differ, if they do. `Err` means that the parsed values differ, which is always a bug.
-pub fn compare_results(ours: &ParseResult, theirs: &ParseResult) -> Option<Result<Deviation, &'static str>> {
-    let is_same = ours.documents.iter().zip(&theirs.documents).all(|(ours, theirs)| is_same_json_text(ours, theirs));
-    match (&ours.error, &theirs.error) {
+pub fn compare_results(rmq_result: &ParseResult, kubernetes_result: &ParseResult) -> Option<Result<Deviation, &'static str>> {
+    let is_same = rmq_result.documents.iter().zip(&kubernetes_result.documents).all(|(rmq_result, kubernetes_result)| is_same_json_text(rmq_result, kubernetes_result));
+    match (&rmq_result.error, &kubernetes_result.error) {
         (None, Some(_)) => Some(Ok(Deviation::Lenient)),
         (Some(_), Some(_)) => None,
         _ if !is_same => Some(Err("another value")),
         (Some(_), None) => Some(Ok(Deviation::Strict)),
-        (None, None) => (ours.documents.len() != theirs.documents.len()).then_some(Err("another number of documents")),
+        (None, None) => (rmq_result.documents.len() != kubernetes_result.documents.len()).then_some(Err("another number of documents")),
     }
 }
 
-fn is_same_json_text(ours: &str, theirs: &str) -> bool {
+fn is_same_json_text(left: &str, right: &str) -> bool {
     let parse = |text: &str| serde_json::from_str::<Json>(text).ok();
-    match (parse(ours), parse(theirs)) {
-        (Some(ours), Some(theirs)) => is_same_json(&ours, &theirs),
+    match (parse(left), parse(right)) {
+        (Some(left), Some(right)) => is_same_json(&left, &right),
         // serde_json reads no more than 128 levels.
-        (ours, theirs) => ours.is_none() && theirs.is_none(),
+        (left, right) => left.is_none() && right.is_none(),
     }
 }
 
 /// Compares JSON values. An integer equals a float with the same value.
-pub fn is_same_json(ours: &Json, theirs: &Json) -> bool {
-    match (ours, theirs) {
-        (Json::Number(ours), Json::Number(theirs)) => is_same_number(ours, theirs),
-        (Json::Array(ours), Json::Array(theirs)) => {
-            ours.len() == theirs.len() && ours.iter().zip(theirs).all(|(ours, theirs)| is_same_json(ours, theirs))
+pub fn is_same_json(left: &Json, right: &Json) -> bool {
+    match (left, right) {
+        (Json::Number(left), Json::Number(right)) => is_same_number(left, right),
+        (Json::Array(left), Json::Array(right)) => {
+            left.len() == right.len() && left.iter().zip(right).all(|(left, right)| is_same_json(left, right))
         }
-        (Json::Object(ours), Json::Object(theirs)) => {
-            ours.len() == theirs.len()
-                && ours.iter().all(|(key, ours)| theirs.get(key).is_some_and(|theirs| is_same_json(ours, theirs)))
+        (Json::Object(left), Json::Object(right)) => {
+            left.len() == right.len()
+                && left.iter().all(|(key, left)| right.get(key).is_some_and(|right| is_same_json(left, right)))
         }
-        _ => ours == theirs,
+        _ => left == right,
     }
 }
 
-fn is_same_number(ours: &Number, theirs: &Number) -> bool {
-    if let Some((ours, theirs)) = ours.as_i64().zip(theirs.as_i64()) {
-        return ours == theirs;
+fn is_same_number(left: &Number, right: &Number) -> bool {
+    if let Some((left, right)) = left.as_i64().zip(right.as_i64()) {
+        return left == right;
     }
     // serde_json may round the last digit of a long fraction differently.
-    let (ours, theirs) = (ours.as_f64().unwrap_or_default(), theirs.as_f64().unwrap_or_default());
-    (ours - theirs).abs() <= ours.abs() * 2.0 * f64::EPSILON
+    let (left, right) = (left.as_f64().unwrap_or_default(), right.as_f64().unwrap_or_default());
+    (left - right).abs() <= left.abs() * 2.0 * f64::EPSILON
 }

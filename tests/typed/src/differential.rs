@@ -57,7 +57,7 @@ fn golden_objects() -> Vec<Value> {
 #[test]
 fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
     let (mut same, mut rejected) = (0, 0);
-    let mut differs = Vec::new();
+    let mut mismatches = Vec::new();
     for object in golden_objects() {
         let Some(validate) = find_validator(&object) else { continue };
         assert!(check_schema(&object).is_empty() && validate(object.clone()).is_ok(), "{object}");
@@ -69,15 +69,15 @@ fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
             }
             let findings = check_schema(&changed);
             let is_rejected = findings.iter().any(|diagnostic| diagnostic.code == code::WRONG_FIELD_TYPE);
-            let theirs = validate(changed);
+            let openapi_result = validate(changed);
             rejected += usize::from(is_rejected);
-            if is_rejected == theirs.is_err() {
+            if is_rejected == openapi_result.is_err() {
                 same += 1;
             } else {
-                differs.push(format!("{name} {pointer}: {findings:?} {theirs:?}"));
+                mismatches.push(format!("{name} {pointer}: {findings:?} {openapi_result:?}"));
             }
         });
     }
-    assert!(differs.is_empty(), "{} of {}:\n{}", differs.len(), same, differs[..differs.len().min(20)].join("\n"));
+    assert!(mismatches.is_empty(), "{} of {}:\n{}", mismatches.len(), same, mismatches[..mismatches.len().min(20)].join("\n"));
     assert!(same > 10_000 && rejected > 5_000, "{same} {rejected}");
 }

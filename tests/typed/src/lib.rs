@@ -91,8 +91,8 @@ fn generate_schema_table() -> String {
     }
     for (name, fields) in types.into_inner() {
         writeln!(text, "{name}").unwrap();
-        for (field, shape) in fields {
-            writeln!(text, " {field} {shape}").unwrap();
+        for (field, schema_type) in fields {
+            writeln!(text, " {field} {schema_type}").unwrap();
         }
     }
     text

@@ -19,16 +19,17 @@ pub(super) type FieldsByType = BTreeMap<String, Vec<(&'static str, String)>>;
 
 /// Records a type and all types that it references, and returns its name.
 pub(super) fn record_schema<T: DeserializeOwned>(types: &RefCell<FieldsByType>) -> String {
-    let shape = RefCell::default();
-    drop(T::deserialize(Recorder { types, shape: &shape, newtype: "" }).expect("the recorder handles every request"));
-    shape.into_inner()
+    let schema_type = RefCell::default();
+    drop(T::deserialize(Recorder { types, schema_type: &schema_type, newtype: "" }).expect("the recorder handles every request"));
+    schema_type.into_inner()
 }
 
+/// A `Deserializer` that records the requested type instead of reading input.
 #[derive(Clone, Copy)]
 struct Recorder<'a> {
     types: &'a RefCell<FieldsByType>,
     /// Receives the schema type of the current value.
-    shape: &'a RefCell<String>,
+    schema_type: &'a RefCell<String>,
     /// The newtype that wraps the current value (`Quantity`, `Time`, …), or empty.
     newtype: &'static str,
 }
@@ -51,8 +52,8 @@ impl serde::de::Error for RecordError {
 }
 
 impl Recorder<'_> {
-    fn set_schema_type(self, shape: &str) {
-        shape.clone_into(&mut self.shape.borrow_mut());
+    fn set_schema_type(self, schema_type: &str) {
+        schema_type.clone_into(&mut self.schema_type.borrow_mut());
     }
 }
 
@@ -136,14 +137,14 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
     ) -> Result<V::Value, RecordError> {
         let name = qualified_name(type_name::<V::Value>());
         self.set_schema_type(&name);
-        let is_new = !self.types.borrow().contains_key(&name);
-        if is_new {
+        let is_first_visit = !self.types.borrow().contains_key(&name);
+        if is_first_visit {
             self.types.borrow_mut().insert(name.clone(), Vec::new());
         }
-        let is_visited = |field: &&&str| is_new || **field == REQUIRED_FIELD;
-        let rest: Vec<_> = fields.iter().filter(is_visited).copied().collect();
-        let is_object = fields.starts_with(&["apiVersion", "kind"]);
-        visitor.visit_map(Fields { types: self.types, name, is_new, is_object, rest: rest.into_iter(), current: "" })
+        let is_visited = |field: &&&str| is_first_visit || **field == REQUIRED_FIELD;
+        let remaining: Vec<_> = fields.iter().filter(is_visited).copied().collect();
+        let is_resource = fields.starts_with(&["apiVersion", "kind"]);
+        visitor.visit_map(StructFields { types: self.types, name, is_first_visit, is_resource, remaining: remaining.into_iter(), current_field: "" })
     }
 
     forward_to_deserialize_any! {
@@ -152,7 +153,7 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
     }
 }
 
-/// A list with one item, or a map with one entry.
+/// A `SeqAccess` or `MapAccess` with one dummy element, used to record the element type.
 struct SingleItem<'a> {
     parent: Recorder<'a>,
     prefix: &'static str,
@@ -161,9 +162,9 @@ struct SingleItem<'a> {
 
 impl SingleItem<'_> {
     fn record<'de, T: DeserializeSeed<'de>>(&self, seed: T) -> Result<T::Value, RecordError> {
-        let shape = RefCell::default();
-        let value = seed.deserialize(Recorder { types: self.parent.types, shape: &shape, newtype: "" })?;
-        self.parent.set_schema_type(&format!("{}{}", self.prefix, shape.borrow()));
+        let schema_type = RefCell::default();
+        let value = seed.deserialize(Recorder { types: self.parent.types, schema_type: &schema_type, newtype: "" })?;
+        self.parent.set_schema_type(&format!("{}{}", self.prefix, schema_type.borrow()));
         Ok(value)
     }
 }
@@ -189,36 +190,36 @@ impl<'de> MapAccess<'de> for SingleItem<'_> {
     }
 }
 
-/// Yields the fields of a struct.
-struct Fields<'a> {
+/// A `MapAccess` that yields each field of a struct and records the field's schema type.
+struct StructFields<'a> {
     types: &'a RefCell<FieldsByType>,
     name: String,
-    is_new: bool,
-    is_object: bool,
-    rest: std::vec::IntoIter<&'static str>,
-    current: &'static str,
+    is_first_visit: bool,
+    is_resource: bool,
+    remaining: std::vec::IntoIter<&'static str>,
+    current_field: &'static str,
 }
 
-impl Fields<'_> {
-    fn record_field(&self, shape: &str) {
-        if self.is_new {
+impl StructFields<'_> {
+    fn record_field(&self, schema_type: &str) {
+        if self.is_first_visit {
             let mut types = self.types.borrow_mut();
-            types.get_mut(&self.name).expect("the type is recorded").push((self.current, shape.to_owned()));
+            types.get_mut(&self.name).expect("the type is recorded").push((self.current_field, schema_type.to_owned()));
         }
     }
 }
 
-impl<'de> MapAccess<'de> for Fields<'_> {
+impl<'de> MapAccess<'de> for StructFields<'_> {
     type Error = RecordError;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, RecordError> {
-        while let Some(field) = self.rest.next() {
-            self.current = field;
+        while let Some(field) = self.remaining.next() {
+            self.current_field = field;
             match field {
                 // k8s-openapi rejects a dummy `apiVersion` or `kind`, so record them as strings, as Kubernetes does.
-                "apiVersion" | "kind" if self.is_object => self.record_field("string"),
+                "apiVersion" | "kind" if self.is_resource => self.record_field("string"),
                 // Controllers write the status, and newer ones may add fields that these types lack.
-                "status" if self.is_object => self.record_field("any"),
+                "status" if self.is_resource => self.record_field("any"),
                 _ => return seed.deserialize(field.into_deserializer()).map(Some),
             }
         }
@@ -226,9 +227,9 @@ impl<'de> MapAccess<'de> for Fields<'_> {
     }
 
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, RecordError> {
-        let shape = RefCell::default();
-        let value = seed.deserialize(Recorder { types: self.types, shape: &shape, newtype: "" })?;
-        self.record_field(&shape.borrow());
+        let schema_type = RefCell::default();
+        let value = seed.deserialize(Recorder { types: self.types, schema_type: &schema_type, newtype: "" })?;
+        self.record_field(&schema_type.borrow());
         Ok(value)
     }
 }
