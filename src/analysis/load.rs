@@ -1,7 +1,7 @@
 //! Loads input files for analysis: classifies each file, parses it once, and runs discovery on the manifests.
 //!
-//! Lint, connectivity, survival and the diagram all start from [`load`]. `plan` and `post-render` feed a [`Finder`]
-//! themselves, because they must not keep every parsed document in memory.
+//! Lint, connectivity, survival and the diagram all start from [`load`]. `plan` and `post-render` use a [`Finder`]
+//! directly, to avoid keeping every parsed document in memory.
 
 use std::collections::BTreeSet;
 
@@ -35,7 +35,7 @@ pub(crate) enum InputItem {
     Patch,
     /// A file or document that is not valid YAML.
     Invalid(Diagnostics),
-    /// Valid YAML without a Kubernetes object, with its documents: values of `rmq` or of another chart.
+    /// A YAML file without Kubernetes objects, with its parsed documents: Helm values of `rmq` or of another chart.
     Values(SourceId, Vec<Node>),
     /// A file in [`LoadedInput::config_files`].
     ConfigFile,
@@ -69,7 +69,8 @@ pub(crate) fn discover(sources: &Sources, files: &[SourceId]) -> (Inventory, Vec
 }
 
 impl<'a> LoadedInput<'a> {
-    /// Returns the result that [`discover`] gives for the same files, or `None` if [`load`] classified any differently.
+    /// Returns the inventory and the parsed documents, so that the caller need not run [`discover`] on the same files.
+    /// Returns `None` if the input has items other than manifests and invalid YAML, because [`discover`] would differ.
     pub(crate) fn into_discovered(self) -> Option<(Inventory, Vec<Node>)> {
         let is_same = self.items.iter().all(|item| matches!(item, InputItem::Manifest(_) | InputItem::Invalid(_)));
         is_same.then_some((self.inventory, self.trees))
@@ -129,7 +130,7 @@ impl<'a> LoadedInput<'a> {
                     self.documents.push(document);
                     self.trees.push(tree);
                 }
-                // An invalid document cannot be redacted, so its errors show no excerpt.
+                // Secrets in an unparsable document cannot be redacted, so its errors show no source excerpt.
                 Err(errors) => {
                     self.items.push(InputItem::Invalid(errors.iter().map(|error| error.clone().secret()).collect()));
                 }

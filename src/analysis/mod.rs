@@ -1,7 +1,7 @@
 //! Read-only analysis of a cluster, from values or from third-party manifests.
 //!
-//! `load` parses the input files, and [`discovery`] finds the RocketMQ components in them. The other modules
-//! answer one question each.
+//! `load` parses the input files, and [`discovery`] finds the RocketMQ components in them. `lint`, `connectivity`,
+//! `plan` and `survival` are the analyses.
 
 pub(crate) mod connectivity;
 pub mod discovery;

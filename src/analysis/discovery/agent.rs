@@ -2,7 +2,8 @@
 
 use crate::cluster::naming::{AGENT_DIR, AGENT_JAR};
 
-/// Returns the file name of a path in the agent's directory, which gets a numeric suffix if its default path is taken.
+/// Returns the file name if `path` is in the agent's mount directory. That directory has a numeric suffix if the Pod
+/// already uses the default path.
 pub(crate) fn mounted_file_name(path: &str) -> Option<&str> {
     let (number, name) = path.strip_prefix(AGENT_DIR)?.split_once('/')?;
     number.chars().all(|ch| ch == '-' || ch.is_ascii_digit()).then_some(name)
@@ -17,6 +18,6 @@ pub(crate) fn jvm_option(argument: &str) -> Option<&str> {
 }
 
 /// Returns the agent's arguments, if a container's command and arguments start the agent.
-pub(crate) fn arguments<'a, I: Iterator<Item = &'a str>>(mut words: I) -> Option<I> {
-    (words.next()? == "bash" && mounted_file_name(words.next()?)? == "run.sh").then_some(words)
+pub(crate) fn arguments<'a, I: Iterator<Item = &'a str>>(mut command_line: I) -> Option<I> {
+    (command_line.next()? == "bash" && mounted_file_name(command_line.next()?)? == "run.sh").then_some(command_line)
 }

@@ -25,9 +25,9 @@ impl Autoscaler {
         let spec = node.get("spec")?;
         let target = spec.get("scaleTargetRef")?;
         let text = |key: &str| Some(target.get(key)?.as_str()?.to_owned());
-        let min_replicas = spec.get("minReplicas").and_then(|number| {
-            let Value::Int(count) = number.value else { return None };
-            Some(fact(u32::try_from(count).ok()?, &FieldPath::from(["spec", "minReplicas"]), number))
+        let min_replicas = spec.get("minReplicas").and_then(|field| {
+            let Value::Int(count) = field.value else { return None };
+            Some(fact(u32::try_from(count).ok()?, &FieldPath::from(["spec", "minReplicas"]), field))
         });
         let location = node.at(&FieldPath::from(["metadata", "name"])).and_then(|name| name.location);
         Some(Self { identity, target: (text("kind")?, text("name")?), min_replicas, location })
@@ -41,8 +41,8 @@ pub(super) fn apply_to_workloads<'a>(autoscalers: &[Autoscaler], workloads: impl
         targets.add(autoscaler.identity.namespace.as_deref(), &autoscaler.target.1, index);
     }
     for workload in workloads {
-        let named = targets.get(workload.identity.namespace.as_deref(), [workload.identity.name.clone()]);
-        let mut candidates = named.filter_map(|index| autoscalers.get(index));
+        let indexes = targets.get(workload.identity.namespace.as_deref(), [workload.identity.name.clone()]);
+        let mut candidates = indexes.filter_map(|index| autoscalers.get(index));
         let Some(autoscaler) = candidates.find(|autoscaler| autoscaler.target.0 == workload.identity.kind) else {
             continue;
         };

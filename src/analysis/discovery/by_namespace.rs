@@ -2,18 +2,20 @@
 
 use std::collections::BTreeMap;
 
-/// Sorted lists of indexes, by key and by Kubernetes namespace.
+/// Maps a key, such as an object name or a label, to the sorted indexes of matching objects, per namespace.
 ///
 /// Most keys occur once, or in one namespace only. Those cases allocate no list and no second map.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ByNamespace(BTreeMap<Box<str>, KeyIndexes>);
 
+/// The indexes that are stored under one key.
 #[derive(Clone, Debug)]
 struct KeyIndexes {
     all: IndexList,
     namespaces: NamespaceScope,
 }
 
+/// The namespaces of the objects that are indexed under one key.
 #[derive(Clone, Debug)]
 enum NamespaceScope {
     /// All indexes under the key have the same namespace, or none of them has a namespace.
@@ -24,15 +26,15 @@ enum NamespaceScope {
 #[derive(Clone, Debug, Default)]
 struct IndexesByNamespace {
     /// The indexes without a namespace, which match every namespace.
-    unnamed: Vec<usize>,
-    named: BTreeMap<String, Vec<usize>>,
+    unscoped: Vec<usize>,
+    scoped: BTreeMap<String, Vec<usize>>,
 }
 
 impl IndexesByNamespace {
     fn indexes_mut(&mut self, namespace: Option<&str>) -> &mut Vec<usize> {
         match namespace {
-            Some(namespace) => self.named.entry(namespace.to_owned()).or_default(),
-            None => &mut self.unnamed,
+            Some(namespace) => self.scoped.entry(namespace.to_owned()).or_default(),
+            None => &mut self.unscoped,
         }
     }
 }
@@ -75,11 +77,11 @@ impl ByNamespace {
             self.0.insert(key.into(), KeyIndexes { all: IndexList::One(index), namespaces });
             return;
         };
-        if let NamespaceScope::Same(same) = namespaces
-            && same.as_deref() != namespace
+        if let NamespaceScope::Same(common) = namespaces
+            && common.as_deref() != namespace
         {
             let mut mixed = IndexesByNamespace::default();
-            mixed.indexes_mut(same.as_deref()).extend(all.as_slice());
+            mixed.indexes_mut(common.as_deref()).extend(all.as_slice());
             *namespaces = NamespaceScope::Mixed(Box::new(mixed));
         }
         if let NamespaceScope::Mixed(mixed) = namespaces {
@@ -99,10 +101,10 @@ impl ByNamespace {
         for indexes in keys.into_iter().filter_map(|key| self.0.get(key.as_str())) {
             match (namespace, &indexes.namespaces) {
                 (Some(namespace), NamespaceScope::Mixed(mixed)) => {
-                    lists.push(mixed.unnamed.as_slice());
-                    lists.extend(mixed.named.get(namespace).map(Vec::as_slice));
+                    lists.push(mixed.unscoped.as_slice());
+                    lists.extend(mixed.scoped.get(namespace).map(Vec::as_slice));
                 }
-                (Some(namespace), NamespaceScope::Same(Some(same))) if namespace != &**same => {}
+                (Some(namespace), NamespaceScope::Same(Some(common))) if namespace != &**common => {}
                 _ => lists.push(indexes.all.as_slice()),
             }
         }

@@ -14,7 +14,7 @@ use crate::yaml::{Mapping, Node, from_base64};
 /// A `ConfigMap` that a RocketMQ component uses.
 #[derive(Clone, Debug)]
 pub struct ConfigMap {
-    /// The `ConfigMap`'s position in the input.
+    /// The document and path at which the input defines the `ConfigMap`.
     pub place: ObjectPath,
     /// The `ConfigMap`'s namespace and name.
     pub identity: Identity,
@@ -32,12 +32,12 @@ pub struct ConfigText {
     /// The content of the file.
     pub text: Fact<String>,
     /// The parsed text, cached because many rules read it.
-    content: OnceLock<ParsedConfig>,
+    content: OnceLock<ParsedContent>,
 }
 
 /// A parsed config file.
 #[derive(Clone, Debug)]
-enum ParsedConfig {
+enum ParsedContent {
     /// Java properties.
     Properties(Vec<Setting>),
     /// A JSON object.
@@ -71,7 +71,7 @@ static IMAGE_BROKER_CONF: LazyLock<ConfigText> = LazyLock::new(|| {
 });
 
 impl FileId {
-    /// The default `broker.conf` in the official images, which is in no `ConfigMap`.
+    /// The ID of the default `broker.conf` that official images ship. That file is in no `ConfigMap`.
     pub const SHIPPED: Self = Self { map: usize::MAX, entry: 0 };
 }
 
@@ -82,7 +82,7 @@ pub enum Config {
     None,
     /// One file for all Pods, or one file for each Pod ordinal.
     Files(Vec<FileId>),
-    /// The manifests do not determine the file. Holds the reason, worded to fit into a longer message.
+    /// The manifests do not determine the file. The message gives the reason as a clause for use in a diagnostic.
     Unknown(Message),
 }
 
@@ -169,7 +169,7 @@ impl ConfigMap {
     }
 
     /// Reads a `ConfigMap`.
-    pub fn new(place: ObjectPath, identity: Identity, node: &Node) -> Self {
+    pub fn new(object_path: ObjectPath, identity: Identity, node: &Node) -> Self {
         let entries = |field: &str| node.get(field).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
         let text = |field: &'static str, entry: &crate::yaml::Entry, value: String| {
             let location = entry.value.location;
@@ -185,7 +185,7 @@ impl ConfigMap {
         };
         let binary = |entry: &crate::yaml::Entry| Some((entry.key.clone(), entry.value.as_str()?.to_owned()));
         Self {
-            place,
+            place: object_path,
             identity,
             entries: entries("data")
                 .filter_map(from_data)
@@ -205,15 +205,15 @@ impl ConfigText {
         Self { key: key.to_owned(), text, content: OnceLock::new() }
     }
 
-    fn content(&self) -> &ParsedConfig {
+    fn content(&self) -> &ParsedContent {
         self.content.get_or_init(|| {
             let text = &self.text.value;
             if text.trim_start().starts_with('{') {
                 let describe =
                     |error: serde_json::Error| JsonError { line: error.line(), is_truncated: error.is_eof() };
-                ParsedConfig::Json(serde_json::from_str(text).map_err(describe))
+                ParsedContent::Json(serde_json::from_str(text).map_err(describe))
             } else {
-                ParsedConfig::Properties(properties::read(text))
+                ParsedContent::Properties(properties::read(text))
             }
         })
     }
@@ -221,27 +221,27 @@ impl ConfigText {
     /// Returns the entries of a properties file; empty for JSON.
     pub fn settings(&self) -> &[Setting] {
         match self.content() {
-            ParsedConfig::Properties(settings) => settings,
-            ParsedConfig::Json(_) => &[],
+            ParsedContent::Properties(settings) => settings,
+            ParsedContent::Json(_) => &[],
         }
     }
 
     /// Returns the syntax error of a file that starts like JSON.
     pub(crate) fn json_error(&self) -> Option<JsonError> {
-        if let ParsedConfig::Json(Err(error)) = self.content() { Some(*error) } else { None }
+        if let ParsedContent::Json(Err(error)) = self.content() { Some(*error) } else { None }
     }
 
     /// Returns true for a JSON file named `rmq-proxy.json`, RocketMQ's default name for the proxy config.
     pub(crate) fn is_proxy_json(&self) -> bool {
         let is_template = self.json_error().is_some() && self.text.contains("{{");
-        self.key.ends_with("rmq-proxy.json") && matches!(self.content(), ParsedConfig::Json(_)) && !is_template
+        self.key.ends_with("rmq-proxy.json") && matches!(self.content(), ParsedContent::Json(_)) && !is_template
     }
 
     /// Returns the keys, each once.
     pub(crate) fn keys(&self) -> BTreeSet<&str> {
         match self.content() {
-            ParsedConfig::Properties(settings) => settings.iter().map(|setting| setting.key.as_str()).collect(),
-            ParsedConfig::Json(node) => {
+            ParsedContent::Properties(settings) => settings.iter().map(|setting| setting.key.as_str()).collect(),
+            ParsedContent::Json(node) => {
                 let entries = node.iter().filter_map(Node::as_mapping).flat_map(Mapping::iter);
                 entries.map(|entry| entry.key.as_str()).collect()
             }
@@ -251,13 +251,13 @@ impl ConfigText {
     /// Returns the line number (from 1), the key and the value of each entry.
     pub fn lines(&self) -> Vec<(usize, String, String)> {
         let node = match self.content() {
-            ParsedConfig::Properties(settings) => {
+            ParsedContent::Properties(settings) => {
                 return settings
                     .iter()
                     .map(|setting| (setting.line, setting.key.clone(), setting.value.clone()))
                     .collect();
             }
-            ParsedConfig::Json(node) => node,
+            ParsedContent::Json(node) => node,
         };
         let mut first_lines = BTreeMap::new();
         for (index, line) in self.text.value.lines().enumerate() {
@@ -274,10 +274,10 @@ impl ConfigText {
     /// Returns the value of a key. The last entry wins, as in RocketMQ.
     fn get(&self, key: &str) -> Option<String> {
         match self.content() {
-            ParsedConfig::Properties(settings) => {
+            ParsedContent::Properties(settings) => {
                 settings.iter().rev().find(|setting| setting.key == key).map(|setting| setting.value.clone())
             }
-            ParsedConfig::Json(node) => node.as_ref().ok()?.get(key)?.scalar_to_string(),
+            ParsedContent::Json(node) => node.as_ref().ok()?.get(key)?.scalar_to_string(),
         }
     }
 
@@ -294,13 +294,13 @@ impl ConfigText {
                 keys.iter().filter(|key| identifying.contains(key)).map(|key| (*key).to_owned()).collect();
             (*role, matches)
         };
-        let best = IDENTIFYING_KEYS
+        let best_match = IDENTIFYING_KEYS
             .iter()
             .map(matches_for)
             .max_by_key(|(role, matches)| (matches.len(), std::cmp::Reverse(*role)))?;
         // RocketMQ's default proxy config has only this key.
-        if best.1.len() >= MIN_IDENTIFYING_KEYS || best.1 == ["rocketMQClusterName"] {
-            return Some(best);
+        if best_match.1.len() >= MIN_IDENTIFYING_KEYS || best_match.1 == ["rocketMQClusterName"] {
+            return Some(best_match);
         }
         (self.is_proxy_json() && !keys.is_empty()).then(|| (Role::Proxy, keys.into_iter().map(str::to_owned).collect()))
     }
@@ -325,7 +325,8 @@ impl Inventory {
         self.file(id)?.get(key)
     }
 
-    /// Returns the value of a config key that all Pods of a component share; `None` if it differs or is unknown.
+    /// Returns the value of a config key if it is the same for all Pods of a component; `None` if it differs or is
+    /// unknown.
     pub fn common_setting(&self, component: &DiscoveredComponent, key: &str) -> Option<String> {
         let Config::Files(files) = &component.config else { return None };
         let mut values = files.iter().map(|file| self.setting(*file, key));
@@ -341,8 +342,8 @@ mod tests {
 
     fn identify_config_role(text: &str) -> Option<(Role, usize)> {
         let fact = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
-        let identified = ConfigText::new("a", fact).identifying_keys()?;
-        Some((identified.0, identified.1.len()))
+        let role_and_keys = ConfigText::new("a", fact).identifying_keys()?;
+        Some((role_and_keys.0, role_and_keys.1.len()))
     }
 
     #[test]
@@ -362,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn binary_data_is_read_as_go_reads_it() {
+    fn base64_decoding_matches_go() {
         for (text, want) in [
             ("YWI9MQ==", Some(&b"ab=1"[..])),
             ("YWI9\nMTI=\n", Some(b"ab=12")),
@@ -376,7 +377,7 @@ mod tests {
     }
 
     #[test]
-    fn the_prefilter_passes_every_config_file() {
+    fn prefilter_accepts_any_two_identifying_keys() {
         for (role, keys) in IDENTIFYING_KEYS {
             for (index, first) in keys.iter().enumerate() {
                 for second in keys.iter().skip(index + 1) {

@@ -19,7 +19,7 @@ impl Entries {
         self.0.iter().rfind(|entry| entry.key.value == key)
     }
 
-    /// Returns every value of a key, because each Pod can have its own file.
+    /// Returns every value of a key. There can be several, because each Pod can have its own config file.
     pub(crate) fn values_of(&self, key: &'static str) -> impl Iterator<Item = &Fact<String>> {
         self.0.iter().filter(move |entry| entry.key.value == key).map(|entry| &entry.value)
     }
@@ -58,27 +58,28 @@ impl Deref for Entries {
 /// The keys that enable master election.
 pub(crate) const ELECTION_KEYS: [&str; 2] = ["enableControllerMode", "enableDLegerCommitLog"];
 
-/// Returns the distinct entries in the config files of a component. The files of its Pods are mostly identical.
+/// Returns the entries of all config files of a component, without the duplicates that per-Pod files have.
 ///
-/// Many charts mount a template that a startup script completes. Its entries count too, except those with placeholders.
+/// Many charts mount a config template that a startup script fills in. The template's entries are included, except
+/// those with placeholders.
 ///
 /// # Errors
 ///
-/// Returns the reason why the config file is unknown, worded to fit into a longer message.
+/// Returns the reason why the config file is unknown, as a clause for use in a diagnostic.
 pub(crate) fn config_entries(
     inventory: &Inventory,
     sources: &Sources,
     component: &DiscoveredComponent,
 ) -> Known<Entries> {
     let (files, is_template) = (component.likely_files(), matches!(component.config, Config::Unknown(_)));
-    if let (Config::Unknown(why), []) = (&component.config, files) {
-        return Err(why.clone());
+    if let (Config::Unknown(reason), []) = (&component.config, files) {
+        return Err(reason.clone());
     }
     let mut seen: BTreeSet<String> = BTreeSet::new();
     let has_placeholder = |value: &str| is_template && value.contains(['{', '$', '<', '%', '@']);
-    let all = files.iter().filter_map(|file| inventory.file(*file)).flat_map(|file| file_entries(sources, file));
+    let entries = files.iter().filter_map(|file| inventory.file(*file)).flat_map(|file| file_entries(sources, file));
     let distinct =
-        all.filter(|entry| !has_placeholder(&entry.value) && seen.insert(format!("{}={}", *entry.key, *entry.value)));
+        entries.filter(|entry| !has_placeholder(&entry.value) && seen.insert(format!("{}={}", *entry.key, *entry.value)));
     Ok(Entries(distinct.collect()))
 }
 
@@ -110,7 +111,7 @@ impl ConfigLocator {
         });
         let located =
             file.text.location.map(|text_location| line_locations(sources, text_location)).unwrap_or_default();
-        // YAML has line breaks besides `\n`, so the lines of the input may not match those of the text.
+        // YAML also treats characters other than `\n` as line breaks, so source lines may not match the config's lines.
         let is_aligned = file.text.lines().zip(&located).all(|(line, at)| sources.slice(*at) == Some(line.trim()));
         Self { text_location: file.text.location, lines: starts.zip(located).filter(|_| is_aligned).collect() }
     }

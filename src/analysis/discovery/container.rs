@@ -40,7 +40,7 @@ pub struct Container {
     pub home: Option<String>,
     /// True if RocketMQ appears to be installed in the same directory as in the official images.
     pub has_usual_layout: bool,
-    /// The container's working directory, if the manifest or the image determines it.
+    /// The container's working directory (`workingDir`, or the image's default); `None` if unknown.
     pub starts_in: Option<String>,
     /// True if the container runs RocketMQ Dashboard and the manifest shows that a login is required.
     pub asks_for_login: bool,
@@ -48,12 +48,13 @@ pub struct Container {
     pub memory: Memory,
     /// The `brokerName` from an environment variable, for images that generate their own config file.
     pub broker_name: Option<String>,
-    /// The `brokerId` and `brokerRole` from environment variables, for images and scripts that generate the config.
+    /// The `brokerId` and `brokerRole` that environment variables set, as key-value pairs. Images and scripts that
+    /// generate the config file read them.
     pub told: Vec<(&'static str, String)>,
     /// The evidence that the container belongs to RocketMQ.
     pub(super) evidence: Vec<Evidence>,
     /// The config file argument of each program, in order. A container without a known program has one entry.
-    pub(super) targets: Vec<ConfigArg>,
+    pub(super) config_args: Vec<ConfigArg>,
 }
 
 /// The config file that a program's arguments name.
@@ -61,14 +62,14 @@ pub struct Container {
 pub(super) enum ConfigArg {
     /// No config file.
     None,
-    /// Candidate pairs of `ConfigMap` name and key. [`POD_NAME_PLACEHOLDER`] in a key is a placeholder for the Pod name.
-    Keys(Vec<(String, String)>),
+    /// Candidate pairs of `ConfigMap` name and key. [`POD_NAME_PLACEHOLDER`] in a key represents the Pod name.
+    ConfigMapKeys(Vec<(String, String)>),
     /// The default `broker.conf` in the official image.
-    Shipped,
+    ImageDefault,
     /// An unknown file that may be generated from a mounted file. Holds the reason why it is unknown.
     Unknown(&'static str),
     /// An unknown file that is not generated from a mounted file. Holds the reason why it is unknown.
-    Elsewhere(&'static str),
+    UnknownUnmounted(&'static str),
     /// A path that does not exist in the official image.
     Missing(&'static str),
 }
@@ -76,10 +77,11 @@ pub(super) enum ConfigArg {
 const IN_IMAGE_REASON: &str = "it is a file of the image";
 const OTHER_VOLUME_REASON: &str = "it lies in a volume that is no ConfigMap, so it is made elsewhere";
 
-/// The Pod that a container belongs to.
+/// The Pod fields that are needed to read one of its containers.
 #[derive(Clone, Copy)]
 pub(super) struct PodContext<'a> {
     pub(super) volumes: &'a [Volume],
+    /// The name of the workload.
     pub(super) workload: &'a str,
     pub(super) spec: PodSpec<'a>,
 }
@@ -96,21 +98,21 @@ impl Container {
         let start = StartCommand::from_container(&node, |word| variables.expanded(word));
         let mounts = volume::mounts(&node, |text| variables.expanded(text));
         let ports = declared_ports(node, &path);
-        let installed = layout::install_directory(node, &mounts, image.as_deref());
-        let home = home::directory(home::run_as_user(node, pod.spec), image.as_deref(), installed.as_deref(), &mounts);
+        let install_dir = layout::install_directory(node, &mounts, image.as_deref());
+        let home = home::home_directory(home::run_as_user(node, pod.spec), image.as_deref(), install_dir.as_deref(), &mounts);
         let from_env = |key| variables.setting(key).filter(|value| !value.is_empty()).map(str::to_owned);
         let broker_name = from_env("brokerName");
-        let told = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, from_env(key)?))).collect();
-        let has_usual_layout = installed.is_some();
+        let env_settings = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, from_env(key)?))).collect();
+        let has_usual_layout = install_dir.is_some();
         // Setting `ROCKETMQ_HOME` in the manifest does not change the image's working directory.
         let image_default =
-            || installed.as_deref().or_else(|| variables.get("ROCKETMQ_HOME")).map(|home| format!("{home}/bin"));
+            || install_dir.as_deref().or_else(|| variables.get("ROCKETMQ_HOME")).map(|home| format!("{home}/bin"));
         let starts_in = node.get("workingDir").and_then(Node::as_str).map(str::to_owned).or_else(image_default);
         variables.preset("HOSTNAME", POD_NAME_PLACEHOLDER);
-        if let Some(installed) = installed {
-            variables.preset("ROCKETMQ_HOME", installed);
+        if let Some(install_dir) = install_dir {
+            variables.preset("ROCKETMQ_HOME", install_dir);
         }
-        let (evidence, targets, memory) = (Vec::new(), Vec::new(), Memory::default());
+        let (evidence, config_args, memory) = (Vec::new(), Vec::new(), Memory::default());
         let mut container = Self {
             name,
             has_usual_layout,
@@ -127,18 +129,18 @@ impl Container {
             asks_for_login: false,
             memory,
             broker_name,
-            told,
+            told: env_settings,
             evidence,
-            targets,
+            config_args,
         };
         container.evidence = evidence::collect_from_container(&container, node, pod);
         if container.image.as_ref().is_some_and(|image| image.is_official()) {
             container.start.apply_entrypoint();
         }
-        let target = |program: &Program| container.resolve_config_arg(program, &variables, pod.volumes);
-        let targets: Vec<ConfigArg> = container.start.programs.iter().map(target).collect();
-        container.targets = if targets.is_empty() { vec![container.fallback_config_arg()] } else { targets };
-        if container.targets.contains(&ConfigArg::Unknown(OTHER_VOLUME_REASON)) {
+        let config_arg = |program: &Program| container.resolve_config_arg(program, &variables, pod.volumes);
+        let config_args: Vec<ConfigArg> = container.start.programs.iter().map(config_arg).collect();
+        container.config_args = if config_args.is_empty() { vec![container.fallback_config_arg()] } else { config_args };
+        if container.config_args.contains(&ConfigArg::Unknown(OTHER_VOLUME_REASON)) {
             container.init_mounts =
                 pod.spec.init_containers().flat_map(|init| volume::mounts(&init, str::to_owned)).collect();
         }
@@ -185,19 +187,19 @@ impl Container {
         self.has_usual_layout || self.image.as_ref().is_some_and(|image| image.reference.starts_with(OPERATOR_IMAGE))
     }
 
-    /// Returns true if a program's arguments name a config file that does not exist.
+    /// Returns true if a program's `-c` or `-pc` option names a config file that does not exist.
     pub(super) fn lacks_config_file(&self) -> bool {
-        self.targets.iter().any(|target| matches!(target, ConfigArg::Missing(_)))
+        self.config_args.iter().any(|arg| matches!(arg, ConfigArg::Missing(_)))
     }
 
-    /// Returns true if the container may belong to RocketMQ. This is decided before the config files are known.
+    /// Returns true if the container has enough evidence to be a RocketMQ candidate before `ConfigMaps` are read.
     pub(super) fn may_be_rocketmq(&self, volumes: &[Volume]) -> bool {
-        let is_map = |mount: &Mount| {
+        let is_config_map_mount = |mount: &Mount| {
             let volume = volumes.iter().find(|volume| volume.name == mount.volume);
             volume.is_some_and(|volume| matches!(volume.source, volume::VolumeSource::ConfigMaps(_)))
         };
         let has_stronger_evidence = self.evidence.iter().any(|evidence| evidence.weight > Weight::Weak);
-        has_stronger_evidence || (!self.evidence.is_empty() && self.mounts.iter().any(is_map))
+        has_stronger_evidence || (!self.evidence.is_empty() && self.mounts.iter().any(is_config_map_mount))
     }
 
     /// Returns true if the image is official and does not contain this path.
@@ -229,41 +231,42 @@ impl Container {
                 _ => ConfigArg::None,
             };
         };
-        let in_shell = self.start.line.as_ref().map_or(Some(argument.to_owned()), |_| variables.in_shell(argument));
-        let Some(path) = in_shell else {
+        let expanded_path = self.start.line.as_ref().map_or(Some(argument.to_owned()), |_| variables.in_shell(argument));
+        let Some(path) = expanded_path else {
             return ConfigArg::Unknown("its path is put together by a shell");
         };
-        let is_prepared =
+        let may_be_generated =
             self.start.line.as_ref().is_some_and(|line| shell::may_write_config(&line.text, &program.range));
-        let unknown = |why, can_be_mounted: bool| {
-            if can_be_mounted { ConfigArg::Unknown(why) } else { ConfigArg::Elsewhere(why) }
+        let unknown = |reason, can_be_mounted: bool| {
+            if can_be_mounted { ConfigArg::Unknown(reason) } else { ConfigArg::UnknownUnmounted(reason) }
         };
         let Some(path) = volume::absolute(&path, self.working_directory(program).as_deref()) else {
             let can_be_mounted =
-                is_prepared || self.mounts.iter().any(|mount| layout::may_match_mount(&mount.path, &path));
+                may_be_generated || self.mounts.iter().any(|mount| layout::may_match_mount(&mount.path, &path));
             let is_default_file =
                 self.is_official_or_mirror() && program.role == Role::Broker && path.ends_with("conf/broker.conf");
             return if is_default_file && !can_be_mounted {
-                ConfigArg::Shipped
+                ConfigArg::ImageDefault
             } else {
                 unknown("its path depends on the working directory", can_be_mounted)
             };
         };
-        // `rmq` merges Secrets into a copy of the config file. The original is in the ConfigMap, under the same name.
+        // `rmq` merges Secrets into a copy of the config file. Map the copy's path back to the
+        // original file in the ConfigMap.
         let path = path.strip_prefix(MERGED_CONFIG_DIR).map_or(path.clone(), |file| format!("{CONFIG_DIR}{file}"));
         match volume::file_at(volumes, &self.mounts, &path) {
             FileSource::ConfigMaps(maps, file) => {
                 let keys = maps.iter().filter_map(|map| Some((map.name.clone(), map.key(&file)?.to_owned())));
-                ConfigArg::Keys(keys.collect())
+                ConfigArg::ConfigMapKeys(keys.collect())
             }
             FileSource::Volume(_) => ConfigArg::Unknown(OTHER_VOLUME_REASON),
             FileSource::Image
-                if program.role == Role::Broker && !is_prepared && layout::is_default_broker_conf(&path) =>
+                if program.role == Role::Broker && !may_be_generated && layout::is_default_broker_conf(&path) =>
             {
-                ConfigArg::Shipped
+                ConfigArg::ImageDefault
             }
-            FileSource::Image if !is_prepared && self.image_lacks_path(&path) => ConfigArg::Missing(IN_IMAGE_REASON),
-            FileSource::Image => unknown(IN_IMAGE_REASON, is_prepared),
+            FileSource::Image if !may_be_generated && self.image_lacks_path(&path) => ConfigArg::Missing(IN_IMAGE_REASON),
+            FileSource::Image => unknown(IN_IMAGE_REASON, may_be_generated),
         }
     }
 }
@@ -297,6 +300,6 @@ fn enables_dashboard_login(environment: &Environment) -> bool {
 
 /// Spring accepts both `rocketmq.config.loginRequired` and `ROCKETMQ_CONFIG_LOGINREQUIRED`.
 fn is_login_option(name: &str) -> bool {
-    let letters: String = name.chars().filter(char::is_ascii_alphabetic).collect();
-    letters.eq_ignore_ascii_case("rocketmqconfigloginrequired")
+    let normalized: String = name.chars().filter(char::is_ascii_alphabetic).collect();
+    normalized.eq_ignore_ascii_case("rocketmqconfigloginrequired")
 }

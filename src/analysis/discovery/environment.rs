@@ -11,14 +11,15 @@ use crate::yaml::{FieldPath, Node};
 /// The `command`, `args` and environment variables of a container, each with its location.
 #[derive(Clone, Debug, Default)]
 pub struct Environment {
-    /// The items of the container's `command`, followed by the items of its `args`.
+    /// The container's command line: the items of `command`, followed by the items of `args`.
     pub words: Vec<Fact<String>>,
     /// The container's environment variables. If a name is duplicated, the later definition wins.
     pub variables: Vec<Variable>,
-    /// True if the container may have more variables: from a Secret, or from a `ConfigMap` that is not in the input.
+    /// True if `variables` may be incomplete, because `envFrom` has a Secret, a prefix, or a `ConfigMap` that is not in
+    /// the input.
     pub has_more: bool,
     /// The `ConfigMaps` in `envFrom`.
-    maps: Vec<String>,
+    env_from_maps: Vec<String>,
 }
 
 /// An environment variable of a container.
@@ -31,7 +32,7 @@ pub struct Variable {
     /// The location of the variable's definition.
     pub location: Option<Location>,
     /// The `ConfigMap` name and key in the variable's `configMapKeyRef`.
-    reference: Option<(String, String)>,
+    key_ref: Option<(String, String)>,
 }
 
 /// The variables whose options reach the JVM in official images, in the order in which they are passed.
@@ -54,42 +55,42 @@ impl Environment {
                 name: entry.get("name")?.scalar_to_string()?,
                 value: entry.get("value").and_then(|value| text(format!("{path}.env[{index}].value"), value)),
                 location: entry.location,
-                reference: source.and_then(|source| {
+                key_ref: source.and_then(|source| {
                     source.get("name")?.scalar_to_string().zip(source.get("key")?.scalar_to_string())
                 }),
             })
         };
         let sources = node.items("envFrom");
         let unprefixed = sources.iter().filter(|source| source.get("prefix").is_none());
-        let maps: Vec<String> =
+        let env_from_maps: Vec<String> =
             unprefixed.filter_map(|source| source.get("configMapRef")?.get("name")?.scalar_to_string()).collect();
         Self {
             words: words.collect(),
             variables: node.env().iter().enumerate().filter_map(variable).collect(),
-            has_more: maps.len() < sources.len(),
-            maps,
+            has_more: env_from_maps.len() < sources.len(),
+            env_from_maps,
         }
     }
 
     /// Returns the names of the `ConfigMaps` that the container reads environment variables from.
     pub(super) fn config_maps(&self) -> impl Iterator<Item = &String> {
-        self.maps.iter().chain(self.variables.iter().filter_map(|variable| Some(&variable.reference.as_ref()?.0)))
+        self.env_from_maps.iter().chain(self.variables.iter().filter_map(|variable| Some(&variable.key_ref.as_ref()?.0)))
     }
 
     /// Resolves the values that come from `ConfigMaps`.
     pub(super) fn resolve_config_maps(&mut self, workload: &Workload, files: &ConfigFileIndex<'_>) {
         for variable in &mut self.variables {
-            let Some((map, key)) = &variable.reference else { continue };
+            let Some((map, key)) = &variable.key_ref else { continue };
             let text = files.config_map(workload, map).and_then(|map| map.entries.iter().find(|text| text.key == *key));
             variable.value = text.map(|text| text.text.clone());
         }
-        let maps: Vec<_> = self.maps.iter().filter_map(|name| files.config_map(workload, name)).collect();
-        self.has_more |= maps.len() < self.maps.len();
-        let from_maps = maps.iter().flat_map(|map| &map.entries).map(|text| Variable {
+        let env_from_maps: Vec<_> = self.env_from_maps.iter().filter_map(|name| files.config_map(workload, name)).collect();
+        self.has_more |= env_from_maps.len() < self.env_from_maps.len();
+        let from_maps = env_from_maps.iter().flat_map(|map| &map.entries).map(|text| Variable {
             name: text.key.clone(),
             value: Some(text.text.clone()),
             location: text.text.location,
-            reference: None,
+            key_ref: None,
         });
         self.variables.splice(..0, from_maps);
     }
@@ -105,8 +106,8 @@ impl Environment {
     }
 
     /// Returns true if an argument or a variable value contains one of these strings.
-    pub fn mentions(&self, words: &[&str]) -> bool {
-        self.texts().any(|text| words.iter().any(|word| text.contains(word)))
+    pub fn mentions(&self, needles: &[&str]) -> bool {
+        self.texts().any(|text| needles.iter().any(|needle| text.contains(needle)))
     }
 
     /// Returns true if an argument or a variable value refers to this variable.
@@ -116,8 +117,8 @@ impl Environment {
 
     /// Returns the strings that may contain JVM options. For official images, only variables that reach the JVM count.
     pub(super) fn java_options(&self, image: Option<&Image>) -> impl Iterator<Item = &Fact<String>> {
-        let is_any = !image.is_some_and(Image::is_official);
-        self.option_strings(move |name| is_any || JVM_OPTION_VARIABLES.contains(&name))
+        let is_custom_image = !image.is_some_and(Image::is_official);
+        self.option_strings(move |name| is_custom_image || JVM_OPTION_VARIABLES.contains(&name))
     }
 
     /// Returns the arguments and variable values whose JVM heap options take effect.
@@ -134,15 +135,16 @@ impl Environment {
         })
     }
 
-    /// Returns the values of the variables that `is_read` selects or the command refers to, followed by the arguments.
+    /// Returns the strings that can hold JVM options: the values of variables that satisfy `reaches_jvm` or that the
+    /// command line refers to, followed by the command line.
     ///
     /// Later strings override earlier ones.
-    fn option_strings(&self, is_read: impl Fn(&str) -> bool) -> impl Iterator<Item = &Fact<String>> {
+    fn option_strings(&self, reaches_jvm: impl Fn(&str) -> bool) -> impl Iterator<Item = &Fact<String>> {
         let is_referenced = |name: &str| self.words.iter().any(|word| refers_to(word, name));
-        let read =
-            self.variables.iter().filter(move |variable| is_read(&variable.name) || is_referenced(&variable.name));
+        let selected =
+            self.variables.iter().filter(move |variable| reaches_jvm(&variable.name) || is_referenced(&variable.name));
         let (last, others): (Vec<&Variable>, Vec<&Variable>) =
-            read.partition(|variable| variable.name == "JAVA_OPT_EXT");
+            selected.partition(|variable| variable.name == "JAVA_OPT_EXT");
         others.into_iter().chain(last).filter_map(|variable| variable.value.as_ref()).chain(&self.words)
     }
 }

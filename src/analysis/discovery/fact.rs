@@ -3,7 +3,7 @@
 use crate::cluster::Fact;
 use crate::yaml::{FieldPath, Node};
 
-/// Returns a value that was read from `node`, which is at the path `field`.
+/// Wraps `value` in a [`Fact`] with the field path and the source location of `node`.
 pub(super) fn fact<T>(value: T, field: &FieldPath, node: &Node) -> Fact<T> {
     Fact { value, field: field.to_string(), location: node.location, section: None }
 }

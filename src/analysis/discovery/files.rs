@@ -16,25 +16,27 @@ pub(super) type CandidateFile = (Role, FileId, Vec<String>);
 /// An index of `ConfigMaps` by name, with the config files in them.
 pub(super) struct ConfigFileIndex<'a> {
     pub(super) maps: &'a [ConfigMap],
-    pub(super) names: ByNamespace,
+    pub(super) maps_by_name: ByNamespace,
     /// The index of each `ConfigMap` entry, keyed by `<ConfigMap index>/<entry key>`.
     keys: ByNamespace,
+    /// For each `ConfigMap`, the entries that look like RocketMQ config files.
     candidates: Vec<Vec<CandidateFile>>,
     /// The config files found for the previous container, cached because workloads often share a large `ConfigMap`.
-    cache: RefCell<CachedMounts>,
+    cache: RefCell<MountCache>,
 }
 
 /// The namespace and name of a `ConfigMap`, with the keys that a mount exposes; `None` for all keys.
 type MountedKeys = (Option<String>, String, Option<Vec<String>>);
 
-/// The mounts of a container, with the indexes of its config files in [`ConfigFileIndex::candidates`].
-type CachedMounts = (Vec<MountedKeys>, Vec<(usize, usize)>);
+/// The `ConfigMap` mounts of one container, and the indexes in [`ConfigFileIndex::candidates`] of the files that they
+/// expose.
+type MountCache = (Vec<MountedKeys>, Vec<(usize, usize)>);
 
 impl<'a> ConfigFileIndex<'a> {
     pub(super) fn new(maps: &'a [ConfigMap]) -> Self {
-        let (mut names, mut keys) = (ByNamespace::default(), ByNamespace::default());
+        let (mut maps_by_name, mut keys) = (ByNamespace::default(), ByNamespace::default());
         for (index, map) in maps.iter().enumerate() {
-            names.add(map.identity.namespace.as_deref(), &map.identity.name, index);
+            maps_by_name.add(map.identity.namespace.as_deref(), &map.identity.name, index);
             for (entry, text) in map.entries.iter().enumerate() {
                 keys.add(None, &format!("{index}/{}", text.key), entry);
             }
@@ -48,7 +50,7 @@ impl<'a> ConfigFileIndex<'a> {
         };
         Self {
             maps,
-            names,
+            maps_by_name,
             keys,
             candidates: maps.iter().enumerate().map(candidates).collect(),
             cache: RefCell::default(),
@@ -73,10 +75,10 @@ impl<'a> ConfigFileIndex<'a> {
     }
 
     /// Returns the config files that these mounts expose, as sorted indexes into `candidates`.
-    fn exposed_config_files(&self, mounted: &[MountedKeys]) -> Vec<(usize, usize)> {
+    fn exposed_config_files(&self, mounts: &[MountedKeys]) -> Vec<(usize, usize)> {
         let mut files = BTreeSet::new();
-        for (namespace, name, keys) in mounted {
-            if let Some(map) = self.names.get(namespace.as_deref(), [name.clone()]).max_index() {
+        for (namespace, name, keys) in mounts {
+            if let Some(map) = self.maps_by_name.get(namespace.as_deref(), [name.clone()]).max_index() {
                 let is_visible = |entry: usize| {
                     let key = self.maps.get(map).and_then(|map| map.entries.get(entry)).map(|text| &text.key);
                     keys.as_ref().is_none_or(|keys| key.is_some_and(|key| keys.contains(key)))
@@ -92,25 +94,26 @@ impl<'a> ConfigFileIndex<'a> {
 
     /// Returns the `ConfigMap` with this name in the workload's namespace. If it is duplicated, the last one wins.
     pub(super) fn config_map(&self, workload: &Workload, name: &str) -> Option<&'a ConfigMap> {
-        self.maps.get(self.names.get(workload.identity.namespace.as_deref(), [name.to_owned()]).max_index()?)
+        self.maps.get(self.maps_by_name.get(workload.identity.namespace.as_deref(), [name.to_owned()]).max_index()?)
     }
 
+    /// Finds the entry `key` of the `ConfigMap` `name` in the workload's namespace.
     pub(super) fn find_file(&self, workload: &Workload, name: &str, key: &str) -> Option<FileId> {
         // Of two objects with the same name, the API server keeps the last.
-        let map = self.names.get(workload.identity.namespace.as_deref(), [name.to_owned()]).max_index()?;
+        let map = self.maps_by_name.get(workload.identity.namespace.as_deref(), [name.to_owned()]).max_index()?;
         let entry = self.keys.get(None, [format!("{map}/{key}")]).next()?;
         Some(FileId { map, entry })
     }
 
     /// Resolves a program's config file argument to the files that the Pods of a workload read.
-    pub(super) fn resolve(&self, target: &ConfigArg, workload: &Workload) -> Config {
-        let keys = match target {
+    pub(super) fn resolve(&self, config_arg: &ConfigArg, workload: &Workload) -> Config {
+        let keys = match config_arg {
             ConfigArg::None => return Config::None,
-            ConfigArg::Shipped => return Config::Files(vec![FileId::SHIPPED]),
-            ConfigArg::Unknown(why) | ConfigArg::Elsewhere(why) | ConfigArg::Missing(why) => {
-                return Config::Unknown((*why).into());
+            ConfigArg::ImageDefault => return Config::Files(vec![FileId::SHIPPED]),
+            ConfigArg::Unknown(reason) | ConfigArg::UnknownUnmounted(reason) | ConfigArg::Missing(reason) => {
+                return Config::Unknown((*reason).into());
             }
-            ConfigArg::Keys(keys) => keys,
+            ConfigArg::ConfigMapKeys(keys) => keys,
         };
         let is_per_pod = keys.iter().any(|(_, key)| key.contains(POD_NAME_PLACEHOLDER));
         if is_per_pod && !workload.is_stateful() {
@@ -122,7 +125,7 @@ impl<'a> ConfigFileIndex<'a> {
             keys.iter().find_map(|(map, key)| self.find_file(workload, map, &for_pod(key)))
         };
         let missing = || {
-            let exists = |(name, _): &&(String, String)| self.names.count(name) > 0;
+            let exists = |(name, _): &&(String, String)| self.maps_by_name.count(name) > 0;
             let names: Vec<&str> = keys.iter().map(|(map, _)| map.as_str()).collect();
             Config::Unknown(match keys.iter().find(exists) {
                 Some((map, key)) => {

@@ -18,41 +18,42 @@ const SHARED_BROKER_ID_REASON: &str =
 pub struct SplitGroup<'a> {
     /// The workloads, in input order.
     pub workloads: Vec<&'a Workload>,
-    /// False if the workloads' `brokerName` is unknown, so they may or may not form one group.
+    /// True if all workloads have the same known `brokerName`. If false, their names are unknown and the grouping is a
+    /// guess.
     pub is_sure: bool,
 }
 
 /// How the Pods of a broker workload map to broker groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Membership {
-    /// All Pods are in the group with this name.
+    /// All Pods belong to one broker group, which the string identifies.
     Together(String),
-    /// Each Pod has its own group name. `None` means that the name defaults to the Pod name.
+    /// Each Pod has its own `brokerName`, listed by ordinal. `None` means that the name defaults to the Pod name.
     Each(Vec<Option<String>>),
-    /// The groups are unknown. Holds the reason, worded to fit into a longer message.
+    /// The groups are unknown. The message gives the reason as a clause for use in a diagnostic.
     Unknown(Message),
 }
 
 impl Inventory {
     /// Returns the groups that the Pods of a broker belong to.
     pub fn membership(&self, broker: &DiscoveredComponent, workload: &Workload) -> Membership {
-        if self.is_whole_raft_group(broker, workload) {
+        if self.is_complete_raft_group(broker, workload) {
             return Membership::Together(workload.identity.key());
         }
-        let unnamed = || (0..workload.pods()).map(|_| None).collect();
+        let default_names = || (0..workload.pods()).map(|_| None).collect();
         let name = |file: &FileId| {
             let name = self.setting(*file, "brokerName").filter(|name| !name.trim().is_empty())?;
             Some(format!("{:?} {name}", self.setting(*file, "brokerClusterName")))
         };
         match &broker.config {
-            Config::None => Membership::Each(unnamed()),
+            Config::None => Membership::Each(default_names()),
             Config::Files(files) => match files.as_slice() {
-                [file] => name(file).map_or_else(|| Membership::Each(unnamed()), Membership::Together),
+                [file] => name(file).map_or_else(|| Membership::Each(default_names()), Membership::Together),
                 files => Membership::Each(files.iter().map(name).collect()),
             },
-            Config::Unknown(why) => match self.infer_broker_name(broker) {
+            Config::Unknown(reason) => match self.infer_broker_name(broker) {
                 Some(name) => Membership::Together(name),
-                None => Membership::Unknown(msg!("the config file with `brokerName` is not known: {}", why)),
+                None => Membership::Unknown(msg!("the config file with `brokerName` is not known: {}", reason)),
             },
         }
     }
@@ -65,9 +66,9 @@ impl Inventory {
         if container.broker_name.is_some() {
             return container.broker_name.clone().filter(is_literal);
         }
-        let is_written = container.start.line.as_ref().is_some_and(|line| line.text.contains("brokerName"));
+        let is_set_by_script = container.start.line.as_ref().is_some_and(|line| line.text.contains("brokerName"));
         let mut names = broker.templates().iter().filter_map(|file| self.setting(*file, "brokerName"));
-        let name = names.next().filter(|_| !is_written && names.next().is_none())?;
+        let name = names.next().filter(|_| !is_set_by_script && names.next().is_none())?;
         Some(name).filter(is_literal)
     }
 
@@ -102,7 +103,7 @@ impl Inventory {
             .components_of(workload)
             .find(|component| component.role == Role::Broker)
             .ok_or("it runs no brokers")?;
-        if self.is_whole_raft_group(broker, workload) {
+        if self.is_complete_raft_group(broker, workload) {
             return Ok(vec![workload]);
         }
         Ok(self.group_workloads(workload, self.broker_group_key(broker)?))
@@ -112,7 +113,7 @@ impl Inventory {
     pub(super) fn broker_group_key(&self, broker: &DiscoveredComponent) -> Result<String, Message> {
         match &broker.config {
             Config::None => Err("no config file sets `brokerName`, so that each Pod is a group of its own".into()),
-            Config::Unknown(why) => Err(msg!("the config file with `brokerName` is not known: {}", why)),
+            Config::Unknown(reason) => Err(msg!("the config file with `brokerName` is not known: {}", reason)),
             Config::Files(files) => match self.common_setting(broker, "brokerName") {
                 Some(_) if self.pods_share_broker_id(broker, files) => Err(SHARED_BROKER_ID_REASON.into()),
                 Some(name) => Ok(format!("{:?} {name}", self.common_setting(broker, "brokerClusterName"))),
@@ -121,7 +122,7 @@ impl Inventory {
         }
     }
 
-    /// Several Pods that share one config file have the same broker identity, unless they elect their master.
+    /// Returns true if several Pods read one config file and elect no master, so they all have the same `brokerId`.
     fn pods_share_broker_id(&self, broker: &DiscoveredComponent, files: &[FileId]) -> bool {
         let is_elected =
             ELECTION_KEYS.iter().any(|key| self.common_setting(broker, key).is_some_and(|flag| is_true(&flag)));
@@ -132,7 +133,7 @@ impl Inventory {
     pub fn has_duplicate_identity(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
         let Config::Files(files) = &broker.config else { return false };
         let Some(start) = broker.container.as_ref().map(|container| &container.start) else { return false };
-        // A script can choose between files, or write into one.
+        // A start script can give each Pod its own identity, by choosing a config file or by editing one.
         let line = start.line.as_ref().map_or("", |line| &line.text);
         let is_same_start =
             start.programs.len() == 1 && !["brokerId", "brokerName"].iter().any(|key| line.contains(key));
@@ -145,26 +146,26 @@ impl Inventory {
     /// Returns the broker groups that span several of the matching workloads. A workload can appear in several groups.
     ///
     /// Workloads with an unknown `brokerName` are combined, because they may belong to one group.
-    pub fn split_groups(&self, matches: impl Fn(&Workload) -> bool) -> Vec<SplitGroup<'_>> {
+    pub fn split_groups(&self, predicate: impl Fn(&Workload) -> bool) -> Vec<SplitGroup<'_>> {
         let mut groups: BTreeMap<GroupKey, Vec<&Workload>> = BTreeMap::new();
         for component in self.parts.iter().filter(|component| self.runs_broker(component)) {
-            let Some(workload) = self.workload(component).filter(|workload| matches(workload)) else { continue };
+            let Some(workload) = self.workload(component).filter(|workload| predicate(workload)) else { continue };
             let namespace = workload.identity.namespace.clone();
             for name in self.broker_names(component, workload) {
                 groups.entry((namespace.clone(), name)).or_default().push(workload);
             }
         }
-        let spread = groups.into_iter().map(|((_, name), mut workloads)| {
+        let split = groups.into_iter().map(|((_, name), mut workloads)| {
             let mut seen = BTreeSet::new();
             workloads.retain(|workload| seen.insert(workload.identity.key()));
             SplitGroup { workloads, is_sure: name.is_some() }
         });
-        spread.filter(|group| group.workloads.len() > 1).collect()
+        split.filter(|group| group.workloads.len() > 1).collect()
     }
 
     /// Returns the `brokerName` of each config file, with `None` for an unknown name.
     fn broker_names(&self, broker: &DiscoveredComponent, workload: &Workload) -> Vec<Option<String>> {
-        if self.is_whole_raft_group(broker, workload) {
+        if self.is_complete_raft_group(broker, workload) {
             return Vec::new();
         }
         match &broker.config {
@@ -180,7 +181,7 @@ impl Inventory {
     /// Returns true if `dLegerPeers` has as many entries as the workload has Pods, so that the Pods are the Raft group.
     ///
     /// This also applies to a config template that a startup script completes.
-    fn is_whole_raft_group(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
+    fn is_complete_raft_group(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
         let files = broker.likely_files();
         let peers = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| peers.split(';').count());
         let mut counts = files.iter().map(peers);

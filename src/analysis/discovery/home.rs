@@ -21,22 +21,22 @@ pub(super) fn run_as_user(container: Container<'_>, pod: PodSpec<'_>) -> Option<
     uid(container.security_context("runAsUser")).or_else(|| uid(pod.security_context("runAsUser")))
 }
 
-/// Returns the home directory of a user in an image. `installed` is the directory of the RocketMQ installation.
-pub(super) fn directory(
-    user: Option<i64>,
+/// Returns the home directory of a user in an image. `install_dir` is the directory of the RocketMQ installation.
+pub(super) fn home_directory(
+    uid: Option<i64>,
     image: Option<&Image>,
-    installed: Option<&str>,
+    install_dir: Option<&str>,
     mounts: &[Mount],
 ) -> Option<String> {
     let is_official = image.is_some_and(Image::is_official);
-    let home = match user {
+    let home = match uid {
         Some(0) => ROOT_HOME,
         None | Some(IMAGE_UID) if is_official => IMAGE_HOME,
         // The JVM sets `user.home` to `?` for a UID that is not in `/etc/passwd`. That path matches no volume mount.
         Some(_) if is_official => "?",
         // The default user of another image is inferred from the mounts, or from the layout of an official image.
         None if mounts.iter().any(|mount| Path::new(&mount.path).starts_with(ROOT_HOME)) => ROOT_HOME,
-        None if installed.is_some_and(layout::is_in_install_directory) => IMAGE_HOME,
+        None if install_dir.is_some_and(layout::is_in_install_directory) => IMAGE_HOME,
         _ => return None,
     };
     Some(home.to_owned())

@@ -31,18 +31,21 @@ pub(super) struct InventoryIndex {
     budget_names: ByNamespace,
     config_maps: ByNamespace,
     /// Workloads by the `ConfigMaps` that they mount.
-    mounting: ByNamespace,
+    workloads_by_config_map: ByNamespace,
     /// Components by the config files that they read.
     readers: ByNamespace,
     /// Components by the config files that they mount.
-    mounted_by: ByNamespace,
+    components_by_mounted_file: ByNamespace,
     /// For each workload, the workloads and Pods that its `spec.selector` matches.
-    counted: Vec<SelectorMatches>,
+    selector_matches: Vec<SelectedPodIndexes>,
 }
 
+/// The cached form of [`SelectedPods`], with indexes into `Inventory::workloads` instead of references.
 #[derive(Clone, Copy, Debug, Default)]
-struct SelectorMatches {
+struct SelectedPodIndexes {
+    /// The first matching workload.
     first: Option<usize>,
+    /// The first matching workload that has a different `spec.selector`.
     other: Option<usize>,
     pods: u32,
 }
@@ -58,7 +61,8 @@ pub struct SelectedPods<'a> {
     pub pods: u32,
 }
 
-/// The index key for selectors without labels. Every workload is indexed under it, as such selectors can match any.
+/// The index key for selectors without labels. Such a selector can match any workload, so every workload is indexed
+/// under this key.
 const MATCH_ALL_KEY: &str = "";
 
 fn label_key(key: &str, value: &str) -> String {
@@ -78,7 +82,7 @@ fn lookup_keys(workload: &Workload) -> Vec<String> {
 
 impl InventoryIndex {
     fn new<'a>(inventory: &'a Inventory) -> Self {
-        let mut index = Self { mounting: index_by_mounted_map(inventory.workloads.iter()), ..Self::default() };
+        let mut index = Self { workloads_by_config_map: index_by_mounted_map(inventory.workloads.iter()), ..Self::default() };
         for (position, workload) in inventory.workloads.iter().enumerate() {
             for key in lookup_keys(workload) {
                 index.workloads.add(namespace_of(&workload.identity), &key, position);
@@ -105,13 +109,13 @@ impl InventoryIndex {
         let mut cache = BTreeMap::new();
         let count = |workload: &'a Workload| {
             let Workload { selector: Some(selector), identity, .. } = workload else {
-                return SelectorMatches::default();
+                return SelectedPodIndexes::default();
             };
             *cache
                 .entry((namespace_of(identity), selector))
                 .or_insert_with(|| index.count_selected_pods(inventory, workload, selector))
         };
-        index.counted = inventory.workloads.iter().map(count).collect();
+        index.selector_matches = inventory.workloads.iter().map(count).collect();
         index
     }
 
@@ -141,27 +145,28 @@ impl InventoryIndex {
         }
     }
 
+    /// Indexes a component by the config files that it reads and mounts, and a broker also by its group.
     fn add_component(
         &mut self,
         inventory: &Inventory,
         position: usize,
         component: &DiscoveredComponent,
-        seen: &mut BTreeSet<String>,
+        seen_group_members: &mut BTreeSet<String>,
     ) {
         for file in component.files() {
             self.readers.add(None, &file_key(*file), position);
         }
-        // Many components can mount the same files. Queries need only the first such component.
-        let before = position.checked_sub(1).and_then(|before| inventory.parts.get(before));
-        let is_same_as_previous = before.is_some_and(|before| before.mounted == component.mounted);
+        // Many components can mount the same files. Only the first is ever looked up, so skip consecutive repeats.
+        let previous = position.checked_sub(1).and_then(|previous| inventory.parts.get(previous));
+        let is_same_as_previous = previous.is_some_and(|previous| previous.mounted == component.mounted);
         if !is_same_as_previous {
             for file in &component.mounted {
-                self.mounted_by.add(None, &file_key(*file), position);
+                self.components_by_mounted_file.add(None, &file_key(*file), position);
             }
         }
         let workload = inventory.workload(component).filter(|_| component.role == Role::Broker);
         if let Some((workload, group)) = workload.zip(inventory.broker_group_key(component).ok())
-            && seen.insert(format!("{} {group}", workload.identity.key()))
+            && seen_group_members.insert(format!("{} {group}", workload.identity.key()))
         {
             self.groups.add(namespace_of(&workload.identity), &group, component.workload);
             self.large_groups.add(workload, &group);
@@ -169,8 +174,8 @@ impl InventoryIndex {
     }
 
     /// Counts the Pods that the selector of a workload matches.
-    fn count_selected_pods(&self, inventory: &Inventory, workload: &Workload, selector: &Selector) -> SelectorMatches {
-        let mut selection = SelectorMatches::default();
+    fn count_selected_pods(&self, inventory: &Inventory, workload: &Workload, selector: &Selector) -> SelectedPodIndexes {
+        let mut selection = SelectedPodIndexes::default();
         for (position, other) in self.selected_workloads(inventory, workload, selector) {
             selection.first = selection.first.or(Some(position));
             selection.other =
@@ -215,14 +220,14 @@ fn namespace_of(identity: &Identity) -> Option<&str> {
     identity.namespace.as_deref()
 }
 
-/// Finds the item for an object path by binary search. `all` must be in input order.
+/// Finds the item for an object path by binary search. `items` must be in input order.
 fn find_by_object_path<'a, T>(
-    all: &'a [T],
-    place: &ObjectPath,
-    place_of: impl Fn(&T) -> &ObjectPath,
+    items: &'a [T],
+    object_path: &ObjectPath,
+    path_of: impl Fn(&T) -> &ObjectPath,
 ) -> Option<(usize, &'a T)> {
-    let position = all.partition_point(|item| place_of(item) < place);
-    all.get(position).filter(|item| place_of(item) == place).map(|item| (position, item))
+    let position = items.partition_point(|item| path_of(item) < object_path);
+    items.get(position).filter(|item| path_of(item) == object_path).map(|item| (position, item))
 }
 
 impl Inventory {
@@ -233,9 +238,9 @@ impl Inventory {
     /// Returns true if a document has a RocketMQ workload, a `ConfigMap` that such a workload uses, or a Service that
     /// may select such a workload.
     pub fn has_document(&self, document: usize) -> bool {
-        fn has<T>(all: &[T], document: usize, place_of: impl Fn(&T) -> &ObjectPath) -> bool {
-            let position = all.partition_point(|item| place_of(item).document < document);
-            all.get(position).is_some_and(|item| place_of(item).document == document)
+        fn has<T>(items: &[T], document: usize, path_of: impl Fn(&T) -> &ObjectPath) -> bool {
+            let position = items.partition_point(|item| path_of(item).document < document);
+            items.get(position).is_some_and(|item| path_of(item).document == document)
         }
         has(&self.workloads, document, |workload| &workload.place)
             || has(&self.config_maps, document, |map| &map.place)
@@ -243,12 +248,12 @@ impl Inventory {
     }
 
     /// Returns the components of the workload at this position in the input.
-    pub fn components_at<'a>(&'a self, place: &ObjectPath) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
+    pub fn components_at<'a>(&'a self, object_path: &ObjectPath) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
         let position =
-            find_by_object_path(&self.workloads, place, |workload| &workload.place).map(|(position, _)| position);
+            find_by_object_path(&self.workloads, object_path, |workload| &workload.place).map(|(position, _)| position);
         let start = self.parts.partition_point(|component| Some(component.workload) < position);
-        let parts = self.parts.get(start..).unwrap_or_default().iter();
-        parts.take_while(move |component| Some(component.workload) == position)
+        let components = self.parts.get(start..).unwrap_or_default().iter();
+        components.take_while(move |component| Some(component.workload) == position)
     }
 
     /// Returns the components of a workload.
@@ -269,8 +274,8 @@ impl Inventory {
     /// Returns the workloads and Pods that the `spec.selector` of a workload matches.
     pub fn selected_pods(&self, workload: &Workload) -> SelectedPods<'_> {
         let entry = find_by_object_path(&self.workloads, &workload.place, |workload| &workload.place);
-        let selection = entry.and_then(|(position, _)| self.index().counted.get(position));
-        let SelectorMatches { first, other, pods } = selection.copied().unwrap_or_default();
+        let selection = entry.and_then(|(position, _)| self.index().selector_matches.get(position));
+        let SelectedPodIndexes { first, other, pods } = selection.copied().unwrap_or_default();
         let get = |position: Option<usize>| self.workloads.get(position?);
         SelectedPods { first: get(first), other: get(other), pods }
     }
@@ -293,14 +298,14 @@ impl Inventory {
     }
 
     /// Returns the `ConfigMap` at this position in the input, with its index in `config_maps`.
-    pub fn config_map_at(&self, place: &ObjectPath) -> Option<(usize, &ConfigMap)> {
-        find_by_object_path(&self.config_maps, place, |map| &map.place)
+    pub fn config_map_at(&self, object_path: &ObjectPath) -> Option<(usize, &ConfigMap)> {
+        find_by_object_path(&self.config_maps, object_path, |map| &map.place)
     }
 
     /// Returns the workloads whose Pods mount a `ConfigMap`.
     pub fn mounting(&self, map: &Identity) -> impl Iterator<Item = &Workload> {
         self.index()
-            .mounting
+            .workloads_by_config_map
             .get(namespace_of(map), [map.name.clone()])
             .filter_map(|position| self.workloads.get(position))
     }
@@ -312,12 +317,12 @@ impl Inventory {
 
     /// Returns the first component that mounts this config file and has the role that the file is for.
     pub fn first_mounting_component(&self, id: FileId) -> Option<&DiscoveredComponent> {
-        self.parts.get(self.index().mounted_by.get(None, [file_key(id)]).next()?)
+        self.parts.get(self.index().components_by_mounted_file.get(None, [file_key(id)]).next()?)
     }
 
     /// Returns the Service at this position in the input.
-    pub fn service_at(&self, place: &ObjectPath) -> Option<&Service> {
-        find_by_object_path(&self.services, place, |service| &service.place).map(|(_, service)| service)
+    pub fn service_at(&self, object_path: &ObjectPath) -> Option<&Service> {
+        find_by_object_path(&self.services, object_path, |service| &service.place).map(|(_, service)| service)
     }
 
     /// Returns the Services that select Pods of the workload.
@@ -325,6 +330,7 @@ impl Inventory {
         self.selecting_services(&self.index().services, workload, lookup_keys(workload))
     }
 
+    /// Returns the Services that are indexed under `keys` and select Pods of the workload.
     fn selecting_services<'a>(
         &'a self,
         services: &'a ByNamespace,
@@ -373,9 +379,9 @@ impl Inventory {
         let index = self.index();
         let workloads = index.workloads.get(namespace_of(&service.identity), [index.service_key(service)]);
         let workloads = workloads.filter_map(|position| self.workloads.get(position));
-        let mut parts =
+        let mut components =
             workloads.filter(|workload| service.selects(workload)).flat_map(|workload| self.components_of(workload));
-        parts.find(|component| component.role == Role::Broker)
+        components.find(|component| component.role == Role::Broker)
     }
 
     /// Returns true if a PodDisruptionBudget selects Pods of the workload.

@@ -44,7 +44,7 @@ impl Selector {
         includes(labels, &self.labels) && self.expressions.iter().all(|expression| expression.matches(labels))
     }
 
-    /// Returns true if this selector matches everything that the `matchLabels` of `other` match.
+    /// Returns true if this selector is at least as broad as the `matchLabels` of `other`.
     pub fn covers(&self, other: &Self) -> bool {
         self.expressions.is_empty() && includes(&other.labels, &self.labels)
     }
@@ -80,7 +80,8 @@ pub(super) fn labels(node: Option<&Node>) -> Labels {
     labels
 }
 
-/// Returns true for an object that `rmq` rendered. Its settings come from the user's values, so they are deliberate.
+/// Returns true if an object has the label `app.kubernetes.io/managed-by: rmq`. Lint treats the settings of such an
+/// object as deliberate.
 pub(crate) fn is_rendered_by_rmq(object: &Node) -> bool {
     let labels = object.get("metadata").and_then(|metadata| metadata.get("labels"));
     labels.and_then(|labels| labels.get("app.kubernetes.io/managed-by")?.as_str()) == Some("rmq")
@@ -96,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn selectors_select_what_kubernetes_selects() {
+    fn selectors_match_as_in_kubernetes() {
         let labels = Labels::from([("app".to_owned(), "mq".to_owned()), ("role".to_owned(), "broker".to_owned())]);
         for (json, want) in [
             ("{}", true),

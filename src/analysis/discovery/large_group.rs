@@ -1,4 +1,5 @@
-//! Broker groups with so many workloads that listing all members for each one would take quadratic space.
+//! Summaries of broker groups that span many workloads. Listing the whole group for each of its workloads would take
+//! quadratic space.
 
 use std::collections::BTreeMap;
 
@@ -28,19 +29,19 @@ impl LargeGroups {
     pub(super) fn add(&mut self, workload: &Workload, group: &str) {
         let key = (workload.identity.namespace.clone(), group.to_owned());
         let start = || (LargeGroup::default(), workload.labels.clone());
-        let (large_group, common) = self.0.entry(key).or_insert_with(start);
+        let (large_group, common_labels) = self.0.entry(key).or_insert_with(start);
         large_group.workloads += 1;
         large_group.pods = large_group.pods.saturating_add(workload.count());
-        common.retain(|name, value| workload.labels.get(name) == Some(value));
+        common_labels.retain(|name, value| workload.labels.get(name) == Some(value));
     }
 
-    /// Drops the small broker groups, and finds a selector for each remaining group.
-    /// `count` counts the workloads that a selector matches.
-    pub(super) fn prune_and_find_selectors(&mut self, count: impl Fn(&Option<String>, &Selector) -> usize) {
+    /// Drops the small broker groups, and finds a selector for each remaining group. `count_matches` returns how many
+    /// workloads in a namespace match a selector.
+    pub(super) fn prune_and_find_selectors(&mut self, count_matches: impl Fn(&Option<String>, &Selector) -> usize) {
         self.0.retain(|_, (large_group, _)| large_group.workloads > MAX_SMALL_GROUP_WORKLOADS);
-        for ((namespace, _), (large_group, common)) in &mut self.0 {
-            let selector = Selector { labels: std::mem::take(common), expressions: Vec::new() };
-            let is_exact = !selector.labels.is_empty() && count(namespace, &selector) == large_group.workloads;
+        for ((namespace, _), (large_group, common_labels)) in &mut self.0 {
+            let selector = Selector { labels: std::mem::take(common_labels), expressions: Vec::new() };
+            let is_exact = !selector.labels.is_empty() && count_matches(namespace, &selector) == large_group.workloads;
             large_group.selector = is_exact.then_some(selector);
         }
     }

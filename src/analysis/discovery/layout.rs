@@ -41,11 +41,11 @@ pub(super) fn is_default_broker_conf(path: &str) -> bool {
     file.is_some_and(|(_, file)| file == "conf/broker.conf")
 }
 
-/// Returns true if a relative path could resolve to a mount from some working directory.
-pub(super) fn may_match_mount(mounted: &str, path: &str) -> bool {
+/// Returns true if the relative `path` could point into `mount_path` when the working directory is unknown.
+pub(super) fn may_match_mount(mount_path: &str, path: &str) -> bool {
     let end = path.trim_start_matches(['.', '/']);
     let directory = end.rsplit_once('/').map(|(directory, _)| directory);
-    let ends = |end: &str| mounted.strip_suffix(end).is_some_and(|rest| rest.ends_with('/'));
+    let ends = |end: &str| mount_path.strip_suffix(end).is_some_and(|rest| rest.ends_with('/'));
     ends(end) || directory.is_none_or(ends)
 }
 
@@ -71,14 +71,14 @@ mod tests {
 
     #[test]
     fn a_relative_path_can_match_a_mount_with_the_same_suffix() {
-        for (mounted, path, want) in [
+        for (mount_path, path, want) in [
             ("/opt/rocketmq/conf/broker.conf", "../conf/broker.conf", true),
             ("/opt/rocketmq/conf", "../conf/broker.conf", true),
             ("/config", "../conf/broker.conf", false),
             ("/config/broker.conf", "../conf/broker.conf", false),
             ("/anywhere", "broker.conf", true),
         ] {
-            assert_eq!(may_match_mount(mounted, path), want, "{mounted} {path}");
+            assert_eq!(may_match_mount(mount_path, path), want, "{mount_path} {path}");
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::cluster::{Listener, Role};
 use crate::diagnostic::{Message, msg};
 use crate::rocketmq::{Version, ports};
 
-/// The ports of one Pod.
+/// The ports that one Pod listens on, each with its purpose.
 pub type ListenPorts = Vec<(Listener, u16)>;
 
 impl Inventory {
@@ -16,7 +16,7 @@ impl Inventory {
     /// The ordinal matters only if each Pod has its own config file.
     pub fn listen_ports(&self, component: &DiscoveredComponent, ordinal: u32) -> Option<ListenPorts> {
         let version = component.image().and_then(super::Image::version);
-        let get = |key: &str| self.pod_setting(component, ordinal, key);
+        let setting = |key: &str| self.pod_setting(component, ordinal, key);
         let is_known = match &component.config {
             Config::None => true,
             Config::Files(_) => pod_config_file(component, ordinal)
@@ -28,11 +28,11 @@ impl Inventory {
             return None;
         }
         match component.role {
-            // An embedded controller listens on a port of its own.
-            Role::NameServer if is_true(get("enableControllerInNamesrv")) => None,
-            Role::NameServer => Some(vec![(Listener::Main, parse_port(get("listenPort"), ports::NAME_SERVER)?)]),
-            Role::Broker => broker_ports(version, &get),
-            Role::Proxy => proxy_ports(&get),
+            // An embedded controller opens an additional port, so the list would be incomplete.
+            Role::NameServer if is_true(setting("enableControllerInNamesrv")) => None,
+            Role::NameServer => Some(vec![(Listener::Main, parse_port(setting("listenPort"), ports::NAME_SERVER)?)]),
+            Role::Broker => broker_ports(version, &setting),
+            Role::Proxy => proxy_ports(&setting),
             Role::Controller | Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics => None,
         }
     }
@@ -47,7 +47,7 @@ impl DiscoveredComponent {
     /// Returns the reason why [`Inventory::listen_ports`] returns `None` for this broker.
     pub(crate) fn why_ports_are_unknown(&self) -> Message {
         match &self.config {
-            Config::Unknown(why) => msg!("the config file of the broker is not known: {}", why),
+            Config::Unknown(reason) => msg!("the config file of the broker is not known: {}", reason),
             _ => "the config file of the broker does not tell its ports".into(),
         }
     }
@@ -76,21 +76,21 @@ fn is_true(value: Option<String>) -> bool {
     value.is_some_and(|text| config::is_true(&text))
 }
 
-fn broker_ports(version: Option<Version>, get: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> {
-    let main = parse_port(get("listenPort"), ports::BROKER)?;
-    let mut listens = vec![(Listener::Main, main)];
-    listens.extend(ports::vip(main).map(|port| (Listener::Vip, port)));
-    if is_true(get("enableDLegerCommitLog")) {
-        listens.push((Listener::Raft, raft_port(&get("dLegerPeers")?, &get("dLegerSelfId")?)?));
+fn broker_ports(version: Option<Version>, setting: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> {
+    let main = parse_port(setting("listenPort"), ports::BROKER)?;
+    let mut listeners = vec![(Listener::Main, main)];
+    listeners.extend(ports::vip(main).map(|port| (Listener::Vip, port)));
+    if is_true(setting("enableDLegerCommitLog")) {
+        listeners.push((Listener::Raft, raft_port(&setting("dLegerPeers")?, &setting("dLegerSelfId")?)?));
     } else {
-        let configured = get("haListenPort").filter(|_| version.is_none_or(Version::reads_ha_listen_port));
-        listens.push((Listener::Replication, parse_port(configured, ports::replication(main)?)?));
+        let configured = setting("haListenPort").filter(|_| version.is_none_or(Version::reads_ha_listen_port));
+        listeners.push((Listener::Replication, parse_port(configured, ports::replication(main)?)?));
     }
     let has_metrics = version.is_none_or(|version| version >= Version::new(5, 1, 0));
-    if has_metrics && get("metricsExporterType").is_some_and(|kind| kind == "PROM" || kind == "2") {
-        listens.push((Listener::Metrics, parse_port(get("metricsPromExporterPort"), ports::METRICS)?));
+    if has_metrics && setting("metricsExporterType").is_some_and(|kind| kind == "PROM" || kind == "2") {
+        listeners.push((Listener::Metrics, parse_port(setting("metricsPromExporterPort"), ports::METRICS)?));
     }
-    Some(listens)
+    Some(listeners)
 }
 
 /// Returns the port of one peer in `n0-host:port;n1-host:port`.
@@ -99,12 +99,12 @@ fn raft_port(peers: &str, self_id: &str) -> Option<u16> {
     peer.trim().rsplit_once(':')?.1.parse().ok()
 }
 
-fn proxy_ports(get: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> {
-    let grpc = parse_port(get("grpcServerPort"), ports::PROXY_GRPC)?;
-    let remoting = parse_port(get("remotingListenPort"), ports::PROXY_REMOTING)?;
-    let mut listens = vec![(Listener::Grpc, grpc), (Listener::Main, remoting)];
-    if get("metricsExporterType").is_some_and(|kind| kind == "PROM" || kind == "2") {
-        listens.push((Listener::Metrics, parse_port(get("metricsPromExporterPort"), ports::METRICS)?));
+fn proxy_ports(setting: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> {
+    let grpc = parse_port(setting("grpcServerPort"), ports::PROXY_GRPC)?;
+    let remoting = parse_port(setting("remotingListenPort"), ports::PROXY_REMOTING)?;
+    let mut listeners = vec![(Listener::Grpc, grpc), (Listener::Main, remoting)];
+    if setting("metricsExporterType").is_some_and(|kind| kind == "PROM" || kind == "2") {
+        listeners.push((Listener::Metrics, parse_port(setting("metricsPromExporterPort"), ports::METRICS)?));
     }
-    Some(listens)
+    Some(listeners)
 }

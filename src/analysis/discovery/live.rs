@@ -55,14 +55,14 @@ fn ready_condition(status: &Node) -> Option<bool> {
     Some(value.as_str() == Some("True") || value.value == Value::Bool(true))
 }
 
-/// A Pod that was never scheduled has no `Ready` condition.
+/// Returns whether a Pod is ready. Falls back to the phase, because an unscheduled Pod has no `Ready` condition.
 fn is_pod_ready(status: &Node) -> Option<bool> {
     let is_ready = |container: &Node| container.get("ready").is_some_and(|flag| flag.value == Value::Bool(true));
     let by_phase = |phase| phase == "Running" && status.items("containerStatuses").iter().all(is_ready);
     ready_condition(status).or_else(|| status.get("phase")?.as_str().map(by_phase))
 }
 
-/// Returns the owner of a Pod and, for a `ReplicaSet`, the Deployment after which it is named.
+/// Returns the kind and name of a Pod's owner. For a `ReplicaSet`, also returns its Deployment, inferred from the name.
 pub(super) fn owner_chain((kind, name): &(String, String)) -> impl Iterator<Item = (String, String)> {
     let deployment = name.rsplit_once('-').filter(|_| kind == "ReplicaSet");
     let deployment = deployment.map(|(name, _)| ("Deployment".to_owned(), name.to_owned()));

@@ -2,10 +2,9 @@
 //!
 //! A [`Cluster`](crate::cluster::Cluster) is complete, because values have a default for every field. Third-party
 //! manifests leave much unspecified, so they have their own model: [`Inventory`] holds only what was read, never a
-//! guess.
-//! Config files are kept as text, and unknown facts are explicit ([`Config::Unknown`], no version, no replica count).
-//! A test checks for every example that discovery recovers the groups, replicas, listeners and addresses of a
-//! `Cluster` from its rendered manifests.
+//! guess. Config files are kept as text, and unknown facts are explicit ([`Config::Unknown`], no version, no replica
+//! count). For every example, a test checks that discovery recovers the groups, replicas, listeners and addresses of
+//! the `Cluster` from its rendered manifests.
 //!
 //! A [`Finder`] receives documents one at a time and keeps the extracted facts, not the parsed YAML. [`evidence`]
 //! defines when a container counts as a RocketMQ component.
@@ -91,7 +90,7 @@ pub struct ObjectPath {
 /// The RocketMQ components in a set of manifests, with the objects related to them.
 #[derive(Clone, Debug, Default)]
 pub struct Inventory {
-    /// The components, in input order.
+    /// The RocketMQ components (brokers, name servers and so on), in input order.
     pub parts: Vec<DiscoveredComponent>,
     /// The RocketMQ containers whose role could not be determined.
     pub unsure: Vec<Unclassified>,
@@ -156,18 +155,18 @@ pub struct Unclassified {
 
 impl Inventory {
     /// Removes every workload whose index is not in a sorted list.
-    pub(crate) fn retain_workloads(&mut self, indexes: &[usize]) {
+    pub(crate) fn retain_workloads(&mut self, sorted_indexes: &[usize]) {
         self.parts.retain_mut(|component| {
-            indexes.binary_search(&component.workload).map(|new| component.workload = new).is_ok()
+            sorted_indexes.binary_search(&component.workload).map(|new| component.workload = new).is_ok()
         });
         let mut index = 0..;
-        self.workloads.retain(|_| index.next().is_some_and(|index| indexes.binary_search(&index).is_ok()));
+        self.workloads.retain(|_| index.next().is_some_and(|index| sorted_indexes.binary_search(&index).is_ok()));
         self.index = OnceCell::new();
     }
 
-    /// Returns the first broker workload among these indexes. Messages use it to name the cluster.
-    pub(crate) fn first_broker(&self, indexes: &[usize]) -> Option<&Workload> {
-        let mut workloads = indexes.iter().filter_map(|index| self.workloads.get(*index));
+    /// Returns the first of these workloads that runs a broker. Output uses that workload's name as the cluster name.
+    pub(crate) fn first_broker(&self, workload_indexes: &[usize]) -> Option<&Workload> {
+        let mut workloads = workload_indexes.iter().filter_map(|index| self.workloads.get(*index));
         workloads.find(|workload| self.components_of(workload).any(|component| component.role == Role::Broker))
     }
 
@@ -176,7 +175,8 @@ impl Inventory {
         self.workloads.get(component.workload)
     }
 
-    /// Returns the files of all `ConfigMaps` that a component mounts; `None` if it mounts files that the input lacks.
+    /// Returns the files of all `ConfigMaps` that a component mounts; `None` if a mounted volume's content is not in
+    /// the input.
     pub fn files_in(&self, component: &DiscoveredComponent) -> Option<Vec<&ConfigText>> {
         let (workload, container) = (self.workload(component)?, component.container.as_ref()?);
         let mut files = Vec::new();

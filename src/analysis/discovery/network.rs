@@ -17,11 +17,11 @@ pub struct Service {
     pub identity: Identity,
     /// The Service's `spec.selector`. If empty, the Service selects no Pods.
     pub selector: Labels,
-    /// The location of the selector.
+    /// The source location of `spec.selector`.
     pub selector_at: Option<Location>,
-    /// `ClusterIP`, `NodePort`, `LoadBalancer` or `ExternalName`.
+    /// The Service's `spec.type`: `ClusterIP`, `NodePort`, `LoadBalancer` or `ExternalName`.
     pub kind: Fact<String>,
-    /// The first of its `externalIPs`.
+    /// The first entry of `spec.externalIPs`, if any.
     pub external: Option<Fact<String>>,
     /// True if `clusterIP` is `None`, so the Service name resolves to Pod IPs.
     pub is_headless: bool,
@@ -76,7 +76,7 @@ pub struct DisruptionBudget {
 }
 
 impl Service {
-    pub(super) fn new(place: ObjectPath, identity: Identity, node: &Node) -> Self {
+    pub(super) fn new(object_path: ObjectPath, identity: Identity, node: &Node) -> Self {
         let spec = node.get("spec");
         let text = |key: &str| spec.and_then(|spec| spec.get(key)).and_then(Node::as_str);
         let ports = spec.and_then(|spec| spec.get("ports")).and_then(Node::as_sequence).unwrap_or_default();
@@ -87,7 +87,7 @@ impl Service {
             fact(kind, &FieldPath::from(["spec", "type"]), spec.and_then(|spec| spec.get("type")).unwrap_or(node));
         let external = spec.and_then(|spec| spec.items("externalIPs").first());
         Self {
-            place,
+            place: object_path,
             identity,
             selector: labels::labels(spec.and_then(|spec| spec.get("selector"))),
             selector_at: spec.and_then(|spec| spec.get("selector")?.location),
@@ -132,9 +132,9 @@ impl Ingress {
     pub(super) const ROUTE_KINDS: [&str; 7] =
         ["Ingress", "HTTPRoute", "GRPCRoute", "IngressRoute", "Route", "HTTPProxy", "VirtualService"];
 
-    /// Reads a route. A route that requires authentication does not count as exposing its Services. Each kind of route
-    /// configures authentication in different fields, so keywords such as `auth` are used to detect it.
-    pub(super) fn new(place: ObjectPath, identity: Identity, node: &Node) -> Self {
+    /// Reads a route. If the route requires authentication, `services` stays empty. Each route kind configures
+    /// authentication differently, so it is detected by keywords such as `auth`.
+    pub(super) fn new(object_path: ObjectPath, identity: Identity, node: &Node) -> Self {
         let annotations = FieldPath::from(["metadata", "annotations"]);
         let entries = node.at(&annotations).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
         // Traefik names the authentication middleware in the annotation's value.
@@ -147,7 +147,7 @@ impl Ingress {
         if let Some(spec) = node.get("spec") {
             collect_backends(spec, &FieldPath::from(["spec"]), &mut services, &mut has_auth);
         }
-        Self { place, identity, services: if has_auth { Vec::new() } else { services } }
+        Self { place: object_path, identity, services: if has_auth { Vec::new() } else { services } }
     }
 }
 

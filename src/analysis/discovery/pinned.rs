@@ -18,18 +18,18 @@ impl LocalVolumeNodes {
     /// Records the node of a `PersistentVolume`. Returns `None` if it has no `claimRef` or is not tied to one node.
     pub(super) fn add(&mut self, object: &Node) -> Option<()> {
         let spec = object.get("spec")?;
-        let claim = |field| spec.get("claimRef")?.get(field)?.as_str();
-        let node = only_node(listed_nodes(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?)?;
-        self.0.entry(format!("{}/{}", claim("namespace").unwrap_or(""), claim("name")?)).or_insert(node);
+        let pvc = |field| spec.get("claimRef")?.get(field)?.as_str();
+        let node = only_node(nodes_by_name(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?)?;
+        self.0.entry(format!("{}/{}", pvc("namespace").unwrap_or(""), pvc("name")?)).or_insert(node);
         Some(())
     }
 
     /// A `claimRef` without a namespace matches every namespace.
-    fn node_of_pvc(&self, namespace: Option<&str>, claim: &str) -> Option<&str> {
+    fn node_of_pvc(&self, namespace: Option<&str>, pvc: &str) -> Option<&str> {
         namespace
             .into_iter()
             .chain([""])
-            .find_map(|namespace| self.0.get(&format!("{namespace}/{claim}")))
+            .find_map(|namespace| self.0.get(&format!("{namespace}/{pvc}")))
             .map(String::as_str)
     }
 }
@@ -42,7 +42,7 @@ pub(super) fn required_node(spec: PodSpec<'_>) -> Option<String> {
 
 /// Returns the nodes to which required node affinity restricts Pods by name.
 pub(super) fn allowed_nodes(spec: PodSpec<'_>) -> Option<Vec<String>> {
-    listed_nodes(spec.at(&FieldPath::from([
+    nodes_by_name(spec.at(&FieldPath::from([
         "affinity",
         "nodeAffinity",
         "requiredDuringSchedulingIgnoredDuringExecution",
@@ -54,7 +54,7 @@ fn only_node(mut nodes: Vec<String>) -> Option<String> {
 }
 
 /// Returns the nodes that a node selector admits, if each of its terms lists them by name.
-fn listed_nodes(selector: &Node) -> Option<Vec<String>> {
+fn nodes_by_name(selector: &Node) -> Option<Vec<String>> {
     let lists_names = |rule: &&Node| {
         let text = |field| rule.get(field).and_then(Node::as_str);
         matches!(text("key"), Some(HOSTNAME_LABEL | "metadata.name")) && text("operator") == Some("In")
@@ -74,13 +74,13 @@ impl Inventory {
         if workload.node.is_some() {
             return workload.node.as_deref();
         }
-        let claim = |volume: &Volume| match &volume.source {
+        let pvc = |volume: &Volume| match &volume.source {
             VolumeSource::Claim(name) => {
                 Some(name.clone().unwrap_or_else(|| format!("{}-{}", volume.name, workload.pod_name(ordinal))))
             }
             _ => None,
         };
-        let mut claims = workload.volumes.iter().filter_map(claim);
-        claims.find_map(|claim| self.node_volumes.node_of_pvc(workload.identity.namespace.as_deref(), &claim))
+        let mut pvcs = workload.volumes.iter().filter_map(pvc);
+        pvcs.find_map(|pvc| self.node_volumes.node_of_pvc(workload.identity.namespace.as_deref(), &pvc))
     }
 }

@@ -13,19 +13,19 @@ pub struct Scripts {
     /// The arguments of init containers, `postStart` hooks and the component's container, and the scripts in the
     /// Pod's `ConfigMaps`.
     texts: Vec<Fact<String>>,
-    /// The script from a `ConfigMap` that the container's command runs.
+    /// The text of the `ConfigMap` script that the container runs as its main command, if any.
     pub started: Option<Fact<String>>,
 }
 
 impl Inventory {
-    /// Returns the scripts of a component. `pod` is its Pod spec.
-    pub fn scripts(&self, component: &DiscoveredComponent, pod: &Node) -> Scripts {
+    /// Returns the scripts of a component. `pod_spec` is its Pod spec.
+    pub fn scripts(&self, component: &DiscoveredComponent, pod_spec: &Node) -> Scripts {
         let (Some(workload), Some(container)) = (self.workload(component), &component.container) else {
             return Scripts::default();
         };
-        let pod = PodSpec::new(pod);
-        let init = pod.init_containers().flat_map(view::Container::command_line);
-        let hooks = pod.containers().filter_map(|any| any.node().get("lifecycle")?.get("postStart")?.get("exec"));
+        let pod_spec = PodSpec::new(pod_spec);
+        let init = pod_spec.init_containers().flat_map(view::Container::command_line);
+        let hooks = pod_spec.containers().filter_map(|any| any.node().get("lifecycle")?.get("postStart")?.get("exec"));
         let words = init.chain(hooks.flat_map(|exec| exec.items("command"))).filter_map(|word| {
             Some(Fact {
                 value: word.scalar_to_string()?,
@@ -68,26 +68,26 @@ impl Scripts {
         self.texts.iter().flat_map(|text| text.lines()).map(str::trim).filter(|line| !line.starts_with('#'))
     }
 
-    /// Returns true if a line contains one of these strings.
-    pub fn mention(&self, words: &[&str]) -> bool {
-        self.lines().any(|line| words.iter().any(|word| line.contains(word)))
+    /// Returns true if any script line, excluding comments, contains one of `needles`.
+    pub fn mention(&self, needles: &[&str]) -> bool {
+        self.lines().any(|line| needles.iter().any(|needle| line.contains(needle)))
     }
 
     /// Returns the config entries that the scripts write with `echo`, `printf` or a here-document.
     pub fn written(&self, sources: &Sources) -> Vec<ConfigEntry> {
         let mut entries = Vec::new();
         for text in &self.texts {
-            let mut end: Option<&str> = None;
+            let mut delimiter: Option<&str> = None;
             for line in text.lines().map(str::trim) {
                 let is_for_file = [".conf", ".properties", "CONF", "conf"].iter().any(|name| line.contains(name));
-                let settings = match end {
+                let settings = match delimiter {
                     Some(word) => {
-                        end = (line != word).then_some(word);
+                        delimiter = (line != word).then_some(word);
                         vec![line.to_owned()]
                     }
                     None if !is_for_file => continue,
                     None => {
-                        end = here_document_delimiter(line);
+                        delimiter = here_document_delimiter(line);
                         echoed_lines(line)
                     }
                 };

@@ -7,7 +7,7 @@ use std::ops::Range;
 pub struct Script {
     /// The script's commands, in order.
     pub commands: Vec<Command>,
-    /// False if the script has a condition, a loop, a function, a subshell or a here-document.
+    /// True if the script has only simple commands: no condition, loop, function, subshell or here-document.
     pub is_plain: bool,
 }
 
@@ -46,7 +46,7 @@ const CONTROL_KEYWORDS: [&str; 18] = [
 
 /// Parses a shell script.
 pub fn read(text: &str) -> Script {
-    let mut parser = Parser { text, offset: 0, script: Script { is_plain: true, ..Script::default() }, current: None };
+    let mut parser = Parser { text, offset: 0, script: Script { is_plain: true, ..Script::default() }, current_command: None };
     while let Some(character) = parser.peek() {
         parser.parse_token(character);
     }
@@ -58,10 +58,10 @@ pub fn read(text: &str) -> Script {
 const NON_WRITING_COMMANDS: [&str; 12] =
     ["cd", "chown", "date", "echo", "env", "exec", "exit", "export", "mkdir", "set", "sleep", "ulimit"];
 
-/// Returns true if another command in the script may write the config file that `program` reads.
-pub(super) fn may_write_config(text: &str, program: &Range<usize>) -> bool {
+/// Returns true if a command other than the one at `program_range` may write a RocketMQ config file.
+pub(super) fn may_write_config(text: &str, program_range: &Range<usize>) -> bool {
     let script = read(text);
-    let mut others = script.commands.iter().filter(|command| command.range.start != program.start);
+    let mut others = script.commands.iter().filter(|command| command.range.start != program_range.start);
     !script.is_plain
         || others.any(|command| {
             let is_server = |word: &String| word.ends_with("mqnamesrv") || word.ends_with("mqbroker");
@@ -76,7 +76,7 @@ struct Parser<'a> {
     text: &'a str,
     offset: usize,
     script: Script,
-    current: Option<Command>,
+    current_command: Option<Command>,
 }
 
 impl Parser<'_> {
@@ -125,9 +125,9 @@ impl Parser<'_> {
         }
     }
 
-    fn end_command(&mut self, end: Terminator) {
-        if let Some(command) = self.current.take() {
-            self.script.commands.push(Command { end, ..command });
+    fn end_command(&mut self, terminator: Terminator) {
+        if let Some(command) = self.current_command.take() {
+            self.script.commands.push(Command { end: terminator, ..command });
         }
     }
 
@@ -153,7 +153,7 @@ impl Parser<'_> {
         self.push_word(word, start);
     }
 
-    /// An `&` next to `>` is part of a redirection.
+    /// Returns true if an unquoted character ends the current word. An `&` next to `>` is part of a redirection.
     fn ends_word(&self, character: char) -> bool {
         let before = self.text.get(..self.offset).unwrap_or_default();
         match character {
@@ -166,7 +166,7 @@ impl Parser<'_> {
     fn push_word(&mut self, word: String, start: usize) {
         let end = self.offset;
         self.script.is_plain &= !word.contains("<<");
-        let command = self.current.get_or_insert_with(|| Command { range: start..end, ..Command::default() });
+        let command = self.current_command.get_or_insert_with(|| Command { range: start..end, ..Command::default() });
         if command.words.is_empty() && CONTROL_KEYWORDS.contains(&word.as_str()) {
             self.script.is_plain = false;
         }
@@ -198,7 +198,7 @@ impl Parser<'_> {
                     self.offset += 1;
                     return;
                 }
-                '\\' if self.rest().starts_with(['\\']) && self.is_escape() => {
+                '\\' if self.rest().starts_with(['\\']) && self.at_escape_sequence() => {
                     self.offset += 1;
                     self.consume_char(word);
                 }
@@ -209,7 +209,7 @@ impl Parser<'_> {
     }
 
     /// Returns true if the current backslash is an escape. Inside double quotes, it escapes only a few characters.
-    fn is_escape(&self) -> bool {
+    fn at_escape_sequence(&self) -> bool {
         self.rest().chars().nth(1).is_some_and(|next| matches!(next, '"' | '\\' | '$' | '`' | '\n'))
     }
 

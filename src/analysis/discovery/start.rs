@@ -40,11 +40,11 @@ pub struct ShellLine {
 pub struct Program {
     /// The program's role.
     pub role: Role,
-    /// The argument that identifies the program: a script such as `mqbroker`, a main class or a jar.
+    /// The command-line token that identifies the program: a script such as `mqbroker`, a main class or a JAR.
     pub word: String,
-    /// The arguments before `word`: `java` and its options. Empty for a script such as `mqbroker`.
+    /// The tokens that precede `word`: `java` and the JVM options. Empty for a script such as `mqbroker`.
     pub before: Vec<String>,
-    /// The arguments after `word`.
+    /// The program's own arguments, which follow `word`.
     pub arguments: Vec<String>,
     /// How the program is launched.
     pub call: LaunchMethod,
@@ -54,7 +54,7 @@ pub struct Program {
     pub is_last: bool,
     /// The byte range of the program's command in the shell script.
     pub range: Range<usize>,
-    /// The byte offset in the shell script at which the program's arguments begin.
+    /// The byte offset in the shell script just after `word`, where the program's arguments begin.
     pub behind: usize,
     /// True if variable assignments precede the program in its command.
     pub has_assignments: bool,
@@ -91,15 +91,15 @@ const JAR_PREFIXES: [(&str, Role); 3] =
     [("rocketmq-dashboard", Role::Console), ("rocketmq-console", Role::Console), ("rocketmq-exporter", Role::Exporter)];
 
 impl StartCommand {
-    /// Reads the `command` and `args` of a container. `expanded` substitutes the variable references in an argument.
-    pub fn from_container(container: &Node, expanded: impl Fn(&str) -> String) -> Self {
+    /// Reads the `command` and `args` of a container. `expand` substitutes the variable references in an argument.
+    pub fn from_container(container: &Node, expand: impl Fn(&str) -> String) -> Self {
         let container = Container::new(container);
         let words: Vec<(FieldPath, String)> = [("command", container.command()), ("args", container.args())]
             .into_iter()
             .flat_map(|(field, items)| {
                 items.iter().enumerate().map(move |(index, item)| (FieldPath::from([field]).index(index), item))
             })
-            .filter_map(|(field, item)| Some((field, expanded(item.as_str()?))))
+            .filter_map(|(field, item)| Some((field, expand(item.as_str()?))))
             .collect();
         let has_command = !container.command().is_empty();
         match shell_script(&words) {
@@ -108,25 +108,25 @@ impl StartCommand {
         }
     }
 
-    fn from_script(line: ShellLine, has_command: bool) -> Self {
-        let script = shell::read(&line.text);
+    fn from_script(script_line: ShellLine, has_command: bool) -> Self {
+        let script = shell::read(&script_line.text);
         let last = script.commands.len().saturating_sub(1);
         let has_background = script.commands.iter().any(|command| command.end == Terminator::Background);
         let program = |(index, command): (usize, &Command)| {
             let program = parse_program(&command.words)?;
             let is_last = index == last && command.end == Terminator::Line;
-            // The arguments are the last words of the command, so the word before them names the program.
+            // The command ends with the program's arguments, so the token just before them is the program name.
             let word = command.words.len().checked_sub(program.arguments.len() + 1)?;
             let behind = command.places.get(word)?.end;
             Some(Program { is_last, range: command.range.clone(), behind, ..program.split_arguments() })
         };
         let programs = script.commands.iter().enumerate().filter_map(program).collect();
         let is_idle = script.is_plain && script.commands.iter().all(|command| is_idle_command(&command.words));
-        let line = ShellLine { is_plain: script.is_plain, has_background, ..line };
-        Self { programs, line: Some(line), has_command, entrypoint_words: Vec::new(), is_idle }
+        let script_line = ShellLine { is_plain: script.is_plain, has_background, ..script_line };
+        Self { programs, line: Some(script_line), has_command, entrypoint_words: Vec::new(), is_idle }
     }
 
-    /// Adds the program that the entrypoint of official images starts for its first argument.
+    /// Sets `programs` to the server that the official image's entrypoint starts for an argument such as `broker`.
     pub(super) fn apply_entrypoint(&mut self) {
         let Some((first, rest)) = self.entrypoint_words.split_first() else { return };
         let script = match first.as_str() {
@@ -193,7 +193,7 @@ impl Program {
     }
 }
 
-/// Splits an argument as an unquoted `$@` does. RocketMQ's start scripts pass their arguments that way.
+/// Splits an argument at whitespace, as the unquoted `$@` in RocketMQ's start scripts does.
 pub fn split_unquoted(argument: &str) -> Vec<String> {
     // The result of `$(…)` is unknown, so it is not split.
     let mut depth = 0_usize;
@@ -287,13 +287,13 @@ fn parse_program(words: &[String]) -> Option<Program> {
     let is_runner = matches!(basename(first), "runserver.sh" | "runbroker.sh");
     let call = if is_java { LaunchMethod::Java } else { LaunchMethod::Script };
     let mut class = after.iter().enumerate().filter(|_| is_java || is_runner);
-    let (index, role, word) = class.find_map(|(index, word)| Some((index, role_of_main(word)?, word)))?;
+    let (index, role, word) = class.find_map(|(index, word)| Some((index, role_of_main_class_or_jar(word)?, word)))?;
     let (java, arguments) = rest.split_at_checked(index + 1)?;
     Some(build(role, word, java, arguments.get(1..)?, call))
 }
 
 /// Returns the role of a main class or a jar.
-fn role_of_main(word: &str) -> Option<Role> {
+fn role_of_main_class_or_jar(word: &str) -> Option<Role> {
     let is_jar =
         |(name, _): &&(&str, Role)| basename(word).starts_with(name) && word.to_ascii_lowercase().ends_with(".jar");
     lookup_role(&MAIN_CLASSES, word).or_else(|| JAR_PREFIXES.iter().find(is_jar).map(|(_, role)| *role))
@@ -317,7 +317,7 @@ mod tests {
     }
 
     #[test]
-    fn programs_are_found_in_every_start_form() {
+    fn programs_are_detected_for_each_launch_method() {
         for (json, want) in [
             (r#"{"command": ["sh", "mqnamesrv"]}"#, &["NameServer Script last"][..]),
             (r#"{"command": ["./mqbroker", "-c", "/a"]}"#, &["Broker Script last"]),

@@ -1,7 +1,7 @@
 //! Determines whether the store of a broker or controller survives a Pod restart.
 //!
-//! If the config file is known, so are the store directories. Otherwise only a volume at a default path proves that the
-//! store is persistent, because a volume elsewhere may hold anything.
+//! If the config file is known, the store directories are known too. Otherwise the store counts as persistent only if a
+//! volume is mounted at a default store path, because a volume at another path may hold anything.
 
 use super::Image;
 use super::config::is_true;
@@ -24,12 +24,12 @@ const NON_STORE_DIRECTORIES: [&str; 7] = ["conf", "config", "etc", "log", "logs"
 pub(crate) const BLOCK_PROVISIONERS: [&str; 8] =
     ["ebs", "pd.csi", "disk", "cbs", "rbd", "cinder", "vsphere", "longhorn"];
 
-/// The prefix of every reason why a workload must not restart.
+/// The prefix of every message in [`Workload::loss`], which explains why a restart can lose data.
 pub const DATA_LOSS_PREFIX: &str = "a restart can cost ";
 
-/// The store of a broker or controller, with its container and workload.
+/// Resolves the store directories of a broker or controller, and the volumes that back them.
 #[derive(Clone, Copy)]
-struct Store<'a> {
+struct StoreResolver<'a> {
     container: &'a Container,
     workload: &'a Workload,
     is_controller: bool,
@@ -47,8 +47,8 @@ impl Inventory {
             return None;
         }
         let container = component.container.as_ref()?;
-        let store = Store::new(container, workload, is_controller);
-        let (files, is_known) = match &component.config {
+        let store = StoreResolver::new(container, workload, is_controller);
+        let (files, is_config_known) = match &component.config {
             _ if component.role == Role::Proxy => (&[][..], false),
             Config::Files(files) => (files.as_slice(), true),
             Config::None => (&[][..], true),
@@ -59,7 +59,7 @@ impl Inventory {
         if files.is_empty() {
             directories = store.directories(|_| None);
         }
-        let cause = directories.into_iter().find_map(|directory| store.loss_reason(directory, is_known))?;
+        let cause = directories.into_iter().find_map(|directory| store.loss_reason(directory, is_config_known))?;
         Some(if is_controller {
             msg!("a restart can cost what its controller knows, and then no broker could register again: {}", cause)
         } else {
@@ -87,16 +87,16 @@ impl Inventory {
             Config::Files(files) => (files.first(), None),
             Config::None => (None, None),
             Config::Unknown(_) if container.lacks_config_file() => (None, None),
-            // A startup script completes the template, but rarely changes the store directory to another volume.
-            Config::Unknown(why) => (component.templates().first(), Some(why)),
+            // Use the config template: a startup script rarely moves the store directory to another volume.
+            Config::Unknown(reason) => (component.templates().first(), Some(reason)),
         };
         let setting = |key: &str| self.setting(*file?, key);
-        let store = Store::new(container, workload, component.role != Role::Broker);
+        let store = StoreResolver::new(container, workload, component.role != Role::Broker);
         let directory = store.directories(setting).into_iter().next().flatten();
         let candidates = directory.clone().map_or_else(|| store.default_directories(), |directory| vec![directory]);
         let mount = candidates.iter().find_map(|directory| volume::mount_of(&container.mounts, directory));
         let storage = mount.map(|mount| storage_type(workload, mount));
-        // An unknown config file may put the store somewhere other than an ephemeral volume at the default path.
+        // An unknown config file may move the store, so an ephemeral volume at the default path proves nothing.
         let has_config = unknown.is_none() || file.is_some();
         let is_persistent =
             |storage: &Result<(PersistenceType, _), _>| storage.as_ref().is_ok_and(|(kind, _)| !is_ephemeral(*kind));
@@ -106,8 +106,8 @@ impl Inventory {
             (None, None) if directory.is_some() || container.has_standard_home() => {
                 Ok((PersistenceType::EmptyDir, None))
             }
-            (_, why) => store.common_ephemeral_type(workload).ok_or_else(|| match why {
-                Some(why) => msg!("the config file with its path is not known: {}", why),
+            (_, reason) => store.common_ephemeral_type(workload).ok_or_else(|| match reason {
+                Some(reason) => msg!("the config file with its path is not known: {}", reason),
                 None => "`storePathRootDir` does not say where its messages lie, and the home of its user is not known"
                     .into(),
             }),
@@ -121,26 +121,27 @@ impl Inventory {
         let (Some(container), Some(workload)) = (&component.container, self.workload(component)) else {
             return Vec::new();
         };
-        let store = Store::new(container, workload, false);
+        let store = StoreResolver::new(container, workload, false);
         let file = pod_config_file(component, ordinal).or(component.templates().first().copied());
-        let directories = |home| Store { home: Some(home), ..store }.directories(|key| self.setting(file?, key));
+        let directories = |home| StoreResolver { home: Some(home), ..store }.directories(|key| self.setting(file?, key));
         let homes = store.home.map_or_else(|| vec![IMAGE_HOME, ROOT_HOME], |home| vec![home]);
         let all = homes.into_iter().flat_map(directories).flatten();
-        let mut kept: Vec<String> = all.filter_map(|directory| store.backing_path(&directory, ordinal)).collect();
-        if kept.is_empty() && matches!(component.config, Config::Unknown(_)) {
-            kept.extend(self.likely_store(component).and_then(|mount| store.backing_path(&mount.path, ordinal)));
+        let mut persistent: Vec<String> = all.filter_map(|directory| store.backing_path(&directory, ordinal)).collect();
+        if persistent.is_empty() && matches!(component.config, Config::Unknown(_)) {
+            persistent.extend(self.likely_store(component).and_then(|mount| store.backing_path(&mount.path, ordinal)));
         }
-        kept
+        persistent
     }
 
-    /// Returns a persistent volume that is mounted where the broker does not write, and the actual store directory.
+    /// Detects a persistent volume that is mounted at the wrong path. Returns its mount and the directory to which the
+    /// broker actually writes.
     pub fn misplaced_volume<'a>(&self, component: &'a DiscoveredComponent) -> Option<(&'a Mount, String)> {
         let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
-        let store = Store::new(container, workload, false);
+        let store = StoreResolver::new(container, workload, false);
         let file = component.files().first();
         let directory = store.directories(|key| self.setting(*file?, key)).into_iter().next()?;
-        let is_known = !matches!(component.config, Config::Unknown(_)) && container.has_standard_home();
-        let directory = directory.or_else(|| store.default_directories().into_iter().next().filter(|_| is_known))?;
+        let is_config_known = !matches!(component.config, Config::Unknown(_)) && container.has_standard_home();
+        let directory = directory.or_else(|| store.default_directories().into_iter().next().filter(|_| is_config_known))?;
         let root = directory.rsplit_once('/').map_or(directory.as_str(), |(root, _)| root).to_owned();
         // A volume mounted at `root` would hide the RocketMQ installation, so it cannot be suggested.
         if root.contains('$') || "/home/rocketmq/rocketmq".starts_with(&format!("{root}/")) {
@@ -153,11 +154,11 @@ impl Inventory {
         volume::mount_of(&container.mounts, &directory).is_none().then_some((mount, root))
     }
 
-    /// Returns the mount of the only volume that could hold a broker's messages.
-    /// For use when the config file is unknown.
+    /// Guesses the store mount when the config file is unknown: returns the only mount that could hold a broker's
+    /// messages.
     pub fn likely_store<'a>(&self, component: &'a DiscoveredComponent) -> Option<&'a Mount> {
         let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
-        let store = Store::new(container, workload, false);
+        let store = StoreResolver::new(container, workload, false);
         let mut mounts = container.mounts.iter().filter(|mount| store.could_be_store(mount));
         let first = mounts.next()?;
         mounts.all(|other| other.volume == first.volume).then_some(first)
@@ -173,7 +174,7 @@ impl Inventory {
         component.role == Role::Broker || (component.role == Role::Proxy && is_local())
     }
 
-    /// Returns true for a component that needs its files after a restart: a broker or a controller.
+    /// Returns true for a broker or a controller, whose data must survive a Pod restart.
     pub fn needs_persistent_store(&self, component: &DiscoveredComponent) -> bool {
         self.runs_broker(component) || self.runs_controller(component)
     }
@@ -204,7 +205,7 @@ fn storage_type<'a>(workload: &'a Workload, mount: &Mount) -> Result<(Persistenc
     Ok((kind, volume))
 }
 
-impl<'a> Store<'a> {
+impl<'a> StoreResolver<'a> {
     fn new(container: &'a Container, workload: &'a Workload, is_controller: bool) -> Self {
         Self { container, workload, is_controller, home: container.home.as_deref() }
     }
@@ -260,15 +261,15 @@ impl<'a> Store<'a> {
     }
 
     /// Returns why a directory does not survive a Pod restart.
-    fn loss_reason(&self, directory: Option<String>, is_known: bool) -> Option<Message> {
-        let is_known = is_known && directory.is_some();
+    fn loss_reason(&self, directory: Option<String>, is_config_known: bool) -> Option<Message> {
+        let is_config_known = is_config_known && directory.is_some();
         let candidates = directory.map_or_else(|| self.default_directories(), |directory| vec![directory]);
         let mounted = candidates
             .iter()
             .find_map(|directory| Some((directory, volume::mount_of(&self.container.mounts, directory)?)));
         match mounted {
             Some((directory, mount)) => self.mount_loss_reason(mount, directory),
-            None if is_known => {
+            None if is_config_known => {
                 let directory = candidates.first().map(String::as_str).unwrap_or_default();
                 Some(msg!(
                     "{} lies in no volume, so it goes with the Pod; give the store a persistent volume first",
@@ -298,7 +299,8 @@ impl<'a> Store<'a> {
         self.mount_loss_reason(first, &first.path)
     }
 
-    /// Returns the storage type of a store with an unknown directory, if all candidate volumes have one ephemeral type.
+    /// Returns the ephemeral storage type that all candidate store volumes share, if any. Used when the store directory
+    /// is unknown.
     fn common_ephemeral_type<'w>(&self, workload: &'w Workload) -> Option<(PersistenceType, Option<&'w Volume>)> {
         let mounts = self.container.mounts.iter().filter(|mount| self.could_be_store(mount));
         let mut kinds = mounts.filter_map(|mount| storage_type(workload, mount).ok());

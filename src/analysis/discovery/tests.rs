@@ -4,9 +4,9 @@ use super::{Config, DiscoveredComponent, Finder, Inventory};
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
 
-fn discover(stream: &str) -> Inventory {
-    let source = Sources::new().add("a.yaml", stream);
-    let documents = documents::split(source, stream).unwrap();
+fn discover(manifests: &str) -> Inventory {
+    let source = Sources::new().add("a.yaml", manifests);
+    let documents = documents::split(source, manifests).unwrap();
     let mut finder = Finder::default();
     for (number, document) in documents.iter().enumerate() {
         let node = document.read().unwrap();
@@ -43,7 +43,7 @@ data:
 ";
 
 #[test]
-fn components_are_identified_by_what_they_run_not_by_name() {
+fn roles_come_from_evidence_not_from_names_alone() {
     let mounted = "volumeMounts: [{name: config, mountPath: /etc/mq}]";
     for (container, want) in [
         ("{name: a, image: 'x/y:1', command: [sh, mqbroker]}".to_owned(), &["broker Deployment mq/a: command"][..]),
@@ -126,7 +126,7 @@ fn jobs_are_skipped_and_custom_resources_are_found() {
 }
 
 #[test]
-fn config_files_are_those_that_the_command_names() {
+fn config_file_is_resolved_from_the_command() {
     let mount = "volumeMounts: [{name: config, mountPath: /etc/mq}]";
     for (container, want) in [
         (format!("{{command: [sh, mqbroker, -c, /etc/mq/a.conf], {mount}}}"), Ok("30911")),
@@ -158,13 +158,13 @@ fn config_files_are_those_that_the_command_names() {
 }
 
 #[test]
-fn each_pod_of_a_stateful_set_can_have_a_file_of_its_own() {
-    let stream = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: b}\nspec:\n  replicas: 2\n  template:\n    spec:\n      \
+fn stateful_set_pods_can_have_separate_config_files() {
+    let manifests = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: b}\nspec:\n  replicas: 2\n  template:\n    spec:\n      \
         volumes: [{name: config, configMap: {name: c}}]\n      containers:\n      - name: x\n        command: [./mqbroker, -c, \
         /etc/mq/$(POD).conf]\n        env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]\n        volumeMounts: \
         [{name: config, mountPath: /etc/mq}]\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {b-0.conf: \
         'listenPort=1', b-1.conf: 'listenPort=2'}\n";
-    let inventory = discover(stream);
+    let inventory = discover(manifests);
     let component = &inventory.parts[0];
     assert_eq!(inventory.pod_setting(component, 1, "listenPort").as_deref(), Some("2"));
     assert_eq!(inventory.common_setting(component, "listenPort"), None);

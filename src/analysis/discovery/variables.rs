@@ -6,8 +6,8 @@ use super::volume::POD_NAME_PLACEHOLDER;
 use crate::k8s::view::Container;
 use crate::yaml::Node;
 
-/// The variable values that a manifest determines. [`POD_NAME_PLACEHOLDER`] in a value is a placeholder for the Pod
-/// name.
+/// The environment variables whose values the manifest determines. In a value, [`POD_NAME_PLACEHOLDER`] represents the
+/// Pod name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Variables(BTreeMap<String, String>);
 
@@ -31,8 +31,8 @@ impl Variables {
         self.0.get(name).map(String::as_str)
     }
 
-    /// Returns the value that a variable gives a config key: `BROKER_ID` and `ROCKETMQ_CONF_brokerId` both set
-    /// `brokerId`.
+    /// Looks up an environment variable by the config key that it sets: `BROKER_ID` and `ROCKETMQ_CONF_brokerId` both
+    /// match `brokerId`.
     pub fn setting(&self, key: &str) -> Option<&str> {
         let normalize = |text: &str| text.chars().filter(|ch| *ch != '_').collect::<String>().to_ascii_lowercase();
         let key = normalize(key);

@@ -59,7 +59,7 @@ pub struct Mount {
     pub volume: String,
     /// The absolute `mountPath`.
     pub path: String,
-    /// The `subPath`, or the expanded `subPathExpr`, in which [`POD_NAME_PLACEHOLDER`] is a placeholder for the Pod name.
+    /// The `subPath`, or the expanded `subPathExpr`, in which [`POD_NAME_PLACEHOLDER`] represents the Pod name.
     pub sub_path: Option<String>,
     /// True for a `readOnly` mount.
     pub is_read_only: bool,
@@ -106,7 +106,7 @@ impl ConfigMapSource {
         Some(Self { name, items: items.iter().filter_map(item).collect() })
     }
 
-    /// Returns the key whose file has this path in the volume.
+    /// Returns the `ConfigMap` key that is projected to this path in the volume.
     pub fn key<'a>(&'a self, path: &'a str) -> Option<&'a str> {
         let item = self.items.iter().find(|(_, file)| file == path).map(|(key, _)| key.as_str());
         if self.items.is_empty() { Some(path) } else { item }
@@ -186,7 +186,8 @@ fn parse_volume_source(volume: &Node) -> VolumeSource {
     }
 }
 
-/// Joins the fields that identify external storage. Other fields are ignored, because the API server defaults some.
+/// Builds an ID from the fields that identify external storage. Other fields are ignored, because the API server fills
+/// in defaults for some of them.
 fn remote_storage_id(volume: &Node) -> String {
     const FIELDS: [&str; 10] =
         ["server", "endpoints", "shareName", "iqn", "lun", "image", "volumeID", "pdName", "diskURI", "path"];
@@ -196,12 +197,12 @@ fn remote_storage_id(volume: &Node) -> String {
     words.map(|word| word + "/").collect()
 }
 
-/// Returns the mounts of a container. `expanded` substitutes the variable references in a `subPathExpr`.
-pub fn mounts(container: &Node, expanded: impl Fn(&str) -> String) -> Vec<Mount> {
+/// Returns the mounts of a container. `expand` substitutes the variable references in a `subPathExpr`.
+pub fn mounts(container: &Node, expand: impl Fn(&str) -> String) -> Vec<Mount> {
     let mounts = Container::new(container).volume_mounts();
     let mount = |mount: &Node| {
         let text = |key: &str| mount.get(key).and_then(Node::as_str);
-        let sub_path = text("subPath").map(str::to_owned).or_else(|| text("subPathExpr").map(&expanded));
+        let sub_path = text("subPath").map(str::to_owned).or_else(|| text("subPathExpr").map(&expand));
         Some(Mount {
             volume: text("name")?.to_owned(),
             // The kubelet resolves a relative path against the root.
@@ -260,8 +261,8 @@ pub fn absolute(path: &str, directory: Option<&str>) -> Option<String> {
 /// Returns the working directory after a command, which may be a `cd`.
 pub fn directory_after(directory: Option<String>, command: &[String]) -> Option<String> {
     match command {
-        [first, to, ..] if first == "cd" => {
-            absolute(to, directory.as_deref()).filter(|directory| is_literal_path(directory))
+        [first, target, ..] if first == "cd" => {
+            absolute(target, directory.as_deref()).filter(|directory| is_literal_path(directory))
         }
         _ => directory,
     }

@@ -15,7 +15,7 @@ use crate::yaml::{FieldPath, Mapping, Node, Value};
 /// A workload or a bare Pod, as its manifest describes it.
 #[derive(Clone, Debug)]
 pub struct Workload {
-    /// The workload's position in the input.
+    /// The document and path at which the input defines the workload.
     pub place: ObjectPath,
     /// The workload's kind, namespace and name.
     pub identity: Identity,
@@ -39,15 +39,15 @@ pub struct Workload {
     pub has_cluster_dns: bool,
     /// The volumes of the workload's Pods.
     pub volumes: Vec<Volume>,
-    /// The `ConfigMaps` that the workload's containers read environment variables from.
+    /// The names of the `ConfigMaps` from which the workload's containers read environment variables.
     pub variables: Vec<String>,
     /// Whether the workload's Pods are restricted to certain nodes.
     pub nodes: NodeConstraint,
     /// The node that all Pods of the workload are pinned to, if any.
     pub node: Option<String>,
-    /// The selectors of the required Pod anti-affinity terms.
+    /// The label selectors of required Pod anti-affinity: the workload's Pods never share a node with matching Pods.
     pub apart: Vec<Selector>,
-    /// The selectors of the preferred Pod anti-affinity terms.
+    /// The label selectors of preferred Pod anti-affinity: the scheduler tries to avoid nodes with matching Pods.
     pub avoided: Vec<Selector>,
     /// The location of the Pod spec's `affinity`, if it has one.
     pub affinity: Option<Location>,
@@ -55,7 +55,7 @@ pub struct Workload {
     pub is_reloaded: bool,
     /// The location of the `HorizontalPodAutoscaler` that targets the workload, if any.
     pub scaler: Option<Location>,
-    /// Set if the workload is a custom resource of the RocketMQ operator.
+    /// The Pods that the RocketMQ operator generates, if the workload is one of the operator's custom resources.
     pub operated: Option<OperatorManaged>,
     /// A message that says why a restart can lose stored data, and the fix; `None` if a restart is safe.
     pub loss: Option<Message>,
@@ -66,7 +66,7 @@ pub struct Workload {
 pub enum NodeConstraint {
     /// Any node with enough capacity.
     Any,
-    /// Only the nodes that `nodeName`, `nodeSelector` or node affinity select, or fixed nodes as for a `DaemonSet`.
+    /// Only nodes that match `nodeName`, `nodeSelector` or required node affinity. Also used for a `DaemonSet`.
     Chosen,
 }
 
@@ -110,18 +110,18 @@ impl Workload {
         Some((path, template))
     }
 
-    /// Reads a workload. `pod` is its Pod template.
+    /// Reads a workload from its manifest and its Pod template.
     pub(super) fn new(
         object: &Object<'_>,
-        place: ObjectPath,
-        pod: &Node,
+        object_path: ObjectPath,
+        pod_template: &Node,
         volumes: Vec<Volume>,
-        operated: Option<OperatorManaged>,
+        managed: Option<OperatorManaged>,
     ) -> Self {
         let (kind, spec) = (WorkloadKind::from_name(&object.identity.kind), object.node.get("spec"));
         let field = |key: &str| spec.and_then(|spec| spec.get(key));
         // The operator's `Broker` resource uses `size` for the number of broker groups, not of Pods.
-        let has_size = operated.as_ref().is_some_and(|operated| operated.role != Role::Broker);
+        let has_size = managed.as_ref().is_some_and(|managed| managed.role != Role::Broker);
         let count = if has_size { "size" } else { "replicas" };
         let replicas = field(count)
             .and_then(|node| Some(fact(operator::parse_count(node)?, &FieldPath::from(["spec", count]), node)));
@@ -129,35 +129,35 @@ impl Workload {
             let name = node.as_str().filter(|name| !name.is_empty())?;
             Some(fact(name.to_owned(), &FieldPath::from(["spec", "serviceName"]), node))
         });
-        let pod_spec = pod.get("spec").map(PodSpec::new);
+        let pod_spec = pod_template.get("spec").map(PodSpec::new);
         Self {
-            place,
+            place: object_path,
             identity: object.identity.clone(),
             location: object.node.at(&FieldPath::from(["metadata", "name"])).and_then(|name| name.location),
             owner: controlling_owner(object.node),
             template: None,
             replicas,
-            labels: labels::labels(pod.get("metadata").and_then(|metadata| metadata.get("labels"))),
+            labels: labels::labels(pod_template.get("metadata").and_then(|metadata| metadata.get("labels"))),
             selector: field("selector").filter(|_| kind != Some(WorkloadKind::Pod)).and_then(Selector::from_node),
             service_name,
             is_on_host_network: pod_spec.and_then(PodSpec::host_network).is_some(),
-            has_cluster_dns: has_cluster_dns(pod),
+            has_cluster_dns: has_cluster_dns(pod_template),
             volumes,
             variables: Vec::new(),
             node: pod_spec.and_then(pinned::required_node),
-            nodes: if kind == Some(WorkloadKind::DaemonSet) { NodeConstraint::Chosen } else { node_constraint(pod) },
+            nodes: if kind == Some(WorkloadKind::DaemonSet) { NodeConstraint::Chosen } else { node_constraint(pod_template) },
             apart: required_anti_affinity(pod_spec.map(PodSpec::node))
                 .iter()
                 .filter_map(anti_affinity_selector)
                 .collect(),
-            avoided: preferred_anti_affinity(pod)
+            avoided: preferred_anti_affinity(pod_template)
                 .iter()
                 .filter_map(|term| anti_affinity_selector(term.get("podAffinityTerm")?))
                 .collect(),
-            affinity: pod.at(&FieldPath::from(["spec", "affinity"])).and_then(|affinity| affinity.location),
-            is_reloaded: has_reloader_annotation(object.node) || has_reloader_annotation(pod),
+            affinity: pod_template.at(&FieldPath::from(["spec", "affinity"])).and_then(|affinity| affinity.location),
+            is_reloaded: has_reloader_annotation(object.node) || has_reloader_annotation(pod_template),
             scaler: None,
-            operated,
+            operated: managed,
             loss: None,
         }
     }
@@ -195,12 +195,12 @@ impl Workload {
         self.has_anti_affinity(other) || self.avoided.iter().any(|selector| selector.matches(&other.labels))
     }
 
-    /// Returns the number of Pods, which defaults to 1.
+    /// Returns the replica count, which defaults to 1.
     pub fn count(&self) -> u32 {
         self.replicas.as_ref().map_or(1, |replicas| replicas.value)
     }
 
-    /// Returns the number of Pods to analyse individually: at most [`MAX_PODS`].
+    /// Returns the replica count, capped at [`MAX_PODS`], for analyses that iterate over Pods.
     pub fn pods(&self) -> u32 {
         self.count().min(MAX_PODS)
     }
@@ -211,8 +211,8 @@ impl Workload {
     }
 
     /// Returns the ordinal of a Pod of this StatefulSet.
-    pub fn ordinal(&self, pod: &str) -> Option<u32> {
-        let ordinal = pod.strip_prefix(&self.identity.name)?.strip_prefix('-')?;
+    pub fn ordinal(&self, pod_name: &str) -> Option<u32> {
+        let ordinal = pod_name.strip_prefix(&self.identity.name)?.strip_prefix('-')?;
         let is_canonical = self.is_stateful() && (ordinal == "0" || !ordinal.starts_with(['0', '+']));
         if is_canonical { ordinal.parse().ok() } else { None }
     }
@@ -228,10 +228,10 @@ pub fn required_anti_affinity(spec: Option<&Node>) -> &[Node] {
     spec.and_then(|spec| spec.at(&field)).and_then(Node::as_sequence).unwrap_or_default()
 }
 
-fn preferred_anti_affinity(pod: &Node) -> &[Node] {
+fn preferred_anti_affinity(pod_template: &Node) -> &[Node] {
     let field =
         FieldPath::from(["spec", "affinity", "podAntiAffinity", "preferredDuringSchedulingIgnoredDuringExecution"]);
-    pod.at(&field).and_then(Node::as_sequence).unwrap_or_default()
+    pod_template.at(&field).and_then(Node::as_sequence).unwrap_or_default()
 }
 
 /// Returns the selector of an anti-affinity term, if the term separates nodes and no other field narrows it.
@@ -244,8 +244,8 @@ fn anti_affinity_selector(term: &Node) -> Option<Selector> {
     if separates_nodes && !is_narrowed { term.get("labelSelector").and_then(Selector::from_node) } else { None }
 }
 
-fn has_cluster_dns(pod: &Node) -> bool {
-    let field = |name: &str| pod.get("spec").and_then(|spec| spec.get(name)).filter(|field| field.value != Value::Null);
+fn has_cluster_dns(pod_template: &Node) -> bool {
+    let field = |name: &str| pod_template.get("spec").and_then(|spec| spec.get(name)).filter(|field| field.value != Value::Null);
     let policy = field("dnsPolicy").and_then(Node::as_str);
     policy.is_none_or(|policy| policy == "ClusterFirst") && field("dnsConfig").is_none()
 }
@@ -261,8 +261,8 @@ fn has_reloader_annotation(node: &Node) -> bool {
 /// Labels that every node has, so selecting by them does not pin a Pod.
 const UNIVERSAL_NODE_LABELS: [&str; 2] = ["kubernetes.io/os", "kubernetes.io/arch"];
 
-fn node_constraint(pod: &Node) -> NodeConstraint {
-    let at = |path: &[&str]| pod.at(&path.iter().fold(FieldPath::from(["spec"]), |path, name| path.key(*name)));
+fn node_constraint(pod_template: &Node) -> NodeConstraint {
+    let at = |path: &[&str]| pod_template.at(&path.iter().fold(FieldPath::from(["spec"]), |path, name| path.key(*name)));
     let mut labels = at(&["nodeSelector"]).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
     let rules: [&[&str]; 2] =
         [&["nodeName"], &["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]];

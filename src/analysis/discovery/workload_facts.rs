@@ -6,17 +6,18 @@ use crate::k8s::view::{Container, PodSpec};
 use crate::rocketmq::Version;
 use crate::yaml::{FieldPath, Node};
 
+/// Scheduling constraints and live status of a workload, which failure analysis needs.
 #[derive(Clone, Debug)]
 pub(super) struct WorkloadFacts {
     /// The nodes to which node affinity restricts the workload's Pods by name.
     allowed_nodes: Option<Vec<String>>,
     /// The selectors of the required Pod affinity terms whose topology key is the hostname.
-    neighbours: Vec<Selector>,
+    affinity_selectors: Vec<Selector>,
     has_coordinator: bool,
     /// The RocketMQ version in the workload's version label, if `rmq` rendered the workload.
     rendered_version: Option<Version>,
     /// The number of ready Pods, if the workload has a live status.
-    ready: Option<u32>,
+    ready_replicas: Option<u32>,
 }
 
 impl WorkloadFacts {
@@ -27,17 +28,18 @@ impl WorkloadFacts {
         let version = object.at(&FieldPath::from(["metadata", "labels", "app.kubernetes.io/version"]));
         Self {
             allowed_nodes: pinned::allowed_nodes(spec),
-            neighbours: by_node.filter_map(|term| Selector::from_node(term.get("labelSelector")?)).collect(),
+            affinity_selectors: by_node.filter_map(|term| Selector::from_node(term.get("labelSelector")?)).collect(),
             has_coordinator: spec.containers().any(is_coordinator),
             rendered_version: version
                 .filter(|_| is_rendered_by_rmq(object))
                 .and_then(|label| Version::parse(label.as_str()?)),
-            ready: object.get("status").and_then(ready_replicas),
+            ready_replicas: object.get("status").and_then(ready_replicas),
         }
     }
 }
 
-/// Returns true for `rmq`'s coordinator sidecar with all features on. Its second argument lists the disabled features.
+/// Returns true for `rmq`'s coordinator sidecar with no feature disabled. The sidecar's second argument lists the
+/// disabled features, so it must be empty.
 fn is_coordinator(container: Container<'_>) -> bool {
     let words = container.command_line().filter_map(Node::as_str);
     match agent::arguments(words.clone()) {
@@ -47,8 +49,8 @@ fn is_coordinator(container: Container<'_>) -> bool {
     }
 }
 
-/// Returns the ready Pod count of a live workload. The API server omits `readyReplicas` when it is 0. Manifest
-/// generators write a `status` too, but without `observedGeneration`.
+/// Returns the ready Pod count of a live workload. The API server omits `readyReplicas` when it is 0. A `status`
+/// without `observedGeneration` comes from a manifest generator, not from a live object.
 fn ready_replicas(status: &Node) -> Option<u32> {
     let number = |field| status.get(field)?.scalar_to_string()?.parse::<u32>().ok();
     let is_observed = number("observedGeneration").is_some_and(|generation| generation > 0);
@@ -68,9 +70,9 @@ impl Inventory {
 
     /// Returns true when required Pod affinity puts all Pods of a workload on one node.
     pub(super) fn is_colocated(&self, workload: &Workload) -> bool {
-        let mut neighbours =
-            self.workload_facts.get(&workload.place).into_iter().flat_map(|workload_facts| &workload_facts.neighbours);
-        neighbours.any(|selector| selector.matches(&workload.labels))
+        let mut affinity_selectors =
+            self.workload_facts.get(&workload.place).into_iter().flat_map(|workload_facts| &workload_facts.affinity_selectors);
+        affinity_selectors.any(|selector| selector.matches(&workload.labels))
     }
 
     /// Returns true if the workload's Pods run `rmq`'s coordinator sidecar with all features enabled.
@@ -83,6 +85,6 @@ impl Inventory {
     }
 
     pub(super) fn ready_replicas(&self, workload: &Workload) -> Option<u32> {
-        self.workload_facts.get(&workload.place)?.ready
+        self.workload_facts.get(&workload.place)?.ready_replicas
     }
 }

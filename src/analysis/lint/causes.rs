@@ -1,4 +1,4 @@
-//! Reports each cause once, by removing duplicates and the findings that other findings suppress.
+//! Removes duplicate findings, and findings that are only a consequence of another finding.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,8 @@ pub fn root_causes(findings: &Diagnostics) -> Diagnostics {
     let mut reported = BTreeSet::new();
     let causes = findings.iter().filter(|&finding| {
         let Diagnostic { code, location, .. } = *finding;
-        // Several keys can share a location: a line of JSON, or a whole file in a quoted scalar.
+        // Deduplicate by config key too, because several keys can share a location: one line of JSON, or a whole file
+        // in a quoted scalar.
         let key = if code == password_in_config::CODE { None } else { first_quoted_name(finding) };
         !is_consequence(code, location)
             && (!DEDUPLICATED_CODES.contains(&code)
@@ -35,7 +36,8 @@ pub(crate) fn is_about_address(finding: &Diagnostic) -> bool {
         || (finding.code == config_line::CODE && first_quoted_name(finding) == Some("brokerIP1"))
 }
 
-/// Returns a filter like [`root_causes`] that keeps one finding per code and location. Pass it the findings in order.
+/// Returns a streaming version of [`root_causes`]: a predicate that accepts one finding per code and location. Call the
+/// predicate on the findings in their original order.
 pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl FnMut(Code, Option<Location>) -> bool + use<I> {
@@ -46,6 +48,7 @@ pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
     }
 }
 
+/// Returns a predicate that tests whether one of `findings` suppresses a finding with a given code and location.
 fn consequence_predicate<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl Fn(Code, Option<Location>) -> bool + use<I> {

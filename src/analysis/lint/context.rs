@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::kind::{config_role, may_hold_passwords};
 use super::server::Server;
-use super::settings::Settings;
+use super::settings::ServerConfig;
 use crate::analysis::discovery::{ConfigMap, ConfigText, Inventory, ObjectPath, Service, ServicePort, Workload};
 use crate::cluster::Role;
 use crate::diagnostic::source::{Location, Sources};
@@ -12,12 +12,14 @@ use crate::k8s::documents::{Identity, Object, is_unrelated, may_contain_config_f
 use crate::rocketmq::Version;
 use crate::yaml::{Mapping, Node};
 
-/// The most servers of one role in a namespace that checks compare pairwise. More are assumed to be several clusters.
-const MAX_PEERS: usize = 64;
+/// The maximum number of same-role servers in a namespace that checks compare pairwise. A namespace with more is
+/// assumed to hold several clusters.
+const MAX_SERVERS_PER_NAMESPACE: usize = 64;
 
 /// A map key that is qualified by an optional namespace.
 type Namespaced<'a, T> = (Option<&'a str>, T);
 
+/// The input of manifest checks: the inventory, the parsed documents, and the RocketMQ servers with their indexes.
 pub(super) struct LintContext<'a> {
     pub(super) inventory: &'a Inventory,
     pub(super) sources: &'a Sources,
@@ -25,13 +27,13 @@ pub(super) struct LintContext<'a> {
     /// The `ConfigMaps` with RocketMQ content that no Pod mounts.
     pub(super) unmounted: Vec<UnmountedConfigMap>,
     /// The config files outside the manifests that no server is known to read.
-    pub(super) standalone_files: Vec<Settings>,
+    pub(super) standalone_files: Vec<ServerConfig>,
     documents: &'a [Node],
     /// Indexes into `servers`, by workload, Service, role and namespace. An input can have thousands of each.
-    by_workload: BTreeMap<usize, Vec<usize>>,
-    by_service: BTreeMap<&'a ObjectPath, (&'a Service, Vec<usize>)>,
-    by_role: BTreeMap<Role, Vec<usize>>,
-    by_namespace: BTreeMap<Namespaced<'a, Role>, Vec<usize>>,
+    servers_by_workload: BTreeMap<usize, Vec<usize>>,
+    servers_by_service: BTreeMap<&'a ObjectPath, (&'a Service, Vec<usize>)>,
+    servers_by_role: BTreeMap<Role, Vec<usize>>,
+    servers_by_namespace: BTreeMap<Namespaced<'a, Role>, Vec<usize>>,
     /// Each Service and StatefulSet is indexed twice: under its namespace, and under `None`.
     services: BTreeMap<Namespaced<'a, &'a str>, &'a Service>,
     stateful_sets: BTreeMap<Namespaced<'a, &'a str>, &'a Workload>,
@@ -40,7 +42,7 @@ pub(super) struct LintContext<'a> {
 /// A `ConfigMap` that no Pod mounts, with the config files in it.
 pub(super) struct UnmountedConfigMap {
     pub(super) map: ConfigMap,
-    pub(super) files: Vec<Settings>,
+    pub(super) files: Vec<ServerConfig>,
 }
 
 impl<'a> LintContext<'a> {
@@ -54,19 +56,20 @@ impl<'a> LintContext<'a> {
         let servers = inventory
             .parts
             .iter()
-            .filter_map(|part| Server::new(inventory, sources, part, object(&inventory.workload(part)?.place)?));
+            .filter_map(|component| Server::new(inventory, sources, component, object(&inventory.workload(component)?.place)?));
         let mut servers: Vec<Server<'a>> = servers.collect();
         servers.shrink_to_fit();
-        let read: BTreeSet<_> = servers
+        let read_locations: BTreeSet<_> = servers
             .iter()
-            .flat_map(|server| server.part.files())
+            .flat_map(|server| server.component.files())
             .filter_map(|id| inventory.file(*id)?.text.location)
             .collect();
         let standalone_files =
-            files.iter().filter(|(_, file)| file.text.location.is_none_or(|location| !read.contains(&location)));
-        // The operator mounts the config of its brokers itself, so their version applies to unmounted files.
-        let mut operated = inventory.workloads.iter().filter_map(|workload| workload.operated.as_ref());
-        let version = operated
+            files.iter().filter(|(_, file)| file.text.location.is_none_or(|location| !read_locations.contains(&location)));
+        // The RocketMQ operator mounts the broker config at run time, so check unmounted files against the version of
+        // the operator's brokers.
+        let mut managed = inventory.workloads.iter().filter_map(|workload| workload.operated.as_ref());
+        let version = managed
             .find(|managed| managed.role == Role::Broker)
             .and_then(|managed| managed.image.as_ref()?.likely_version());
         let mut context = Self {
@@ -78,12 +81,12 @@ impl<'a> LintContext<'a> {
                 .iter()
                 .filter_map(|path| UnmountedConfigMap::new(sources, path, object(path)?, version))
                 .collect(),
-            standalone_files: standalone_files.map(|(role, file)| Settings::from_file(sources, *role, file)).collect(),
+            standalone_files: standalone_files.map(|(role, file)| ServerConfig::from_file(sources, *role, file)).collect(),
             documents,
-            by_workload: BTreeMap::new(),
-            by_service: BTreeMap::new(),
-            by_role: BTreeMap::new(),
-            by_namespace: BTreeMap::new(),
+            servers_by_workload: BTreeMap::new(),
+            servers_by_service: BTreeMap::new(),
+            servers_by_role: BTreeMap::new(),
+            servers_by_namespace: BTreeMap::new(),
             services: BTreeMap::new(),
             stateful_sets: BTreeMap::new(),
         };
@@ -93,16 +96,17 @@ impl<'a> LintContext<'a> {
         let stateful = inventory.workloads.iter().filter(|workload| workload.is_stateful());
         context.stateful_sets.extend(stateful.flat_map(|workload| index_entries(&workload.identity, workload)));
         for (index, server) in servers.iter().enumerate() {
-            context.by_workload.entry(server.part.workload).or_default().push(index);
-            context.by_role.entry(server.role).or_default().push(index);
-            context.by_namespace.entry((server.namespace(), server.role)).or_default().push(index);
+            context.servers_by_workload.entry(server.component.workload).or_default().push(index);
+            context.servers_by_role.entry(server.role).or_default().push(index);
+            context.servers_by_namespace.entry((server.namespace(), server.role)).or_default().push(index);
             for service in inventory.services_of(server.workload) {
-                context.by_service.entry(&service.place).or_insert_with(|| (service, Vec::new())).1.push(index);
+                context.servers_by_service.entry(&service.place).or_insert_with(|| (service, Vec::new())).1.push(index);
             }
         }
         Self { servers, ..context }
     }
 
+    /// Returns the parsed manifest of the object at `path`.
     pub(super) fn object(&self, path: &ObjectPath) -> Option<&'a Node> {
         self.documents.get(path.document)?.at(&path.path)
     }
@@ -113,7 +117,7 @@ impl<'a> LintContext<'a> {
     }
 
     /// Returns the config files that no server is known to read: in unmounted `ConfigMaps`, or standalone.
-    pub(super) fn unattached_files(&self) -> impl Iterator<Item = &Settings> {
+    pub(super) fn unreferenced_configs(&self) -> impl Iterator<Item = &ServerConfig> {
         self.unmounted.iter().flat_map(|map| &map.files).chain(&self.standalone_files)
     }
 
@@ -122,19 +126,19 @@ impl<'a> LintContext<'a> {
     }
 
     pub(super) fn servers_with_role(&self, role: Role) -> impl Iterator<Item = &Server<'a>> + Clone {
-        self.servers_at(self.by_role.get(&role))
+        self.servers_at(self.servers_by_role.get(&role))
     }
 
     /// Returns the servers of a role that are in `namespace` or have no namespace; for `None`, those of all namespaces.
-    /// The result is empty if there are more than [`MAX_PEERS`].
-    pub(super) fn in_namespace<'s>(&'s self, namespace: Option<&'s str>, role: Role) -> Vec<&'s Server<'a>> {
-        let all: &'s BTreeMap<Namespaced<'s, Role>, Vec<usize>> = &self.by_namespace;
+    /// The result is empty if there are more than [`MAX_SERVERS_PER_NAMESPACE`].
+    pub(super) fn servers_in_namespace<'s>(&'s self, namespace: Option<&'s str>, role: Role) -> Vec<&'s Server<'a>> {
+        let all: &'s BTreeMap<Namespaced<'s, Role>, Vec<usize>> = &self.servers_by_namespace;
         let servers_in = |namespace| self.servers_at(all.get(&(namespace, role)));
         let servers: Vec<&Server<'a>> = match namespace {
-            Some(_) => servers_in(namespace).chain(servers_in(None)).take(MAX_PEERS + 1).collect(),
-            None => self.servers_with_role(role).take(MAX_PEERS + 1).collect(),
+            Some(_) => servers_in(namespace).chain(servers_in(None)).take(MAX_SERVERS_PER_NAMESPACE + 1).collect(),
+            None => self.servers_with_role(role).take(MAX_SERVERS_PER_NAMESPACE + 1).collect(),
         };
-        if servers.len() > MAX_PEERS { Vec::new() } else { servers }
+        if servers.len() > MAX_SERVERS_PER_NAMESPACE { Vec::new() } else { servers }
     }
 
     /// Returns the servers that share a Pod with `server`, including itself.
@@ -142,7 +146,7 @@ impl<'a> LintContext<'a> {
         &'s self,
         server: &Server<'_>,
     ) -> impl Iterator<Item = &'s Server<'a>> + Clone + use<'s, 'a> {
-        self.servers_at(self.by_workload.get(&server.part.workload))
+        self.servers_at(self.servers_by_workload.get(&server.component.workload))
     }
 
     pub(super) fn pod_has_role(&self, server: &Server<'_>, role: Role) -> bool {
@@ -154,12 +158,12 @@ impl<'a> LintContext<'a> {
         &'s self,
         service: &Service,
     ) -> impl Iterator<Item = &'s Server<'a>> + Clone + use<'s, 'a> {
-        self.servers_at(self.by_service.get(&service.place).map(|(_, indexes)| indexes))
+        self.servers_at(self.servers_by_service.get(&service.place).map(|(_, indexes)| indexes))
     }
 
     /// Returns the Services that select at least one server.
     pub(super) fn services(&self) -> impl Iterator<Item = &'a Service> {
-        self.by_service.values().map(|(service, _)| *service)
+        self.servers_by_service.values().map(|(service, _)| *service)
     }
 
     /// Finds a Service that is in `namespace` or has no namespace. `None` searches all namespaces.
@@ -179,18 +183,20 @@ impl<'a> LintContext<'a> {
     }
 }
 
+/// Returns two map entries for an object: one keyed by its namespace and name, and one by its name only.
 fn index_entries<'a, T>(identity: &'a Identity, object: &'a T) -> [(Namespaced<'a, &'a str>, &'a T); 2] {
     [identity.namespace.as_deref(), None].map(|namespace| ((namespace, identity.name.as_str()), object))
 }
 
+/// Finds an object by namespace and name, and falls back to an object of that name without a namespace.
 fn find_by_name<'a, 'k, T>(
-    all: &BTreeMap<Namespaced<'k, &'k str>, &'a T>,
+    objects: &BTreeMap<Namespaced<'k, &'k str>, &'a T>,
     namespace: Option<&'k str>,
     name: &'k str,
     identity: fn(&T) -> &Identity,
 ) -> Option<&'a T> {
-    let anywhere = || all.get(&(None, name)).filter(|object| identity(object).namespace.is_none());
-    all.get(&(namespace, name)).or_else(anywhere).copied()
+    let anywhere = || objects.get(&(None, name)).filter(|object| identity(object).namespace.is_none());
+    objects.get(&(namespace, name)).or_else(anywhere).copied()
 }
 
 impl UnmountedConfigMap {
@@ -207,7 +213,7 @@ impl UnmountedConfigMap {
         let files = map
             .entries
             .iter()
-            .filter_map(|text| Some(Settings { version, ..Settings::from_file(sources, config_role(text)?, text) }))
+            .filter_map(|text| Some(ServerConfig { version, ..ServerConfig::from_file(sources, config_role(text)?, text) }))
             .collect();
         Some(Self { map, files })
     }

@@ -12,11 +12,11 @@ const IGNORE_COMMENT_MARKER: &str = "rmq:ignore";
 const IGNORE_ANNOTATION: &str = "rmq.dev/ignore";
 const EXAMPLE_HELP: &str = "write code and reason: `# rmq:ignore RMQ510 only for tests`";
 
-/// Suppresses the findings of some codes that start within a span.
+/// An `rmq:ignore` comment or annotation. It suppresses findings with one of `codes` that start within `span`.
 struct IgnoreDirective<'a> {
     codes: Vec<Code>,
     /// Tokens that look like codes but match no rule.
-    unknown: Vec<&'a str>,
+    unknown_codes: Vec<&'a str>,
     has_reason: bool,
     span: Span,
     location: Location,
@@ -41,9 +41,9 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
                 (*flag, is_used) = (true, true);
             }
         }
-        warnings.extend(ignore.unknown.iter().map(|token| unknown_code_warning(token).at(ignore.location)).collect());
+        warnings.extend(ignore.unknown_codes.iter().map(|token| unknown_code_warning(token).at(ignore.location)).collect());
         let (message, help) = match ignore {
-            _ if is_used || !ignore.unknown.is_empty() => continue,
+            _ if is_used || !ignore.unknown_codes.is_empty() => continue,
             IgnoreDirective { ref codes, .. } if codes.is_empty() => {
                 ("this ignores nothing: it names no code", EXAMPLE_HELP)
             }
@@ -65,9 +65,9 @@ pub(crate) fn unknown_code_warning(token: &str) -> Diagnostic {
 }
 
 fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
-    let mut all = Vec::new();
+    let mut directives = Vec::new();
     if !text.contains(IGNORE_COMMENT_MARKER) && !text.contains(IGNORE_ANNOTATION) {
-        return all;
+        return directives;
     }
     let documents: Vec<Span> = documents::split(file, text).iter().flatten().map(Document::span).collect();
     // Iterate backwards, so that the next non-comment line is known when an ignore comment is reached.
@@ -86,21 +86,22 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
         let document = || documents.get(documents.partition_point(|span| span.end <= line_span.start)).copied();
         let span = if is_comment { next } else { document() }.unwrap_or(line_span);
         let location = Location { source: file, span: Span::new(start + before.len(), start + line.trim_end().len()) };
-        all.push(parse_directive(rest, span, location));
+        directives.push(parse_directive(rest, span, location));
     }
-    all.reverse();
-    all
+    directives.reverse();
+    directives
 }
 
-/// Parses the codes and the reason of an ignore directive. After the first word, a bare number starts the reason.
+/// Parses the codes and the reason of an ignore directive. A bare number is a code only as the first token; later, it
+/// starts the reason.
 fn parse_directive(text: &str, span: Span, location: Location) -> IgnoreDirective<'_> {
-    let mut ignore = IgnoreDirective { codes: Vec::new(), unknown: Vec::new(), has_reason: false, span, location };
+    let mut ignore = IgnoreDirective { codes: Vec::new(), unknown_codes: Vec::new(), has_reason: false, span, location };
     let tokens = text.split([' ', '\t', ',', '，', ':', '：', '"', '\'', '\n', '\r']).filter(|token| !token.is_empty());
     for (index, token) in tokens.enumerate() {
         let number = token.split_at_checked(3).filter(|(prefix, _)| prefix.eq_ignore_ascii_case("rmq"));
         match find_code(token).filter(|_| index == 0 || token.starts_with(char::is_alphabetic)) {
             Some(code) => ignore.codes.push(code),
-            None if number.is_some_and(|(_, digits)| digits.parse::<u32>().is_ok()) => ignore.unknown.push(token),
+            None if number.is_some_and(|(_, digits)| digits.parse::<u32>().is_ok()) => ignore.unknown_codes.push(token),
             None => {
                 ignore.has_reason = true;
                 break;

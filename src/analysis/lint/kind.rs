@@ -15,7 +15,7 @@ use crate::rocketmq::keys::versions_with;
 use crate::values;
 use crate::yaml::{FieldPath, Mapping, Node};
 
-/// A file that cannot be linted as it is.
+/// The type of an input file that lint skips, because it is not a manifest, `rmq` values or a RocketMQ config file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SkippedFile {
     /// A Helm template.
@@ -57,39 +57,39 @@ impl SkippedFile {
     }
 
     /// Returns the message and the help for a file of this kind.
-    pub fn message_and_help(self, name: &str) -> (Message, Message) {
+    pub fn message_and_help(self, file_name: &str) -> (Message, Message) {
         match self {
             Self::Template => (
-                msg!("`{}` is a template of a chart, and no manifest yet", name),
+                msg!("`{}` is a template of a chart, and no manifest yet", file_name),
                 "lint what it renders: `helm template . | rmq lint -`".into(),
             ),
             Self::ChartValues => (
-                msg!("`{}` holds neither manifests nor values of `rmq`", name),
+                msg!("`{}` holds neither manifests nor values of `rmq`", file_name),
                 msg!(
                     "values of another chart become manifests first: `helm template . -f {} | rmq lint -`",
-                    shell_quote(name)
+                    shell_quote(file_name)
                 ),
             ),
             Self::Settings => (
-                msg!("`{}` is no config file of RocketMQ", name),
+                msg!("`{}` is no config file of RocketMQ", file_name),
                 "name manifests, values of `rmq`, or a file such as `broker.conf`".into(),
             ),
             Self::Compose => (
-                msg!("`{}` is a Docker Compose file: `rmq` checks manifests of Kubernetes", name),
+                msg!("`{}` is a Docker Compose file: `rmq` checks manifests of Kubernetes", file_name),
                 "lint the manifests with which RocketMQ runs on Kubernetes".into(),
             ),
             Self::Kustomization => (
-                msg!("`{}` tells kustomize what to build, and is no manifest yet", name),
+                msg!("`{}` tells kustomize what to build, and is no manifest yet", file_name),
                 "lint what it builds: `kubectl kustomize . | rmq lint -`".into(),
             ),
         }
     }
 
     /// Returns the error for a file that the user named explicitly.
-    pub fn to_error(self, sources: &Sources, at: Location) -> Diagnostic {
-        let name = sources.get(at.source).map_or("", |source| source.name.as_str());
+    pub fn to_error(self, sources: &Sources, location: Location) -> Diagnostic {
+        let name = sources.get(location.source).map_or("", |source| source.name.as_str());
         let (message, help) = self.message_and_help(name);
-        Diagnostic::error(code::OTHER_FORMAT, message).at(Location { span: Span::new(0, 0), ..at }).help(help)
+        Diagnostic::error(code::OTHER_FORMAT, message).at(Location { span: Span::new(0, 0), ..location }).help(help)
     }
 }
 
@@ -132,23 +132,23 @@ pub(super) fn is_values_key(name: &str) -> bool {
 ///
 /// # Diagnostics
 /// `NOT_UTF8` for any other file that is not valid UTF-8.
-pub fn decode_file(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
+pub fn decode_file(file_name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
     match String::from_utf8_lossy(&bytes) {
-        Cow::Owned(text) if !text.contains('\0') && is_config(name, &text) => Ok(text),
-        _ => documents::utf8(name, bytes),
+        Cow::Owned(text) if !text.contains('\0') && is_config(file_name, &text) => Ok(text),
+        _ => documents::utf8(file_name, bytes),
     }
 }
 
-pub(super) fn is_config(name: &str, text: &str) -> bool {
+pub(super) fn is_config(file_name: &str, text: &str) -> bool {
     let content = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
-    standalone_config_role(&ConfigText::new(name, content)).is_some()
+    standalone_config_role(&ConfigText::new(file_name, content)).is_some()
 }
 
 /// Returns the server role that a standalone config file is for. If no key is specific to one role, most keys in the
 /// file must be valid for the returned role.
-pub fn standalone_config_role(text: &ConfigText) -> Option<Role> {
-    config_role(text).or_else(|| {
-        let content = text.text.value.trim_start();
+pub fn standalone_config_role(file: &ConfigText) -> Option<Role> {
+    config_role(file).or_else(|| {
+        let content = file.text.value.trim_start();
         let is_setting =
             |line: &str| line.trim().is_empty() || line.trim_start().starts_with('#') || line.contains('=');
         // Only proxies have a JSON config.
@@ -158,7 +158,7 @@ pub fn standalone_config_role(text: &ConfigText) -> Option<Role> {
             false => &[],
         };
         // The input may be a large manifest file, which must not be parsed as a config.
-        let lines = if roles.is_empty() { Vec::new() } else { text.lines() };
+        let lines = if roles.is_empty() { Vec::new() } else { file.lines() };
         let has_most_keys = |role: &Role| {
             let known =
                 lines.iter().filter(|(_, key, _)| !versions_with(config_file_kind(*role), key).is_empty()).count();
@@ -169,8 +169,8 @@ pub fn standalone_config_role(text: &ConfigText) -> Option<Role> {
 }
 
 /// Returns the role that a config file configures, from its distinctive keys.
-pub(super) fn config_role(text: &ConfigText) -> Option<Role> {
-    let content = &text.text.value;
+pub(super) fn config_role(file: &ConfigText) -> Option<Role> {
+    let content = &file.text.value;
     // A manifest can contain indented config lines, but is not a config file.
     let lines = || content.split(['\n', '\r']);
     let is_object = lines().any(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"));
@@ -179,22 +179,22 @@ pub(super) fn config_role(text: &ConfigText) -> Option<Role> {
     if is_object || is_nested || content.contains("\"apiVersion\"") {
         None
     } else {
-        text.identifying_keys().map(|(role, _)| role).or_else(|| guess_config_role(text))
+        file.identifying_keys().map(|(role, _)| role).or_else(|| guess_config_role(file))
     }
 }
 
 /// Recognises a config file in which most keys are wrong, by its name or by one key that only RocketMQ has.
-fn guess_config_role(text: &ConfigText) -> Option<Role> {
+fn guess_config_role(file: &ConfigText) -> Option<Role> {
     const PROXY_KEYS: [&str; 4] =
         ["rocketMQClusterName", "remotingAccessAddr", "remotingListenPort", "useEndpointPortFromRequest"];
     const BROKER_KEYS: [&str; 6] =
         ["brokerName", "brokerClusterName", "brokerIP1", "brokerRole", "flushDiskType", "namesrvAddr"];
-    let name = text.key.rsplit(['/', '\\']).next().unwrap_or_default();
+    let name = file.key.rsplit(['/', '\\']).next().unwrap_or_default();
     let has = |known: &[&str]| {
-        text.keys().iter().any(|key| known.iter().any(|known_key| known_key.eq_ignore_ascii_case(key)))
+        file.keys().iter().any(|key| known.iter().any(|known_key| known_key.eq_ignore_ascii_case(key)))
     };
-    if text.text.trim_start().starts_with('{') {
-        let is_proxy = text.is_proxy_json() || has(&PROXY_KEYS) || (name.contains("proxy") && has(&["namesrvAddr"]));
+    if file.text.trim_start().starts_with('{') {
+        let is_proxy = file.is_proxy_json() || has(&PROXY_KEYS) || (name.contains("proxy") && has(&["namesrvAddr"]));
         return is_proxy.then_some(Role::Proxy);
     }
     // Apache Pulsar has a `broker.conf` too, so the name is not enough.

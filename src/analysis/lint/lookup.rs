@@ -30,7 +30,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_spelling_finds_the_code() {
+    fn find_code_accepts_every_spelling() {
         for text in ["RMQ510", "rmq510", "510", "RMQ-510", "RMQ0510", "error[RMQ510]:", "Loopback_Address"] {
             assert_eq!(find_code(text).map(|code| code.number), Some(510), "{text}");
         }
@@ -40,7 +40,7 @@ mod tests {
     }
 
     #[test]
-    fn every_name_identifies_one_code() {
+    fn rule_names_are_unique() {
         for code in all_codes() {
             assert_eq!(find_code(code.name), Some(code));
         }

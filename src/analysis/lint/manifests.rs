@@ -2,7 +2,7 @@
 
 use super::context::LintContext;
 use super::server::Server;
-use super::settings::{Completeness, Settings};
+use super::settings::{Completeness, ServerConfig};
 use super::shared::harmful_setting::HarmfulSetting;
 use super::shared::{SERVER_ROLES, per_pod_configs};
 use super::tables::MANIFEST_CHECKS;
@@ -24,10 +24,11 @@ pub(super) enum Check {
     /// Runs on each probe of each server, and receives the probe's field name.
     Probe(for<'a> fn(&LintContext<'a>, &Server<'a>, &str, &Node) -> Option<Diagnostic>),
     /// Runs on each config file, whether or not a server reads it.
-    File(fn(&Settings) -> Option<Diagnostic>),
+    File(fn(&ServerConfig) -> Option<Diagnostic>),
     /// Runs on each line of each config file. A line that several per-Pod files share is checked once.
-    Line(fn(&Settings, &ConfigEntry) -> Option<Diagnostic>),
-    /// Runs on each config line like `Line`, but is declared as data instead of a function.
+    Line(fn(&ServerConfig, &ConfigEntry) -> Option<Diagnostic>),
+    /// Like `Line`, but matches each config line against a declarative [`HarmfulSetting`] instead of calling a
+    /// function.
     Setting(&'static HarmfulSetting),
     /// Runs on each workload, and receives the workload's manifest.
     Workload(for<'a> fn(&LintContext<'a>, &'a Workload, &Node) -> Option<Diagnostic>),
@@ -45,8 +46,8 @@ const PROBE_FIELDS: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProb
 pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic)) {
     let mut findings = Vec::new();
     let servers = |roles: &'static [Role]| context.servers.iter().filter(|server| roles.contains(&server.role));
-    let settings = || servers(SERVER_ROLES).map(|server| &server.settings).chain(context.unattached_files());
-    let per_pod: Vec<Settings> = servers(SERVER_ROLES).flat_map(|server| per_pod_configs(context, server)).collect();
+    let config = || servers(SERVER_ROLES).map(|server| &server.config).chain(context.unreferenced_configs());
+    let per_pod: Vec<ServerConfig> = servers(SERVER_ROLES).flat_map(|server| per_pod_configs(context, server)).collect();
     // Adjacent `Check::Setting` entries share one pass over the config lines. Any other batch is a single check.
     for batch in MANIFEST_CHECKS.chunk_by(|left, right| matches!((left, right), (Check::Setting(_), Check::Setting(_))))
     {
@@ -69,16 +70,16 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
                 }
             }
             Check::File(check) => {
-                let single_files = settings().filter(|file| file.completeness != Completeness::PerPod);
+                let single_files = config().filter(|file| file.completeness != Completeness::PerPod);
                 findings.extend(single_files.chain(&per_pod).filter_map(check));
             }
             Check::Line(check) => {
-                for file in settings() {
+                for file in config() {
                     findings.extend(file.entries.iter().filter_map(|entry| check(file, entry)));
                 }
             }
             Check::Setting(_) => {
-                for file in settings() {
+                for file in config() {
                     for entry in file.entries.iter() {
                         findings.extend(batch.iter().filter_map(|check| match check {
                             Check::Setting(setting) => setting.check(file, entry),

@@ -1,7 +1,7 @@
 //! The lint rules for values, manifests and config files, and the code that runs them.
 //!
-//! A finding states the practical consequence, at the line that must change. Rules do not guess: an unknown fact gives
-//! no finding, and one cause gives one finding.
+//! A finding states the practical consequence, and points at the line to change. Rules report nothing if a fact is
+//! unknown, and report each root cause only once.
 //!
 //! - `rules` has one directory for each rule, and `shared` has the code that several rules use.
 //! - `model` and `manifests` run the two kinds of checks, from the lists in `tables`.
@@ -65,7 +65,7 @@ pub struct LintResult {
     pub findings: Diagnostics,
     /// The number of config files in `ConfigMaps` that no Pod mounts.
     pub unmounted: usize,
-    /// The brokers whose config file is unknown, each with the reason.
+    /// One message for each broker whose config was not checked, with the reason why its config file is unknown.
     pub unseen: Vec<Message>,
 }
 
@@ -82,8 +82,8 @@ pub fn check_manifests(
     let context = LintContext::new(inventory, sources, documents, files);
     let unmounted = context.unmounted.iter().map(|map| map.files.len()).sum();
     let unknown =
-        context.servers_with_role(Role::Broker).filter(|server| server.settings.completeness == Completeness::Unknown);
-    let unseen = unknown.filter_map(|server| match &server.part.config {
+        context.servers_with_role(Role::Broker).filter(|server| server.config.completeness == Completeness::Unknown);
+    let unseen = unknown.filter_map(|server| match &server.component.config {
         Config::Unknown(reason) => Some(msg!("{}: {}", server.workload.identity, reason)),
         _ => None,
     });

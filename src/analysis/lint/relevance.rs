@@ -29,14 +29,14 @@ pub fn is_relevant(text: &str) -> bool {
     matches!(classify_relevance("", text), Relevance::RocketMq | Relevance::Context)
 }
 
-pub(crate) fn classify_relevance(name: &str, text: &str) -> Relevance {
+pub(crate) fn classify_relevance(file_name: &str, text: &str) -> Relevance {
     if text.trim().is_empty() {
         return Relevance::Empty;
     }
     let has_settings = || documents::may_contain_config_file(text.as_bytes());
     let is_named =
-        name.rsplit(['/', '\\']).next().is_some_and(|file| file.contains("proxy") || file.contains("broker"));
-    let is_config = || (is_named || has_settings()) && is_config(name, text);
+        file_name.rsplit(['/', '\\']).next().is_some_and(|file| file.contains("proxy") || file.contains("broker"));
+    let is_config = || (is_named || has_settings()) && is_config(file_name, text);
     if !documents::is_unrelated(text.as_bytes()) || is_acl_file(text) || is_config() {
         return Relevance::RocketMq;
     }
@@ -75,17 +75,17 @@ fn has_values_keys(text: &str) -> bool {
     keys.iter().filter(|key| is_values_key(key)).count() * 2 > keys.len()
 }
 
-/// Returns true if `fields` has a key that identifies `rmq` values, so that unknown keys are mistakes rather than a
-/// sign of another chart.
+/// Returns true if `fields` has a key that only `rmq` values have. Unknown keys in such a file are reported as
+/// mistakes, instead of marking it as values of another chart.
 pub(crate) fn has_rmq_specific_key(fields: &Mapping) -> bool {
     /// Keys that other RocketMQ charts have too.
-    const COMMON: [&str; 7] = ["broker", "controller", "global", "image", "metrics", "namesrv", "proxy"];
+    const COMMON_CHART_KEYS: [&str; 7] = ["broker", "controller", "global", "image", "metrics", "namesrv", "proxy"];
     let mode = fields.get("mode").and_then(|entry| Mode::parse(entry.value.as_str()?));
     mode.is_some_and(|mode| mode != Mode::Standalone)
         || ["acceptKnownDataLoss", "topicsJob"].iter().any(|key| fields.get(key).is_some())
         || has_only_values_keys(fields)
             && ["broker", "namesrv"].iter().any(|key| fields.get(key).is_some())
-            && fields.iter().any(|entry| !COMMON.contains(&entry.key.as_str()))
+            && fields.iter().any(|entry| !COMMON_CHART_KEYS.contains(&entry.key.as_str()))
 }
 
 fn has_only_values_keys(fields: &Mapping) -> bool {

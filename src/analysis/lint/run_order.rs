@@ -4,12 +4,13 @@
 
 use super::rules;
 
-macro_rules! numbers {
+macro_rules! rule_numbers {
     ($($name:ident)+) => { &[$(rules::$name::CODE.number),+] };
 }
 
-/// Each mention of a rule schedules that rule's next check. Unlisted checks run afterwards, ordered by code.
-pub(super) const RUN_ORDER: &[u16] = numbers! {
+/// Rule numbers in execution order. A rule appears once for each of its checks: the nth occurrence runs its nth check.
+/// Unlisted checks run afterwards, ordered by code.
+pub(super) const RUN_ORDER: &[u16] = rule_numbers! {
     acl_file_unreadable config_not_read acl_without_effect password_in_config
     loopback_address broker_address broker_address broker_address inside_address inside_address proxy_address
     role_and_id slave_without_master slave_without_master sync_waits_for_nobody broker_name_clash broker_name_clash

@@ -1,6 +1,6 @@
 //! One RocketMQ process in one container, with its manifest and its config.
 
-use super::settings::Settings;
+use super::settings::ServerConfig;
 use crate::analysis::discovery::volume::{Mount, Volume};
 use crate::analysis::discovery::{
     Container, DiscoveredComponent, Environment, Image, Inventory, LaunchMethod, Program, Scripts, ServicePort,
@@ -12,9 +12,10 @@ use crate::k8s::view::{self, PodSpec, WorkloadKind};
 use crate::rocketmq::Version;
 use crate::yaml::Node;
 
+/// One RocketMQ process in one container, with its manifests, scripts and effective config.
 pub(super) struct Server<'a> {
     pub(super) role: Role,
-    pub(super) part: &'a DiscoveredComponent,
+    pub(super) component: &'a DiscoveredComponent,
     pub(super) workload: &'a Workload,
     /// The manifest of the workload.
     pub(super) object: &'a Node,
@@ -24,27 +25,27 @@ pub(super) struct Server<'a> {
     pub(super) container_spec: view::Container<'a>,
     pub(super) environment: &'a Environment,
     pub(super) scripts: Scripts,
-    pub(super) settings: Settings,
+    pub(super) config: ServerConfig,
 }
 
 impl<'a> Server<'a> {
     pub(super) fn new(
         inventory: &'a Inventory,
         sources: &Sources,
-        part: &'a DiscoveredComponent,
+        component: &'a DiscoveredComponent,
         object: &'a Node,
     ) -> Option<Self> {
-        let (workload, container) = (inventory.workload(part)?, part.container.as_ref()?);
+        let (workload, container) = (inventory.workload(component)?, component.container.as_ref()?);
         let mut path = container.path.clone();
         path.pop().and(path.pop())?;
         let pod = PodSpec::new(object.at(&path)?);
         let container_spec = view::Container::new(object.at(&container.path)?);
-        let scripts = inventory.scripts(part, pod.node());
-        let settings = Settings::from_component(inventory, sources, part, &scripts);
+        let scripts = inventory.scripts(component, pod.node());
+        let config = ServerConfig::from_component(inventory, sources, component, &scripts);
         let environment = &container.environment;
         Some(Self {
-            role: part.role,
-            part,
+            role: component.role,
+            component,
             workload,
             object,
             pod,
@@ -52,7 +53,7 @@ impl<'a> Server<'a> {
             container_spec,
             environment,
             scripts,
-            settings,
+            config,
         })
     }
 
@@ -73,6 +74,7 @@ impl<'a> Server<'a> {
         self.workload.identity.kind == "Console"
     }
 
+    /// Returns true if `container` is this server's container.
     pub(super) fn runs_in(&self, container: view::Container<'_>) -> bool {
         std::ptr::eq(self.container_spec.node(), container.node())
     }
@@ -81,14 +83,14 @@ impl<'a> Server<'a> {
         self.pod.init_containers().len() > 0
     }
 
-    /// Returns true if `rmq` rendered the workload. Its values can deliberately choose settings that look like
-    /// mistakes.
+    /// Returns true if `rmq` rendered the workload. Some rules skip such workloads, because the user chose their
+    /// settings explicitly in the values.
     pub(super) fn is_rendered_by_rmq(&self) -> bool {
         is_rendered_by_rmq(self.object)
     }
 
     pub(super) fn image(&self) -> Option<&'a Image> {
-        self.part.image()
+        self.component.image()
     }
 
     pub(super) fn version(&self) -> Option<Version> {
@@ -96,7 +98,7 @@ impl<'a> Server<'a> {
     }
 
     pub(super) fn program(&self) -> Option<&'a Program> {
-        self.part.program()
+        self.component.program()
     }
 
     /// Returns the script of `sh -c`, if the command has that form.
@@ -123,7 +125,7 @@ impl<'a> Server<'a> {
     }
 
     /// Like [`Self::is_started_by_script`], in an official image or a mirror with the same name and layout.
-    pub(super) fn uses_official_scripts(&self) -> bool {
+    pub(super) fn uses_official_start_scripts(&self) -> bool {
         self.container.is_official_or_mirror() && self.container.has_usual_layout && self.is_started_by_script()
     }
 
@@ -147,8 +149,8 @@ impl<'a> Server<'a> {
     }
 
     /// Returns the `type` of a `hostPath` volume.
-    pub(super) fn host_path_type(&self, volume: &str) -> Option<&'a str> {
-        let spec = self.pod.volumes().iter().find(|node| node.get("name").and_then(Node::as_str) == Some(volume));
+    pub(super) fn host_path_type(&self, volume_name: &str) -> Option<&'a str> {
+        let spec = self.pod.volumes().iter().find(|node| node.get("name").and_then(Node::as_str) == Some(volume_name));
         spec?.get("hostPath")?.get("type")?.as_str()
     }
 

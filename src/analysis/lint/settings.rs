@@ -16,12 +16,13 @@ use crate::rocketmq::{Image, Version};
 /// The most config entries that are checked per file. RocketMQ has fewer keys than this.
 const MAX_CONFIG_ENTRIES: usize = 2000;
 
-pub(super) struct Settings {
+/// The config entries that a RocketMQ server reads, and how completely they are known.
+pub(super) struct ServerConfig {
     pub(super) role: Role,
     pub(super) version: Option<Version>,
     pub(super) entries: Entries,
     pub(super) completeness: Completeness,
-    /// True if the checks of the cluster model cover these config keys, so manifest checks must not report them again.
+    /// True if the model checks already validate this config's keys, so manifest checks must not report them again.
     pub(super) is_checked_by_model: bool,
     /// The location of a JSON syntax error in the file, and whether truncation caused the error.
     pub(super) json_error: Option<(Option<Location>, bool)>,
@@ -34,18 +35,19 @@ pub(super) enum Completeness {
     Complete,
     /// Each Pod has its own file, and the entries are the union of those files.
     PerPod,
-    /// A script modifies the config at startup. Holds the normalized text that keys can come from, if fully known.
+    /// A script modifies the config at startup. Holds the result of `key_source_text`: a key that does not occur in
+    /// that text is certainly unset.
     Scripted(Option<String>),
     /// The config is unknown.
     Unknown,
 }
 
-impl Settings {
+impl ServerConfig {
     /// Reads a file that no script modifies.
-    pub(super) fn from_file(sources: &Sources, role: Role, text: &ConfigText) -> Self {
-        let mut entries = file_entries(sources, text);
+    pub(super) fn from_file(sources: &Sources, role: Role, file: &ConfigText) -> Self {
+        let mut entries = file_entries(sources, file);
         entries.truncate(MAX_CONFIG_ENTRIES);
-        let json_error = locate_json_error(sources, text);
+        let json_error = locate_json_error(sources, file);
         Self {
             role,
             version: None,
@@ -60,35 +62,35 @@ impl Settings {
     pub(super) fn from_component(
         inventory: &Inventory,
         sources: &Sources,
-        part: &DiscoveredComponent,
+        component: &DiscoveredComponent,
         scripts: &Scripts,
     ) -> Self {
-        let (version, known) =
-            (part.image().and_then(Image::likely_version), config_entries(inventory, sources, part).map(|all| all.0));
+        let (version, file_config) =
+            (component.image().and_then(Image::likely_version), config_entries(inventory, sources, component).map(|all| all.0));
         let has_table = version.is_some_and(|version| keys::for_version(version).table().is_some());
-        let mut is_checked_by_model = part.role == Role::Broker
+        let mut is_checked_by_model = component.role == Role::Broker
             && has_table
-            && part.container.as_ref().is_some_and(Container::is_official_or_mirror);
-        let (mut entries, completeness) = match (&part.config, known) {
+            && component.container.as_ref().is_some_and(Container::is_official_or_mirror);
+        let (mut entries, completeness) = match (&component.config, file_config) {
             (Config::Files(files), Ok(entries)) if files.len() > 1 => (entries, Completeness::PerPod),
             (Config::Files(_) | Config::None, Ok(entries)) => (entries, Completeness::Complete),
-            (_, known) => {
-                let written = if part.role == Role::Broker { scripts.written(sources) } else { Vec::new() };
-                let role = role_from_variables(part, scripts);
+            (_, file_config) => {
+                let written = if component.role == Role::Broker { scripts.written(sources) } else { Vec::new() };
+                let role = role_from_variables(component, scripts);
                 is_checked_by_model &= written.is_empty();
-                match known {
+                match file_config {
                     Err(_) if written.is_empty() => (Vec::new(), Completeness::Unknown),
-                    known => (
-                        [apply_script_edits(known.unwrap_or_default(), written, scripts), role].concat(),
-                        Completeness::Scripted(key_source_text(inventory, part, scripts)),
+                    file_config => (
+                        [apply_script_edits(file_config.unwrap_or_default(), written, scripts), role].concat(),
+                        Completeness::Scripted(key_source_text(inventory, component, scripts)),
                     ),
                 }
             }
         };
         entries.truncate(MAX_CONFIG_ENTRIES);
         entries.shrink_to_fit();
-        let json_error = part.files().first().and_then(|id| locate_json_error(sources, inventory.file(*id)?));
-        Self { role: part.role, version, entries: Entries(entries), completeness, is_checked_by_model, json_error }
+        let json_error = component.files().first().and_then(|id| locate_json_error(sources, inventory.file(*id)?));
+        Self { role: component.role, version, entries: Entries(entries), completeness, is_checked_by_model, json_error }
     }
 
     /// Returns true if `key` is certainly unset or empty.
@@ -115,7 +117,7 @@ impl Settings {
     }
 }
 
-impl Deref for Settings {
+impl Deref for ServerConfig {
     type Target = Entries;
 
     fn deref(&self) -> &Entries {
@@ -123,9 +125,9 @@ impl Deref for Settings {
     }
 }
 
-fn locate_json_error(sources: &Sources, text: &ConfigText) -> Option<(Option<Location>, bool)> {
-    let error = text.json_error()?;
-    Some((ConfigLocator::new(sources, text).line(error.line), error.is_truncated))
+fn locate_json_error(sources: &Sources, file: &ConfigText) -> Option<(Option<Location>, bool)> {
+    let error = file.json_error()?;
+    Some((ConfigLocator::new(sources, file).line(error.line), error.is_truncated))
 }
 
 pub(super) fn config_file_kind(role: Role) -> ConfigFile {
@@ -143,51 +145,51 @@ pub(super) fn has_placeholder(text: &str) -> bool {
 }
 
 /// Returns the config entries that no script modifies, plus the entries that scripts write once with a literal value.
-fn apply_script_edits(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts: &Scripts) -> Vec<ConfigEntry> {
+fn apply_script_edits(mut entries: Vec<ConfigEntry>, script_entries: Vec<ConfigEntry>, scripts: &Scripts) -> Vec<ConfigEntry> {
     let edits: Vec<&str> = scripts.lines().filter(|line| line.contains("sed ")).collect();
     let is_edited = |entry: &ConfigEntry| {
         let value = entry.value.trim();
         edits.iter().any(|edit| edit.contains(entry.key.as_str()) || (value.len() > 2 && edit.contains(value)))
     };
-    lines.retain(|line| !is_edited(line) && !scripts.mention(&[&line.key]));
+    entries.retain(|line| !is_edited(line) && !scripts.mention(&[&line.key]));
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for entry in &written {
+    for entry in &script_entries {
         *counts.entry(entry.key.value.clone()).or_default() += 1;
     }
     let is_certain = |entry: &ConfigEntry| {
         counts.get(&entry.key.value) == Some(&1) && !has_placeholder(&entry.value) && !is_edited(entry)
     };
-    lines.extend(written.into_iter().filter(is_certain));
-    lines
+    entries.extend(script_entries.into_iter().filter(is_certain));
+    entries
 }
 
 /// Returns a `brokerRole` entry for each variable from which a script reads the role.
-fn role_from_variables(part: &DiscoveredComponent, scripts: &Scripts) -> Vec<ConfigEntry> {
-    let variables = part.container.iter().flat_map(|container| &container.environment.variables);
+fn role_from_variables(component: &DiscoveredComponent, scripts: &Scripts) -> Vec<ConfigEntry> {
+    let variables = component.container.iter().flat_map(|container| &container.environment.variables);
     let read = variables
         .filter(|variable| normalize_key(&variable.name).ends_with("brokerrole") && scripts.mention(&[&variable.name]));
     let values = read.filter_map(|variable| variable.value.clone());
     values.map(|value| ConfigEntry { key: value.with("brokerRole".to_owned()), value }).collect()
 }
 
-/// Returns the normalized text from which a startup script can take config keys: mounted files, scripts and variable
-/// names. Returns `None` if some of that text is not in the input.
-fn key_source_text(inventory: &Inventory, part: &DiscoveredComponent, scripts: &Scripts) -> Option<String> {
+/// Concatenates and normalizes everything from which a startup script could get a config key: mounted files, scripts
+/// and variable names. Returns `None` if some of those sources are not in the input.
+fn key_source_text(inventory: &Inventory, component: &DiscoveredComponent, scripts: &Scripts) -> Option<String> {
     const IMAGE_CONFIG_KEYS: &str = "brokerClusterName brokerName brokerId brokerRole";
-    let (container, workload) = (part.container.as_ref()?, inventory.workload(part)?);
+    let (container, workload) = (component.container.as_ref()?, inventory.workload(component)?);
     let is_persistent = |mount: &Mount| {
         mount.path.contains("conf") && workload.volume(mount).is_some_and(|volume| volume.source.is_persistent())
     };
-    let is_started = part.program().is_some() || scripts.started.is_some();
+    let is_started = component.program().is_some() || scripts.started.is_some();
     if !is_started || container.environment.has_more || container.mounts.iter().any(is_persistent) {
         return None;
     }
     let maps = workload.volumes.iter().flat_map(Volume::config_maps);
     let maps: Vec<_> = maps.map(|source| inventory.config_map(workload, &source.name)).collect::<Option<_>>()?;
-    inventory.files_in(part)?;
+    inventory.files_in(component)?;
     let files = maps.iter().flat_map(|map| &map.entries).flat_map(|file| file.text.lines());
     let names = container.environment.variables.iter().map(|variable| variable.name.as_str());
-    let image_keys = part.templates().is_empty().then_some(IMAGE_CONFIG_KEYS);
+    let image_keys = component.templates().is_empty().then_some(IMAGE_CONFIG_KEYS);
     let all =
         files.filter(|line| !line.trim_start().starts_with('#')).chain(scripts.lines()).chain(names).chain(image_keys);
     Some(all.map(|line| normalize_key(line) + "\n").collect())

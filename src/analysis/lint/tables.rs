@@ -1,7 +1,7 @@
 //! The tables that are derived from the list of rules at compile time.
 //!
-//! **Invariant:** no code reads `rules::ALL` at run time. A program links only the tables that it uses, so the first
-//! WebAssembly module of the web UI contains the model checks but not the manifest checks.
+//! **Invariant:** no code reads `rules::ALL` at run time. A binary then links only the tables that it uses, so the web
+//! UI's initial WebAssembly module contains the model checks but not the manifest checks.
 
 use super::manifests::Check;
 use super::model::{ModelCheck, ModelRule};
@@ -18,7 +18,7 @@ pub const CODES: &[Code] = &manifest_only_codes();
 /// Every manifest check, in the order in which they run.
 pub(super) const MANIFEST_CHECKS: &[Check] = &manifest_checks();
 
-/// Each case in which one rule's finding hides another's, with the number of the rule that reports the cause.
+/// All suppressions, each with the number of the rule whose finding triggers it.
 pub(super) const SUPPRESSIONS: &[(u16, Suppression)] = &collect_suppressions();
 
 const MODEL_RULE_TABLE: [ModelRule; TABLE_LENGTHS.model_rules] = model_rules();

@@ -53,35 +53,35 @@ pub(in crate::analysis::discovery) fn collect_from_container(
     node: view::Container<'_>,
     pod: &PodContext<'_>,
 ) -> Vec<Evidence> {
-    let evidence = |sign, weight, role, text: Message, at: Option<&Node>| Evidence {
+    let evidence = |sign, weight, role, text: Message, field: Option<&Node>| Evidence {
         sign,
         weight,
         role,
         text,
-        location: at.and_then(|node| node.location),
+        location: field.and_then(|node| node.location),
     };
     let command = node.get("command").or_else(|| node.get("args"));
-    let mut all: Vec<Evidence> = Vec::new();
+    let mut collected: Vec<Evidence> = Vec::new();
     for program in &container.start.programs {
         let text = msg!("its command runs `{}`", program.word);
-        all.push(evidence(EvidenceKind::Command, Weight::Strong, Some(program.role), text, command));
+        collected.push(evidence(EvidenceKind::Command, Weight::Strong, Some(program.role), text, command));
     }
     if let Some(image) = &container.image {
         let text = || msg!("its image is `{}`", image.reference);
         let entry = ROLE_BY_IMAGE.iter().find(|(name, _)| image.name.replace('_', "-") == *name);
         if let Some((_, role)) = entry {
-            all.push(evidence(EvidenceKind::Image, Weight::Strong, Some(*role), text(), node.get("image")));
+            collected.push(evidence(EvidenceKind::Image, Weight::Strong, Some(*role), text(), node.get("image")));
         } else if image.name == "rocketmq" {
-            all.push(evidence(EvidenceKind::Image, Weight::Middling, None, text(), node.get("image")));
+            collected.push(evidence(EvidenceKind::Image, Weight::Middling, None, text(), node.get("image")));
         }
     }
-    for (role, text, at) in entrypoint_roles(container, node) {
-        all.push(evidence(EvidenceKind::Entrypoint, Weight::Weak, Some(role), text, Some(at)));
+    for (role, text, field) in entrypoint_roles(container, node) {
+        collected.push(evidence(EvidenceKind::Entrypoint, Weight::Weak, Some(role), text, Some(field)));
     }
     for (_, port) in &container.ports {
         let entry = ROLE_BY_PORT.iter().find(|(number, _)| *number == port.value);
         let role_and_text = entry.map(|(_, role)| (*role, msg!("it declares port {}", port.value)));
-        all.extend(role_and_text.map(|(role, text)| Evidence {
+        collected.extend(role_and_text.map(|(role, text)| Evidence {
             location: port.location,
             ..evidence(EvidenceKind::Port, Weight::Weak, Some(role), text, None)
         }));
@@ -89,13 +89,13 @@ pub(in crate::analysis::discovery) fn collect_from_container(
     for name in ["ROCKETMQ_HOME", "NAMESRV_ADDR"] {
         let text = msg!("it has the variable `{}`", name);
         let entry = env_entry(node, name);
-        all.extend(entry.map(|entry| evidence(EvidenceKind::Variable, Weight::Weak, None, text, Some(entry))));
+        collected.extend(entry.map(|entry| evidence(EvidenceKind::Variable, Weight::Weak, None, text, Some(entry))));
     }
-    all.extend(name_evidence(&container.name, |name| msg!("the container is called `{}`", name), node));
-    if !all.iter().any(|evidence| evidence.sign == EvidenceKind::Name) {
-        all.extend(name_evidence(pod.workload, |name| msg!("the workload is called `{}`", name), node));
+    collected.extend(name_evidence(&container.name, |name| msg!("the container is called `{}`", name), node));
+    if !collected.iter().any(|evidence| evidence.sign == EvidenceKind::Name) {
+        collected.extend(name_evidence(pod.workload, |name| msg!("the workload is called `{}`", name), node));
     }
-    all
+    collected
 }
 
 /// The entrypoint of newer official images reads the role from its first argument or from `NODE_ROLE`.

@@ -42,7 +42,7 @@ string_enum! {
 pub enum Weight {
     /// Never identifies a component without stronger evidence.
     Weak = 1,
-    /// Identifies a component together with a second piece of evidence.
+    /// Medium strength: identifies a component together with a second piece of evidence.
     Middling = 2,
     /// Identifies a component without further evidence.
     Strong = 3,
@@ -69,23 +69,23 @@ pub enum Verdict {
     /// The container runs these roles. There are several only if its command starts several programs, or if it has the
     /// ports of both a name server and a broker.
     Roles(Vec<Role>),
-    /// The container belongs to RocketMQ, but its role is unknown.
+    /// The container runs RocketMQ, but the evidence does not determine its role.
     Unsure,
-    /// The container is not known to belong to RocketMQ.
+    /// The container is unrelated to RocketMQ, as far as the evidence shows.
     Stranger,
 }
 
-/// Classifies a container by its evidence.
+/// Weighs the evidence of a container, and returns its RocketMQ roles or why it has none.
 pub fn weigh(evidence: &[Evidence]) -> Verdict {
     let strong = evidence.iter().filter(|item| item.weight == Weight::Strong).filter_map(|item| item.role);
-    let mut certain: Vec<Role> = Vec::new();
+    let mut strong_roles: Vec<Role> = Vec::new();
     for role in strong {
-        if !certain.contains(&role) {
-            certain.push(role);
+        if !strong_roles.contains(&role) {
+            strong_roles.push(role);
         }
     }
-    if !certain.is_empty() {
-        return Verdict::Roles(certain);
+    if !strong_roles.is_empty() {
+        return Verdict::Roles(strong_roles);
     }
     if !evidence.iter().any(|item| item.weight == Weight::Middling) {
         return Verdict::Stranger;
@@ -107,7 +107,8 @@ fn is_all_in_one(evidence: &[Evidence]) -> bool {
 
 /// Returns the role with the most evidence; `None` on a tie.
 fn best_supported_role(evidence: &[Evidence]) -> Option<Role> {
-    // Several roles often mount one ConfigMap that holds all their config files. Such files identify no role.
+    // Several roles often mount one ConfigMap with the config files of all roles, so ignore config evidence if it
+    // suggests more than one role.
     let is_shared = evidence.iter().filter(|item| item.sign == EvidenceKind::Config).count() > 1;
     let relevant = || evidence.iter().filter(|item| !is_shared || item.sign != EvidenceKind::Config);
     let sum = |role| relevant().filter(|item| item.role == Some(role)).map(|item| item.weight as u32).sum::<u32>();

@@ -10,29 +10,30 @@ use crate::analysis::discovery::{Config, ConfigMap, Container, DiscoveredCompone
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
 
-/// Returns a workload with its components, which refer to it by `index`. Unclassified containers are added to `unsure`.
+/// Classifies the containers of a workload, and returns the workload with its RocketMQ components. Containers with an
+/// unknown role are appended to `unclassified`.
 pub(super) fn identify_components(
     candidate: CandidateWorkload,
-    index: usize,
+    workload_index: usize,
     files: &ConfigFileIndex<'_>,
-    unsure: &mut Vec<Unclassified>,
+    unclassified: &mut Vec<Unclassified>,
 ) -> (Workload, Vec<DiscoveredComponent>) {
-    let CandidateWorkload { mut workload, containers, resource } = candidate;
-    if let Some(mut operated) = workload.operated.take() {
-        operated.environment.resolve_config_maps(&workload, files);
-        operated.memory.set_heap(operated.environment.heap_options(operated.role, operated.image.as_deref()));
-        workload.operated = Some(operated);
+    let CandidateWorkload { mut workload, containers, operator_evidence } = candidate;
+    if let Some(mut managed) = workload.operated.take() {
+        managed.environment.resolve_config_maps(&workload, files);
+        managed.memory.set_heap(managed.environment.heap_options(managed.role, managed.image.as_deref()));
+        workload.operated = Some(managed);
     }
-    let mut parts = Vec::new();
+    let mut components = Vec::new();
     if containers.is_empty()
-        && let Some(evidence) = resource
+        && let Some(evidence) = operator_evidence
     {
         let config = Config::Unknown("the operator writes it".into());
         let role = evidence.role.unwrap_or(Role::Broker);
         let (evidence, mounted, can_read_mounted) = (vec![evidence], Vec::new(), false);
-        parts.push(DiscoveredComponent {
+        components.push(DiscoveredComponent {
             role,
-            workload: index,
+            workload: workload_index,
             container: None,
             evidence,
             config,
@@ -50,7 +51,7 @@ pub(super) fn identify_components(
             Verdict::Stranger => {}
             Verdict::Unsure if container.start.is_idle => {}
             Verdict::Roles(roles) if roles.iter().all(|role| excluded.contains(role)) => {}
-            Verdict::Unsure => unsure.push(Unclassified {
+            Verdict::Unsure => unclassified.push(Unclassified {
                 identity: workload.identity.clone(),
                 template: workload.template.clone(),
                 container: container.name,
@@ -58,10 +59,10 @@ pub(super) fn identify_components(
             }),
             Verdict::Roles(roles) => {
                 container.resolve_environment(roles.first().copied().unwrap_or(Role::Broker), &workload, files);
-                let component = |role| new_component(role, index, &container, &evidence, &workload, files);
+                let component = |role| new_component(role, workload_index, &container, &evidence, &workload, files);
                 let mounted_for =
                     |role| mounted.iter().filter(move |(other, ..)| *other == role).map(|(_, file, _)| *file);
-                parts.extend(
+                components.extend(
                     roles
                         .into_iter()
                         .map(|role| DiscoveredComponent { mounted: mounted_for(role).collect(), ..component(role) }),
@@ -69,28 +70,28 @@ pub(super) fn identify_components(
             }
         }
     }
-    (workload, parts)
+    (workload, components)
 }
 
 fn new_component(
     role: Role,
-    workload: usize,
+    workload_index: usize,
     container: &Container,
     evidence: &[Evidence],
-    owner: &Workload,
+    workload: &Workload,
     files: &ConfigFileIndex<'_>,
 ) -> DiscoveredComponent {
     let program = container.start.programs.iter().position(|program| program.role == role);
-    let target = container.targets.get(program.unwrap_or_default());
+    let config_arg = container.config_args.get(program.unwrap_or_default());
     let relevant = evidence.iter().filter(|evidence| evidence.role.is_none_or(|other| other == role));
     DiscoveredComponent {
         role,
-        workload,
+        workload: workload_index,
         container: Some(container.clone()),
         evidence: relevant.cloned().collect(),
-        config: target.map_or(Config::None, |target| files.resolve(target, owner)),
+        config: config_arg.map_or(Config::None, |config_arg| files.resolve(config_arg, workload)),
         mounted: Vec::new(),
-        can_read_mounted: matches!(target, Some(ConfigArg::Unknown(_) | ConfigArg::Keys(_))),
+        can_read_mounted: matches!(config_arg, Some(ConfigArg::Unknown(_) | ConfigArg::ConfigMapKeys(_))),
         program,
     }
 }

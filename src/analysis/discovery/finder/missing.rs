@@ -23,8 +23,9 @@ impl Finder {
         missing
     }
 
-    /// Adds a `ConfigMap` that no input document defines. [`Finder::finish`] requests its content as document `number`.
-    pub fn add_map(&mut self, number: usize, map: Identity) {
-        self.maps.push((ObjectPath { document: number, path: FieldPath::root() }, map));
+    /// Registers a `ConfigMap` that no input document defines. [`Finder::finish`] loads its content by
+    /// `document_index`.
+    pub fn add_map(&mut self, document_index: usize, map: Identity) {
+        self.maps.push((ObjectPath { document: document_index, path: FieldPath::root() }, map));
     }
 }

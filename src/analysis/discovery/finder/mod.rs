@@ -40,9 +40,11 @@ pub struct Finder {
     maps: Vec<(ObjectPath, Identity)>,
     node_volumes: LocalVolumeNodes,
     /// The requested size of each standalone PVC.
-    claims: ClaimSizes,
+    pvc_sizes: PvcSizes,
     autoscalers: Vec<Autoscaler>,
+    /// The objects with a beta `apiVersion`, each with that version.
     betas: Vec<(Fact<String>, Identity)>,
+    /// The names of the storage classes that provision block volumes.
     disks: BTreeSet<String>,
     node_ports: BTreeMap<u16, Identity>,
     workload_facts: BTreeMap<ObjectPath, WorkloadFacts>,
@@ -51,14 +53,15 @@ pub struct Finder {
 }
 
 /// PVC sizes by namespace and name.
-type ClaimSizes = BTreeMap<(Option<String>, String), Fact<u64>>;
+type PvcSizes = BTreeMap<(Option<String>, String), Fact<u64>>;
 
 /// A workload that may belong to RocketMQ.
 #[derive(Clone, Debug)]
 struct CandidateWorkload {
     workload: Workload,
     containers: Vec<Container>,
-    resource: Option<Evidence>,
+    /// Set if the workload is a custom resource of the RocketMQ operator.
+    operator_evidence: Option<Evidence>,
 }
 
 impl Finder {
@@ -73,15 +76,15 @@ impl Finder {
         self.services.reserve_exact(services);
     }
 
-    /// Adds the objects of a document. `number` is the index by which [`Finder::finish`] may request it again.
-    pub fn add_document(&mut self, number: usize, document: &Document<'_>, node: &Node) {
+    /// Adds the objects of a document. [`Finder::finish`] may load the document again by `document_index`.
+    pub fn add_document(&mut self, document_index: usize, document: &Document<'_>, node: &Node) {
         let origin = Origin::from_document(document, node);
         for object in documents::objects(node) {
-            self.add_object(ObjectPath { document: number, path: object.path.clone() }, &origin, &object);
+            self.add_object(ObjectPath { document: document_index, path: object.path.clone() }, &origin, &object);
         }
     }
 
-    fn add_object(&mut self, place: ObjectPath, origin: &Origin, object: &Object<'_>) {
+    fn add_object(&mut self, object_path: ObjectPath, origin: &Origin, object: &Object<'_>) {
         let identity = &object.identity;
         self.live.add(object);
         let version =
@@ -91,11 +94,11 @@ impl Finder {
             Some((fact(name, &FieldPath::from(["apiVersion"]), version), identity.clone()))
         }));
         if identity.is_kind("", "ConfigMap") || ConfigMap::lacks_kind(object.node) {
-            self.maps.push((place, identity.clone()));
+            self.maps.push((object_path, identity.clone()));
         } else if identity.is_kind("", "Service") {
-            self.add_service(Service::new(place, identity.clone(), object.node));
+            self.add_service(Service::new(object_path, identity.clone(), object.node));
         } else if Ingress::ROUTE_KINDS.contains(&identity.kind.as_str()) {
-            self.ingresses.push(Ingress::new(place, identity.clone(), object.node));
+            self.ingresses.push(Ingress::new(object_path, identity.clone(), object.node));
         } else if identity.is_kind("storage.k8s.io", "StorageClass") {
             let provisioner = object.node.get("provisioner").and_then(Node::as_str).unwrap_or_default();
             let is_disk = store::BLOCK_PROVISIONERS.iter().any(|word| provisioner.contains(word));
@@ -106,11 +109,11 @@ impl Finder {
             self.node_volumes.add(object.node);
         } else if identity.is_kind("", "PersistentVolumeClaim") {
             let size = object.node.get("spec").and_then(volume::requested_size);
-            self.claims.extend(size.map(|size| ((identity.namespace.clone(), identity.name.clone()), size)));
+            self.pvc_sizes.extend(size.map(|size| ((identity.namespace.clone(), identity.name.clone()), size)));
         } else if identity.is_kind("autoscaling", "HorizontalPodAutoscaler") {
             self.autoscalers.extend(Autoscaler::new(identity.clone(), object.node));
         } else {
-            self.add_workload(place, origin, object);
+            self.add_workload(object_path, origin, object);
         }
     }
 
@@ -121,15 +124,15 @@ impl Finder {
         self.services.push(self.detail.shrink(service));
     }
 
-    fn add_workload(&mut self, place: ObjectPath, origin: &Origin, object: &Object<'_>) {
+    fn add_workload(&mut self, object_path: ObjectPath, origin: &Origin, object: &Object<'_>) {
         let pod = Workload::pod_template(object);
-        let operated = if pod.is_none() { OperatorManaged::from_object(object) } else { None };
-        let resource = operated.as_ref().map(|operated| resource_evidence(object, operated.role));
-        if pod.is_none() && resource.is_none() {
+        let managed = if pod.is_none() { OperatorManaged::from_object(object) } else { None };
+        let operator_evidence = managed.as_ref().map(|managed| resource_evidence(object, managed.role));
+        if pod.is_none() && operator_evidence.is_none() {
             return;
         }
         // An operator resource has Pod fields such as `volumes` directly in its spec.
-        let (path, pod) = pod.unwrap_or((place.path.clone(), object.node));
+        let (path, pod) = pod.unwrap_or((object_path.path.clone(), object.node));
         let spec = PodSpec::new(pod.get("spec").unwrap_or(pod));
         let volumes = volume::volumes(object.node, spec);
         let pod_context = PodContext { volumes: &volumes, workload: &object.identity.name, spec };
@@ -146,25 +149,25 @@ impl Finder {
                 container.asks_for_login = true;
             }
         }
-        if containers.is_empty() && resource.is_none() {
+        if containers.is_empty() && operator_evidence.is_none() {
             return;
         }
         let environments = containers.iter().map(|container| &container.environment);
-        let environments = environments.chain(operated.iter().map(|operated| &operated.environment));
+        let environments = environments.chain(managed.iter().map(|managed| &managed.environment));
         let variables = environments.flat_map(Environment::config_maps).cloned().collect();
         // The operator decides where the volumes of its resources are mounted, so their ConfigMaps are ignored.
         let volumes =
-            volumes.into_iter().filter(|volume| operated.is_none() || volume.config_maps().is_empty()).collect();
-        self.workload_facts.insert(place.clone(), WorkloadFacts::new(object.node, spec));
-        let mut workload = Workload { variables, ..Workload::new(object, place, pod, volumes, operated) };
+            volumes.into_iter().filter(|volume| managed.is_none() || volume.config_maps().is_empty()).collect();
+        self.workload_facts.insert(object_path.clone(), WorkloadFacts::new(object.node, spec));
+        let mut workload = Workload { variables, ..Workload::new(object, object_path, pod, volumes, managed) };
         workload.template = origin.template().map(str::to_owned);
         self.detail.clear_unused_fields(&mut workload, &mut containers);
         containers.shrink_to_fit();
         workload.volumes.shrink_to_fit();
-        self.candidates.push(self.detail.shrink(CandidateWorkload { workload, containers, resource }));
+        self.candidates.push(self.detail.shrink(CandidateWorkload { workload, containers, operator_evidence }));
     }
 
-    /// Removes objects that another workload in the input owns. `kubectl get all` prints Pods and `ReplicaSets` too.
+    /// Removes workloads whose owner is also in the input, such as the Pods and `ReplicaSets` from `kubectl get all`.
     fn remove_owned_workloads(&mut self) {
         let name = |identity: &Identity| (identity.namespace.clone(), identity.kind.clone(), identity.name.clone());
         let all: BTreeSet<_> = self.candidates.iter().map(|candidate| name(&candidate.workload.identity)).collect();
@@ -174,15 +177,16 @@ impl Finder {
         });
     }
 
-    /// Builds the inventory. `read` must return a document by its index; it is called for the `ConfigMaps` in use.
-    pub fn finish(mut self, read: &mut dyn FnMut(usize) -> Option<Node>) -> Inventory {
+    /// Builds the inventory. `read_document` returns a document by its index, and is called for the `ConfigMaps` in
+    /// use.
+    pub fn finish(mut self, read_document: &mut dyn FnMut(usize) -> Option<Node>) -> Inventory {
         self.remove_owned_workloads();
         autoscaler::apply_to_workloads(
             &self.autoscalers,
             self.candidates.iter_mut().map(|candidate| &mut candidate.workload),
         );
         let workloads = self.candidates.iter().map(|candidate| &candidate.workload);
-        let config_maps = read_config_maps(&index_by_config_map(workloads), &self.maps, self.detail, read);
+        let config_maps = read_config_maps(&index_by_config_map(workloads), &self.maps, self.detail, read_document);
         self.services.shrink_to_fit();
         let mut inventory = Inventory {
             services: self.services,
@@ -201,17 +205,17 @@ impl Finder {
         let mut count = 0;
         // `collect` reuses the allocation of `self.candidates` for the workloads.
         let workloads = self.candidates.into_iter().filter_map(|candidate| {
-            let (workload, mut parts) =
+            let (workload, mut components) =
                 components::identify_components(candidate, count, &files, &mut inventory.unsure);
-            if parts.is_empty() {
+            if components.is_empty() {
                 return None;
             }
             if self.detail != DetailLevel::Full {
-                for component in &mut parts {
+                for component in &mut components {
                     component.evidence = Vec::new();
                 }
             }
-            inventory.parts.extend(parts);
+            inventory.parts.extend(components);
             count += 1;
             Some(workload)
         });
@@ -219,15 +223,15 @@ impl Finder {
         inventory.workloads.shrink_to_fit();
         drop(files);
         for workload in &mut inventory.workloads {
-            set_claim_sizes(workload, &self.claims);
+            set_pvc_sizes(workload, &self.pvc_sizes);
         }
-        let (used, mounting) =
+        let (used, workloads_by_map) =
             (index_by_config_map(inventory.workloads.iter()), index_by_mounted_map(inventory.workloads.iter()));
-        let mounted: Vec<bool> = config_maps.iter().map(|map| is_mounted(&used, &map.identity)).collect();
+        let mounted: Vec<bool> = config_maps.iter().map(|map| is_referenced(&used, &map.identity)).collect();
         inventory.config_maps = config_maps;
         inventory.retain_config_maps(&mounted);
-        let is_unmounted = |(_, identity): &&(ObjectPath, Identity)| !is_mounted(&mounting, identity);
-        inventory.unmounted = self.maps.iter().filter(is_unmounted).map(|(place, _)| place.clone()).collect();
+        let is_unmounted = |(_, identity): &&(ObjectPath, Identity)| !is_referenced(&workloads_by_map, identity);
+        inventory.unmounted = self.maps.iter().filter(is_unmounted).map(|(object_path, _)| object_path.clone()).collect();
         let loss = |workload| {
             inventory.components_of(workload).find_map(|component| inventory.restart_loss_reason(component, workload))
         };
@@ -257,58 +261,59 @@ fn index_by_config_map<'a>(workloads: impl Iterator<Item = &'a Workload> + Clone
     used
 }
 
-fn is_mounted(mounting: &ByNamespace, map: &Identity) -> bool {
-    mounting.get(map.namespace.as_deref(), [map.name.clone()]).next().is_some()
+/// Returns true if any workload in the index refers to this `ConfigMap`.
+fn is_referenced(workloads_by_map: &ByNamespace, map: &Identity) -> bool {
+    workloads_by_map.get(map.namespace.as_deref(), [map.name.clone()]).next().is_some()
 }
 
 /// Reads the `ConfigMaps` that the workloads use.
 fn read_config_maps(
-    mounting: &ByNamespace,
+    workloads_by_map: &ByNamespace,
     maps: &[(ObjectPath, Identity)],
     detail: DetailLevel,
-    read: &mut dyn FnMut(usize) -> Option<Node>,
+    read_document: &mut dyn FnMut(usize) -> Option<Node>,
 ) -> Vec<ConfigMap> {
     let used: Vec<&(ObjectPath, Identity)> =
-        maps.iter().filter(|(_, identity)| is_mounted(mounting, identity)).collect();
+        maps.iter().filter(|(_, identity)| is_referenced(workloads_by_map, identity)).collect();
     let mut config_maps = Vec::with_capacity(used.len());
     for in_document in used.chunk_by(|(left, _), (right, _)| left.document == right.document) {
-        let Some(document) = in_document.first().and_then(|(place, _)| read(place.document)) else { continue };
-        for (place, identity) in in_document {
-            let Some(node) = document.at(&place.path) else { continue };
-            config_maps.push(detail.shrink(ConfigMap::new(place.clone(), identity.clone(), node)));
+        let Some(document) = in_document.first().and_then(|(object_path, _)| read_document(object_path.document)) else { continue };
+        for (object_path, identity) in in_document {
+            let Some(node) = document.at(&object_path.path) else { continue };
+            config_maps.push(detail.shrink(ConfigMap::new(object_path.clone(), identity.clone(), node)));
         }
     }
     config_maps
 }
 
 /// Sets the size of each volume that refers to a standalone PVC.
-fn set_claim_sizes(workload: &mut Workload, claims: &ClaimSizes) {
+fn set_pvc_sizes(workload: &mut Workload, pvc_sizes: &PvcSizes) {
     for volume in &mut workload.volumes {
         if let VolumeSource::Claim(Some(name)) = &volume.source {
-            volume.claim_size = claims.get(&(workload.identity.namespace.clone(), name.clone())).cloned();
+            volume.claim_size = pvc_sizes.get(&(workload.identity.namespace.clone(), name.clone())).cloned();
         }
     }
 }
 
 impl Inventory {
     /// Drops the `ConfigMaps` that no component uses, and renumbers the references to the rest.
-    fn retain_config_maps(&mut self, mounted: &[bool]) {
+    fn retain_config_maps(&mut self, is_used: &[bool]) {
         let mut count = 0;
         let new_index = |is_kept: &bool| {
             count += usize::from(*is_kept);
             count - usize::from(*is_kept)
         };
-        let new_indexes: Vec<usize> = mounted.iter().map(new_index).collect();
+        let new_indexes: Vec<usize> = is_used.iter().map(new_index).collect();
         for component in &mut self.parts {
-            let read = match &mut component.config {
+            let config_files = match &mut component.config {
                 Config::Files(files) => files.as_mut_slice(),
                 Config::None | Config::Unknown(_) => &mut [],
             };
-            for file in read.iter_mut().chain(&mut component.mounted).filter(|file| **file != FileId::SHIPPED) {
+            for file in config_files.iter_mut().chain(&mut component.mounted).filter(|file| **file != FileId::SHIPPED) {
                 file.map = new_indexes.get(file.map).copied().unwrap_or_default();
             }
         }
-        let mut kept = mounted.iter();
+        let mut kept = is_used.iter();
         self.config_maps.retain(|_| kept.next().copied().unwrap_or_default());
     }
 }

@@ -6,29 +6,29 @@ use crate::cluster::Role;
 
 const SERVER_ROLES: [Role; 4] = [Role::NameServer, Role::Controller, Role::Broker, Role::Proxy];
 
-/// Returns, for each container of a Pod, the roles that it does not run even if its evidence suggests them.
-pub(super) fn excluded_roles(pod: &[Container]) -> Vec<Vec<Role>> {
-    let (mut by_command, mut certain) = (Vec::new(), Vec::new());
+/// Returns, for each container of a Pod, the roles to rule out because the container is only a sidecar of that server.
+pub(super) fn excluded_roles(containers: &[Container]) -> Vec<Vec<Role>> {
+    let (mut command_roles, mut strong_roles) = (Vec::new(), Vec::new());
     for evidence in
-        pod.iter().flat_map(|container| &container.evidence).filter(|evidence| evidence.weight == Weight::Strong)
+        containers.iter().flat_map(|container| &container.evidence).filter(|evidence| evidence.weight == Weight::Strong)
     {
-        by_command
-            .extend(evidence.role.filter(|role| evidence.sign == EvidenceKind::Command && !by_command.contains(role)));
-        certain.extend(evidence.role.filter(|role| !certain.contains(role)));
+        command_roles
+            .extend(evidence.role.filter(|role| evidence.sign == EvidenceKind::Command && !command_roles.contains(role)));
+        strong_roles.extend(evidence.role.filter(|role| !strong_roles.contains(role)));
     }
     let excluded = |container: &Container| {
         let has_rocketmq_image = container.evidence.iter().any(|evidence| evidence.sign == EvidenceKind::Image);
         match (has_rocketmq_image, container.start.has_command) {
             _ if !container.start.programs.is_empty() => Vec::new(),
-            _ if is_exporter(container) && pod.len() > 1 => SERVER_ROLES.into(),
+            _ if is_exporter(container) && containers.len() > 1 => SERVER_ROLES.into(),
             // Without a command, the entrypoint of a RocketMQ image can start a server.
             (true, false) => Vec::new(),
             // Of two containers with the same image, only a command shows which one is the server.
-            (true, true) => by_command.clone(),
-            (false, _) => certain.clone(),
+            (true, true) => command_roles.clone(),
+            (false, _) => strong_roles.clone(),
         }
     };
-    pod.iter().map(excluded).collect()
+    containers.iter().map(excluded).collect()
 }
 
 fn is_exporter(container: &Container) -> bool {

@@ -13,19 +13,19 @@ pub(super) struct BrokerGroups {
     groups: BTreeMap<usize, Known<Vec<Group>>>,
 }
 
-/// A broker group.
+/// A broker group: its Pods, and its number of distinct `brokerId`s.
 #[derive(Clone, Debug)]
 pub(super) struct Group {
     /// The Pods of the group, with the master first.
-    pub(super) team: PodGroup,
+    pub(super) pod_group: PodGroup,
     /// The number of Pods with a distinct `brokerId`.
-    pub(super) members: u32,
+    pub(super) distinct_ids: u32,
 }
 
 impl Group {
     /// Returns the number of Pods.
     pub(super) fn size(&self) -> u32 {
-        u32::try_from(self.team.pods.len()).unwrap_or(u32::MAX)
+        u32::try_from(self.pod_group.pods.len()).unwrap_or(u32::MAX)
     }
 }
 
@@ -36,7 +36,7 @@ struct BrokerPod<'a> {
     ordinal: u32,
     is_replica: bool,
     /// False if the Pod has the same `brokerName` and `brokerId` as the previous Pod of its workload.
-    has_own_id: bool,
+    has_distinct_id: bool,
 }
 
 /// A broker component whose `brokerName` is unknown.
@@ -44,13 +44,13 @@ struct UnnamedBroker<'a> {
     index: usize,
     component: &'a DiscoveredComponent,
     workload: &'a Workload,
-    why: Message,
+    reason: Message,
 }
 
 impl BrokerGroups {
     pub(super) fn new(inventory: &Inventory) -> Self {
         let mut builder =
-            GroupBuilder { inventory, groups: Vec::new(), positions: BTreeMap::new(), unnamed: BTreeMap::new() };
+            GroupBuilder { inventory, groups: Vec::new(), index_by_name: BTreeMap::new(), unnamed: BTreeMap::new() };
         // The RocketMQ operator generates the Pods of its custom resources, so its brokers are modelled separately.
         let is_broker =
             |component: &DiscoveredComponent| component.role == Role::Broker && component.container.is_some();
@@ -68,12 +68,12 @@ impl BrokerGroups {
             if let Some(master) = pods.iter().position(|pod| !pod.is_replica) {
                 pods.get_mut(..=master).unwrap_or_default().rotate_right(1);
             }
-            let led = pods.first().and_then(|first| groups.get_mut(&first.component)?.as_mut().ok());
-            if let Some(led) = led {
-                led.push(build_group(inventory, &pods, &node_usage));
+            let mastered = pods.first().and_then(|first| groups.get_mut(&first.component)?.as_mut().ok());
+            if let Some(mastered) = mastered {
+                mastered.push(build_group(inventory, &pods, &node_usage));
             }
         }
-        groups.extend(unknown.into_iter().map(|(index, why)| (index, Err(why))));
+        groups.extend(unknown.into_iter().map(|(index, reason)| (index, Err(reason))));
         Self { groups }
     }
 
@@ -87,16 +87,16 @@ impl BrokerGroups {
 struct GroupBuilder<'a> {
     inventory: &'a Inventory,
     groups: Vec<Vec<BrokerPod<'a>>>,
-    positions: BTreeMap<String, usize>,
+    index_by_name: BTreeMap<String, usize>,
     /// The brokers whose `brokerName` is unknown, keyed by Kubernetes namespace.
     unnamed: BTreeMap<Option<&'a str>, Vec<UnnamedBroker<'a>>>,
 }
 
 impl<'a> GroupBuilder<'a> {
     fn add_component(&mut self, index: usize, component: &'a DiscoveredComponent, workload: &'a Workload) {
-        let pod = |ordinal, has_own_id| {
+        let pod = |ordinal, has_distinct_id| {
             let is_replica = self.inventory.is_replica(component, ordinal);
-            BrokerPod { component: index, workload, ordinal, is_replica, has_own_id }
+            BrokerPod { component: index, workload, ordinal, is_replica, has_distinct_id }
         };
         let namespace = workload.identity.namespace.as_deref();
         match self.inventory.membership(component, workload) {
@@ -111,14 +111,14 @@ impl<'a> GroupBuilder<'a> {
                     self.add_pods(format!("{namespace:?} {}", name.unwrap_or_else(default_name)), [pod]);
                 }
             }
-            Membership::Unknown(why) => {
-                self.unnamed.entry(namespace).or_default().push(UnnamedBroker { index, component, workload, why });
+            Membership::Unknown(reason) => {
+                self.unnamed.entry(namespace).or_default().push(UnnamedBroker { index, component, workload, reason });
             }
         }
     }
 
     fn add_pods(&mut self, name: String, pods: impl IntoIterator<Item = BrokerPod<'a>>) {
-        let index = *self.positions.entry(name).or_insert(self.groups.len());
+        let index = *self.index_by_name.entry(name).or_insert(self.groups.len());
         if index == self.groups.len() {
             self.groups.push(Vec::new());
         }
@@ -129,29 +129,29 @@ impl<'a> GroupBuilder<'a> {
 
     /// Groups the brokers whose names a script or the image generates. Returns the brokers left ungrouped, and why.
     ///
-    /// A single Pod is a group. If each workload has one `brokerId` for all its Pods, those Pods must be in different
-    /// groups, or they would be the same broker. So the Pods with the same ordinal form a group.
+    /// A lone broker Pod is its own group. If each workload sets one `brokerId` for all its Pods, then its Pods must be
+    /// in different groups, or they would be the same broker. In that case, Pods with the same ordinal form a group.
     fn group_unnamed_brokers(&mut self) -> Vec<(usize, Message)> {
         let mut unknown = Vec::new();
-        for (namespace, parts) in std::mem::take(&mut self.unnamed) {
-            let is_alone = parts.iter().map(|broker| broker.workload.pods()).sum::<u32>() == 1;
+        for (namespace, brokers) in std::mem::take(&mut self.unnamed) {
+            let is_single_pod = brokers.iter().map(|broker| broker.workload.pods()).sum::<u32>() == 1;
             let mut by_config: BTreeMap<String, Vec<UnnamedBroker<'a>>> = BTreeMap::new();
-            for broker in parts {
+            for broker in brokers {
                 by_config.entry(format!("{:?}", broker.component.mounted)).or_default().push(broker);
             }
-            for (files, parts) in by_config {
+            for (files, brokers) in by_config {
                 let mut ids = BTreeSet::new();
-                let has_own_id = |broker: &UnnamedBroker<'_>| {
+                let has_distinct_id = |broker: &UnnamedBroker<'_>| {
                     broker.component.env_setting("brokerId").is_some_and(|id| ids.insert(id.to_owned()))
                 };
-                if !is_alone && !parts.iter().all(has_own_id) {
-                    unknown.extend(parts.into_iter().map(|broker| (broker.index, broker.why)));
+                if !is_single_pod && !brokers.iter().all(has_distinct_id) {
+                    unknown.extend(brokers.into_iter().map(|broker| (broker.index, broker.reason)));
                     continue;
                 }
-                for UnnamedBroker { index, component, workload, .. } in parts {
+                for UnnamedBroker { index, component, workload, .. } in brokers {
                     for ordinal in 0..workload.pods() {
                         let is_replica = self.inventory.is_replica(component, ordinal);
-                        let pod = BrokerPod { component: index, workload, ordinal, is_replica, has_own_id: true };
+                        let pod = BrokerPod { component: index, workload, ordinal, is_replica, has_distinct_id: true };
                         self.add_pods(format!("{namespace:?} {files} {ordinal}"), [pod]);
                     }
                 }
@@ -164,27 +164,27 @@ impl<'a> GroupBuilder<'a> {
 fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &BrokerPodsPerNode<'_>) -> Group {
     let nodes: Option<Vec<String>> =
         pods.iter().map(|pod| inventory.node_of(pod.workload, pod.ordinal).map(str::to_owned)).collect();
-    let circle = node_usage.anti_affinity_key(pods, nodes.as_deref());
+    let anti_affinity_key = node_usage.anti_affinity_key(pods, nodes.as_deref());
     let is_apart = |pod: &BrokerPod<'_>| pods.iter().all(|other| pod.workload.has_anti_affinity(other.workload));
     let first = pods.first();
-    let is_alone =
+    let is_single_pod =
         pods.iter().all(|pod| first.is_some_and(|first| first.component == pod.component && pods.len() == 1));
     let name = first.map(|first| {
-        let is_only =
+        let uses_workload_name =
             first.workload.pods() == 1 || pods.iter().filter(|pod| pod.component == first.component).count() > 1;
-        if is_only { first.workload.identity.name.clone() } else { first.workload.pod_name(first.ordinal) }
+        if uses_workload_name { first.workload.identity.name.clone() } else { first.workload.pod_name(first.ordinal) }
     });
-    let mut team = PodGroup {
+    let mut pod_group = PodGroup {
         name: name.unwrap_or_default(),
         pods: pods.iter().map(|pod| pod.workload.pod_name(pod.ordinal)).collect(),
-        is_apart: is_alone || circle.is_some() || pods.iter().all(is_apart),
+        is_apart: is_single_pod || anti_affinity_key.is_some() || pods.iter().all(is_apart),
         nodes: nodes.unwrap_or_default(),
-        circle,
+        circle: anti_affinity_key,
     };
     if let Some(first) = first.filter(|first| pods.iter().all(|pod| pod.component == first.component)) {
-        team.restrict_to_nodes(inventory.allowed_nodes(first.workload));
+        pod_group.restrict_to_nodes(inventory.allowed_nodes(first.workload));
     }
-    Group { team, members: pods.iter().map(|pod| u32::from(pod.has_own_id)).sum() }
+    Group { pod_group, distinct_ids: pods.iter().map(|pod| u32::from(pod.has_distinct_id)).sum() }
 }
 
 /// Counts the broker Pods pinned to each node, to find the broker groups that share no node with another broker.
@@ -205,7 +205,8 @@ impl<'a> BrokerPodsPerNode<'a> {
         Self { nodes }
     }
 
-    /// Returns an anti-affinity key: the Pods of all broker groups with the same key run on distinct nodes.
+    /// Returns a key such that all broker Pods whose groups have the same key run on distinct nodes; `None` if these
+    /// Pods have no such guarantee.
     fn anti_affinity_key(&self, pods: &[BrokerPod<'_>], nodes: Option<&[String]>) -> Option<String> {
         if nodes.is_some_and(|nodes| nodes.iter().all(|node| self.nodes.get(node.as_str()) == Some(&1))) {
             return Some("node".to_owned());

@@ -17,8 +17,8 @@ impl ModelBuilder<'_> {
             return None;
         }
         let workload = self.inventory.workload(component)?;
-        if let Some(operated) = &workload.operated {
-            return Some(operator::build_brokers(workload, operated));
+        if let Some(managed) = &workload.operated {
+            return Some(operator::build_brokers(workload, managed));
         }
         let image = component.container.as_ref().and_then(|container| container.image.as_ref());
         let version = self.version(workload, image);
@@ -26,16 +26,16 @@ impl ModelBuilder<'_> {
         let members = if large_group.is_some() { Ok(vec![workload]) } else { self.inventory.group_of(workload) };
         let settings = effective_settings(component, &config);
         let groups = self.broker_groups.groups(index);
-        let led = groups.as_deref().unwrap_or_default();
-        let largest = |size: fn(&broker_groups::Group) -> u32| led.iter().map(size).max().unwrap_or_default();
+        let mastered = groups.as_deref().unwrap_or_default();
+        let largest = |size: fn(&broker_groups::Group) -> u32| mastered.iter().map(size).max().unwrap_or_default();
         let sum = |members: &[&Workload]| members.iter().map(|member| member.count()).sum();
         let count = |members: &[&Workload]| large_group.map_or_else(|| sum(members), |large_group| large_group.pods);
         let total = members.as_deref().map_or(0, count);
         let mode =
-            settings.as_ref().map(|settings| replication_mode(settings, total.max(largest(|group| group.members))));
+            settings.as_ref().map(|settings| replication_mode(settings, total.max(largest(|group| group.distinct_ids))));
         let mode = match (mode, &groups) {
-            // Brokers whose groups are unknown may have replicas.
-            (Ok(Mode::Standalone), Err(why)) | (Err(why), _) => Err(why.clone()),
+            // If the broker groups are unknown, these brokers may have replicas, so the mode is unknown too.
+            (Ok(Mode::Standalone), Err(reason)) | (Err(reason), _) => Err(reason.clone()),
             (Ok(mode), _) => Ok(mode),
         };
         Some(Brokers {
@@ -43,11 +43,11 @@ impl ModelBuilder<'_> {
             keys: version.clone().and_then(|version| known_config_keys(image.map(|image| &image.value), version.value)),
             acknowledged: mode.clone().and_then(|mode| {
                 let is_v5 = version.as_ref().map(|version| version.is_v5()).map_err(Clone::clone);
-                // A quorum depends on the size of the group.
+                // The write quorum depends on the group size, so it is unknown if the groups are unknown.
                 groups.as_ref().map_err(Clone::clone)?;
                 write_quorum(&settings?, mode, largest(broker_groups::Group::size), is_v5)
             }),
-            teams: led.iter().map(|group| group.team.clone()).collect(),
+            teams: mastered.iter().map(|group| group.pod_group.clone()).collect(),
             unknown_teams: groups.err(),
             mode,
             version,
@@ -112,7 +112,7 @@ fn effective_settings(component: &DiscoveredComponent, config: &Known<Entries>) 
     let from_env: Vec<ConfigEntry> =
         from_env.map(|(key, value)| ConfigEntry { key: fact(key), value: fact(value) }).collect();
     match config {
-        Err(why) if from_env.is_empty() => Err(why.clone()),
+        Err(reason) if from_env.is_empty() => Err(reason.clone()),
         config => {
             let file = config.iter().flat_map(|config| config.iter());
             let file = file.filter(|entry| from_env.iter().all(|other| other.key.value != entry.key.value)).cloned();
@@ -123,15 +123,15 @@ fn effective_settings(component: &DiscoveredComponent, config: &Known<Entries>) 
 
 /// Returns how many replicas acknowledge a write. A synchronous master waits for one slave in 4.x, and for
 /// `inSyncReplicas` in 5.x. Source: `BrokerController`, `DefaultMessageStore` and `CommitLog` in 4.9.7 and 5.5.0.
-fn write_quorum(config: &Entries, mode: Mode, members: u32, is_v5: Known<bool>) -> Known<WriteQuorum> {
+fn write_quorum(config: &Entries, mode: Mode, group_size: u32, is_v5: Known<bool>) -> Known<WriteQuorum> {
     let count =
         |key| config.values_of(key).filter_map(|value| value.trim().parse::<u32>().ok()).max().unwrap_or(1).max(1);
     let is_synchronous = config.values_of("brokerRole").any(|role| role.trim() == "SYNC_MASTER");
-    let majority = members / 2 + 1;
+    let majority = group_size / 2 + 1;
     Ok(match mode {
         Mode::Dledger => WriteQuorum { needs: majority, holders: majority },
         Mode::Controller if config.is_on("allAckInSyncStateSet") => {
-            WriteQuorum { needs: count("minInSyncReplicas"), holders: members }
+            WriteQuorum { needs: count("minInSyncReplicas"), holders: group_size }
         }
         Mode::Controller => {
             let holders = count("inSyncReplicas");

@@ -21,8 +21,8 @@ use crate::values::{Mode, PersistenceType};
 impl Model {
     /// Builds the model of discovered manifests. `sources` must hold their text.
     pub fn from_manifests(inventory: &Inventory, sources: &Sources) -> Self {
-        let parts: Vec<usize> = (0..inventory.parts.len()).collect();
-        ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) }.build_model(&parts)
+        let indexes: Vec<usize> = (0..inventory.parts.len()).collect();
+        ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) }.build_model(&indexes)
     }
 }
 
@@ -43,31 +43,31 @@ impl ModelBuilder<'_> {
         let inventory = self.inventory;
         let numbered = || indexes.iter().filter_map(|index| Some((*index, inventory.parts.get(*index)?)));
         let all = || numbered().map(|(_, component)| component);
-        let parts = |role: Role| all().filter(move |component| component.role == role);
+        let with_role = |role: Role| all().filter(move |component| component.role == role);
         let pod_groups = |role| {
-            parts(role).filter_map(|component| Some(stateless_pod_group(inventory, inventory.workload(component)?)))
+            with_role(role).filter_map(|component| Some(stateless_pod_group(inventory, inventory.workload(component)?)))
         };
         Model {
             road: ModelSource::Manifests,
             accepts_data_loss: false,
-            name_servers: self.name_server_counts(parts(Role::NameServer)),
+            name_servers: self.name_server_counts(with_role(Role::NameServer)),
             registries: pod_groups(Role::NameServer).collect(),
             controllers: all().filter_map(|component| self.build_controllers(component)).collect(),
             brokers: numbered().filter_map(|(index, component)| self.build_brokers(index, component)).collect(),
             // Manifests do not show which node clients connect to.
             proxies: pod_groups(Role::Proxy).map(|team| Proxies { team, entrance: None }).collect(),
             nodes: Vec::new(),
-            groups: self.build_broker_groups(parts(Role::Broker)),
+            groups: self.build_broker_groups(with_role(Role::Broker)),
             containers: all().filter_map(|component| self.build_container(component)).collect(),
-            consoles: parts(Role::Console).filter_map(|component| self.build_console(component)).collect(),
+            consoles: with_role(Role::Console).filter_map(|component| self.build_console(component)).collect(),
             log_volumes: all().filter_map(|component| self.log_volume_limit(component)).collect(),
         }
     }
 
     /// Counts the name servers per namespace. All name servers in a namespace are assumed to serve one cluster.
-    fn name_server_counts<'p>(&self, parts: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Fact<u32>> {
+    fn name_server_counts<'p>(&self, name_servers: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Fact<u32>> {
         let (mut counts, mut positions): (Vec<Fact<u32>>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
-        for component in parts {
+        for component in name_servers {
             let Some(workload) = self.inventory.workload(component) else { continue };
             // Without `replicas`, an autoscaler or the number of nodes sets the Pod count, so treat it as unlimited.
             let count = workload.replicas.as_ref().map_or(u32::MAX, |replicas| replicas.value);
@@ -98,8 +98,8 @@ impl ModelBuilder<'_> {
     }
 
     fn store_persistence(&self, component: &DiscoveredComponent, workload: &Workload) -> Known<Fact<PersistenceType>> {
-        if let Some(operated) = &workload.operated {
-            return Ok(operated.store.clone());
+        if let Some(managed) = &workload.operated {
+            return Ok(managed.store.clone());
         }
         self.inventory.store_of(component).map(|(kind, volume)| {
             workload_fact(workload, kind, "spec.template.spec.volumes", volume.and_then(|volume| volume.location))
@@ -145,7 +145,7 @@ impl ModelBuilder<'_> {
             .container
             .as_ref()
             .map(|container| &container.memory)
-            .or(workload.operated.as_ref().map(|operated| &operated.memory));
+            .or(workload.operated.as_ref().map(|managed| &managed.memory));
         Some(Container { name: workload.identity.to_string(), role: component.role, memory: memory?.clone() })
     }
 
@@ -168,42 +168,42 @@ impl ModelBuilder<'_> {
     }
 }
 
-/// Returns the replication mode of a group with `count` replicas.
-fn replication_mode(config: &Entries, count: u32) -> Mode {
+/// Returns the replication mode of a group with `replicas` replicas.
+fn replication_mode(config: &Entries, replicas: u32) -> Mode {
     let is_replica = config.values_of("brokerRole").any(|role| role.trim() == "SLAVE");
     match () {
         () if config.is_on("enableDLegerCommitLog") => Mode::Dledger,
         () if config.is_on("enableControllerMode") => Mode::Controller,
-        () if is_replica || count > 1 => Mode::Replicated,
+        () if is_replica || replicas > 1 => Mode::Replicated,
         () => Mode::Standalone,
     }
 }
 
-/// Returns the Pods of name servers or proxies. Any anti-affinity sets `is_apart`; only required anti-affinity sets the
-/// anti-affinity key, `circle`.
+/// Returns the Pods of a name server or proxy workload. Preferred anti-affinity is enough to set `is_apart`, but only
+/// required anti-affinity sets `circle`, the anti-affinity key.
 fn stateless_pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
-    let mut team = pod_group(inventory, workload);
-    team.circle = team.is_apart.then(|| workload.identity.key());
-    team.is_apart |= workload.has_any_anti_affinity(workload) && !inventory.is_colocated(workload);
-    team.restrict_to_nodes(inventory.allowed_nodes(workload));
-    team
+    let mut group = pod_group(inventory, workload);
+    group.circle = group.is_apart.then(|| workload.identity.key());
+    group.is_apart |= workload.has_any_anti_affinity(workload) && !inventory.is_colocated(workload);
+    group.restrict_to_nodes(inventory.allowed_nodes(workload));
+    group
 }
 
-/// Returns the Pods of a workload. Their nodes are listed only if the scheduler has no choice.
+/// Returns the Pods of a workload. `nodes` is filled only if every Pod is pinned to a node.
 fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     let nodes = (0..workload.pods()).map_while(|ordinal| inventory.node_of(workload, ordinal).map(str::to_owned));
-    let mut team = PodGroup {
+    let mut group = PodGroup {
         name: workload.identity.name.clone(),
         pods: (0..workload.pods()).map(|ordinal| workload.pod_name(ordinal)).collect(),
         nodes: nodes.collect(),
         is_apart: workload.has_anti_affinity(workload),
         circle: None,
     };
-    if team.nodes.len() < team.pods.len() {
-        team.nodes.clear();
+    if group.nodes.len() < group.pods.len() {
+        group.nodes.clear();
     }
-    team.restrict_to_nodes(inventory.allowed_nodes(workload));
-    team
+    group.restrict_to_nodes(inventory.allowed_nodes(workload));
+    group
 }
 
 /// Returns the group of a workload whose config files share one `brokerName`.

@@ -40,9 +40,9 @@ impl Setup {
         {
             reader.add_workload(workload);
         }
-        apply_live_pod_names(&mut setup.model, &reader.real_names);
+        apply_live_pod_names(&mut setup.model, &reader.live_names);
         for (workloads, mut model) in clusters.iter().zip(cluster_models(inventory, sources, clusters)) {
-            apply_live_pod_names(&mut model, &reader.real_names);
+            apply_live_pod_names(&mut model, &reader.live_names);
             setup
                 .clusters
                 .push((inventory.first_broker(workloads).map(Workload::qualified_name).unwrap_or_default(), model));
@@ -58,24 +58,25 @@ fn cluster_models(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usiz
         return Vec::new();
     }
     let builder = ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) };
-    let parts = |workload: &usize| {
+    let component_range = |workload: &usize| {
         let first = |workload: usize| inventory.parts.partition_point(|component| component.workload < workload);
         first(*workload)..first(workload + 1)
     };
-    clusters.iter().map(|cluster| builder.build_model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
+    clusters.iter().map(|cluster| builder.build_model(&cluster.iter().flat_map(component_range).collect::<Vec<_>>())).collect()
 }
 
 /// The namespace, kind and name of a Pod or of its owner.
 type ObjectKey = (Option<String>, String, String);
 
+/// Collects the placement and readiness of Pods from the live objects in the input.
 struct StatusReader<'a> {
     inventory: &'a Inventory,
     /// The live Pods, each indexed under its own name and under the names of its owners.
     pods: BTreeMap<ObjectKey, Vec<&'a LivePod>>,
     unready_nodes: BTreeSet<&'a str>,
     /// Maps the model's `NAME-ORDINAL` Pod names to the live names where they differ, as for a Deployment.
-    real_names: BTreeMap<String, String>,
-    seen: BTreeSet<String>,
+    live_names: BTreeMap<String, String>,
+    seen_pod_names: BTreeSet<String>,
     status: Status,
 }
 
@@ -94,8 +95,8 @@ impl<'a> StatusReader<'a> {
             inventory,
             pods,
             unready_nodes: nodes.iter().filter(|node| !node.is_ready).map(|node| node.name.as_str()).collect(),
-            real_names: BTreeMap::new(),
-            seen: BTreeSet::new(),
+            live_names: BTreeMap::new(),
+            seen_pod_names: BTreeSet::new(),
             status: Status { nodes: nodes.clone(), ..Status::default() },
         }
     }
@@ -120,21 +121,22 @@ impl<'a> StatusReader<'a> {
     }
 
     fn add_workload(&mut self, workload: &Workload) {
-        let (mut candidates, mut accounted) = (Vec::new(), 0);
+        let (mut candidates, mut known_unready) = (Vec::new(), 0);
         for (ordinal, pod) in (0..).zip(self.pods_of(workload)) {
-            let numbered = workload.pod_name(ordinal);
-            // The model cannot distinguish Pods with one name in two namespaces, so their nodes stay unknown.
-            let is_unique = self.seen.insert(numbered.clone());
-            let name = match pod.filter(|pod| is_unique && pod.name != numbered) {
-                Some(pod) => self.real_names.entry(numbered).or_insert_with(|| pod.name.clone()).clone(),
-                None => self.real_names.get(&numbered).cloned().unwrap_or(numbered),
+            let ordinal_name = workload.pod_name(ordinal);
+            // The model identifies Pods by name only. If two namespaces have a Pod of the same name, leave its node
+            // unknown.
+            let is_unique = self.seen_pod_names.insert(ordinal_name.clone());
+            let name = match pod.filter(|pod| is_unique && pod.name != ordinal_name) {
+                Some(pod) => self.live_names.entry(ordinal_name).or_insert_with(|| pod.name.clone()).clone(),
+                None => self.live_names.get(&ordinal_name).cloned().unwrap_or(ordinal_name),
             };
             match pod.and_then(|pod| pod.node.clone()).filter(|_| is_unique) {
                 Some(node) => self.status.placement.insert(name.clone(), node),
                 None => self.status.placement.remove(&name),
             };
             if pod.is_some_and(|pod| self.is_down(pod)) {
-                accounted += usize::from(pod.is_some_and(|pod| pod.is_ready == Some(false)));
+                known_unready += usize::from(pod.is_some_and(|pod| pod.is_ready == Some(false)));
                 self.status.unready.insert(name);
             } else if pod.is_none_or(|pod| pod.is_ready.is_none()) {
                 candidates.push(name);
@@ -142,7 +144,7 @@ impl<'a> StatusReader<'a> {
         }
         let Some(ready) = self.inventory.ready_replicas(workload) else { return };
         let missing = usize::try_from(workload.count().saturating_sub(ready)).unwrap_or(usize::MAX);
-        let count = missing.saturating_sub(accounted);
+        let count = missing.saturating_sub(known_unready);
         if count >= candidates.len() {
             self.status.unready.extend(candidates);
         } else if count > 0 {
@@ -155,12 +157,12 @@ impl<'a> StatusReader<'a> {
     }
 }
 
-fn apply_live_pod_names(model: &mut Model, real_names: &BTreeMap<String, String>) {
+fn apply_live_pod_names(model: &mut Model, live_names: &BTreeMap<String, String>) {
     let brokers = model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
     let controllers = model.controllers.iter_mut().map(|controllers| &mut controllers.team);
     let proxies = model.proxies.iter_mut().map(|proxies| &mut proxies.team);
-    for pod in brokers.chain(controllers).chain(proxies).chain(&mut model.registries).flat_map(|team| &mut team.pods) {
-        if let Some(name) = real_names.get(pod) {
+    for pod in brokers.chain(controllers).chain(proxies).chain(&mut model.registries).flat_map(|group| &mut group.pods) {
+        if let Some(name) = live_names.get(pod) {
             pod.clone_from(name);
         }
     }

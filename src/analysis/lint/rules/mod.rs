@@ -7,7 +7,7 @@ use super::context::LintContext;
 use super::manifests::Check;
 use super::model::ModelCheck;
 use super::server::Server;
-use super::settings::Settings;
+use super::settings::ServerConfig;
 use crate::diagnostic::Code;
 
 /// The definition of a lint rule: its code, its checks, and the findings that it suppresses.

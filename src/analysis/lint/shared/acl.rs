@@ -7,10 +7,10 @@ use crate::rocketmq::Version;
 
 /// Returns true if `aclEnable` is on and the broker's version, if known, still supports it.
 pub(crate) fn reads_acl_file(server: &Server<'_>) -> bool {
-    server.settings.is_on("aclEnable") && server.version().is_none_or(Version::reads_acl_file)
+    server.config.is_on("aclEnable") && server.version().is_none_or(Version::reads_acl_file)
 }
 
 /// Returns the `plain_acl` file among the `ConfigMap` entries that the server mounts, at any path.
 pub(crate) fn mounted_acl_file<'s>(context: &LintContext<'s>, server: &Server<'_>) -> Option<&'s ConfigText> {
-    context.inventory.files_in(server.part)?.into_iter().find(|file| file.key.contains("plain_acl"))
+    context.inventory.files_in(server.component)?.into_iter().find(|file| file.key.contains("plain_acl"))
 }

@@ -2,25 +2,25 @@
 
 use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
-use crate::analysis::lint::settings::Settings;
+use crate::analysis::lint::settings::ServerConfig;
 use crate::cluster::Role;
 
-/// Returns the configs of all brokers in the namespace of `server`, if `server` has the fixed `brokerRole` `role`.
+/// Returns the configs of all brokers in the namespace of `server`, if its `brokerRole` is fixed to `broker_role`.
 ///
 /// Returns `None` unless every config is fully known: an unknown broker could be the missing master or slave.
 pub(crate) fn broker_configs_in_namespace<'s, 'a>(
     context: &'s LintContext<'a>,
     server: &Server<'a>,
-    role: &str,
-) -> Option<Vec<&'s Settings>> {
-    if server.settings.value("brokerRole") != Some(role) || server.settings.has_master_election() {
+    broker_role: &str,
+) -> Option<Vec<&'s ServerConfig>> {
+    if server.config.value("brokerRole") != Some(broker_role) || server.config.has_master_election() {
         return None;
     }
-    let configs: Vec<&Settings> =
-        context.in_namespace(server.namespace(), Role::Broker).iter().map(|other| &other.settings).collect();
+    let configs: Vec<&ServerConfig> =
+        context.servers_in_namespace(server.namespace(), Role::Broker).iter().map(|other| &other.config).collect();
     (!configs.is_empty() && configs.iter().all(|file| file.is_complete())).then_some(configs)
 }
 
-pub(crate) fn is_slave(file: &Settings) -> bool {
-    file.value("brokerRole") == Some("SLAVE")
+pub(crate) fn is_slave(config: &ServerConfig) -> bool {
+    config.value("brokerRole") == Some("SLAVE")
 }

@@ -17,8 +17,8 @@ aclEnable enableACL authenticationEnabled authorizationEnabled brokerPermission 
 autoCreateSubscriptionGroup tlsTestModeEnable tlsKeyPath tlsCertPath";
 
 /// Returns the definition of a key in the newest version that has it.
-pub(crate) fn newest_key_definition(file: ConfigFile, name: &str) -> Option<Key> {
-    Table::all().filter_map(|table| table.key(file, name)).last()
+pub(crate) fn newest_key_definition(file_kind: ConfigFile, name: &str) -> Option<Key> {
+    Table::all().filter_map(|table| table.key(file_kind, name)).last()
 }
 
 /// Returns true if two keys differ only in case and in separators, such as `BROKER_IP1` and `brokerIP1`.
@@ -29,14 +29,14 @@ pub(crate) fn is_same_key(left: &str, right: &str) -> bool {
     normalized(left).eq(normalized(right))
 }
 
-/// Returns `key` up to its first invalid character. The rest may be a value, as after a full-width `＝`.
+/// Returns `key` up to its first invalid character. The rest may be a value, for example after a full-width `＝`.
 pub(crate) fn key_prefix(key: &str) -> &str {
     key.split(|ch: char| !ch.is_ascii_alphanumeric() && !"._-".contains(ch)).next().unwrap_or_default()
 }
 
 /// Returns `key` in a form that is safe to print. An unknown key without a value may be a line-wrapped password.
 pub(crate) fn redacted_key(key: &str, value: &str) -> String {
-    let is_known = |file| Table::all().last().and_then(|table| intended_key(table, file, key)).is_some();
+    let is_known = |file_kind| Table::all().last().and_then(|table| intended_key(table, file_kind, key)).is_some();
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
     if value.trim_matches('=').is_empty() && !files.into_iter().any(is_known) {
         return MASK.to_owned();
@@ -46,27 +46,27 @@ pub(crate) fn redacted_key(key: &str, value: &str) -> String {
 }
 
 /// Returns the known key that `key` is probably a typo of.
-pub(crate) fn intended_key(table: Table, file: ConfigFile, key: &str) -> Option<&'static str> {
-    let (key, names): (_, Vec<&str>) = (key_prefix(key), table.keys(file).map(|known| known.name).collect());
+pub(crate) fn intended_key(table: Table, file_kind: ConfigFile, key: &str) -> Option<&'static str> {
+    let (key, names): (_, Vec<&str>) = (key_prefix(key), table.keys(file_kind).map(|known| known.name).collect());
     names.iter().copied().find(|name| is_same_key(name, key)).or_else(|| nearest(key, names))
 }
 
 /// Returns the severity of a config line that RocketMQ ignores. It is an error only if the intended key is essential,
 /// the value is not the default, and no other line sets that key.
 pub(crate) fn ignored_key_severity(
-    file: ConfigFile,
-    intended: Option<&str>,
+    file_kind: ConfigFile,
+    intended_key_name: Option<&str>,
     entry: &ConfigEntry,
     config: &[ConfigEntry],
 ) -> Severity {
-    let is_lost = |intended: &str| {
-        let is_default = newest_key_definition(file, intended).is_some_and(|key| {
+    let is_lost = |intended_key_name: &str| {
+        let is_default = newest_key_definition(file_kind, intended_key_name).is_some_and(|key| {
             matches!(key.default, DefaultValue::Value(default) if default.eq_ignore_ascii_case(entry.value.trim()))
         });
-        let is_set = intended != entry.key.value && config.iter().any(|other| other.key.value == intended);
+        let is_set = intended_key_name != entry.key.value && config.iter().any(|other| other.key.value == intended_key_name);
         !is_default && !is_set
     };
-    let essential = intended.filter(|intended| ESSENTIAL_KEYS.split(' ').any(|key| key == *intended));
+    let essential = intended_key_name.filter(|intended_key_name| ESSENTIAL_KEYS.split(' ').any(|key| key == *intended_key_name));
     if essential.is_some_and(is_lost) { Severity::Error } else { Severity::Warning }
 }
 
@@ -78,7 +78,7 @@ mod tests {
     fn every_essential_key_exists() {
         let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
         for key in ESSENTIAL_KEYS.split(' ') {
-            assert!(files.iter().any(|file| newest_key_definition(*file, key).is_some()), "{key}");
+            assert!(files.iter().any(|file_kind| newest_key_definition(*file_kind, key).is_some()), "{key}");
         }
     }
 }

@@ -1,17 +1,17 @@
 //! Config lines that look harmless but are not. A rule declares one with `Check::Setting`.
 
-use crate::analysis::lint::settings::Settings;
+use crate::analysis::lint::settings::ServerConfig;
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::Table;
 
-/// A config line to report, with its finding.
+/// A declarative check: a config line that is harmful under some condition, and the finding to report for it.
 pub(crate) struct HarmfulSetting {
-    /// `key=value`, or only `key` to match any value.
-    pub(crate) line: &'static str,
+    /// The config line to match: `key=value`, or only `key` to match any value.
+    pub(crate) pattern: &'static str,
     /// Returns true if the line is harmful, given the rest of the config file.
-    pub(crate) applies: fn(&Settings) -> bool,
+    pub(crate) is_harmful: fn(&ServerConfig) -> bool,
     pub(crate) severity: Severity,
     pub(crate) code: Code,
     pub(crate) message: &'static str,
@@ -19,19 +19,19 @@ pub(crate) struct HarmfulSetting {
 }
 
 impl HarmfulSetting {
-    /// Reports `entry` if it is this setting and takes effect.
-    pub(crate) fn check(&self, file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
-        let is_match = match self.line.strip_prefix(entry.key.as_str())? {
+    /// Reports `entry` if it matches the pattern, is harmful in this config, and is not overridden by a later line.
+    pub(crate) fn check(&self, config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
+        let is_match = match self.pattern.strip_prefix(entry.key.as_str())? {
             "" => true,
             value => value.strip_prefix('=')?.eq_ignore_ascii_case(&entry.value),
         };
-        if !is_match || !(self.applies)(file) {
+        if !is_match || !(self.is_harmful)(config) {
             return None;
         }
-        let is_last = !file.is_complete() || file.get(&entry.key).is_some_and(|last| std::ptr::eq(last, entry));
+        let is_last = !config.is_complete() || config.get(&entry.key).is_some_and(|last| std::ptr::eq(last, entry));
         // Skip proxy configs: a proxy gets its ACL users from the brokers, and needs no metadata provider.
         let is_read =
-            file.role != Role::Proxy && Table::all().any(|table| table.key(file.file_kind(), &entry.key).is_some());
+            config.role != Role::Proxy && Table::all().any(|table| table.key(config.file_kind(), &entry.key).is_some());
         (is_last && is_read).then(|| entry.value.finding(self.severity, self.code, self.message).help(self.help))
     }
 }
@@ -40,6 +40,6 @@ pub(crate) const V5: Version = Version::new(5, 0, 0);
 
 /// Returns true if the RocketMQ version is at least `minimum`, or unknown. A config that sets a key presumably targets
 /// a version that supports the key.
-pub(crate) fn may_be_at_least(file: &Settings, minimum: Version) -> bool {
-    file.version.is_none_or(|version| version >= minimum)
+pub(crate) fn version_may_be_at_least(config: &ServerConfig, minimum: Version) -> bool {
+    config.version.is_none_or(|version| version >= minimum)
 }

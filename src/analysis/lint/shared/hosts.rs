@@ -6,8 +6,8 @@ use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
 use crate::diagnostic::{Message, Severity, msg};
 
-/// The severity, message and help of a finding.
-pub(crate) type Problem = (Severity, Message, Message);
+/// Why an address does not work, as the severity, message and help of a finding.
+pub(crate) type AddressProblem = (Severity, Message, Message);
 
 pub(crate) fn is_ip_address(host: &str) -> bool {
     host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok()
@@ -43,22 +43,22 @@ pub(crate) struct DnsName<'a> {
 
 impl<'a> DnsName<'a> {
     /// Parses `host` as an in-cluster name. Returns `None` for an IP address, and for a name that may be external.
-    pub(crate) fn parse(context: &LintContext<'_>, own_namespace: Option<&'a str>, host: &'a str) -> Option<Self> {
+    pub(crate) fn parse(context: &LintContext<'_>, client_namespace: Option<&'a str>, host: &'a str) -> Option<Self> {
         let is_service = |name| context.service(None, name).is_some();
         let is_pod = |pod: &str, namespace, service| {
-            let set = pod.rsplit_once('-').and_then(|(name, _)| context.stateful_set(namespace, name));
-            set.is_some_and(|set| {
-                set.ordinal(pod).is_some()
-                    && (namespace.is_some() || set.service_name.as_ref().is_some_and(|name| name.value == service))
+            let stateful_set = pod.rsplit_once('-').and_then(|(name, _)| context.stateful_set(namespace, name));
+            stateful_set.is_some_and(|stateful_set| {
+                stateful_set.ordinal(pod).is_some()
+                    && (namespace.is_some() || stateful_set.service_name.as_ref().is_some_and(|name| name.value == service))
             })
         };
         let (pod, service, namespace) = match *host.split('.').collect::<Vec<&str>>() {
             _ if is_ip_address(host) => return None,
-            [service] => (None, service, own_namespace),
+            [service] => (None, service, client_namespace),
             [service, namespace, "svc", ..] => (None, service, Some(namespace)),
             [pod, service, namespace, "svc", ..] => (Some(pod), service, Some(namespace)),
             [pod, service] if (is_service(service) || is_pod(pod, None, service)) && !is_service(pod) => {
-                (Some(pod), service, own_namespace)
+                (Some(pod), service, client_namespace)
             }
             [service, namespace]
                 if is_service(service)
@@ -68,7 +68,7 @@ impl<'a> DnsName<'a> {
             }
             [pod, service, namespace]
                 if is_service(service)
-                    || (is_pod(pod, Some(namespace), service) && own_namespace == Some(namespace)) =>
+                    || (is_pod(pod, Some(namespace), service) && client_namespace == Some(namespace)) =>
             {
                 (Some(pod), service, Some(namespace))
             }
@@ -84,7 +84,7 @@ fn has_custom_dns(server: &Server<'_>) -> bool {
 }
 
 /// Returns why `host`, which names a Pod in the manifests, does not resolve to that Pod.
-pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, host: &str) -> Option<Problem> {
+pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, host: &str) -> Option<AddressProblem> {
     if has_custom_dns(server) {
         return None;
     }
@@ -93,15 +93,16 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
     if name.pod.is_none() && context.service(None, pod).is_some() {
         return None;
     }
-    let (set, _) = pod.rsplit_once('-')?;
-    let in_namespace = context.stateful_set(name.namespace, set);
-    let workload = in_namespace.or_else(|| context.stateful_set(server.namespace(), set))?;
+    let (stateful_set, _) = pod.rsplit_once('-')?;
+    let in_namespace = context.stateful_set(name.namespace, stateful_set);
+    let workload = in_namespace.or_else(|| context.stateful_set(server.namespace(), stateful_set))?;
     let (ordinal, service) = (workload.ordinal(pod)?, &workload.service_name.as_ref()?.value);
     let correct_name = match &workload.identity.namespace {
         Some(namespace) => format!("{pod}.{service}.{namespace}.svc"),
         None => format!("{pod}.{service}"),
     };
-    // If the input has no Services, a bare Pod name may resolve through a per-Pod Service in another file.
+    // A Pod name without a Service suffix may resolve through a per-Pod Service. If the input has no Services, that
+    // Service may be in another file.
     let is_wrong = name.pod.map_or(!context.inventory.services.is_empty(), |_| name.service != service);
     if ordinal >= workload.count() {
         // Only a warning, because the other addresses in the list can still respond.
@@ -116,8 +117,9 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
     })
 }
 
-/// Returns why the Service name `host` does not resolve. Applies only if the input contains a Service of `server`.
-pub(crate) fn service_name_problem(context: &LintContext<'_>, server: &Server<'_>, host: &str) -> Option<Problem> {
+/// Returns the problem if `host` names a Service that does not exist. Skipped unless the input has a Service that
+/// selects `server`, because the Services may be in another file.
+pub(crate) fn service_name_problem(context: &LintContext<'_>, server: &Server<'_>, host: &str) -> Option<AddressProblem> {
     if !host.contains(".svc") || has_custom_dns(server) {
         return None;
     }
@@ -126,8 +128,8 @@ pub(crate) fn service_name_problem(context: &LintContext<'_>, server: &Server<'_
     let is_elsewhere =
         name.namespace != server.namespace() && context.service(server.namespace(), name.service).is_none();
     // The `service-name-missing` rule reports a StatefulSet whose `serviceName` has no Service.
-    let set = name.pod.and_then(|pod| context.stateful_set(name.namespace, pod.rsplit_once('-')?.0));
-    if is_elsewhere || set.is_some() || context.service(name.namespace, name.service).is_some() {
+    let stateful_set = name.pod.and_then(|pod| context.stateful_set(name.namespace, pod.rsplit_once('-')?.0));
+    if is_elsewhere || stateful_set.is_some() || context.service(name.namespace, name.service).is_some() {
         return None;
     }
     let reason =

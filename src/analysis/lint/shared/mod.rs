@@ -14,7 +14,7 @@ pub(super) mod raft;
 
 use super::context::LintContext;
 use super::server::Server;
-use super::settings::{Completeness, Settings};
+use super::settings::{Completeness, ServerConfig};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::diagnostic::Severity;
@@ -33,11 +33,11 @@ pub(super) fn data_loss_severity(model: &Model) -> Severity {
 pub(super) fn per_pod_configs<'s>(
     context: &'s LintContext<'_>,
     server: &'s Server<'_>,
-) -> impl Iterator<Item = Settings> {
-    let files = if server.settings.completeness == Completeness::PerPod { server.part.files() } else { &[] };
-    files.iter().filter_map(|id| context.inventory.file(*id)).map(|text| Settings {
-        version: server.settings.version,
-        is_checked_by_model: server.settings.is_checked_by_model,
-        ..Settings::from_file(context.sources, server.role, text)
+) -> impl Iterator<Item = ServerConfig> {
+    let files = if server.config.completeness == Completeness::PerPod { server.component.files() } else { &[] };
+    files.iter().filter_map(|id| context.inventory.file(*id)).map(|text| ServerConfig {
+        version: server.config.version,
+        is_checked_by_model: server.config.is_checked_by_model,
+        ..ServerConfig::from_file(context.sources, server.role, text)
     })
 }

@@ -24,7 +24,7 @@ pub(crate) fn name_server_list(server: &Server<'_>) -> Option<NameServerList> {
             .and_then(|list| new_list(list, server.argument_location(list)))
     };
     let from_file =
-        || server.settings.get("namesrvAddr").and_then(|entry| new_list(&entry.value, entry.value.location));
+        || server.config.get("namesrvAddr").and_then(|entry| new_list(&entry.value, entry.value.location));
     let from_variable = || {
         let is_list = |variable: &&Variable| {
             let normalized = variable.name.replace(['_', '.'], "").to_ascii_lowercase();

@@ -27,15 +27,15 @@ fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec
         return (!has_custom_port && server.container.mounts.is_empty()).then(|| vec![port]);
     }
     if server.role == Role::Proxy
-        && server.uses_official_scripts()
+        && server.uses_official_start_scripts()
         && server.container.mounts.is_empty()
         && !server.program()?.is_broker_with_proxy()
     {
         return Some(vec![ports::PROXY_REMOTING, ports::PROXY_GRPC]);
     }
-    let ordinals = 0..u32::try_from(server.part.files().len().max(1)).ok()?;
+    let ordinals = 0..u32::try_from(server.component.files().len().max(1)).ok()?;
     let per_pod: Vec<_> =
-        ordinals.map(|ordinal| context.inventory.listen_ports(server.part, ordinal)).collect::<Option<_>>()?;
+        ordinals.map(|ordinal| context.inventory.listen_ports(server.component, ordinal)).collect::<Option<_>>()?;
     Some(per_pod.into_iter().flatten().map(|(_, port)| port).collect())
 }
 
@@ -44,7 +44,7 @@ fn has_only_rocketmq_containers(context: &LintContext<'_>, server: &Server<'_>) 
 }
 
 /// Returns all ports on which the Pod of `server` listens, or `None` if an unknown process may listen too.
-pub(crate) fn pod_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<BTreeSet<u16>> {
+pub(crate) fn pod_listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<BTreeSet<u16>> {
     let per_server: Vec<Vec<u16>> =
         context.servers_in_pod(server).map(|other| listening_ports(context, other)).collect::<Option<_>>()?;
     has_only_rocketmq_containers(context, server).then(|| per_server.into_iter().flatten().collect())
@@ -52,7 +52,7 @@ pub(crate) fn pod_ports(context: &LintContext<'_>, server: &Server<'_>) -> Optio
 
 /// Returns whether the Pod of `server` listens on `port`, or `None` if that is unknown.
 pub(crate) fn is_listening(context: &LintContext<'_>, server: &Server<'_>, port: u16) -> Option<bool> {
-    if let Some(open) = pod_ports(context, server) {
+    if let Some(open) = pod_listening_ports(context, server) {
         return Some(open.contains(&port));
     }
     // Even if the config is unknown, assume that no server uses the default port of another role.
@@ -67,6 +67,6 @@ pub(crate) fn is_listening(context: &LintContext<'_>, server: &Server<'_>, port:
 }
 
 /// Describes the effect of a probe that always fails.
-pub(crate) fn probe_failure_effect(probe: &str) -> Message {
-    if probe == "readinessProbe" { "the Pod never becomes ready" } else { "the Pod is restarted for ever" }.into()
+pub(crate) fn probe_failure_effect(probe_name: &str) -> Message {
+    if probe_name == "readinessProbe" { "the Pod never becomes ready" } else { "the Pod is restarted for ever" }.into()
 }

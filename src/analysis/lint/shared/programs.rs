@@ -17,7 +17,7 @@ pub(crate) fn rocketmq_home(server: &Server<'_>) -> Option<String> {
     })
 }
 
-/// Returns the path with which a command calls `program`, if the image has no such file.
+/// Returns the path by which a command calls `program`, if the image has no executable at that path.
 pub(crate) fn find_wrong_program_path<'a>(
     server: &Server<'_>,
     home: &str,

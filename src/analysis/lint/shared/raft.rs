@@ -1,6 +1,6 @@
 //! The peer lists of DLedger brokers and of controllers.
 
-use crate::analysis::lint::settings::{Settings, has_placeholder};
+use crate::analysis::lint::settings::{ServerConfig, has_placeholder};
 use crate::cluster::{ConfigEntry, Role};
 
 /// For brokers and for controllers: the key of the server's own ID, and the key of its peer list.
@@ -8,15 +8,15 @@ const PEER_KEYS: [(&str, &str); 2] =
     [("dLegerSelfId", "dLegerPeers"), ("controllerDLegerSelfId", "controllerDLegerPeers")];
 
 /// Returns the name of the self-ID key and the config entry that lists the peers, if the server is a Raft peer.
-pub(crate) fn peer_list(file: &Settings) -> Option<(&'static str, &ConfigEntry)> {
+pub(crate) fn peer_list(config: &ServerConfig) -> Option<(&'static str, &ConfigEntry)> {
     let [broker_keys, controller_keys] = PEER_KEYS;
-    let (id_key, key) = match file.role {
-        Role::Broker if file.is_on("enableDLegerCommitLog") => broker_keys,
+    let (id_key, key) = match config.role {
+        Role::Broker if config.is_on("enableDLegerCommitLog") => broker_keys,
         Role::Controller => controller_keys,
-        _ if file.is_on("enableControllerInNamesrv") => controller_keys,
+        _ if config.is_on("enableControllerInNamesrv") => controller_keys,
         _ => return None,
     };
-    Some((id_key, file.get(key).filter(|peers| !has_placeholder(&peers.value))?))
+    Some((id_key, config.get(key).filter(|peers| !has_placeholder(&peers.value))?))
 }
 
 /// Returns the ID and address of each peer.

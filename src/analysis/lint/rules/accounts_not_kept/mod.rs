@@ -1,7 +1,7 @@
 //! ACL 2.0 without a metadata provider, which stores the users and their permissions.
 
 use super::{Check, Rule};
-use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, may_be_at_least};
+use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, version_may_be_at_least};
 use crate::diagnostic::{Code, Severity};
 use crate::rocketmq::Version;
 
@@ -17,8 +17,8 @@ pub(super) const RULE: Rule = Rule {
 const ACL_2_SINCE: Version = Version::new(5, 3, 0);
 
 const NO_AUTHENTICATION_PROVIDER: HarmfulSetting = HarmfulSetting {
-    line: "authenticationEnabled=true",
-    applies: |file| may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authenticationMetadataProvider"),
+    pattern: "authenticationEnabled=true",
+    is_harmful: |file| version_may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authenticationMetadataProvider"),
     severity: Severity::Error,
     code: CODE,
     message: "the broker ends when it starts, or lets nobody in: `authenticationMetadataProvider` is missing",
@@ -26,8 +26,8 @@ const NO_AUTHENTICATION_PROVIDER: HarmfulSetting = HarmfulSetting {
 };
 
 const NO_AUTHORIZATION_PROVIDER: HarmfulSetting = HarmfulSetting {
-    line: "authorizationEnabled=true",
-    applies: |file| may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authorizationMetadataProvider"),
+    pattern: "authorizationEnabled=true",
+    is_harmful: |file| version_may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authorizationMetadataProvider"),
     severity: Severity::Error,
     code: CODE,
     message: "nobody may send or read: `authorizationMetadataProvider` is missing",

@@ -78,11 +78,11 @@ pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
     diagnostics
 }
 
-fn check_credential_length(name: &str, password: &str) -> Option<Diagnostic> {
-    (name.len() <= MAX_REJECTED_CREDENTIAL_LENGTH || password.len() <= MAX_REJECTED_CREDENTIAL_LENGTH).then(|| {
+fn check_credential_length(user: &str, password: &str) -> Option<Diagnostic> {
+    (user.len() <= MAX_REJECTED_CREDENTIAL_LENGTH || password.len() <= MAX_REJECTED_CREDENTIAL_LENGTH).then(|| {
         let message = msg!(
             "the broker ends when it starts: name and password of `{}` must both have more than {} letters",
-            name,
+            user,
             MAX_REJECTED_CREDENTIAL_LENGTH
         );
         Diagnostic::error(CODE, message).help("give the account a longer one")

@@ -20,8 +20,8 @@ pub(super) const RULE: Rule = Rule {
 const WILDCARD_ADDRESSES: [&str; 3] = ["*", "*.*.*.*", "*:*:*:*:*:*:*:*"];
 
 const ACL_ENABLE_REMOVED: HarmfulSetting = HarmfulSetting {
-    line: "aclEnable=true",
-    applies: |file| file.version.is_some_and(|version| !version.reads_acl_file()),
+    pattern: "aclEnable=true",
+    is_harmful: |file| file.version.is_some_and(|version| !version.reads_acl_file()),
     severity: Severity::Error,
     code: CODE,
     message: "this broker takes messages from everybody: from 5.3.3 on RocketMQ does nothing with `aclEnable`",
@@ -30,7 +30,7 @@ const ACL_ENABLE_REMOVED: HarmfulSetting = HarmfulSetting {
 
 /// Detects a mounted ACL file without `aclEnable`. An explicit `aclEnable=false` is deliberate, and is not reported.
 fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let is_unset = server.settings.lacks_key("aclEnable") && server.settings.lacks_key("authenticationEnabled");
+    let is_unset = server.config.lacks_key("aclEnable") && server.config.lacks_key("authenticationEnabled");
     let mount = server.container.mounts.iter().find(|mount| is_unset && mount.path.contains("plain_acl"))?;
     let message = msg!(
         "this broker takes messages from everybody: without `aclEnable`, nobody reads `{}`",

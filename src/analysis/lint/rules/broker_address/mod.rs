@@ -1,7 +1,7 @@
 //! A `brokerIP1` that is a placeholder, does not resolve, is shared by several brokers, or is unset on the host
 //! network.
 
-use super::{Check, LintContext, Rule, Server, Settings, inside_address};
+use super::{Check, LintContext, Rule, Server, ServerConfig, inside_address};
 use crate::analysis::lint::settings::{Completeness, has_placeholder};
 use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::hosts::{is_placeholder, pod_name_problem, service_name_problem};
@@ -25,16 +25,17 @@ pub(super) const BROKER_IP_HELP: &str =
     "write the address at which clients reach this broker, without a port; without `brokerIP1` it is that of its Pod";
 pub(super) const NODE_ADDRESS_HELP: &str = "set `brokerIP1` to the address of the node";
 
-/// Reports a `brokerIP1` that is a placeholder. The `loopback-address` rule calls this after its own checks pass.
-pub(super) fn check_placeholder(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+/// Reports a `brokerIP1` that is a placeholder. Called by the `loopback-address` rule if that rule finds nothing.
+pub(super) fn check_placeholder(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let message = "clients cannot connect to the broker: `brokerIP1` is not a host name or an IP address";
-    (file.is_complete() && is_placeholder(entry.value.trim()))
+    (config.is_complete() && is_placeholder(entry.value.trim()))
         .then(|| entry.value.error(CODE, message).help(BROKER_IP_HELP))
 }
 
-/// Reports a `brokerIP1` that does not resolve. Checks only `.svc` names: clients may have others in their hosts files.
+/// Reports a `brokerIP1` that does not resolve. Only `.svc` names are checked, because clients may resolve other names
+/// through their hosts files.
 fn check_dns_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let entry = server.settings.get("brokerIP1").filter(|entry| entry.value.contains(".svc"))?;
+    let entry = server.config.get("brokerIP1").filter(|entry| entry.value.contains(".svc"))?;
     let host = entry.value.trim();
     let (_, reason, help) =
         pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))?;
@@ -44,24 +45,24 @@ fn check_dns_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
 /// Reports brokers that advertise the same host and port. Name servers keep only one broker for each address.
 fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let address = |server: &Server<'_>| {
-        let config = &server.settings;
+        let config = &server.config;
         let host = config
             .value("brokerIP1")
             .filter(|host| !host.is_empty() && !has_placeholder(host) && config.completeness != Completeness::PerPod)?;
         Some(format!("{host}:{}", config.value_or("listenPort", "10911")?))
     };
-    let (advertised, brokers) = (address(server)?, context.in_namespace(server.namespace(), Role::Broker));
+    let (advertised, brokers) = (address(server)?, context.servers_in_namespace(server.namespace(), Role::Broker));
     let mut earlier = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
-    let is_certain = matches!(server.settings.completeness, Completeness::Complete | Completeness::Scripted(Some(_)));
+    let is_certain = matches!(server.config.completeness, Completeness::Complete | Completeness::Scripted(Some(_)));
     let is_shared = server.workload.count() > 1 || earlier.any(|other| address(other).as_ref() == Some(&advertised));
     let message = msg!("clients end at the wrong broker: several tell them `{}`", advertised);
     let help = "give each broker a `brokerIP1` or a `listenPort` of its own";
-    (is_certain && is_shared).then(|| Some(server.settings.get("brokerIP1")?.value.error(CODE, message).help(help)))?
+    (is_certain && is_shared).then(|| Some(server.config.get("brokerIP1")?.value.error(CODE, message).help(help)))?
 }
 
 /// Reports an unset `brokerIP1` with the host network or a `hostPort`: external clients need the node's address there.
 fn check_missing_node_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    if !server.settings.lacks_key("brokerIP1") {
+    if !server.config.lacks_key("brokerIP1") {
         return None;
     }
     if let Some(field) = server.pod.host_network() {

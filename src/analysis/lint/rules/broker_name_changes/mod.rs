@@ -12,7 +12,7 @@ pub(super) const RULE: Rule =
 /// Reports a broker in a Deployment that has a persistent store but no `brokerName`. The `broker-in-deployment` rule
 /// calls this, and reports the result instead of its own finding.
 pub(super) fn check_broker_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let uses_pod_name = server.settings.lacks_key("brokerName")
+    let uses_pod_name = server.config.lacks_key("brokerName")
         && server.program().is_some()
         && !server.has_custom_scripts()
         && server.is_kind(WorkloadKind::Deployment)
@@ -22,6 +22,6 @@ pub(super) fn check_broker_name(context: &LintContext<'_>, server: &Server<'_>) 
         "each start makes a new broker, and clients lose the queues of the old one: it is called like its Pod";
     let help = "set `brokerName` in a file, and name that with `-c`";
     (uses_pod_name
-        && matches!(context.inventory.store_of(server.part), Ok((_, Some(volume))) if volume.source.is_persistent()))
+        && matches!(context.inventory.store_of(server.component), Ok((_, Some(volume))) if volume.source.is_persistent()))
     .then(|| Diagnostic::warning(CODE, message).at(server.command_location()).help(help))
 }

@@ -46,13 +46,13 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let other = group.members.iter().find_map(|member| owners.get(&key(&member.id)).copied());
         owners.extend(group.members.iter().map(|member| (key(&member.id), group)));
         let Some(other) = other else { continue };
-        let (chosen, second) = if group.name.location.is_some() { (group, other) } else { (other, group) };
+        let (primary, secondary) = if group.name.location.is_some() { (group, other) } else { (other, group) };
         let message = msg!("{} and {} have the same name `{}`", other.label, group.label, group.name.value);
         diagnostics.push(
-            chosen
+            primary
                 .name
                 .error(CODE, message)
-                .label(second.name.location, "the same name here")
+                .label(secondary.name.location, "the same name here")
                 .note("name servers keep one address for each broker name and id, so the groups overwrite each other's routes")
                 .help(model.road.select_message(
                     "give each group a `brokerName` of its own, or take the override out",
@@ -79,7 +79,7 @@ fn check_shared_config(group: &Group) -> Option<Diagnostic> {
 /// Reports a fixed `brokerName` in a `DaemonSet`: the brokers on all nodes read the same file, and get the same name.
 fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let name = server
-        .settings
+        .config
         .get("brokerName")
         .filter(|name| server.is_kind(WorkloadKind::DaemonSet) && !has_placeholder(&name.value))?;
     let is_single_node = server.pod.at(&FieldPath::from(["nodeSelector", "kubernetes.io/hostname"])).is_some();
@@ -87,7 +87,7 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         msg!("each node starts a broker `{}`, and they push each other out of the name servers", name.value.trim());
     let help = "leave `brokerName` out: each broker is then called like its Pod or its node";
     let location = name.value.location.or_else(|| server.command_location());
-    (server.settings.is_complete() && !server.settings.has_master_election() && !is_single_node)
+    (server.config.is_complete() && !server.config.has_master_election() && !is_single_node)
         .then(|| Diagnostic::error(CODE, message).at(location).help(help))
 }
 
@@ -95,7 +95,7 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 /// mounted files that are read unmodified.
 fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let identity = |server: &Server<'a>| {
-        let (config, uses_image_config) = (&server.settings, server.part.files().contains(&FileId::SHIPPED));
+        let (config, uses_image_config) = (&server.config, server.component.files().contains(&FileId::SHIPPED));
         let is_scripted =
             matches!(config.completeness, Completeness::Scripted(Some(_))) && !config.has_master_election();
         if !uses_image_config && !is_scripted {
@@ -107,7 +107,7 @@ fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<
             .then(|| Some((config.value("brokerName")?.to_owned(), id.to_owned(), name_server_list(server)?.list)))?
     };
     let key = identity(server)?;
-    let brokers = context.in_namespace(server.namespace(), Role::Broker);
+    let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
     let mut earlier = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
     let count = server.workload.replicas.as_ref().filter(|count| count.value > 1);
     if count.is_none() && !earlier.any(|other| identity(other).as_ref() == Some(&key)) {
@@ -115,7 +115,7 @@ fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<
     }
     let message =
         msg!("brokers push each other out of the name servers: several are `{}` with the id {}", key.0, key.1);
-    let location = server.settings.get("brokerName")?.value.location.or(count.and_then(|count| count.location));
+    let location = server.config.get("brokerName")?.value.location.or(count.and_then(|count| count.location));
     let help = "give each broker a config file with a `brokerName` of its own; without `brokerName`, each Pod of a StatefulSet has its own name";
     Some(Diagnostic::error(CODE, message).at(location.or_else(|| server.command_location())).help(help))
 }

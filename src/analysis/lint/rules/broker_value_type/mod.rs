@@ -30,7 +30,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Reports a value that RocketMQ does not read as written. If the version is unknown, all versions must misread it.
+/// Reports a config value that RocketMQ misparses. If the version is unknown, reports only values that every version
+/// misparses.
 ///
 /// The `unknown-broker-key` rule also calls this, for known keys in config files that the cluster model does not cover.
 pub(super) fn check_config_value(key: &Key, value: &Fact<String>, version: Option<Version>) -> Option<Diagnostic> {

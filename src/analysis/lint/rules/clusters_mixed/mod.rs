@@ -18,7 +18,7 @@ fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>
     for server in
         context.servers_with_role(Role::Broker).filter(|server| !context.pod_has_role(server, Role::NameServer))
     {
-        let (Some(cluster), Some(name_servers)) = (server.settings.get("brokerClusterName"), name_server_list(server))
+        let (Some(cluster), Some(name_servers)) = (server.config.get("brokerClusterName"), name_server_list(server))
         else {
             continue;
         };

@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 /// Reports a mount that hides a file in `conf` that the server needs to start: the logging config of RocketMQ 4, or the
 /// default config of a proxy.
 fn check_hidden_conf_directory(context: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
-    let version = server.settings.version?;
+    let version = server.config.version?;
     if mount.sub_path.is_some() {
         return None;
     }

@@ -1,7 +1,7 @@
-//! A line in a config file that RocketMQ reads differently than it appears.
+//! A config line that RocketMQ parses differently than its author intended, such as one with an inline comment.
 
 use super::{
-    Check, Rule, Settings, Suppression, broker_address, broker_name_clash, broker_value_type, member_address,
+    Check, Rule, ServerConfig, Suppression, broker_address, broker_name_clash, broker_value_type, member_address,
     name_server_address,
 };
 use crate::analysis::lint::settings::Completeness;
@@ -39,10 +39,10 @@ const QUOTES: [char; 14] = ['"', '\'', '“', '”', '„', '‘', '’', '‚',
 
 /// Reports trailing whitespace in a value if the RocketMQ version is unknown. For a known version, the
 /// `broker-value-type` rule decides whether the whitespace is trimmed.
-fn check_trailing_space(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+fn check_trailing_space(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let is_name = ["brokerName", "brokerClusterName", "brokerIP1"].contains(&entry.key.as_str())
         || entry.key.starts_with("storePath");
-    (settings.version.is_none() && is_name && entry.value.ends_with([' ', '\t']) && !entry.value.trim().is_empty())
+    (config.version.is_none() && is_name && entry.value.ends_with([' ', '\t']) && !entry.value.trim().is_empty())
         .then(|| {
             let message = msg!("before 5.2.0, the blank at the end is a part of the value of `{}`", entry.key.value);
             entry.value.info(CODE, message).help("take the blanks out")
@@ -51,9 +51,9 @@ fn check_trailing_space(settings: &Settings, entry: &ConfigEntry) -> Option<Diag
 
 /// Reports stray text in a config value, such as a comment, quotes or a second key. The finding never quotes the value,
 /// which can be a password.
-fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+fn check_value_text(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (key, value) = (entry.key.as_str(), entry.value.as_str());
-    if matches!(file.completeness, Completeness::Scripted(_)) || file.role == Role::Proxy || value.starts_with("{\"") {
+    if matches!(config.completeness, Completeness::Scripted(_)) || config.role == Role::Proxy || value.starts_with("{\"") {
         return None;
     }
     // A line without a valid key is reported by `unknown-broker-key`.
@@ -67,13 +67,13 @@ fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> 
     let is_advertised = key == "brokerIP1";
     // A value that is invalid for its type is reported by `broker-value-type`.
     let is_accepted = || {
-        newest_key_definition(file.file_kind(), key)
-            .is_none_or(|key| broker_value_type::check_config_value(&key, &entry.value, file.version).is_none())
+        newest_key_definition(config.file_kind(), key)
+            .is_none_or(|key| broker_value_type::check_config_value(&key, &entry.value, config.version).is_none())
     };
     let stray_text = if is_advertised { Severity::Error } else { Severity::Warning };
     let (severity, message, help) = match other_keys.next() {
         // The YAML block style `>` folds the whole file into one line.
-        Some(_) if file.entries.len() == 1 && other_keys.next().is_some() => (
+        Some(_) if config.entries.len() == 1 && other_keys.next().is_some() => (
             Severity::Error,
             msg!("the whole file is one line, so only `{}` is set, to all the rest of it", key),
             "write `|` in place of `>` behind the name of the file",
@@ -111,15 +111,16 @@ fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> 
 }
 
 /// Reports a key that is set twice. Skips configs that are not fully known: per-Pod files may set different values.
-fn check_duplicate_key(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let last = file.get(&entry.key).filter(|last| file.is_complete() && last.value.value != entry.value.value)?;
+fn check_duplicate_key(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let last = config.get(&entry.key).filter(|last| config.is_complete() && last.value.value != entry.value.value)?;
     let finding = last.value.warning(CODE, msg!("`{}` stands twice, and only this line counts", entry.key.value));
     Some(finding.help("take one of them out").label(entry.value.location, "this line does nothing"))
 }
 
-/// Reports invalid JSON in a proxy config. Only truncation is an error: the proxy tolerates some faults, like comments.
-fn check_json(file: &Settings) -> Option<Diagnostic> {
-    let (location, is_truncated) = file.json_error.filter(|_| file.role == Role::Proxy)?;
+/// Reports invalid JSON in a proxy config. Only truncation is an error, because the proxy's parser tolerates some
+/// invalid syntax, such as comments.
+fn check_json(config: &ServerConfig) -> Option<Diagnostic> {
+    let (location, is_truncated) = config.json_error.filter(|_| config.role == Role::Proxy)?;
     let finding = if is_truncated {
         Diagnostic::error(CODE, "the proxy exits at startup: the JSON in its config file is incomplete")
     } else {

@@ -24,16 +24,16 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::AtLocation(name_server_address::CODE)],
 };
 
-/// Detects ACL that is enabled without a file in `conf`, so the broker uses the example users of its image.
+/// Reports a broker that enables ACL but has no ACL file mounted in `conf`, so it uses the image's example users.
 fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    if !reads_acl_file(server) || !server.settings.is_complete() {
+    if !reads_acl_file(server) || !server.config.is_complete() {
         return None;
     }
     let directory = format!("{}/conf", server.rocketmq_home()?);
     let is_mounted = server.container.mounts.iter().any(|mount| {
         mount.path == directory || mount.path.strip_prefix(&directory).is_some_and(|file| file.contains("acl"))
     });
-    if is_mounted || server.environment.mentions(&["acl"]) || context.inventory.files_in(server.part).is_none() {
+    if is_mounted || server.environment.mentions(&["acl"]) || context.inventory.files_in(server.component).is_none() {
         return None;
     }
     let finding = if let Some(file) = mounted_acl_file(context, server) {
@@ -54,18 +54,18 @@ fn check_config_argument(context: &LintContext<'_>, server: &Server<'_>) -> Opti
     let is_proxy = server.role == Role::Proxy;
     let option = if is_proxy { "-pc" } else { "-c" };
     let mounted = server
-        .part
+        .component
         .mounted
         .first()
-        .and_then(|first| mounted_path(context, server, *first))
+        .and_then(|first| path_in_container(context, server, *first))
         .or_else(|| broker_conf_mount_path(server));
     // Without `-pc`, a proxy reads the default file in its installation directory.
     let is_default_path =
         |path: &String| server.rocketmq_home().is_none_or(|home| *path == format!("{home}/conf/rmq-proxy.json"));
     let mounted = mounted.filter(|path| !is_proxy || !is_default_path(path));
-    let reads_none =
+    let has_no_config_arg =
         server.program().is_some_and(|program| program.config_path().is_none()) && !server.has_custom_scripts();
-    let (message, help) = match (&server.part.config, mounted, missing_config_path(context, server)) {
+    let (message, help) = match (&server.component.config, mounted, missing_config_path(context, server)) {
         (_, mounted, Some(path)) => (
             msg!("the {} ends when it starts: its container has no `{}`", server.role.as_str(), path),
             mounted.map_or_else(
@@ -73,7 +73,7 @@ fn check_config_argument(context: &LintContext<'_>, server: &Server<'_>) -> Opti
                 |path| msg!("write `{} {}`, or mount the file there", option, path),
             ),
         ),
-        (_, Some(path), _) if reads_none => (
+        (_, Some(path), _) if has_no_config_arg => (
             msg!("nobody reads `{}`: the command has no `{}`, so what it sets does nothing", path, option),
             msg!("add `{} {}` to the command", option, path),
         ),
@@ -81,7 +81,7 @@ fn check_config_argument(context: &LintContext<'_>, server: &Server<'_>) -> Opti
             msg!("nobody reads `{}`: the broker reads the file of its image, so what it sets does nothing", path),
             msg!("write `-c {}`", path),
         ),
-        (Config::Unknown(_), Some(path), _) if !server.part.can_read_mounted => (
+        (Config::Unknown(_), Some(path), _) if !server.component.can_read_mounted => (
             msg!("nobody reads `{}`: the command names another file, so what it sets does nothing", path),
             msg!("write `{} {}`", option, path),
         ),
@@ -110,7 +110,7 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
         FileSource::Image => {
             let home = server.rocketmq_home()?;
             let may_be_in_image = path.starts_with(&format!("{home}/")) && !path.starts_with(&format!("{home}/bin/"));
-            !server.part.can_read_mounted && !may_be_in_image
+            !server.component.can_read_mounted && !may_be_in_image
         }
         FileSource::ConfigMaps(maps, file) => {
             !maps.is_empty()
@@ -133,7 +133,7 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
 }
 
 /// Returns the path of a `ConfigMap` entry inside the container.
-fn mounted_path(context: &LintContext<'_>, server: &Server<'_>, file: FileId) -> Option<String> {
+fn path_in_container(context: &LintContext<'_>, server: &Server<'_>, file: FileId) -> Option<String> {
     let (map, text) = (context.inventory.config_maps.get(file.map)?, context.inventory.file(file)?);
     server.container.mounts.iter().find_map(|mount| {
         let source = server.volume(mount)?.config_maps().iter().find(|source| source.name == map.identity.name)?;
@@ -148,8 +148,8 @@ fn mounted_path(context: &LintContext<'_>, server: &Server<'_>, file: FileId) ->
 /// Detects a broker config that no container mounts, while a broker runs without one.
 fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let lacks_config = |server: &&Server<'_>| {
-        let reads_custom_config = server.part.config != Config::None && !server.part.files().contains(&FileId::SHIPPED);
-        !reads_custom_config && server.part.mounted.is_empty() && server.program().is_some()
+        let reads_custom_config = server.component.config != Config::None && !server.component.files().contains(&FileId::SHIPPED);
+        !reads_custom_config && server.component.mounted.is_empty() && server.program().is_some()
     };
     let declared = context.servers_with_role(Role::Broker).filter(lacks_config).flat_map(|server| {
         let is_unused = |volume: &&volume::Volume| {
@@ -160,7 +160,7 @@ fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<D
         maps.filter_map(|source| context.inventory.config_map(server.workload, &source.name))
     });
     let unreferenced = context.unmounted.iter().map(|unmounted| &unmounted.map).filter(|map| {
-        let brokers = context.in_namespace(map.identity.namespace.as_deref(), Role::Broker);
+        let brokers = context.servers_in_namespace(map.identity.namespace.as_deref(), Role::Broker);
         !brokers.is_empty() && brokers.iter().all(lacks_config)
     });
     for map in declared.chain(unreferenced) {
@@ -175,7 +175,7 @@ fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<D
     }
 }
 
-/// A PVC or `emptyDir` that is mounted at the path of a file appears as an empty directory.
+/// Reports a PVC or `emptyDir` that is mounted at a config file's path, where it appears as an empty directory.
 fn check_directory_mount(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     const EXTENSIONS: [&str; 6] = [".conf", ".properties", ".json", ".yml", ".yaml", ".xml"];
     let is_file = EXTENSIONS.iter().any(|extension| mount.path.ends_with(extension)) && mount.sub_path.is_none();

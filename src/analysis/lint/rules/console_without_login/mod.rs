@@ -36,7 +36,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// Reports a dashboard without login on a `hostPort` or the host network. `check_model` covers Services and Ingresses.
 fn check_host_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let port = server.host_port().or_else(|| server.pod.host_network())?;
-    let requires_login = server.container.asks_for_login || context.inventory.may_require_login(server.part);
+    let requires_login = server.container.asks_for_login || context.inventory.may_require_login(server.component);
     (!requires_login && !is_exposed(context, server)).then(|| {
         Diagnostic::error(CODE, "everyone who reaches the console from outside can use it without a login")
             .at(port.location)

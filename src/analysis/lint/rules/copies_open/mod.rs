@@ -17,17 +17,17 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     let message = context.backends(service).find_map(|server| {
         let target = server.target_port(port)?;
         let is_replication_port =
-            match context.inventory.listen_ports(server.part, service.ordinal(server.workload).unwrap_or(0)) {
+            match context.inventory.listen_ports(server.component, service.ordinal(server.workload).unwrap_or(0)) {
                 Some(listeners) => listeners.iter().any(|(listener, port)| {
                     *port == target && matches!(listener, Listener::Replication | Listener::Raft)
                 }),
                 None => {
                     [ports::REPLICATION, ports::DLEDGER].contains(&target)
-                        && server.settings.completeness != Completeness::PerPod
+                        && server.config.completeness != Completeness::PerPod
                 }
             };
         let is_controller_port =
-            server.settings.value("controllerDLegerPeers").is_some_and(|peers| peers.contains(&format!(":{target}")));
+            server.config.value("controllerDLegerPeers").is_some_and(|peers| peers.contains(&format!(":{target}")));
         match server.role {
             Role::Broker if is_replication_port => {
                 Some("everybody outside can copy all messages: over this port brokers copy them, without any account")

@@ -22,7 +22,7 @@ const EXAMPLE_USERS: [&str; 2] = ["RocketMQ", "rocketmq2"];
 
 const EXAMPLE_PASSWORD: &str = "12345678";
 
-/// Without `users.properties`, the dashboard uses its documented default credentials.
+/// Reports an exposed RocketMQ Dashboard without `users.properties`, which then uses the default credentials.
 fn check_missing_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let has_users = server
         .container
@@ -39,7 +39,7 @@ fn check_missing_users_file(context: &LintContext<'_>, server: &Server<'_>) -> O
 }
 
 fn check_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let file = context.inventory.files_in(server.part)?.into_iter().find(|file| file.key == "users.properties")?;
+    let file = context.inventory.files_in(server.component)?.into_iter().find(|file| file.key == "users.properties")?;
     let users = file_entries(context.sources, file);
     let user = users.iter().find(|user| user.key.value == "admin" && user.value.split(',').next() == Some("admin"))?;
     Some(
@@ -50,9 +50,9 @@ fn check_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Di
 }
 
 /// Checks one user of a `plain_acl.yml`. Called by `acl-file-unreadable`, which parses the file.
-pub(super) fn check_acl_user(name: &str, password: &str) -> Option<Diagnostic> {
-    (EXAMPLE_USERS.contains(&name) && password == EXAMPLE_PASSWORD).then(|| {
-        let message = msg!("everybody knows the password of `{}`: it is that of RocketMQ's example", name);
+pub(super) fn check_acl_user(user: &str, password: &str) -> Option<Diagnostic> {
+    (EXAMPLE_USERS.contains(&user) && password == EXAMPLE_PASSWORD).then(|| {
+        let message = msg!("everybody knows the password of `{}`: it is that of RocketMQ's example", user);
         Diagnostic::error(CODE, message).help("choose another one")
     })
 }
@@ -61,5 +61,5 @@ pub(super) fn check_acl_user(name: &str, password: &str) -> Option<Diagnostic> {
 pub(super) fn example_acl_file_finding(server: &Server<'_>) -> Option<Diagnostic> {
     let message =
         "everybody knows the accounts of this broker: without a file of your own, they are those of RocketMQ's example";
-    Some(Diagnostic::error(CODE, message).at(server.settings.get("aclEnable")?.value.location))
+    Some(Diagnostic::error(CODE, message).at(server.config.get("aclEnable")?.value.location))
 }

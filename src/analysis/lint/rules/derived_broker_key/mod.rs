@@ -26,12 +26,12 @@ pub(super) const RULE: Rule = Rule {
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for entry in cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked) {
-        let Some((message, help)) = key_problem(&entry.key, *cluster.mode) else { continue };
+        let Some((message, help)) = derived_key_problem(&entry.key, *cluster.mode) else { continue };
         diagnostics.push(entry.key.error(CODE, message).help(help));
     }
 }
 
-fn key_problem(key: &str, mode: Mode) -> Option<(Message, &'static str)> {
+fn derived_key_problem(key: &str, mode: Mode) -> Option<(Message, &'static str)> {
     let derived = || msg!("`{}` is not yours to set: `rmq` derives it from other values", key);
     if let Some((_, help)) = DERIVED_KEYS.iter().find(|(known, _)| *known == key) {
         return Some((derived(), help));

@@ -18,15 +18,15 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
     manifests: &[
-        Check::Mount(SERVER_ROLES, check_sub_path),
+        Check::Mount(SERVER_ROLES, check_sub_path_in_file_volume),
         Check::Server(SERVER_ROLES, check_initial_heap),
-        Check::Mount(SERVER_ROLES, check_hidden_programs),
+        Check::Mount(SERVER_ROLES, check_mount_over_install_dir),
         Check::Server(SERVER_ROLES, check_program_path),
         Check::Server(SERVER_ROLES, check_missing_command),
         Check::Server(SERVER_ROLES, check_backgrounded_server),
         Check::Server(SERVER_ROLES, check_blocked_by_other_server),
         Check::Server(SERVER_ROLES, check_unsplit_command),
-        Check::Server(SERVER_ROLES, check_options),
+        Check::Server(SERVER_ROLES, check_cli_options),
     ],
     suppresses: &[],
 };
@@ -43,7 +43,8 @@ fn error_finding(message: impl Into<Message>, location: Option<Location>, help: 
     Diagnostic::error(CODE, message).at(location).help(help)
 }
 
-fn check_sub_path(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+/// Reports a `subPath` on a `hostPath` volume that is a single file.
+fn check_sub_path_in_file_volume(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     let is_single_file =
         mount.sub_path.is_some() && matches!(server.host_path_type(&mount.volume), Some("File" | "FileOrCreate"));
     is_single_file.then(|| {
@@ -55,13 +56,13 @@ fn check_sub_path(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Op
     })
 }
 
-/// Reports `-Xms` above `-Xmx`. Lowering only `-Xmx` keeps the start script's `-Xms`, which is at least 1 GiB on any
-/// node with 2 GiB or more.
+/// Reports `-Xms` above `-Xmx`. If the user lowers only `-Xmx`, the start script's `-Xms` still applies. That value is
+/// at least 1 GiB on any node with 2 GiB or more.
 fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let variable = server.environment.get("JAVA_OPT_EXT")?;
     let max_heap = java_size(variable.text(), "-Xmx")?;
     let has_larger_default = server.is_broker() && server.version().is_some_and(Version::has_fixed_heap);
-    let uses_script_default = server.uses_official_scripts() && server.environment.get("HEAP_OPTS").is_none();
+    let uses_script_default = server.uses_official_start_scripts() && server.environment.get("HEAP_OPTS").is_none();
     let explicit = java_size(variable.text(), "-Xms");
     let initial_heap = explicit.or(uses_script_default.then_some(if has_larger_default { 2 * GIB } else { GIB }))?;
     let message = if explicit.is_some() {
@@ -78,7 +79,7 @@ fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     })
 }
 
-fn check_hidden_programs(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+fn check_mount_over_install_dir(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     let home = server.rocketmq_home()?;
     let rest = home.strip_prefix(&mount.path)?;
     let message = "the container ends at once: this volume hides the programs of its image";
@@ -117,6 +118,7 @@ fn check_backgrounded_server(_: &LintContext<'_>, server: &Server<'_>) -> Option
     Some(error_finding(message, server.command_location(), "take the `&` at the end away"))
 }
 
+/// Reports a server that never starts, because the script first runs another server in the foreground.
 fn check_blocked_by_other_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (start, program) = (&server.container.start, server.program()?);
     let first =
@@ -156,8 +158,8 @@ fn role_options(role: Role) -> &'static [CliOption] {
 }
 
 /// Detects an option that makes a server exit: one that only prints something, or an unknown one.
-fn check_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    // For a broker with an embedded proxy, a script processes the options first.
+fn check_cli_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    // Skip a broker with an embedded proxy, because the start script consumes some of its options.
     let program =
         server.program().filter(|program| program.call != LaunchMethod::Wrapped && !program.is_broker_with_proxy())?;
     let arg = first_exiting_option(program)?;
@@ -166,7 +168,7 @@ fn check_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic>
     let message = if is_printing || matches_option(&COMMON_OPTIONS[0], arg) {
         msg!("the container ends at once: with `{}`, `{}` only prints something", arg, program.word)
     } else {
-        // The value of an unknown option may be a password.
+        // Print only the option's name, because its value may be a password.
         let option = arg.split('=').next().unwrap_or_default();
         msg!("the container ends at once: `{}` has no option `{}`", program.word, option)
     };

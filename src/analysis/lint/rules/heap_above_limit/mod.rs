@@ -4,9 +4,9 @@
 //! - apache/rocketmq-operator#19 and apache/rocketmq-operator#84, brokers that were killed this way.
 //! - Kubernetes documentation, "Resource Management for Pods and Containers".
 
-use super::{Check, LintContext, ModelCheck, Rule, Server, Settings};
+use super::{Check, LintContext, ModelCheck, Rule, Server, ServerConfig};
 use crate::analysis::lint::settings::Completeness;
-use crate::analysis::lint::shared::harmful_setting::{V5, may_be_at_least};
+use crate::analysis::lint::shared::harmful_setting::{V5, version_may_be_at_least};
 use crate::analysis::lint::shared::memory::{expected_usage, format_mebibytes, memory_limit, minimum_usage};
 use crate::analysis::lint::shared::{BROKER_ROLES, per_pod_configs};
 use crate::cluster::Role;
@@ -73,7 +73,7 @@ fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagno
 /// buffers, each the size of a commit log file.
 fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let direct = server.container.memory.jvm.as_ref()?.direct.as_ref()?.value;
-    let finding = |file: &Settings| {
+    let finding = |file: &ServerConfig| {
         let pool = file.enabled_entry("transientStorePoolEnable").filter(|_| allocates_transient_pool(file))?;
         let number = |key, default| file.value_or(key, default)?.parse::<u64>().ok();
         let size =
@@ -93,16 +93,16 @@ fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) ->
         );
         Some(pool.value.error(CODE, message).help(help))
     };
-    if server.settings.completeness == Completeness::PerPod {
+    if server.config.completeness == Completeness::PerPod {
         per_pod_configs(context, server).find_map(|file| finding(&file))
     } else {
-        finding(&server.settings)
+        finding(&server.config)
     }
 }
 
 /// Returns true if the broker allocates an enabled transient store pool. A fixed slave does not, nor does 4.x with
 /// `SYNC_FLUSH`. Source: `isTransientStorePoolEnable` in RocketMQ 4.9.7, 5.0.0 and 5.1.0.
-fn allocates_transient_pool(file: &Settings) -> bool {
-    let is_static_slave = file.value("brokerRole") == Some("SLAVE") && !file.is_on("enableControllerMode");
-    !is_static_slave && (may_be_at_least(file, V5) || file.value("flushDiskType") != Some("SYNC_FLUSH"))
+fn allocates_transient_pool(config: &ServerConfig) -> bool {
+    let is_static_slave = config.value("brokerRole") == Some("SLAVE") && !config.is_on("enableControllerMode");
+    !is_static_slave && (version_may_be_at_least(config, V5) || config.value("flushDiskType") != Some("SYNC_FLUSH"))
 }

@@ -13,11 +13,11 @@ pub(crate) const CODE: Code = Code { number: 329, name: "hook-fails" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Probe(check_probe), Check::Server(SERVER_ROLES, check_hook)],
+    manifests: &[Check::Probe(check_probe), Check::Server(SERVER_ROLES, check_pre_stop_hook)],
     suppresses: &[],
 };
 
-pub(super) fn check_probe(_: &LintContext<'_>, server: &Server<'_>, name: &str, probe: &Node) -> Option<Diagnostic> {
+pub(super) fn check_probe(_: &LintContext<'_>, server: &Server<'_>, probe_name: &str, probe: &Node) -> Option<Diagnostic> {
     let (exec, home) = (probe.get("exec")?, rocketmq_home(server)?);
     let args = exec.items("command");
     let call = find_wrong_program_path(
@@ -27,11 +27,11 @@ pub(super) fn check_probe(_: &LintContext<'_>, server: &Server<'_>, name: &str, 
         shell_script(args.iter().filter_map(Node::as_str)),
         args.iter(),
     )?;
-    let message = msg!("{}: `{}` is not in this image", probe_failure_effect(name), call);
+    let message = msg!("{}: `{}` is not in this image", probe_failure_effect(probe_name), call);
     Some(Diagnostic::error(CODE, message).at(exec.location).help("ask the port instead, with `tcpSocket`"))
 }
 
-fn check_hook(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+fn check_pre_stop_hook(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (exec, home) = (server.container_spec.pre_stop()?.get("exec")?, rocketmq_home(server)?);
     let call = find_wrong_program_path(
         server,

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// By default, a Pod on the host network uses the DNS resolver of its node.
+/// Reports a host-network Pod that needs the cluster DNS but lacks `dnsPolicy: ClusterFirstWithHostNet`.
 fn check_dns_policy(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let host = server.pod.host_network()?;
     let is_cluster_name = |address: &str| {

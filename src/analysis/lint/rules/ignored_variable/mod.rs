@@ -35,7 +35,7 @@ fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Dia
     // A ConfigMap that several containers use in `envFrom` can also hold files and variables for other containers.
     let is_shared =
         variable.value.as_ref().is_some_and(|value| value.location == variable.location) && name.contains('.');
-    let are_scripts_known = server.uses_official_scripts()
+    let are_scripts_known = server.uses_official_start_scripts()
         || (server.image().is_some_and(Image::is_official) && server.scripts.started.is_some());
     if is_read || is_shared || !are_scripts_known {
         return None;
@@ -49,7 +49,8 @@ fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Dia
     } else {
         return None;
     };
-    // Searching all scripts and variables is slow, so it comes last. A script can also read the entire environment.
+    // This search of all scripts and variables is slow, so it runs last. A script that reads the whole environment, as
+    // `envsubst` does, counts as using the variable.
     let is_read_by_script = server.scripts.mention(&[name, "envsubst", "printenv", "env |", "(env", "${!", "eval "]);
     if is_read_by_script || server.environment.uses(name) {
         return None;
@@ -58,7 +59,8 @@ fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Dia
     Some(Diagnostic::warning(CODE, message).at(variable.location).help(help))
 }
 
-/// The dashboard image reads `JAVA_OPTS`. Without a name server address, it connects to 127.0.0.1.
+/// Reports a name server address in `JAVA_OPT`. The RocketMQ Dashboard image reads only `JAVA_OPTS`, and would connect
+/// to 127.0.0.1.
 fn check_dashboard_variable(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
     let sets_name_servers = variable.name == "JAVA_OPT" && variable.text().contains("namesrv.addr");
     let is_configured =
@@ -69,9 +71,9 @@ fn check_dashboard_variable(server: &Server<'_>, variable: &Variable) -> Option<
 }
 
 /// Returns true if a variable is named after a config key, such as `DELETE_WHEN` or `deleteWhen`.
-fn is_config_key(variable: &str) -> bool {
-    let key = variable.replace('_', "");
-    let is_generic = variable.len() < 8 || variable.bytes().all(|byte| byte.is_ascii_uppercase());
+fn is_config_key(variable_name: &str) -> bool {
+    let key = variable_name.replace('_', "");
+    let is_generic = variable_name.len() < 8 || variable_name.bytes().all(|byte| byte.is_ascii_uppercase());
     !is_generic
         && Table::all()
             .last()

@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::AtLocation(config_not_read::CODE)],
 };
 
-/// Arguments after the script of `sh -c` only become `$0`, `$1` and so on.
+/// Reports arguments after the script of `sh -c`. The shell only assigns them to `$0`, `$1` and so on.
 fn check_shell_arguments(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let script = server
         .shell_script()
@@ -35,7 +35,7 @@ fn check_shell_arguments(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     )
 }
 
-/// `mqbroker` accepts only options, not `key=value` arguments.
+/// Reports a `key=value` argument, which `mqbroker` ignores because it accepts only options.
 fn check_positional_settings(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (program, mut previous) = (server.program()?, "");
     let arg = program.arguments.iter().find(|arg| {
@@ -49,7 +49,7 @@ fn check_positional_settings(_: &LintContext<'_>, server: &Server<'_>) -> Option
     Some(Diagnostic::warning(CODE, message).at(server.argument_location(arg)).help(help))
 }
 
-/// The kubelet expands `$(NAME)`. Only a shell expands `$NAME`.
+/// Reports `$NAME` in a command that no shell runs. The kubelet expands only `$(NAME)`.
 fn check_unexpanded_variables(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     if server.shell_script().is_some() {
         return None;

@@ -28,8 +28,8 @@ const KEYS_IGNORED_BY_DLEDGER: &[(&str, &str)] = &[
 ];
 
 const FLUSH_TYPE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
-    line: "flushDiskType=SYNC_FLUSH",
-    applies: |file| file.is_on("enableDLegerCommitLog"),
+    pattern: "flushDiskType=SYNC_FLUSH",
+    is_harmful: |file| file.is_on("enableDLegerCommitLog"),
     severity: Severity::Info,
     code: CODE,
     message: "`flushDiskType` has no effect in DLedger mode",
@@ -37,8 +37,8 @@ const FLUSH_TYPE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
 };
 
 const INTERVAL_WITH_SYNC_FLUSH: HarmfulSetting = HarmfulSetting {
-    line: "flushIntervalCommitLog",
-    applies: |file| file.value("flushDiskType") == Some("SYNC_FLUSH"),
+    pattern: "flushIntervalCommitLog",
+    is_harmful: |file| file.value("flushDiskType") == Some("SYNC_FLUSH"),
     severity: Severity::Info,
     code: CODE,
     message: "`flushIntervalCommitLog` has no effect with `SYNC_FLUSH`: each message is written at once",

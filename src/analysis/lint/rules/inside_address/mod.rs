@@ -22,12 +22,12 @@ pub(super) fn check_host_port(server: &Server<'_>) -> Option<Diagnostic> {
     Some(Diagnostic::error(CODE, message).at(server.host_port()?.location).help(broker_address::NODE_ADDRESS_HELP))
 }
 
-/// Reports an exposed broker that advertises a cluster-internal address. Clients connect to exactly
-/// `brokerIP1:listenPort`, so if the address is reachable, the `node-port-differs` rule checks the port.
+/// Reports an exposed broker that advertises a cluster-internal address. If the address is externally reachable, runs
+/// the `node-port-differs` check instead, because clients connect to exactly `brokerIP1:listenPort`.
 fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     let exposure = service.external_exposure()?;
     let server = context.backends(service).find(|server| server.is_broker() && !server.workload.is_on_host_network)?;
-    let (port, listen_port) = client_port(context, server, service)?;
+    let (port, listen_port) = broker_service_port(context, server, service)?;
     if let Some((address, severity)) = describe_internal_address(context, server) {
         let message =
             msg!("no client outside reaches the broker: name servers tell them {}, and port {}", address, listen_port);
@@ -43,7 +43,8 @@ fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> 
     node_port_differs::check_exposed_port(context, service, port, listen_port)
 }
 
-/// Reports exposed name servers whose brokers are not exposed. Name servers only return the addresses of the brokers.
+/// Reports exposed name servers whose brokers are not exposed: external clients get routes to brokers that they cannot
+/// reach.
 fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     let exposure = service.external_exposure()?;
     let name_server = context.backends(service).find(|server| server.role == Role::NameServer)?;
@@ -52,10 +53,10 @@ fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service
         let mut exposed =
             context.inventory.services_of(server.workload).filter(|service| service.external_exposure().is_some());
         server.host_port().is_some()
-            || exposed.any(|service| !server.is_broker() || client_port(context, server, service).is_some())
+            || exposed.any(|service| !server.is_broker() || broker_service_port(context, server, service).is_some())
     };
     let [brokers, proxies] =
-        [Role::Broker, Role::Proxy].map(|role| context.in_namespace(name_server.namespace(), role));
+        [Role::Broker, Role::Proxy].map(|role| context.servers_in_namespace(name_server.namespace(), role));
     if brokers.iter().chain(&proxies).any(|server| is_exposed_server(server)) {
         return None;
     }
@@ -68,24 +69,25 @@ fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service
 }
 
 /// Returns the Service port that targets the broker's `listenPort`, and that `listenPort`.
-fn client_port<'s>(
+fn broker_service_port<'s>(
     context: &LintContext<'_>,
     server: &Server<'_>,
     service: &'s Service,
 ) -> Option<(&'s ServicePort, u16)> {
-    let listeners = context.inventory.listen_ports(server.part, service.ordinal(server.workload).unwrap_or(0));
+    let listeners = context.inventory.listen_ports(server.component, service.ordinal(server.workload).unwrap_or(0));
     let discovered =
         listeners.iter().flatten().find(|(listener, _)| *listener == Listener::Main).map(|(_, port)| *port);
-    // If `listenPort` is unknown, assume the default: otherwise a Service for the default port would be useless anyway.
-    let listen_port = discovered.or_else(|| server.settings.value("listenPort")?.parse().ok()).unwrap_or(ports::BROKER);
+    // If `listenPort` is unknown, assume the default port: a Service that targets it suggests that the broker uses it.
+    let listen_port = discovered.or_else(|| server.config.value("listenPort")?.parse().ok()).unwrap_or(ports::BROKER);
     Some((service.ports.iter().find(|port| server.target_port(port) == Some(listen_port))?, listen_port))
 }
 
-/// Describes the advertised address if only Pods can reach it. The severity is a warning if that is uncertain.
+/// Describes the broker's advertised address if it is cluster-internal. Returns an error severity if that is certain,
+/// and a warning otherwise.
 fn describe_internal_address(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Message, Severity)> {
-    match server.settings.value("brokerIP1") {
+    match server.config.value("brokerIP1") {
         _ if server.workload.is_on_host_network => None,
-        _ if server.settings.lacks_key("brokerIP1") => Some(("the address of its Pod".into(), Severity::Error)),
+        _ if server.config.lacks_key("brokerIP1") => Some(("the address of its Pod".into(), Severity::Error)),
         Some(name) if name.contains(".svc") => Some((format!("`{name}`").into(), Severity::Error)),
         // External clients may have the name of the Service in their hosts files.
         Some(name) if context.service(None, name).is_some() && !server.is_rendered_by_rmq() => {

@@ -22,8 +22,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let (mut seen, joined) = (BTreeSet::new(), &cluster.name_servers.joined);
-    for address in joined {
+    let (mut seen, joined_addresses) = (BTreeSet::new(), &cluster.name_servers.joined);
+    for address in joined_addresses {
         if !seen.insert(address.as_str()) {
             diagnostics.push(
                 address
@@ -53,7 +53,7 @@ fn is_own_name_server(cluster: &Cluster, address: &str) -> bool {
     let is_internal = |endpoint: &Endpoint| {
         endpoint.port.to_string() == port && endpoint.fqdn.strip_prefix(host).is_some_and(is_suffix)
     };
-    let is_external = |outside: &ExternalEndpoint| outside.port.to_string() == port && outside.host() == host;
+    let is_external = |external: &ExternalEndpoint| external.port.to_string() == port && external.host() == host;
     let endpoints = Access::from(cluster).endpoints;
     let mut endpoints = endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer);
     endpoints.any(|endpoint| is_internal(endpoint) || endpoint.outside.as_ref().is_some_and(is_external))

@@ -1,6 +1,6 @@
 //! A `brokerIP1` or `brokerIP2` that is a loopback address, or a `brokerIP1` that includes a port.
 
-use super::{Check, Rule, Settings, Suppression, broker_address};
+use super::{Check, Rule, ServerConfig, Suppression, broker_address};
 use crate::analysis::lint::shared::hosts::{is_loopback, is_placeholder};
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::{Code, Diagnostic, msg};
@@ -15,8 +15,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// Reports a loopback address, or a port in `brokerIP1`. Passes any other `brokerIP1` to the `broker-address` rule.
-fn check_broker_ip(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
-    if file.role != Role::Broker {
+fn check_broker_ip(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
+    if config.role != Role::Broker {
         return None;
     }
     let address = entry.value.trim();
@@ -32,7 +32,7 @@ fn check_broker_ip(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
             msg!("every client is told `{}`, and connects to itself", address)
         }
         () if has_port => msg!("no client finds the broker: RocketMQ puts its port behind `{}` once more", address),
-        () => return broker_address::check_placeholder(file, entry),
+        () => return broker_address::check_placeholder(config, entry),
     };
     Some(entry.value.error(CODE, message).help(broker_address::BROKER_IP_HELP))
 }

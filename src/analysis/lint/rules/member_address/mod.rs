@@ -1,6 +1,6 @@
 //! A Raft peer or controller address that is missing or unreachable.
 
-use super::{Check, LintContext, Rule, Server, Settings};
+use super::{Check, LintContext, Rule, Server, ServerConfig};
 use crate::analysis::lint::settings::has_placeholder;
 use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::analysis::lint::shared::hosts::{is_loopback, pod_name_problem, service_name_problem};
@@ -17,13 +17,13 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-fn check_missing_controllers(file: &Settings) -> Option<Diagnostic> {
-    if file.is_on("enableDLegerCommitLog") {
+fn check_missing_controllers(config: &ServerConfig) -> Option<Diagnostic> {
+    if config.is_on("enableDLegerCommitLog") {
         return None;
     }
-    let mode = file.enabled_entry("enableControllerMode")?;
+    let mode = config.enabled_entry("enableControllerMode")?;
     let message = "this broker never takes a message: it waits for controllers, and `controllerAddr` names none";
-    (file.lacks_key("controllerAddr") && file.version.is_none_or(Version::is_v5)).then(|| {
+    (config.lacks_key("controllerAddr") && config.version.is_none_or(Version::is_v5)).then(|| {
         mode.value
             .error(CODE, message)
             .help("add `controllerAddr` with `HOST:PORT` of each controller, and `;` between them")
@@ -31,7 +31,7 @@ fn check_missing_controllers(file: &Settings) -> Option<Diagnostic> {
 }
 
 fn check_addresses<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let file = &server.settings;
+    let file = &server.config;
     let peer_addresses =
         peer_list(file).map(|(_, peers)| (peers, split_peers(peers).map(|(_, address)| address).collect::<Vec<_>>()));
     let controllers =

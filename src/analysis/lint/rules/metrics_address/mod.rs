@@ -2,7 +2,7 @@
 
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::lint::shared::BROKER_ROLES;
-use crate::analysis::lint::shared::harmful_setting::may_be_at_least;
+use crate::analysis::lint::shared::harmful_setting::version_may_be_at_least;
 use crate::analysis::lint::shared::hosts::{is_ip_address, is_loopback};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rocketmq::Version;
@@ -13,7 +13,7 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Server(BROKER_ROLES, check_bind_address)], suppresses: &[] };
 
 fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let file = &server.settings;
+    let file = &server.config;
     let kind = file.get("metricsExporterType").filter(|kind| matches!(kind.value.trim(), "PROM" | "2"))?;
     let address = file.value("brokerIP1")?;
     let is_pod_name = address.starts_with(&server.workload.pod_name(0)) || address.contains(['$', '{']);
@@ -25,7 +25,7 @@ fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     let message =
         "the broker ends when it starts: it opens the port for metrics at `brokerIP1`, which its Pod does not have";
     (is_external
-        && may_be_at_least(file, Version::new(5, 1, 0))
+        && version_may_be_at_least(file, Version::new(5, 1, 0))
         && file.lacks_key("metricsPromExporterHost")
         && !server.workload.is_on_host_network)
         .then(|| kind.value.error(CODE, message).help("add `metricsPromExporterHost=0.0.0.0`"))

@@ -1,7 +1,7 @@
 //! Controller mode and DLedger enabled together.
 
 use super::{Check, Rule, Suppression, dledger_message_loss, raft_group_size, raft_id};
-use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, V5, may_be_at_least};
+use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, V5, version_may_be_at_least};
 use crate::diagnostic::{Code, Severity};
 
 pub(crate) const CODE: Code = Code { number: 411, name: "modes-exclude" };
@@ -18,8 +18,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 const CONTROLLER_MODE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
-    line: "enableControllerMode=true",
-    applies: |file| may_be_at_least(file, V5) && file.is_on("enableDLegerCommitLog"),
+    pattern: "enableControllerMode=true",
+    is_harmful: |file| version_may_be_at_least(file, V5) && file.is_on("enableDLegerCommitLog"),
     severity: Severity::Error,
     code: CODE,
     message: "the broker ends when it starts: `enableControllerMode` and `enableDLegerCommitLog` exclude each other",

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::{Check, LintContext, Rule, Server, Settings};
+use super::{Check, LintContext, Rule, Server, ServerConfig};
 use crate::analysis::discovery::{NodeConstraint, Service, Workload};
 use crate::analysis::lint::settings::{Completeness, has_placeholder};
-use crate::analysis::lint::shared::hosts::{DnsName, Problem, is_loopback, is_placeholder, pod_name_problem};
+use crate::analysis::lint::shared::hosts::{DnsName, AddressProblem, is_loopback, is_placeholder, pod_name_problem};
 use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, NameServerList, name_server_list};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
@@ -21,8 +21,8 @@ pub(super) const RULE: Rule = Rule {
     model: None,
     manifests: &[
         Check::Server(NAME_SERVER_CLIENTS, check_missing_list),
-        Check::Server(NAME_SERVER_CLIENTS, check_list),
-        Check::Global(check_unused_config_files),
+        Check::Server(NAME_SERVER_CLIENTS, check_address_list),
+        Check::Global(check_unreferenced_configs),
         Check::Workload(check_operator_name_servers),
     ],
     suppresses: &[],
@@ -32,8 +32,9 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
     let names = server.environment.variables.iter().map(|variable| variable.name.as_str());
     let mut texts = server.environment.texts().map(|text| text.as_str()).chain(names);
     let is_named = texts.any(|text| text.to_ascii_lowercase().contains("namesrv"));
-    // If YAML folded the config into one line, the list is part of another value. `config-line` reports that.
-    let is_folded = server.settings.entries.iter().any(|entry| entry.value.contains("namesrvAddr="));
+    // A folded YAML scalar (`>`) joins all config lines, so `namesrvAddr` ends up inside another key's value. The
+    // `config-line` rule reports that.
+    let is_folded = server.config.entries.iter().any(|entry| entry.value.contains("namesrvAddr="));
     if is_named
         || is_folded
         || server.environment.has_more
@@ -47,8 +48,8 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
     let message = match server.role {
         Role::Broker
             if server.program().is_some()
-                && matches!(server.settings.completeness, Completeness::Complete | Completeness::PerPod)
-                && !server.settings.is_on("fetchNamesrvAddrByAddressServer") =>
+                && matches!(server.config.completeness, Completeness::Complete | Completeness::PerPod)
+                && !server.config.is_on("fetchNamesrvAddrByAddressServer") =>
         {
             "no client finds this broker: it is told no name server"
         }
@@ -66,7 +67,7 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }
 
-fn check_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+fn check_address_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let NameServerList { list, location } = name_server_list(server)?;
     let address_problems = || {
         split_addresses(&list).filter(|address| !has_placeholder(address)).find_map(|address| {
@@ -82,25 +83,25 @@ fn check_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diag
     ))
 }
 
-fn check_unused_config_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let check = |file: &Settings| {
+fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let check = |file: &ServerConfig| {
         let list = &file.get("namesrvAddr")?.value;
         Some(problem_to_finding(syntax_problem(file.role, list)?, list.location))
     };
-    findings.extend(context.unattached_files().filter_map(check));
+    findings.extend(context.unreferenced_configs().filter_map(check));
 }
 
 fn check_operator_name_servers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
-    let (operated, list) = (workload.operated.as_ref()?, object.get("spec")?.get("nameServers")?);
-    let (severity, message, help) = syntax_problem(operated.role, list.as_str()?)?;
+    let (managed, list) = (workload.operated.as_ref()?, object.get("spec")?.get("nameServers")?);
+    let (severity, message, help) = syntax_problem(managed.role, list.as_str()?)?;
     Some(Diagnostic::new(severity, CODE, message).at(list.location).help(help))
 }
 
-fn error_problem(message: impl Into<Message>, help: impl Into<Message>) -> Problem {
+fn address_error(message: impl Into<Message>, help: impl Into<Message>) -> AddressProblem {
     (Severity::Error, message.into(), help.into())
 }
 
-fn problem_to_finding((severity, message, help): Problem, location: Option<Location>) -> Diagnostic {
+fn problem_to_finding((severity, message, help): AddressProblem, location: Option<Location>) -> Diagnostic {
     Diagnostic::new(severity, CODE, message).at(location).help(help)
 }
 
@@ -108,31 +109,31 @@ fn split_addresses(list: &str) -> impl Iterator<Item = &str> {
     list.split(';').map(str::trim).filter(|address| !address.is_empty())
 }
 
-fn syntax_problem(role: Role, list: &str) -> Option<Problem> {
-    let (list, help) = (list.trim(), "write `HOST:9876` for each, with `;` between them");
-    if list.contains('$') {
+fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
+    let (address_list, help) = (address_list.trim(), "write `HOST:9876` for each, with `;` between them");
+    if address_list.contains('$') {
         return None;
     }
-    if list.contains(',') && role != Role::Console {
-        return Some(error_problem(
-            msg!("no name server is found: `{}` is one address for RocketMQ, which parts them at `;`", list),
+    if address_list.contains(',') && role != Role::Console {
+        return Some(address_error(
+            msg!("no name server is found: `{}` is one address for RocketMQ, which parts them at `;`", address_list),
             help,
         ));
     }
-    if list.contains("://") || list.starts_with(['"', '\'']) {
-        return Some(error_problem(
+    if address_list.contains("://") || address_list.starts_with(['"', '\'']) {
+        return Some(address_error(
             "the list of name servers contains a URL scheme or quotes, so no name server is reached",
             help,
         ));
     }
     let mut seen = BTreeSet::new();
-    list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()).find_map(|address| {
+    address_list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()).find_map(|address| {
         match address.rsplit_once(':') {
             _ if is_placeholder(address.split(':').next()?) => {
-                Some(error_problem(msg!("no name server is found: `{}` is no address", address), help))
+                Some(address_error(msg!("no name server is found: `{}` is no address", address), help))
             }
             None if role == Role::Broker => {
-                Some(error_problem(msg!("the broker ends when it starts: `{}` has no port", address), help))
+                Some(address_error(msg!("the broker ends when it starts: `{}` has no port", address), help))
             }
             _ if !seen.insert(address) => Some((
                 Severity::Warning,
@@ -145,7 +146,7 @@ fn syntax_problem(role: Role, list: &str) -> Option<Problem> {
 }
 
 /// Detects a broker that lists some Pods of a name server StatefulSet, but not all.
-fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list: &str) -> Option<Problem> {
+fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list: &str) -> Option<AddressProblem> {
     let name = |address| DnsName::parse(context, server.namespace(), str::rsplit_once(address, ':')?.0);
     let names: Vec<DnsName<'_>> = split_addresses(list).map(name).collect::<Option<_>>()?;
     if !server.is_broker() {
@@ -158,19 +159,20 @@ fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list:
     partial_registration_problem(u32::try_from(listed.len()).ok()?, stateful_set.count())
 }
 
-fn partial_registration_problem(listed: u32, count: u32) -> Option<Problem> {
+/// Reports a broker that registers with only `listed_count` of `total_count` name servers.
+fn partial_registration_problem(listed_count: u32, total_count: u32) -> Option<AddressProblem> {
     let message = msg!(
         "the broker is known to {} of {} name servers only, and clients that ask another find nothing",
-        listed,
-        count
+        listed_count,
+        total_count
     );
-    (listed < count).then(|| error_problem(message, "list each name server by its own name, with `;` between them"))
+    (listed_count < total_count).then(|| address_error(message, "list each name server by its own name, with `;` between them"))
 }
 
-fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &str, port: u16) -> Option<Problem> {
+fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &str, port: u16) -> Option<AddressProblem> {
     if is_loopback(host) {
         // With the host network, the loopback address reaches a name server on the same node.
-        let name_servers = context.in_namespace(server.namespace(), Role::NameServer);
+        let name_servers = context.servers_in_namespace(server.namespace(), Role::NameServer);
         let may_share_node = |other: &&Server<'_>| {
             other.workload.nodes == NodeConstraint::Chosen
                 || other.workload.affinity.is_some()
@@ -180,7 +182,7 @@ fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &st
             server.workload.is_on_host_network && (name_servers.is_empty() || name_servers.iter().any(may_share_node));
         let is_local = context.pod_has_role(server, Role::NameServer) || is_on_node;
         let message = msg!("no name server answers at `{}`: none runs in this Pod", host);
-        return (!is_local).then(|| error_problem(message, "write the name of the Service of the name servers"));
+        return (!is_local).then(|| address_error(message, "write the name of the Service of the name servers"));
     }
     let name = DnsName::parse(context, server.namespace(), host)?;
     if let Some((severity, reason, help)) = pod_name_problem(context, server, host) {
@@ -195,17 +197,17 @@ fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &st
     }
 }
 
-/// Returns the problem with a name server address whose Service does select name servers, such as a wrong port.
+/// Checks an address whose Service selects name servers, for problems such as a wrong port.
 fn service_problem(
     context: &LintContext<'_>,
     server: &Server<'_>,
     name: &DnsName<'_>,
     service: &Service,
     port: u16,
-) -> Option<Problem> {
+) -> Option<AddressProblem> {
     if !service.is_headless && name.pod.is_none() && !service.ports.iter().any(|service_port| service_port.port == port)
     {
-        return Some(error_problem(
+        return Some(address_error(
             msg!("the Service `{}` has no port {}", service.identity.name, port),
             "write the port of the Service behind its name",
         ));
@@ -221,13 +223,13 @@ fn service_problem(
             service.identity.name,
             other.workload.identity
         );
-        return Some(error_problem(message, "select by a label that only one of them has"));
+        return Some(address_error(message, "select by a label that only one of them has"));
     }
     let selected =
         name_servers.iter().filter(|other| other.role == Role::NameServer && service.ordinal(other.workload).is_none());
     let count = selected.fold(0, |sum: u32, other| sum.saturating_add(other.workload.count()));
     let needs_all_name_servers =
-        server.is_broker() && name.pod.is_none() && !server.settings.is_on("fetchNameSrvAddrByDnsLookup");
+        server.is_broker() && name.pod.is_none() && !server.config.is_on("fetchNameSrvAddrByDnsLookup");
     if !needs_all_name_servers {
         return None;
     }
@@ -249,14 +251,14 @@ fn missing_service_problem<'a>(
     server: &Server<'a>,
     name: &DnsName<'_>,
     host: &str,
-) -> Option<Problem> {
+) -> Option<AddressProblem> {
     if is_joined_name_server(server, host) {
         return None;
     }
     let (name_servers, named) =
-        (context.in_namespace(server.namespace(), Role::NameServer), context.service(name.namespace, name.service));
-    // Name servers in another namespace count only if the host has the name of their Service.
-    let namesake = context
+        (context.servers_in_namespace(server.namespace(), Role::NameServer), context.service(name.namespace, name.service));
+    // Consider name servers in another namespace only if their Service has the name that the address uses.
+    let same_name_service = context
         .service(None, name.service)
         .filter(|candidate| context.backends(candidate).any(|name_server| name_server.role == Role::NameServer));
     let local = name_servers.iter().find(|name_server| {
@@ -269,12 +271,12 @@ fn missing_service_problem<'a>(
         }
         if context.backends(service).next().is_none() {
             let message = msg!("no name server answers at `{}`: the selector of this Service fits no Pod", host);
-            return Some(error_problem(message, "repeat the labels of the Pods of the name servers there"));
+            return Some(address_error(message, "repeat the labels of the Pods of the name servers there"));
         }
     }
-    let correct = namesake.or_else(|| context.inventory.services_of(local?.workload).next());
+    let correct = same_name_service.or_else(|| context.inventory.services_of(local?.workload).next());
     match (correct, local) {
-        (Some(correct), _) => Some(error_problem(
+        (Some(correct), _) => Some(address_error(
             msg!("`{}` leads to no name server of these manifests", host),
             msg!("the Service of the name servers is `{}`", correct.identity),
         )),
@@ -287,7 +289,7 @@ fn missing_service_problem<'a>(
         {
             partial_registration_problem(1, name_server.workload.count())
         }
-        (None, Some(_)) if !context.inventory.services.is_empty() && named.is_none() => Some(error_problem(
+        (None, Some(_)) if !context.inventory.services.is_empty() && named.is_none() => Some(address_error(
             msg!("no name server answers at `{}`: there is no Service of this name", host),
             "add a Service in front of the name servers, and call it so",
         )),

@@ -38,7 +38,7 @@ fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     if !is_official || !is_started || !is_unset || !std::ptr::eq(first, server) || server.scripts.mention(&["Xmx"]) {
         return None;
     }
-    let message = if server.settings.version.is_none_or(Version::has_fixed_heap) {
+    let message = if server.config.version.is_none_or(Version::has_fixed_heap) {
         let default_gib = if server.is_broker() { 3 } else { 1 };
         let limit = server.container.memory.resources.limits.get("memory")?.value.units();
         if limit > default_gib * GIB {

@@ -2,7 +2,7 @@
 
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::{Service, ServicePort, TargetPort};
-use crate::analysis::lint::shared::ports::{is_listening, pod_ports, probe_failure_effect};
+use crate::analysis::lint::shared::ports::{is_listening, pod_listening_ports, probe_failure_effect};
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, Message, msg};
 use crate::k8s::view::Container;
@@ -25,7 +25,7 @@ pub(super) const RULE: Rule = Rule {
 pub(super) fn check_probe(
     context: &LintContext<'_>,
     server: &Server<'_>,
-    name: &str,
+    probe_name: &str,
     probe: &Node,
 ) -> Option<Diagnostic> {
     let port = ["tcpSocket", "httpGet"].iter().find_map(|kind| probe.get(kind)?.get("port"))?;
@@ -33,11 +33,11 @@ pub(super) fn check_probe(
     let (message, help) = match server.container.named_port(&port_text).or_else(|| port_text.parse().ok()) {
         None if has_named_port(server, &port_text) => return None,
         None => (
-            msg!("{}: no port of it is called `{}`", probe_failure_effect(name), port_text),
+            msg!("{}: no port of it is called `{}`", probe_failure_effect(probe_name), port_text),
             "write the number of the port".into(),
         ),
         Some(number) if !is_listening(context, server, number)? => (
-            msg!("{}: nobody listens at port {}", probe_failure_effect(name), number),
+            msg!("{}: nobody listens at port {}", probe_failure_effect(probe_name), number),
             listening_ports_help(context, server),
         ),
         // Apart from the dashboard, RocketMQ servers serve HTTP only on the metrics port.
@@ -54,9 +54,10 @@ pub(super) fn check_probe(
     Some(Diagnostic::error(CODE, message).at(port.location).help(help))
 }
 
-/// `containerPort` is only informational, so this reports a container only if all its declared ports are wrong.
+/// Reports a container that listens on none of its declared ports. A single wrong `containerPort` is harmless, because
+/// the field is only informational.
 fn check_container_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let (open, (_, first)) = (pod_ports(context, server)?, server.container.ports.first()?);
+    let (open, (_, first)) = (pod_listening_ports(context, server)?, server.container.ports.first()?);
     let targets_port =
         |service: &Service| service.ports.iter().any(|port| server.target_port(port) == Some(first.value));
     let is_reported_at_service =
@@ -111,12 +112,12 @@ fn has_named_port(server: &Server<'_>, name: &str) -> bool {
 }
 
 fn listening_ports_help(context: &LintContext<'_>, server: &Server<'_>) -> Message {
-    match pod_ports(context, server) {
+    match pod_listening_ports(context, server) {
         Some(open) => msg!("it listens at {}", open.iter().map(u16::to_string).collect::<Vec<_>>().join(", ")),
         None => "write the port on which its server listens".into(),
     }
 }
 
 fn is_metrics_port(server: &Server<'_>, port: u16) -> bool {
-    server.settings.number("metricsPromExporterPort").unwrap_or(ports::METRICS.into()) == u32::from(port)
+    server.config.number("metricsPromExporterPort").unwrap_or(ports::METRICS.into()) == u32::from(port)
 }

@@ -20,8 +20,8 @@ pub(super) const RULE: Rule = Rule {
     manifests: &[
         Check::Global(check_metadata),
         Check::Server(Role::ALL, check_container_name),
-        Check::Global(check_fields),
-        Check::Mount(Role::ALL, check_mount),
+        Check::Global(check_schema),
+        Check::Mount(Role::ALL, check_mount_has_volume),
         Check::Server(Role::ALL, check_port_names),
         Check::Service(check_service),
     ],
@@ -101,7 +101,7 @@ fn check_name(
     Some(Diagnostic::error(CODE, message).at(node.location).help(help))
 }
 
-/// Older versions of `helm template` print `RELEASE-NAME` if they are given no release name.
+/// Returns true for a name that is substituted later, such as `RELEASE-NAME` from older versions of `helm template`.
 fn is_placeholder(text: &str) -> bool {
     !text.contains(char::is_control) && (has_placeholder(text) || text.contains("RELEASE-NAME") || text.contains("__"))
 }
@@ -115,8 +115,8 @@ fn has_dns_label_syntax(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(is_allowed) && !text.starts_with('-') && !text.ends_with('-')
 }
 
-/// Validates objects against the Kubernetes schema. The findings use the codes in `diagnostic::code`, not this rule's.
-fn check_fields(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+/// Validates objects against the Kubernetes schema. These findings have their own codes from `diagnostic::code`.
+fn check_schema(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let names: BTreeSet<&str> = context.services().map(|service| service.identity.name.as_str()).collect();
     let ingresses = context
         .inventory
@@ -132,8 +132,8 @@ fn check_fields(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_mount(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
-    // `check_fields` reports a misplaced `volumes` field.
+fn check_mount_has_volume(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+    // `check_schema` reports a misplaced `volumes` field.
     let is_misplaced = server.container_spec.get("volumes").is_some()
         || server
             .object

@@ -38,9 +38,9 @@ fn check_unchecked_config(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 /// Reports a config line that contains a password.
 ///
 /// **Invariant:** the finding never contains the value.
-fn check_entry(road: ModelSource, entry: &ConfigEntry) -> Option<Diagnostic> {
+fn check_entry(source: ModelSource, entry: &ConfigEntry) -> Option<Diagnostic> {
     let key = entry.key.escape_debug();
-    let help = match road {
+    let help = match source {
         ModelSource::Manifests => "keep the whole file in a Secret, and mount that instead of the ConfigMap",
         ModelSource::Values if ACL_KEYS.contains(&entry.key.as_str()) => {
             "take it out, and set `acl.enabled: true` and `acl.adminSecret`: the password then comes from a Secret"
@@ -90,7 +90,7 @@ fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) 
             findings.push(file.text.warning(CODE, message).help("keep it in a Secret, and take it from there"));
         }
     }
-    let proxies = context.servers_with_role(Role::Proxy).map(|server| &server.settings);
+    let proxies = context.servers_with_role(Role::Proxy).map(|server| &server.config);
     let lines =
         proxies.chain(context.unmounted.iter().flat_map(|config_map| &config_map.files)).flat_map(|file| file.iter());
     findings.extend(lines.filter_map(|entry| check_entry(ModelSource::Manifests, entry)));

@@ -113,7 +113,8 @@ fn describe_port_allocation(first: &NodePort, second: &NodePort) -> Message {
     msg!("{}; {}", first.rule, second.rule)
 }
 
-/// Returns the field to change and the help: the step or stride if two brokers clash, otherwise one of the base ports.
+/// Returns the values field that causes a node port clash, and the help text. The field is the port step or group
+/// stride if two brokers clash, and otherwise one of the base ports.
 fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<()>, Message) {
     let brokers = &cluster.brokers;
     if first.port.field != second.port.field {
@@ -133,30 +134,31 @@ fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let selecting: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect();
     let is_relevant = |service: &&Service| {
         let has_port = service.ports.iter().any(|port| matches!(port.port, ports::NAME_SERVER | ports::BROKER));
-        // Skip Services that `rmq` rendered: their values may set another node port range, and are checked against it.
+        // Skip Services that `rmq` rendered: the values may configure another node port range, and are validated
+        // separately.
         let is_rendered = context.object(&service.place).is_some_and(is_rendered_by_rmq);
         !is_rendered && (selecting.contains(&service.place) || (has_port && !context.inventory.parts.is_empty()))
     };
     for service in context.inventory.services.iter().filter(is_relevant) {
-        let mut earlier = BTreeSet::new();
+        let mut seen_node_ports = BTreeSet::new();
         let mut problems =
-            service.ports.iter().filter_map(|port| check_service_port(context, service, port, &mut earlier));
+            service.ports.iter().filter_map(|port| check_service_port(context, service, port, &mut seen_node_ports));
         let first = problems.next();
         findings
             .extend(first.map(|first| problems.fold(first, |first, next| first.label(next.location, "the same here"))));
     }
 }
 
-/// Reports a node port that is in use or out of range. `earlier` collects the preceding node ports of the same Service.
+/// Reports a node port that is in use or out of range. `seen_node_ports` collects the node ports of the same Service.
 fn check_service_port(
     context: &LintContext<'_>,
     service: &Service,
     port: &ServicePort,
-    earlier: &mut BTreeSet<u16>,
+    seen_node_ports: &mut BTreeSet<u16>,
 ) -> Option<Diagnostic> {
     // 0 lets Kubernetes allocate a port.
     let number = port.node_port.as_ref().filter(|number| number.value > 0)?;
-    let is_duplicate = !earlier.insert(number.value);
+    let is_duplicate = !seen_node_ports.insert(number.value);
     if let Some(owner) =
         context.inventory.node_ports.get(number).filter(|owner| is_duplicate || **owner != service.identity)
     {

@@ -12,7 +12,8 @@ pub(crate) const CODE: Code = Code { number: 515, name: "proxy-address" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Port(check_exposed_port)], suppresses: &[] };
 
-/// A proxy advertises its container port to gRPC clients, and `remotingAccessAddr` with its port to remoting clients.
+/// Reports an exposed proxy port that external clients cannot use. A proxy advertises its container port to gRPC
+/// clients, and `remotingAccessAddr` with its container port to remoting clients.
 fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
     let is_node_port = service.external_exposure()?.as_str() == "NodePort";
     // Without `-pc` or a mounted config, a proxy uses the file of its image, which sets no addresses.
@@ -24,10 +25,10 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     };
     let is_known = |server: &&Server<'_>| {
         uses_image_config(server)
-            || (server.role == Role::Proxy && server.settings.completeness != Completeness::Unknown)
+            || (server.role == Role::Proxy && server.config.completeness != Completeness::Unknown)
     };
     let server = context.backends(service).find(is_known)?;
-    let (file, target) = (&server.settings, server.target_port(port)?);
+    let (file, target) = (&server.config, server.target_port(port)?);
     let is_target = |key, default: u16| file.number(key).unwrap_or(default.into()) == u32::from(target);
     let is_same_port = if is_node_port {
         port.node_port.as_ref().is_some_and(|port| port.value == target)

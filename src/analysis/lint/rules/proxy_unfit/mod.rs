@@ -37,9 +37,9 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn check_version(road: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnostics) {
+fn check_version(source: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnostics) {
     let Ok(version) = &brokers.version else { return };
-    if road == ModelSource::Values && version.value < MIN_PROXY_VERSION {
+    if source == ModelSource::Values && version.value < MIN_PROXY_VERSION {
         diagnostics.push(
             version
                 .error(

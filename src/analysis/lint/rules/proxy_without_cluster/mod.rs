@@ -10,16 +10,16 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Server(&[Role::Proxy], check_cluster_name)], suppresses: &[] };
 
 fn check_cluster_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let configured = ["rocketMQClusterName", "rocketmqClusterName"].iter().find_map(|key| server.settings.get(key));
-    let uses_image_config = server.uses_official_scripts()
+    let configured = ["rocketMQClusterName", "rocketmqClusterName"].iter().find_map(|key| server.config.get(key));
+    let uses_image_config = server.uses_official_start_scripts()
         && server.container.mounts.is_empty()
         && !server.program()?.is_broker_with_proxy();
     let name = configured.map(|configured| configured.value.trim()).or(uses_image_config.then_some("DefaultCluster"))?;
-    let brokers = context.in_namespace(server.namespace(), Role::Broker);
+    let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
     // A broker whose cluster name is unknown may be the one that matches.
     let clusters: Vec<&str> = brokers
         .iter()
-        .map(|broker| broker.settings.value_or("brokerClusterName", "DefaultCluster"))
+        .map(|broker| broker.config.value_or("brokerClusterName", "DefaultCluster"))
         .collect::<Option<_>>()?;
     if clusters.contains(&name) {
         return None;

@@ -18,7 +18,7 @@ pub(crate) const CODE: Code = Code { number: 401, name: "raft-group-size" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Global(check_unused_config_files)],
+    manifests: &[Check::Global(check_unreferenced_configs)],
     suppresses: &[],
 };
 
@@ -26,7 +26,7 @@ pub(super) const RULE: Rule = Rule {
 const THREE_PEERS_HELP: &str = "give the group three members, each with all three in `dLegerPeers`";
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    // A one-replica workload is not a single controller if other controller workloads exist.
+    // Several one-replica controller workloads may form one Raft group, so do not report each as a single controller.
     let is_one_of_several = |count: &&Fact<u32>| ***count == 1 && model.controllers.len() > 1;
     let counts =
         model.controllers.iter().map(|controllers| &controllers.replicas).filter(|count| !is_one_of_several(count));
@@ -52,23 +52,23 @@ fn may_have_more_peers(brokers: &Brokers) -> bool {
     peers.is_some_and(|peers| peers > usize::try_from(replicas).unwrap_or(usize::MAX))
 }
 
-fn check_broker_count(road: ModelSource, replicas: &Fact<u32>) -> Option<Diagnostic> {
+fn check_broker_count(source: ModelSource, replicas: &Fact<u32>) -> Option<Diagnostic> {
     let finding = match **replicas {
         1 => replicas
             .warning(CODE, "a Raft group of one member survives no failure")
             .note("while that broker is down, the group takes and gives out no messages")
-            .help(road.select_message("set `broker.replicas: 3`", THREE_PEERS_HELP)),
+            .help(source.select_message("set `broker.replicas: 3`", THREE_PEERS_HELP)),
         2 => replicas
             .error(CODE, "a Raft group of two members stops when either of them fails")
             .note("two are a majority only together, so they fail more often than a single broker")
-            .help(road.select_message(
+            .help(source.select_message(
                 "set `broker.replicas: 3`, or 1 for a test; capacity grows with `broker.groups`",
                 THREE_PEERS_HELP,
             )),
         even if even % 2 == 0 => replicas
             .warning(CODE, msg!("a Raft group of {} members survives no more failures than one of {}", even, even - 1))
             .note("the majority of an even number needs one member more")
-            .help(road.select_message(
+            .help(source.select_message(
                 msg!("set `broker.replicas: {}`; capacity grows with `broker.groups`", even - 1),
                 msg!("give the group {} members; capacity grows with further groups", even - 1),
             )),
@@ -77,10 +77,10 @@ fn check_broker_count(road: ModelSource, replicas: &Fact<u32>) -> Option<Diagnos
     Some(finding)
 }
 
-/// Controllers form a Raft group too: without a quorum, they elect no master.
-fn check_controller_count(road: ModelSource, count: &Fact<u32>) -> Option<Diagnostic> {
+/// Reports one controller or an even number of controllers. They form a Raft group, and need a quorum for failover.
+fn check_controller_count(source: ModelSource, count: &Fact<u32>) -> Option<Diagnostic> {
     let help =
-        road.select_message(msg!("set `{}: 3`", count.field), "run three controllers, each with all three as peers");
+        source.select_message(msg!("set `{}: 3`", count.field), "run three controllers, each with all three as peers");
     let finding = match **count {
         1 => count
             .warning(CODE, "there is only one controller")
@@ -97,9 +97,9 @@ fn check_controller_count(road: ModelSource, count: &Fact<u32>) -> Option<Diagno
 }
 
 /// Reports two-peer Raft groups in config files that no Pod reads. `check_model` covers the files that Pods read.
-fn check_unused_config_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut seen = BTreeSet::new();
-    let lists = context.unattached_files().filter_map(peer_list);
+    let lists = context.unreferenced_configs().filter_map(peer_list);
     for (_, peers) in lists.filter(|(_, peers)| split_peers(peers).count() == 2 && seen.insert(peers.value.as_str())) {
         let message = "a Raft group of two members stops when either of them fails";
         findings.push(peers.value.error(CODE, message).help("list three members"));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Check, LintContext, Rule, Server, Settings, Suppression, broker_address, member_address};
+use super::{Check, LintContext, Rule, Server, ServerConfig, Suppression, broker_address, member_address};
 use crate::analysis::discovery::Config;
 use crate::analysis::lint::settings::{Completeness, has_placeholder};
 use crate::analysis::lint::shared::SERVER_ROLES;
@@ -27,37 +27,37 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// Reports a Raft ID that is not in the peer list. Skips the broker configs that the `peers-mismatch` rule checks.
-fn check_unlisted_id(file: &Settings) -> Option<Diagnostic> {
-    if !file.is_complete() || file.is_checked_by_model {
+fn check_unlisted_id(config: &ServerConfig) -> Option<Diagnostic> {
+    if !config.is_complete() || config.is_checked_by_model {
         return None;
     }
-    let (id_key, peers) = peer_list(file)?;
-    let id = file
+    let (id_key, peers) = peer_list(config)?;
+    let id = config
         .get(id_key)
         .filter(|id| !has_placeholder(&id.value) && split_peers(peers).all(|(name, _)| name != id.value.trim()))?;
     let message = msg!("this member ends when it starts: `{}` is not in `{}`", id.value.trim(), peers.key.value);
     Some(id.value.error(CODE, message).help("write the id under which the list has this member"))
 }
 
-fn check_duplicate_address(file: &Settings) -> Option<Diagnostic> {
-    let (mut seen, (_, peers)) = (BTreeSet::new(), peer_list(file)?);
+fn check_duplicate_address(config: &ServerConfig) -> Option<Diagnostic> {
+    let (mut seen, (_, peers)) = (BTreeSet::new(), peer_list(config)?);
     let (_, address) = split_peers(peers).find(|(_, address)| !seen.insert(*address))?;
     let message = msg!("a member is never reached: two of this list have the address `{}`", address);
     Some(peers.value.error(CODE, message).help("give each member its own address"))
 }
 
-fn check_missing_id(file: &Settings) -> Option<Diagnostic> {
-    let group = file.enabled_entry("enableDLegerCommitLog")?;
+fn check_missing_id(config: &ServerConfig) -> Option<Diagnostic> {
+    let group = config.enabled_entry("enableDLegerCommitLog")?;
     let message = "the broker ends when it starts: `dLegerSelfId` is missing";
-    file.lacks_key("dLegerSelfId")
+    config.lacks_key("dLegerSelfId")
         .then(|| group.value.error(CODE, message).help("add the id of this member, such as `dLegerSelfId=n0`"))
 }
 
 fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    if !matches!(server.settings.completeness, Completeness::Scripted(_)) {
+    if !matches!(server.config.completeness, Completeness::Scripted(_)) {
         return None;
     }
-    let (_, peers) = peer_list(&server.settings)?;
+    let (_, peers) = peer_list(&server.config)?;
     let (listed, count) = (split_peers(peers).count(), server.workload.count());
     let message = msg!("only {} of {} members stand in this list: the others end when they start", listed, count);
     (listed < count as usize).then(|| peers.value.error(CODE, message).help("list every member, as `n0-HOST:PORT`"))
@@ -65,7 +65,7 @@ fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 
 /// Reports a Raft ID in a config file that several Pods share. Each peer needs its own ID.
 fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let (file, count) = (&server.settings, server.workload.count());
+    let (file, count) = (&server.config, server.workload.count());
     let id_key = peer_list(file).map_or("jRaftServerId", |(id_key, _)| id_key);
     let id = file.get(id_key).filter(|id| count > 1 && !has_placeholder(&id.value) && !id.value.contains('_'))?;
     let message = msg!("all {} members start as `{}`, and no majority ever forms", count, id.value.trim());
@@ -74,10 +74,10 @@ fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnosti
         .then(|| id.value.error(CODE, message).help(help))
 }
 
-/// Without a config file, a controller knows neither its ID nor its peers.
+/// Reports a controller without a config file, which therefore has no Raft ID and no peer list.
 fn check_controller_config(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let message = "the controller ends when it starts: it has no config file, and so no `controllerDLegerPeers`";
     let help = "write a file with `controllerDLegerGroup`, `controllerDLegerPeers` and `controllerDLegerSelfId`, and name it with `-c`";
-    (server.part.config == Config::None && server.part.mounted.is_empty() && server.program().is_some())
+    (server.component.config == Config::None && server.component.mounted.is_empty() && server.program().is_some())
         .then(|| Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }

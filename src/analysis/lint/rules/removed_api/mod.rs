@@ -9,7 +9,7 @@ use crate::k8s::documents::Object;
 pub(crate) const CODE: Code = Code { number: 120, name: "removed-api" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Global(check_versions)], suppresses: &[] };
+    Rule { code: CODE, model: None, manifests: &[Check::Global(check_api_versions)], suppresses: &[] };
 
 /// Each removed API version, the Kubernetes version that removed it, and its replacement.
 const REMOVED_API_VERSIONS: [(&str, &str, &str); 9] = [
@@ -24,7 +24,7 @@ const REMOVED_API_VERSIONS: [(&str, &str, &str); 9] = [
     ("autoscaling/v2beta2", "1.26", "autoscaling/v2"),
 ];
 
-fn check_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let namespaces: BTreeSet<Option<&str>> =
         context.inventory.workloads.iter().map(|workload| workload.identity.namespace.as_deref()).collect();
     for (version, identity) in &context.inventory.betas {

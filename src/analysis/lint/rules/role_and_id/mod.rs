@@ -1,6 +1,6 @@
 //! A `brokerId` that contradicts the `brokerRole`.
 
-use super::{Check, Rule, Settings, Suppression, broker_name_clash};
+use super::{Check, Rule, ServerConfig, Suppression, broker_name_clash};
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic};
 
@@ -13,15 +13,15 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::InFile(broker_name_clash::CODE)],
 };
 
-fn check_role_and_id(file: &Settings) -> Option<Diagnostic> {
-    if file.role != Role::Broker || !file.is_complete() || file.has_master_election() {
+fn check_role_and_id(config: &ServerConfig) -> Option<Diagnostic> {
+    if config.role != Role::Broker || !config.is_complete() || config.has_master_election() {
         return None;
     }
-    let (role, id) = (file.get("brokerRole"), file.get("brokerId"));
+    let (role, id) = (config.get("brokerRole"), config.get("brokerId"));
     let value = &id.or(role)?.value;
     match (
         id.map_or(Some(0), |id| id.value.trim().parse::<i64>().ok())?,
-        file.value("brokerRole").unwrap_or("ASYNC_MASTER"),
+        config.value("brokerRole").unwrap_or("ASYNC_MASTER"),
     ) {
         (..=0, "SLAVE") => Some(
             value

@@ -36,8 +36,8 @@ fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> 
     Some(Diagnostic::error(CODE, message).at(service.selector_at).help("select by a label that only one of them has"))
 }
 
-/// Detects a Service that is named after a workload or its `serviceName` but selects no server, while no other Service
-/// selects that workload. `name-server-address` covers name servers.
+/// Reports a Service whose selector matches no server, although its name matches a workload or its `serviceName`.
+/// Skipped if another Service selects that workload. The `name-server-address` rule covers name servers.
 fn check_selector_without_pods(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     for server in context.servers.iter().filter(|server| server.role != Role::NameServer) {
         let workload = server.workload;

@@ -20,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
 fn check_colocated_roles(context: &LintContext<'_>, broker: &Server<'_>) -> Option<Diagnostic> {
     let name_server_count = || {
         context
-            .in_namespace(broker.namespace(), Role::NameServer)
+            .servers_in_namespace(broker.namespace(), Role::NameServer)
             .iter()
             .map(|server| u64::from(server.workload.count()))
             .sum::<u64>()
@@ -48,11 +48,11 @@ fn check_colocated_roles(context: &LintContext<'_>, broker: &Server<'_>) -> Opti
 }
 
 fn check_colocated_replicas(context: &LintContext<'_>, broker: &Server<'_>) -> Option<Diagnostic> {
-    let name = broker.settings.value("brokerName")?;
+    let name = broker.config.value("brokerName")?;
     let is_replica = |other: &Server<'_>| {
-        !other.runs_in(broker.container_spec) && other.is_broker() && other.settings.value("brokerName") == Some(name)
+        !other.runs_in(broker.container_spec) && other.is_broker() && other.config.value("brokerName") == Some(name)
     };
-    (broker.settings.value("brokerRole") != Some("SLAVE") && context.servers_in_pod(broker).any(is_replica)).then(
+    (broker.config.value("brokerRole") != Some("SLAVE") && context.servers_in_pod(broker).any(is_replica)).then(
         || {
             Diagnostic::warning(CODE, "this broker and its copies are in one Pod, and end together")
                 .at(broker.container_spec.get("name").unwrap_or(&broker.container_spec).location)

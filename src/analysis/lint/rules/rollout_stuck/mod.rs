@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 fn check_rollout(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let workload = server.workload;
     let is_pinned = workload.node.is_some()
-        || server.settings.value("brokerIP1").is_some_and(|address| address.parse::<std::net::IpAddr>().is_ok());
+        || server.config.value("brokerIP1").is_some_and(|address| address.parse::<std::net::IpAddr>().is_ok());
     let message = if is_pinned && (workload.is_on_host_network || server.host_port().is_some()) {
         "a rollout never ends: the next Pod waits for the ports that the old one has on this node"
     } else if workload.node.is_some() && workload.has_anti_affinity(workload) {

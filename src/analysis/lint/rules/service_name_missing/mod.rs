@@ -15,12 +15,12 @@ pub(super) const RULE: Rule =
 fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let name = server.workload.service_name.as_ref().filter(|name| context.service(None, name).is_none())?;
     let servers = [Role::NameServer, Role::Broker, Role::Controller]
-        .map(|role| context.in_namespace(server.namespace(), role))
+        .map(|role| context.servers_in_namespace(server.namespace(), role))
         .concat();
     servers.iter().find(|other| context.inventory.services_of(other.workload).next().is_some())?;
     let pod = format!("{}.{}", server.workload.pod_name(0), name.value);
     let is_used = servers.iter().any(|other| {
-        other.settings.entries.iter().any(|entry| entry.value.contains(&pod))
+        other.config.entries.iter().any(|entry| entry.value.contains(&pod))
             || other.scripts.mention(&[&format!(".{}", name.value)])
     });
     let is_name_server_address =

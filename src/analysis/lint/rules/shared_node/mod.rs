@@ -56,7 +56,7 @@ fn anti_affinity_help(has_enough_nodes: bool) -> &'static str {
 }
 
 fn check_operator_brokers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
-    workload.operated.as_ref().filter(|operated| operated.role == Role::Broker && operated.replicas > 0)?;
+    workload.operated.as_ref().filter(|managed| managed.role == Role::Broker && managed.replicas > 0)?;
     let spec = object.get("spec")?;
     let is_spread =
         workload.is_on_host_network || spec.get("affinity").is_some_and(|rules| rules.get("podAntiAffinity").is_some());

@@ -50,10 +50,10 @@ fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Op
     };
     let execs_java = |line: &str| line.contains("exec ") && line.to_ascii_lowercase().contains("java");
     let forwards_signals = server.scripts.lines().any(execs_java) || server.scripts.mention(&["trap ", "dumb-init"]);
-    let is_unknown = server.has_custom_scripts() && !server.scripts.mention(&["java", "JAVA", "mqbroker"]);
+    let has_unknown_script = server.has_custom_scripts() && !server.scripts.mention(&["java", "JAVA", "mqbroker"]);
     if !is_started_by_script
         || forwards_signals
-        || is_unknown
+        || has_unknown_script
         || has_shutdown_hook(&server.container_spec)
         || check_shell_outlives_server(context, server).is_some()
     {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Check, LintContext, Rule, Server, Settings};
+use super::{Check, LintContext, Rule, Server, ServerConfig};
 use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::brokers::{broker_configs_in_namespace, is_slave};
 use crate::cluster::Role;
@@ -13,7 +13,7 @@ pub(crate) const CODE: Code = Code { number: 315, name: "slave-without-master" }
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Server(BROKER_ROLES, check_server), Check::Global(check_unused_config_files)],
+    manifests: &[Check::Server(BROKER_ROLES, check_server), Check::Global(check_unreferenced_configs)],
     suppresses: &[],
 };
 
@@ -21,12 +21,12 @@ pub(super) const RULE: Rule = Rule {
 const MAX_SLAVE_FILES: usize = 64;
 
 fn check_server<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    check_slave_has_master(&server.settings, &broker_configs_in_namespace(context, server, "SLAVE")?)
+    check_slave_has_master(&server.config, &broker_configs_in_namespace(context, server, "SLAVE")?)
 }
 
-fn check_unused_config_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     for files in context.unmounted.iter().map(|map| &map.files).chain([&context.standalone_files]) {
-        let configs: Vec<&Settings> =
+        let configs: Vec<&ServerConfig> =
             files.iter().filter(|file| file.role == Role::Broker && !file.has_master_election()).collect();
         // Check only if the input has no RocketMQ workloads. Otherwise the master may read a config file elsewhere.
         let slaves = configs
@@ -36,7 +36,7 @@ fn check_unused_config_files(context: &LintContext<'_>, findings: &mut Vec<Diagn
     }
 }
 
-fn check_slave_has_master(slave: &Settings, configs: &[&Settings]) -> Option<Diagnostic> {
+fn check_slave_has_master(slave: &ServerConfig, configs: &[&ServerConfig]) -> Option<Diagnostic> {
     let Some(name) = slave.get("brokerName") else {
         let message = "this slave copies from nobody: without `brokerName` it is called like its own Pod";
         let role = slave.get("brokerRole")?;

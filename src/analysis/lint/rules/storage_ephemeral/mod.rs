@@ -86,14 +86,14 @@ fn check_controllers(model: &Model, diagnostics: &mut Diagnostics) {
 /// Reports a volume that is not mounted at the store path, if a start script edits the broker config. `check_model`
 /// covers config files that are read unmodified.
 fn check_scripted_store_path(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let is_scripted = matches!(server.settings.completeness, Completeness::Scripted(Some(_)))
-        && context.inventory.store_of(server.part).is_err();
+    let is_scripted = matches!(server.config.completeness, Completeness::Scripted(Some(_)))
+        && context.inventory.store_of(server.component).is_err();
     let is_moved = server.scripts.mention(&["storePath", "user.home", "su ", "gosu", "ln -s"]);
-    let is_known = |key| server.settings.lacks_key(key) || server.settings.value(key).is_some();
+    let is_known = |key| server.config.lacks_key(key) || server.config.value(key).is_some();
     if !is_scripted || is_moved {
         return None;
     }
-    let (mount, directory) = context.inventory.misplaced_volume(server.part)?;
+    let (mount, directory) = context.inventory.misplaced_volume(server.component)?;
     let message = msg!("the store is deleted with its Pod: {}", msg!("its messages are lost"));
     let help = msg!("mount `{}` at `{}`: there the broker writes", mount.volume, directory);
     (is_known("storePathRootDir") && is_known("storePathCommitLog"))

@@ -22,23 +22,23 @@ const BLOCK_STORAGE_CLASSES: &str =
 
 /// The PVCs and storage classes in the input.
 #[derive(Default)]
-struct Storage<'a> {
-    claims: BTreeMap<(Option<String>, String), &'a Node>,
+struct StorageIndex<'a> {
+    pvcs: BTreeMap<(Option<String>, String), &'a Node>,
     /// Whether each storage class provisions block devices. The default class is also stored under the empty name.
-    classes: BTreeMap<String, bool>,
+    is_block_by_class: BTreeMap<String, bool>,
 }
 
 /// Why a new volume belongs to root.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum RootOwnershipCause {
     HostPath,
-    DiskClass,
+    BlockStorageClass,
     /// The storage class is not in the input, but it is the default class or its name suggests a block device.
-    LikelyDisk,
+    LikelyBlockStorage,
 }
 
 fn check_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let mut storage = Storage::default();
+    let mut storage = StorageIndex::default();
     for Object { identity, node, .. } in context.objects() {
         storage.add(context, identity, node);
     }
@@ -46,14 +46,14 @@ fn check_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     findings.extend(servers.filter_map(|server| check_store(context, &storage, server)));
 }
 
-fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let users = [server.container_spec.security_context("runAsUser"), server.pod.security_context("runAsUser")];
     let user = users.into_iter().flatten().find_map(Node::scalar_to_string);
     let user = user.map_or(Some(3000), |user| user.parse::<u32>().ok()).filter(|user| *user != 0)?;
     if !server.image().is_some_and(Image::is_official) {
         return None;
     }
-    let volume = context.inventory.store_of(server.part).ok()?.1?;
+    let volume = context.inventory.store_of(server.component).ok()?.1?;
 
     // An init container that mounts the volume can change its owner.
     if server.pod.init_containers().flat_map(Container::volume_mounts).any(|mount| is_named(mount, &volume.name)) {
@@ -70,7 +70,7 @@ fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server
     };
     let is_template = volume.source == VolumeSource::Claim(None);
     let is_certain = !server.has_init_containers()
-        && (cause == RootOwnershipCause::HostPath || (cause == RootOwnershipCause::DiskClass && is_template));
+        && (cause == RootOwnershipCause::HostPath || (cause == RootOwnershipCause::BlockStorageClass && is_template));
     let (severity, message) = if is_certain {
         (Severity::Error, msg!("the {} exits at startup: its volume belongs to root", server.role.as_str()))
     } else {
@@ -91,17 +91,17 @@ fn is_named(node: &Node, name: &str) -> bool {
     node.get("name").and_then(Node::as_str) == Some(name)
 }
 
-impl<'a> Storage<'a> {
+impl<'a> StorageIndex<'a> {
     fn add(&mut self, context: &LintContext<'_>, identity: Identity, node: &'a Node) {
         if identity.is_kind("", "PersistentVolumeClaim") {
-            self.claims.insert((identity.namespace, identity.name), node);
+            self.pvcs.insert((identity.namespace, identity.name), node);
         } else if identity.is_kind("storage.k8s.io", "StorageClass") {
-            let is_disk = context.inventory.disks.contains(&identity.name);
+            let is_block = context.inventory.disks.contains(&identity.name);
             let path = FieldPath::from(["metadata", "annotations", "storageclass.kubernetes.io/is-default-class"]);
             if node.at(&path).and_then(Node::scalar_to_string).is_some_and(|flag| flag == "true") {
-                self.classes.insert(String::new(), is_disk);
+                self.is_block_by_class.insert(String::new(), is_block);
             }
-            self.classes.insert(identity.name, is_disk);
+            self.is_block_by_class.insert(identity.name, is_block);
         }
     }
 
@@ -118,16 +118,16 @@ impl<'a> Storage<'a> {
                 })?
             }
             VolumeSource::Claim(Some(name)) => {
-                self.claims.get(&(server.namespace().map(str::to_owned), name.clone()))?
+                self.pvcs.get(&(server.namespace().map(str::to_owned), name.clone()))?
             }
             _ => return None,
         };
         let spec = claim.get("spec")?;
         let annotation = FieldPath::from(["metadata", "annotations", "volume.beta.kubernetes.io/storage-class"]);
         let class = [claim.at(&annotation), spec.get("storageClassName")].into_iter().flatten().find_map(Node::as_str);
-        let declared = self.classes.get(class.unwrap_or_default()).copied();
+        let declared = self.is_block_by_class.get(class.unwrap_or_default()).copied();
         if class.is_some_and(|class| !class.is_empty() && (declared == Some(true) || is_block_storage_class(class))) {
-            return Some(RootOwnershipCause::DiskClass);
+            return Some(RootOwnershipCause::BlockStorageClass);
         }
         // A shared file system or an existing PersistentVolume has whatever owner its administrator chose.
         let is_shared = spec.items("accessModes").iter().any(|mode| mode.as_str() == Some("ReadWriteMany"));
@@ -136,7 +136,7 @@ impl<'a> Storage<'a> {
         }
         let suggests_disk =
             |class: &str| class == "default" || BLOCK_PROVISIONERS.iter().any(|keyword| class.contains(keyword));
-        class.is_none_or(suggests_disk).then_some(RootOwnershipCause::LikelyDisk)
+        class.is_none_or(suggests_disk).then_some(RootOwnershipCause::LikelyBlockStorage)
     }
 }
 

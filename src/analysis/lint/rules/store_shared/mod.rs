@@ -14,17 +14,17 @@ pub(crate) const CODE: Code = Code { number: 605, name: "store-shared" };
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: None,
-    manifests: &[Check::Server(BROKER_ROLES, check_workload_pods), Check::Global(check_across_workloads)],
+    manifests: &[Check::Server(BROKER_ROLES, check_within_workload), Check::Global(check_across_workloads)],
     suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],
 };
 
 /// Reports Pods of one workload that write to the same store: several replicas, or the old and the new Pod during a
 /// Deployment's rolling update.
-fn check_workload_pods(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+fn check_within_workload(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (workload, (volume, _)) = (server.workload, shared_store(context, server)?);
     let is_host_path = matches!(volume.source, VolumeSource::HostPath(_));
     let is_shared = server.is_kind(WorkloadKind::Deployment)
-        || (workload.is_stateful() && !is_host_path && server.settings.is_complete());
+        || (workload.is_stateful() && !is_host_path && server.config.is_complete());
     if !is_shared || (is_host_path && workload.has_anti_affinity(workload)) {
         return None;
     }
@@ -53,14 +53,14 @@ fn check_workload_pods(context: &LintContext<'_>, server: &Server<'_>) -> Option
 
 fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut owners = BTreeMap::new();
-    for server in context.servers_with_role(Role::Broker).filter(|server| server.settings.is_complete()) {
+    for server in context.servers_with_role(Role::Broker).filter(|server| server.config.is_complete()) {
         let Some((volume, mount)) = shared_store(context, server) else { continue };
         let volume_key = match (&volume.source, &server.workload.node) {
             (VolumeSource::Claim(Some(name)), _) => format!("{:?} {name}", server.namespace()),
             (VolumeSource::HostPath(path), Some(node)) => format!("{node} {path}"),
             _ => continue,
         };
-        let root = server.settings.value("storePathRootDir").and_then(|root| root.strip_prefix(&mount.path));
+        let root = server.config.value("storePathRootDir").and_then(|root| root.strip_prefix(&mount.path));
         let store = format!("{volume_key} {:?} {}", mount.sub_path, root.unwrap_or_default().trim_matches('/'));
         if let Some(first) = owners.insert(store, &server.workload.identity) {
             let message = msg!("this broker ends with `Lock failed`: that of {} writes into the same store", first);
@@ -72,7 +72,7 @@ fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnost
 
 /// Returns the store volume and its mount, if the volume is persistent and the same for all Pods of the workload.
 fn shared_store<'a>(context: &'a LintContext<'_>, server: &Server<'a>) -> Option<(&'a Volume, &'a Mount)> {
-    let volume = context.inventory.store_of(server.part).ok()?.1?;
+    let volume = context.inventory.store_of(server.component).ok()?.1?;
     let mut mounts = server.container.mounts.iter().filter(|mount| mount.volume == volume.name);
     let is_per_pod = mounts
         .clone()

@@ -22,8 +22,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// The number of commit log files that a PVC must fit. RocketMQ deletes whole files, and never the current one. The PVC
-/// also needs room for one file that consumers still read, and for the consume queues and the index.
+/// The minimum PVC size, in commit log files: one for the current file, which RocketMQ never deletes, one that
+/// consumers still read, and one for the consume queues and the index.
 const MIN_COMMIT_LOG_FILES: u64 = 3;
 
 /// The default of `mappedFileSizeCommitLog`.
@@ -39,7 +39,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the finding for a PVC that is too small for the commit log files of this config.
-fn check_size(road: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> Option<Diagnostic> {
+fn check_size(source: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> Option<Diagnostic> {
     let minimum = commit_log_file_size(config).saturating_mul(MIN_COMMIT_LOG_FILES);
     if **size >= minimum {
         return None;
@@ -51,7 +51,7 @@ fn check_size(road: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> Op
                 "RocketMQ never deletes its current commit log file, which grows to {}, so a full volume stays full",
                 format_size(commit_log_file_size(config))
             ))
-            .help(road.select_message(
+            .help(source.select_message(
                 msg!("set `broker.persistence.size: {}` or more", minimum),
                 msg!("ask for {} or more; enlarge claims that exist first", minimum),
             )),
@@ -76,7 +76,7 @@ fn check_operator_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnosti
         workload
             .operated
             .as_ref()
-            .filter(|operated| operated.role == Role::Broker && operated.store.value == PersistenceType::Claim)?;
+            .filter(|managed| managed.role == Role::Broker && managed.store.value == PersistenceType::Claim)?;
         let volumes = context.object(&workload.place)?.get("spec")?.items("volumes");
         let mut names = volumes.iter().filter_map(|volume| volume.get("configMap")?.get("name")?.as_str());
         let file = names.find_map(|name| files.get(&(&workload.identity.namespace, name)))?;

@@ -3,7 +3,7 @@
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::brokers::{broker_configs_in_namespace, is_slave};
-use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, V5, may_be_at_least};
+use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, V5, version_may_be_at_least};
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rocketmq::Version;
@@ -22,8 +22,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
-    line: "brokerRole=SYNC_MASTER",
-    applies: |file| {
+    pattern: "brokerRole=SYNC_MASTER",
+    is_harmful: |file| {
         file.version.is_some_and(|version| version >= V5)
             && !file.has_master_election()
             && (file.lacks_key("inSyncReplicas") || file.number("inSyncReplicas") == Some(1))
@@ -35,12 +35,12 @@ const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
 };
 
 fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let (config, configs) = (&server.settings, broker_configs_in_namespace(context, server, "SYNC_MASTER")?);
+    let (config, configs) = (&server.config, broker_configs_in_namespace(context, server, "SYNC_MASTER")?);
     let has_slave = configs.iter().any(|file| {
         file.value("brokerName") == config.value("brokerName") && (is_slave(file) || file.number("brokerId") > Some(0))
     });
     // If the input has no name servers, it is partial, so the slaves may be in another file too.
-    if has_slave || context.in_namespace(server.namespace(), Role::NameServer).is_empty() {
+    if has_slave || context.servers_in_namespace(server.namespace(), Role::NameServer).is_empty() {
         return None;
     }
     let message = match config.version.map(Version::is_v5) {
@@ -58,7 +58,7 @@ fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Op
 /// Reports a controller-mode broker that acknowledges messages before any replica has them. Skips manifests that `rmq`
 /// rendered, because `broker.acknowledge` makes that an explicit choice.
 fn check_controller_acknowledgement(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let file = &server.settings;
+    let file = &server.config;
     if file.is_on("enableDLegerCommitLog") {
         return None;
     }
@@ -66,7 +66,7 @@ fn check_controller_acknowledgement(_: &LintContext<'_>, server: &Server<'_>) ->
     let is_default =
         |key, default| file.value_or(key, default).is_some_and(|value| value.eq_ignore_ascii_case(default));
     let message = "a failover loses acknowledged messages: they count as stored when only the master has them";
-    (may_be_at_least(file, V5)
+    (version_may_be_at_least(file, V5)
         && is_default("allAckInSyncStateSet", "false")
         && is_default("inSyncReplicas", "1")
         && !server.is_rendered_by_rmq())

@@ -62,11 +62,11 @@ fn pinning_reason(cluster: &Cluster) -> Option<(&'static str, Option<Location>)>
     Some((reason, external.exposure.location))
 }
 
-fn report_pending_pods(cluster: &Cluster, nodes: usize, diagnostics: &mut Diagnostics) {
+fn report_pending_pods(cluster: &Cluster, node_count: usize, diagnostics: &mut Diagnostics) {
     let pods: Vec<&str> = cluster
         .groups
         .iter()
-        .flat_map(|group| group.members.iter().skip(nodes))
+        .flat_map(|group| group.members.iter().skip(node_count))
         .map(|member| member.pod.as_str())
         .collect();
     let names = match pods.as_slice() {
@@ -78,7 +78,7 @@ fn report_pending_pods(cluster: &Cluster, nodes: usize, diagnostics: &mut Diagno
             .nodes
             .warning(
                 CODE,
-                msg!("expected {} nodes, found {}: {} cannot start", *cluster.brokers.replicas, nodes, names),
+                msg!("expected {} nodes, found {}: {} cannot start", *cluster.brokers.replicas, node_count, names),
             )
             .note("no two members of a group share a node, so those Pods stay Pending")
             .help("add nodes, lower `broker.replicas`, or set `broker.antiAffinity: preferred`"),

@@ -10,8 +10,8 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Setting(&AUTO_CREATE_TOPICS)], suppresses: &[] };
 
 const AUTO_CREATE_TOPICS: HarmfulSetting = HarmfulSetting {
-    line: "autoCreateTopicEnable=true",
-    applies: |_| true,
+    pattern: "autoCreateTopicEnable=true",
+    is_harmful: |_| true,
     severity: Severity::Info,
     code: CODE,
     message: "whoever misspells a topic makes a new one, on one broker only",

@@ -10,8 +10,8 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Setting(&UNCLEAN_ELECTION)], suppresses: &[] };
 
 const UNCLEAN_ELECTION: HarmfulSetting = HarmfulSetting {
-    line: "enableElectUncleanMaster=true",
-    applies: |_| true,
+    pattern: "enableElectUncleanMaster=true",
+    is_harmful: |_| true,
     severity: Severity::Warning,
     code: CODE,
     message: "acknowledged messages are lost: a broker that lacks them may become the master",

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Check, LintContext, ModelCheck, Rule, Settings, broker_value_type};
+use super::{Check, LintContext, ModelCheck, Rule, ServerConfig, broker_value_type};
 use crate::analysis::lint::shared::config_keys::{
     ignored_key_severity, intended_key, is_same_key, key_prefix, newest_key_definition, redacted_key,
 };
@@ -58,7 +58,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn base_unknown_key_finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
+fn base_finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
     let (key, table) = (redacted_key(&entry.key, &entry.value), keys.table.version());
     let message = msg!("`{}` is no broker key of RocketMQ {}", key, table);
     if keys.exact {
@@ -68,7 +68,7 @@ fn base_unknown_key_finding(severity: Severity, keys: KnownKeys, version: Versio
 }
 
 fn finding_for_values(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
-    let finding = base_unknown_key_finding(Severity::Error, keys, version, entry)
+    let finding = base_finding(Severity::Error, keys, version, entry)
         .note("RocketMQ ignores keys that it does not know, without a word in its log");
     finding.help(match (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key)) {
         (Some(absence), None) => {
@@ -82,7 +82,7 @@ fn finding_for_values(keys: KnownKeys, version: Version, entry: &ConfigEntry) ->
 fn finding_for_manifests(keys: KnownKeys, version: Version, entry: &ConfigEntry, config: &[ConfigEntry]) -> Diagnostic {
     let (absence, intended) = (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key));
     let severity = ignored_key_severity(ConfigFile::Broker, intended.or(Some(&entry.key)), entry, config);
-    base_unknown_key_finding(severity, keys, version, entry).help(match (absence, intended) {
+    base_finding(severity, keys, version, entry).help(match (absence, intended) {
         (_, Some(name)) => Message::suggestion(name),
         (Some(Absence::Until(first)), None) => msg!("remove the key, or upgrade to RocketMQ {} or later", first),
         (_, None) => "remove the key".into(),
@@ -100,8 +100,8 @@ fn replacement_key(keys: KnownKeys, key: &str) -> Option<&'static str> {
     intended_key(keys.table, ConfigFile::Broker, key)
 }
 
-/// Up to 4.4, `mapped` was spelt `maped`. Correcting such a key would activate it, and a broker whose existing files
-/// have another size does not start.
+/// Returns true for a `mapedFileSize…` key, the spelling up to RocketMQ 4.4. Do not suggest the new spelling: the key
+/// would take effect, and a broker whose existing files have another size would not start.
 fn has_legacy_maped_spelling(key: &str) -> bool {
     key.starts_with("mapedFileSize")
 }
@@ -116,54 +116,54 @@ pub(crate) fn describe_absence(absence: Absence) -> Message {
 
 /// Reports an unknown or renamed key in a config file that `check_model` does not cover. For a known key, the
 /// `broker-value-type` rule checks the value.
-fn check_line(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let (file, name) = (settings.file_kind(), entry.key.as_str());
-    if settings.is_checked_by_model {
+fn check_line(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let (file, name) = (config.file_kind(), entry.key.as_str());
+    if config.is_checked_by_model {
         return None;
     }
     if name.starts_with("mapedFileSize")
         || (name.starts_with("mappedFileSizeCo")
-            && settings.version.is_some_and(|version| version < MAPPED_KEY_RENAME_VERSION))
+            && config.version.is_some_and(|version| version < MAPPED_KEY_RENAME_VERSION))
     {
-        return check_mapped_spelling(settings.version, entry);
+        return check_maped_file_size_rename(config.version, entry);
     }
     // A name server with an embedded controller has one file for both.
-    let is_embedded = settings.get("enableControllerInNamesrv").is_some();
+    let is_embedded = config.get("enableControllerInNamesrv").is_some();
     let embedded = || {
         [ConfigFile::NameServer, ConfigFile::Controller].into_iter().find_map(|file| newest_key_definition(file, name))
     };
     let Some(key) = newest_key_definition(file, name).or_else(|| is_embedded.then(embedded)?) else {
-        return if proxy_accepts_key_spelling(settings, name) {
+        return if proxy_accepts_key_spelling(config, name) {
             None
         } else {
-            Some(unknown_key_finding(settings, entry))
+            Some(unknown_key_finding(config, entry))
         };
     };
-    check_renamed(settings, entry)
-        .or_else(|| check_key_version_support(settings, entry))
-        .or_else(|| broker_value_type::check_config_value(&key, &entry.value, settings.version))
+    check_renamed(config, entry)
+        .or_else(|| check_key_version_support(config, entry))
+        .or_else(|| broker_value_type::check_config_value(&key, &entry.value, config.version))
 }
 
-/// Checks the keys in mounted config files that no server reads, so users see these findings before they fix `-c`.
+/// Checks the keys of config files that are mounted but unused, so that users see these findings before they fix `-c`.
 fn check_unread_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut seen = BTreeSet::new();
-    for server in context.servers.iter().filter(|server| !server.part.can_read_mounted) {
+    for server in context.servers.iter().filter(|server| !server.component.can_read_mounted) {
         let unread = server
-            .part
+            .component
             .mounted
             .iter()
             .filter(|id| context.inventory.readers(**id).next().is_none() && seen.insert(**id));
         for text in unread.filter_map(|id| context.inventory.file(*id)) {
-            let file = Settings {
-                version: server.settings.version,
-                ..Settings::from_file(context.sources, server.role, text)
+            let file = ServerConfig {
+                version: server.config.version,
+                ..ServerConfig::from_file(context.sources, server.role, text)
             };
             findings.extend(file.entries.iter().filter_map(|entry| check_line(&file, entry)));
         }
     }
 }
 
-fn check_mapped_spelling(version: Option<Version>, entry: &ConfigEntry) -> Option<Diagnostic> {
+fn check_maped_file_size_rename(version: Option<Version>, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (key, is_old) = (redacted_key(&entry.key, &entry.value), has_legacy_maped_spelling(&entry.key));
     let message = match version {
         Some(version) if version < MAPPED_KEY_RENAME_VERSION && is_old => return None,
@@ -175,20 +175,20 @@ fn check_mapped_spelling(version: Option<Version>, entry: &ConfigEntry) -> Optio
     Some(entry.key.warning(CODE, message).help(REMOVE_KEY_HELP))
 }
 
-/// Up to 5.3.3, a proxy ignores case, `_` and `-` in its keys.
-fn proxy_accepts_key_spelling(settings: &Settings, name: &str) -> bool {
+/// Returns true if a proxy accepts `key` as a variant spelling. Up to 5.3.3, proxies ignore case, `_` and `-` in keys.
+fn proxy_accepts_key_spelling(config: &ServerConfig, key: &str) -> bool {
     let is_early =
-        settings.role == Role::Proxy && settings.version.is_none_or(|version| version < Version::new(5, 4, 0));
-    let table = settings.version.and_then(|version| keys::for_version(version).table()).or_else(|| Table::all().last());
+        config.role == Role::Proxy && config.version.is_none_or(|version| version < Version::new(5, 4, 0));
+    let table = config.version.and_then(|version| keys::for_version(version).table()).or_else(|| Table::all().last());
     is_early
-        && !name.contains('.')
-        && table.is_some_and(|table| table.keys(ConfigFile::Proxy).any(|known| is_same_key(known.name, name)))
+        && !key.contains('.')
+        && table.is_some_and(|table| table.keys(ConfigFile::Proxy).any(|known| is_same_key(known.name, key)))
 }
 
-/// Reports a key that this version reads under another name. An unknown version counts as a current one.
-fn check_renamed(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let (key, rename) = (entry.key.as_str(), keys::find_rename(settings.file_kind(), &entry.key)?);
-    let (message, name) = match settings.version.is_none_or(|version| version >= rename.since) {
+/// Reports a key that has another name in this RocketMQ version. An unknown version is treated as the latest.
+fn check_renamed(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let (key, rename) = (entry.key.as_str(), keys::find_rename(config.file_kind(), &entry.key)?);
+    let (message, name) = match config.version.is_none_or(|version| version >= rename.since) {
         true if key == rename.old => {
             (msg!("`{}` is ignored: RocketMQ {} renamed it to `{}`", key, rename.since, rename.new), rename.new)
         }
@@ -197,23 +197,23 @@ fn check_renamed(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic>
         }
         _ => return None,
     };
-    let help = if settings.get(name).is_some() { REMOVE_KEY_HELP.into() } else { msg!("write `{}`", name) };
+    let help = if config.get(name).is_some() { REMOVE_KEY_HELP.into() } else { msg!("write `{}`", name) };
     Some(entry.key.warning(CODE, message).help(help))
 }
 
 /// Reports a key that only other versions have.
-fn check_key_version_support(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let (file, key, version) = (settings.file_kind(), entry.key.as_str(), settings.version?);
+fn check_key_version_support(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let (file, key, version) = (config.file_kind(), entry.key.as_str(), config.version?);
     let table = keys::for_version(version)
         .table()
         .or_else(|| Table::all().find(|oldest| oldest.version().major == version.major))?;
     // `versions-apart` reports a server that does not exist in this version.
-    if table.key(file, key).is_some() || proxy_accepts_key_spelling(settings, key) || table.keys(file).next().is_none()
+    if table.key(file, key).is_some() || proxy_accepts_key_spelling(config, key) || table.keys(file).next().is_none()
     {
         return None;
     }
     if let Some(exact) = table.keys(file).find(|known| known.name.eq_ignore_ascii_case(key)) {
-        return Some(wrong_case_finding(settings, entry, exact.name));
+        return Some(wrong_case_finding(config, entry, exact.name));
     }
     let (message, help) = match table.absence(file, key)? {
         // Key lists exist only for some versions, so the key may predate the first list that contains it.
@@ -224,32 +224,32 @@ fn check_key_version_support(settings: &Settings, entry: &ConfigEntry) -> Option
         ),
         Absence::Since(last) => {
             let acl = "use ACL 2.0: set `authenticationEnabled`, `authorizationEnabled` and their providers";
-            let help = if key == "enableACL" && settings.is_on(key) { acl } else { REMOVE_KEY_HELP };
+            let help = if key == "enableACL" && config.is_on(key) { acl } else { REMOVE_KEY_HELP };
             (msg!("`{}` is ignored: it was removed in RocketMQ {}", key, last), help.into())
         }
     };
     Some(entry.key.warning(CODE, message).help(help))
 }
 
-fn wrong_case_finding(settings: &Settings, entry: &ConfigEntry, name: &str) -> Diagnostic {
-    let severity = ignored_key_severity(settings.file_kind(), Some(name), entry, settings);
+fn wrong_case_finding(config: &ServerConfig, entry: &ConfigEntry, correct_key: &str) -> Diagnostic {
+    let severity = ignored_key_severity(config.file_kind(), Some(correct_key), entry, config);
     let message = msg!("`{}` is ignored: keys are case-sensitive", entry.key.value);
-    entry.key.finding(severity, CODE, message).help(msg!("write `{}`", name))
+    entry.key.finding(severity, CODE, message).help(msg!("write `{}`", correct_key))
 }
 
 /// Reports a key that no version reads from this file.
-fn unknown_key_finding(settings: &Settings, entry: &ConfigEntry) -> Diagnostic {
-    let (file, key) = (settings.file_kind(), entry.key.as_str());
+fn unknown_key_finding(config: &ServerConfig, entry: &ConfigEntry) -> Diagnostic {
+    let (file, key) = (config.file_kind(), entry.key.as_str());
     let intended = Table::all().last().and_then(|table| intended_key(table, file, key));
     if let Some(name) = intended.filter(|name| name.eq_ignore_ascii_case(key)) {
-        return wrong_case_finding(settings, entry, name);
+        return wrong_case_finding(config, entry, name);
     }
     if let Some((other, server_name)) =
         CONFIG_FILES.iter().find(|(other, _)| newest_key_definition(*other, key).is_some())
     {
         // Name servers and controllers often get a copy of the broker's config file.
-        let is_copy = *other == ConfigFile::Broker && matches!(settings.role, Role::NameServer | Role::Controller);
-        let severity = ignored_key_severity(*other, (!is_copy).then_some(key), entry, settings);
+        let is_copy = *other == ConfigFile::Broker && matches!(config.role, Role::NameServer | Role::Controller);
+        let severity = ignored_key_severity(*other, (!is_copy).then_some(key), entry, config);
         let message = msg!("`{}` is ignored here: only the {} reads it", key, Message::from(*server_name));
         return entry.key.finding(severity, CODE, message).help("move it to the config file of that server");
     }
@@ -259,6 +259,6 @@ fn unknown_key_finding(settings: &Settings, entry: &ConfigEntry) -> Diagnostic {
     } else {
         msg!("`{}` is ignored: it contains a character that no key has", redacted)
     };
-    let finding = entry.key.finding(ignored_key_severity(file, intended, entry, settings), CODE, message);
+    let finding = entry.key.finding(ignored_key_severity(file, intended, entry, config), CODE, message);
     finding.help(intended.map_or_else(|| REMOVE_KEY_HELP.into(), Message::suggestion))
 }

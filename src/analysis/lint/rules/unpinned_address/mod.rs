@@ -49,6 +49,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
+/// Returns true if all nodes have the same address, which suggests a virtual IP that moves between them.
 fn has_floating_address(cluster: &Cluster) -> bool {
     let mut addresses = cluster.nodes.iter().map(|node| &node.address.value);
     let first = addresses.next();

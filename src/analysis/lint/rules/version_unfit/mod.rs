@@ -32,7 +32,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// In controller mode, old versions limit a replica's address to 50 bytes. The DNS name of a Pod is always longer.
+/// Reports controller mode on a version that limits a replica's address to 50 bytes. A Pod's DNS name is always longer.
 fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
     let advertises_dns_name = brokers.advertised.as_ref().is_ok_and(|advertised| **advertised == Advertised::Service);
     let applies = mode == Mode::Controller && model.road == ModelSource::Values && advertises_dns_name;
@@ -49,29 +49,29 @@ fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &
 }
 
 fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
-    let (is_values, number) = (model.road == ModelSource::Values, version.value);
+    let (is_values, version_number) = (model.road == ModelSource::Values, version.value);
     let subject = if is_values { format!("`mode: {}`", mode.as_str()) } else { "a group with copies".to_owned() };
-    if !number.is_v5() {
+    if !version_number.is_v5() {
         // Third-party manifests may use the master-slave replication of 4.9, which is valid.
         return is_values.then(|| {
             version
-                .error(CODE, msg!("{} needs RocketMQ 5, and this is {}", subject, number))
+                .error(CODE, msg!("{} needs RocketMQ 5, and this is {}", subject, version_number))
                 .note("in 4.9 it is `mode: dledger` that elects another leader")
                 .help("set `mode: dledger`, or `version: 5.5.0` for a new cluster")
         });
     }
-    if mode == Mode::Controller && !number.starts_under_controllers() {
+    if mode == Mode::Controller && !version_number.starts_under_controllers() {
         return Some(
             version
-                .error(CODE, msg!("brokers of RocketMQ {} do not start under controllers", number))
+                .error(CODE, msg!("brokers of RocketMQ {} do not start under controllers", version_number))
                 .note("they end with a NullPointerException (apache/rocketmq issue 6926)")
                 .help(model.road.select_message("set `version: 5.5.0`", "take RocketMQ 5.5.0 or later")),
         );
     }
-    if number.replicas_lose_topics() {
+    if version_number.replicas_lose_topics() {
         return Some(
             version
-                .finding(data_loss_severity(model), CODE, msg!("{} loses topics on RocketMQ {}", subject, number))
+                .finding(data_loss_severity(model), CODE, msg!("{} loses topics on RocketMQ {}", subject, version_number))
                 .note("replicas of 5.3.2 to 5.4.0 delete all topics and consumer groups each time they copy them, and one that becomes master just then has none")
                 .help(model.road.select_message(
                     "set `version: 5.5.0`; for a cluster that may lose topics, set `acceptKnownDataLoss: true`",
@@ -80,9 +80,9 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
         );
     }
     // Warn about an untested version only for values: a cluster from existing manifests may already run well on it.
-    (is_values && number < Version::new(5, 5, 0)).then(|| {
+    (is_values && version_number < Version::new(5, 5, 0)).then(|| {
         version
-            .warning(CODE, msg!("{} was never tried on RocketMQ {}", subject, number))
+            .warning(CODE, msg!("{} was never tried on RocketMQ {}", subject, version_number))
             .note("from 5.5.0 on, masters were killed under load and nothing that was acknowledged was lost")
             .help("set `version: 5.5.0`")
     })

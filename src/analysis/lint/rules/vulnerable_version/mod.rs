@@ -48,9 +48,9 @@ fn check_version(role: Role, version: &Fact<Version>) -> Option<Diagnostic> {
 }
 
 fn check_operator_image(_: &LintContext<'_>, workload: &Workload, _: &Node) -> Option<Diagnostic> {
-    let operated = workload.operated.as_ref()?;
-    let image = operated.image.as_ref()?;
-    check_version(operated.role, &image.with(image.likely_version()?))
+    let managed = workload.operated.as_ref()?;
+    let image = managed.image.as_ref()?;
+    check_version(managed.role, &image.with(image.likely_version()?))
 }
 
 fn check_server_image(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
