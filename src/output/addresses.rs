@@ -8,7 +8,7 @@ use super::{escape, json, one_line};
 use crate::clients::addresses::{Address, ExternalPort};
 
 const EMPTY_CELL: &str = "-";
-/// The node name of a node port that is not tied to one node.
+/// The node name shown for a NodePort that clients can reach on every node.
 const ANY_NODE: &str = "any node";
 
 /// Returns the tables of in-cluster and external addresses, followed by commands that test external connectivity.
@@ -16,22 +16,22 @@ pub fn table(addresses: &[Address], translate: Translate) -> String {
     table_in(addresses, Translator::from_text(translate))
 }
 
-/// Like [`table`], but can also translate messages by their templates.
+/// Like [`table`], but takes a [`Translator`], which can also translate messages that have arguments.
 pub fn table_in(addresses: &[Address], translator: Translator) -> String {
-    let fixed = |english: &str| translator.translate_text(english);
+    let translate_text = |english: &str| translator.translate_text(english);
     let suffix = common_domain(addresses);
     let title = translator.message(&msg!("Inside the Kubernetes cluster, where these names end in {}:", suffix));
     let rows = addresses.iter().map(|address| internal_row(address, &suffix, translator));
-    let internal = format!("{title}\n{}", format_table(["COMPONENT", "INSIDE", "FROM", "FOR"].map(fixed), rows));
+    let internal = format!("{title}\n{}", format_table(["COMPONENT", "INSIDE", "FROM", "FOR"].map(translate_text), rows));
     let rows = addresses.iter().filter_map(|address| external_row(address, translator));
     if rows.clone().next().is_none() {
-        return format!("{internal}\n{}\n", fixed("Clients outside of the Kubernetes cluster cannot connect."));
+        return format!("{internal}\n{}\n", translate_text("Clients outside of the Kubernetes cluster cannot connect."));
     }
-    let external = format_table(["COMPONENT", "OUTSIDE", "AT", "FROM", "FOR"].map(fixed), rows);
+    let external = format_table(["COMPONENT", "OUTSIDE", "AT", "FROM", "FOR"].map(translate_text), rows);
     let tests = port_test_commands(addresses);
-    let heading = fixed("From where the clients run, each of these must succeed:");
+    let heading = translate_text("From where the clients run, each of these must succeed:");
     let tests = if tests.is_empty() { tests } else { format!("\n{heading}\n{tests}") };
-    format!("{internal}\n{}\n{external}{tests}", fixed("Outside:"))
+    format!("{internal}\n{}\n{external}{tests}", translate_text("Outside:"))
 }
 
 fn internal_row(address: &Address, suffix: &str, translator: Translator) -> [String; 4] {
@@ -59,8 +59,8 @@ fn external_row(address: &Address, translator: Translator) -> Option<[String; 5]
 /// Returns the longest domain suffix that all in-cluster hosts share, including its leading dot.
 fn common_domain(addresses: &[Address]) -> String {
     let hosts = addresses.iter().filter_map(|address| Some(address.inside.rsplit_once(':')?.0));
-    let common = |known: String, host: &str| {
-        let mut rest = known.as_str();
+    let common = |suffix: String, host: &str| {
+        let mut rest = suffix.as_str();
         while !host.ends_with(rest) {
             rest = rest.get(1..).and_then(|rest| rest.find('.').and_then(|at| rest.get(at..))).unwrap_or_default();
         }
@@ -105,8 +105,8 @@ fn port_test_commands(addresses: &[Address]) -> String {
 
 /// Returns CSV with a header line. The format follows RFC 4180, except that lines end in LF.
 pub fn csv(addresses: &[Address]) -> String {
-    let head = "component,name,inside,outside,node,node address,from,for,test\n".to_owned();
-    addresses.iter().fold(head, |text, address| text + &csv_record(address))
+    let header = "component,name,inside,outside,node,node address,from,for,test\n".to_owned();
+    addresses.iter().fold(header, |text, address| text + &csv_record(address))
 }
 
 fn csv_record(address: &Address) -> String {
@@ -128,10 +128,10 @@ fn csv_record(address: &Address) -> String {
 /// Returns JSON: `{"addresses": […]}`, each with the fields of [`Address`].
 pub fn json(addresses: &[Address]) -> String {
     #[derive(Serialize)]
-    struct All<'a> {
+    struct AddressList<'a> {
         addresses: &'a [Address],
     }
-    json::document(&All { addresses })
+    json::document(&AddressList { addresses })
 }
 
 /// Returns firewalld commands grouped by node, or a comment if no node has a port to open.
@@ -139,7 +139,7 @@ pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
     firewalld_in(addresses, Translator::from_text(translate))
 }
 
-/// Like [`firewalld`], but can also translate messages by their templates.
+/// Like [`firewalld`], but takes a [`Translator`], which can also translate messages that have arguments.
 pub fn firewalld_in(addresses: &[Address], translator: Translator) -> String {
     let mut nodes: Vec<(&ExternalPort, Vec<&Address>)> = Vec::new();
     for (address, node) in addresses.iter().filter_map(with_node_port) {

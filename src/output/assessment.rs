@@ -57,7 +57,7 @@ fn summary(assessment: &Assessment, language: Language) -> String {
         1 => Some(ONE_UNASSESSED_CHANGE.text(language).to_owned()),
         count => Some(MANY_UNASSESSED_CHANGES.format(language, &[&count.to_string()])),
     };
-    // An unassessed change can be worse than a restart, so the summary mentions it before a restart.
+    // Unassessed changes come first unless the worst known effect is more severe than a restart.
     let is_severe = plan.effects.first().is_some_and(|effect| effect.severity > Severity::Restart);
     if let Some(unknown) = unknown {
         parts.insert(if is_severe { parts.len() } else { 0 }, unknown);
@@ -98,11 +98,11 @@ fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
 }
 
 fn effect_detail_lines(effect: &Effect, language: Language) -> Vec<String> {
-    let more = |count: usize| count.checked_sub(MAX_LISTED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}"));
+    let overflow_note = |count: usize| count.checked_sub(MAX_LISTED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}"));
     let objects =
-        effect.objects.iter().take(MAX_LISTED).map(|object| one_line(object)).chain(more(effect.objects.len()));
+        effect.objects.iter().take(MAX_LISTED).map(|object| one_line(object)).chain(overflow_note(effect.objects.len()));
     let changes =
-        effect.changes.iter().take(MAX_LISTED).map(|change| one_line(change)).chain(more(effect.changes.len()));
+        effect.changes.iter().take(MAX_LISTED).map(|change| one_line(change)).chain(overflow_note(effect.changes.len()));
     let mut lines = vec![objects.collect::<Vec<_>>().join(", ")];
     lines.retain(|line| !line.is_empty());
     lines.extend(changes.map(|change| format!("  {change}")));
@@ -161,13 +161,13 @@ pub fn text(assessment: &Assessment, language: Language) -> String {
 
 /// Returns the assessment as Markdown, for a pull request comment.
 pub fn markdown(assessment: &Assessment, language: Language) -> String {
-    let mark = match assessment.plan.effects.first().map(|effect| effect.severity) {
+    let emoji = match assessment.plan.effects.first().map(|effect| effect.severity) {
         Some(Severity::Refused | Severity::Unread | Severity::Loss) => "🛑",
         Some(Severity::Restart | Severity::Stop | Severity::Clients | Severity::Behind) => "⚠️",
         _ if !assessment.not_assessed.is_empty() => "❓",
         _ => "✅",
     };
-    let mut paragraphs = vec![format!("{mark} **{}**", markdown_line(&summary(assessment, language)))];
+    let mut paragraphs = vec![format!("{emoji} **{}**", markdown_line(&summary(assessment, language)))];
     for Section { heading, lines } in sections(assessment, language) {
         // The fence is longer than any run of backticks in the user's text.
         let longest = lines.iter().flat_map(|line| line.split(|ch| ch != '`')).map(str::len).max().unwrap_or(0);

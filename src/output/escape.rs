@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn markdown_keeps_code_spans_and_escapes_everything_else() {
-        for (text, want) in [
+        for (text, expected) in [
             ("Set `a_b*` to 1.", "Set `a_b*` to 1."),
             ("a_b *c* <i> [x](y) &amp; \\", r"a\_b \*c\* \<i\> \[x\](y) \&amp; \\"),
             ("`a` ` <b>", r"\`a\` \` \<b\>"),
@@ -118,28 +118,28 @@ mod tests {
             ("@team #12 http://a www.b", r"@&#8288;team \#&#8288;12 http:&#8288;//a www.&#8288;b"),
             ("- a\n# b", r"\- a \# b"),
         ] {
-            assert_eq!(markdown(text), want);
+            assert_eq!(markdown(text), expected);
         }
     }
 
     #[test]
-    fn sarif_has_no_links_or_placeholders_from_the_input() {
+    fn sarif_escapes_links_placeholders_and_file_paths() {
         assert_eq!(sarif_message(&["`containers[0]` is `{}`", "a\u{1b}b"]), "`containers[0]` is `{}`\na\u{fffd}b");
         assert_eq!(sarif_message(&[r"[a\](b) {0}"]), r"\[a\\\](b) {{0}}");
-        for (path, want) in [
+        for (path, expected) in [
             ("./a b#1?.yaml", "./a%20b%231%3F.yaml"),
             ("a:b/值.yaml", "a%3Ab/%E5%80%BC.yaml"),
             ("/a/%.yaml", "file:///a/%25.yaml"),
             (r"C:\a\b.yaml", "file:///C:/a/b.yaml"),
         ] {
-            assert_eq!(uri(path), want);
+            assert_eq!(uri(path), expected);
         }
     }
 
     #[test]
     fn csv_fields_are_never_formulas() {
-        for (text, want) in [("a", "a"), ("a,\"b\"", "\"a,\"\"b\"\"\""), ("=1+1", "'=1+1"), ("a\n@b", "a @b")] {
-            assert_eq!(csv(text), want);
+        for (text, expected) in [("a", "a"), ("a,\"b\"", "\"a,\"\"b\"\"\""), ("=1+1", "'=1+1"), ("a\n@b", "a @b")] {
+            assert_eq!(csv(text), expected);
         }
     }
 }

@@ -28,12 +28,12 @@ struct MaskedLine {
     masks: Vec<(Range<usize>, usize)>,
 }
 
-/// Returns the ranges of free text to mask in a line, given the text above it.
+/// A callback that takes the text above a line and the line itself, and returns the ranges to mask in that line.
 pub(super) type FindMasks<'a> = &'a dyn Fn(&str, &str) -> Vec<Range<usize>>;
 
 /// A span with the line in which it starts.
 struct LocatedSpan {
-    number: usize,
+    line_number: usize,
     line_start: usize,
     span: Span,
 }
@@ -47,15 +47,15 @@ pub(super) fn fit_in_one_excerpt(source: &Source, first: Span, second: Span) -> 
 ///
 /// Returns `None` if the lines are blank, or if one of them is too long.
 pub(super) fn extract(source: &Source, spans: &[Span], secrets: &[Span], find_masks: FindMasks<'_>) -> Option<Excerpt> {
-    let marks: Vec<LocatedSpan> = spans.iter().map(|span| locate_span(source, *span)).collect();
-    let first = marks.iter().min_by_key(|mark| mark.number)?;
-    let last = marks.iter().max_by_key(|mark| mark.number)?;
-    let mut excerpt = Excerpt { first_line: first.number, text: String::new(), ranges: vec![0..0; marks.len()] };
+    let located_spans: Vec<LocatedSpan> = spans.iter().map(|span| locate_span(source, *span)).collect();
+    let first = located_spans.iter().min_by_key(|located| located.line_number)?;
+    let last = located_spans.iter().max_by_key(|located| located.line_number)?;
+    let mut excerpt = Excerpt { first_line: first.line_number, text: String::new(), ranges: vec![0..0; located_spans.len()] };
     let mut start = first.line_start;
-    for number in first.number..=last.number {
+    for line_number in first.line_number..=last.line_number {
         let masked = masked_line(&source.text, start, secrets, find_masks)?;
-        for (mark, range) in marks.iter().zip(&mut excerpt.ranges).filter(|(mark, _)| mark.number == number) {
-            let span = masked_range(&masked, start, mark.span);
+        for (located, range) in located_spans.iter().zip(&mut excerpt.ranges).filter(|(located, _)| located.line_number == line_number) {
+            let span = masked_range(&masked, start, located.span);
             *range = excerpt.text.len() + span.start..excerpt.text.len() + span.end;
         }
         excerpt.text.extend([&masked.text, "\n"]);
@@ -69,7 +69,7 @@ fn locate_span(source: &Source, span: Span) -> LocatedSpan {
     let offset = (span.start as usize).min(text.len());
     let before = text.get(..offset).unwrap_or_default();
     let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
-    LocatedSpan { number: source.position(span.start).line, line_start, span }
+    LocatedSpan { line_number: source.position(span.start).line, line_start, span }
 }
 
 fn next_line_start(text: &str, start: usize) -> usize {
@@ -126,15 +126,15 @@ fn masked_range(masked: &MaskedLine, start: usize, span: Span) -> Range<usize> {
 mod tests {
     use super::*;
 
-    const NONE: FindMasks<'_> = &|_, _| Vec::new();
+    const NO_MASKS: FindMasks<'_> = &|_, _| Vec::new();
 
     #[test]
     fn secrets_are_masked_in_every_line_they_touch() {
         let text = "a: one\nb: |\n  two\n  three\nc: 1\n";
         let secrets = [Span::new(3, 6), Span::new(10, 26)];
-        for (at, want) in [(0, "a: ********"), (7, "b: ********"), (12, "  ********"), (18, "  ********"), (26, "c: 1")]
+        for (at, expected) in [(0, "a: ********"), (7, "b: ********"), (12, "  ********"), (18, "  ********"), (26, "c: 1")]
         {
-            assert_eq!(masked_line(text, at, &secrets, NONE).unwrap().text, want, "at {at}");
+            assert_eq!(masked_line(text, at, &secrets, NO_MASKS).unwrap().text, expected, "at {at}");
         }
     }
 
@@ -142,14 +142,14 @@ mod tests {
         let source = Source { name: "a".into(), text: text.into() };
         let spans: Vec<Span> = spans.iter().map(|(start, end)| Span::new(*start, *end)).collect();
         let secrets: Vec<Span> = text.find("hunter2").map(|at| Span::new(at, at + 7)).into_iter().collect();
-        let excerpt = extract(&source, &spans, &secrets, NONE).expect("a window");
+        let excerpt = extract(&source, &spans, &secrets, NO_MASKS).expect("a window");
         let highlighted =
             excerpt.ranges.iter().map(|range| excerpt.text.get(range.clone()).unwrap().to_owned()).collect();
         (excerpt.first_line, excerpt.text, highlighted)
     }
 
     #[test]
-    fn an_excerpt_has_the_lines_of_its_spans() {
+    fn excerpt_contains_the_lines_of_its_spans() {
         assert_eq!(
             extract_spans("a: 1\nb: 2\nc: 3\n", &[(10, 11), (5, 6)]),
             (2, "b: 2\nc: 3\n".into(), vec!["c".into(), "b".into()])
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_span_covers_the_whole_mask() {
+    fn span_inside_a_secret_highlights_the_whole_mask() {
         assert_eq!(extract_spans("password: hunter2", &[(12, 14)]).2, ["********"]);
         assert_eq!(extract_spans("password: hunter2", &[(0, 17)]).2, ["password: ********"]);
         assert_eq!(extract_spans("password: hunter2", &[(0, 8)]).2, ["password"]);
@@ -167,10 +167,10 @@ mod tests {
     #[test]
     fn blank_or_long_lines_have_no_excerpt() {
         let source = Source { name: "a".into(), text: "a: 1\n\n".into() };
-        assert!(extract(&source, &[Span::new(6, 6)], &[], NONE).is_none());
-        assert!(extract(&source, &[Span::new(99, 120)], &[], NONE).is_none());
-        assert!(extract(&source, &[], &[], NONE).is_none());
+        assert!(extract(&source, &[Span::new(6, 6)], &[], NO_MASKS).is_none());
+        assert!(extract(&source, &[Span::new(99, 120)], &[], NO_MASKS).is_none());
+        assert!(extract(&source, &[], &[], NO_MASKS).is_none());
         let long = Source { name: "a".into(), text: "x".repeat(MAX_LINE_BYTES + 1) };
-        assert!(extract(&long, &[Span::new(5, 6)], &[], NONE).is_none());
+        assert!(extract(&long, &[Span::new(5, 6)], &[], NO_MASKS).is_none());
     }
 }

@@ -1,4 +1,4 @@
-//! The files of `--output-dir`: one per object.
+//! Splits rendered objects into one file each, for `--output-dir`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -87,27 +87,27 @@ mod tests {
     #[test]
     fn colliding_names_get_suffixes() {
         let elsewhere = Rendered { namespace: Some("other".into()), ..object("v1", "Service", "a") };
-        let got = names(&[
+        let actual = names(&[
             object("v1", "Service", "a"),
             elsewhere,
             object("serving.knative.dev/v1", "Service", "A"),
             object("v1", "Service", "a"),
             object("v1", "Service", "b"),
         ]);
-        let want = [
+        let expected = [
             "Service-a_mq_core.yaml",
             "Service-a_other_core.yaml",
             "Service-A_mq_serving.knative.dev.yaml",
             "Service-a_mq_core_2.yaml",
             "Service-b.yaml",
         ];
-        assert_eq!(got, want);
+        assert_eq!(actual, expected);
     }
 
     #[test]
     fn names_cannot_escape_the_directory() {
-        let got = names(&[object("v1", "../..", "/etc/x:y"), object("v1", "Secret", &"a".repeat(400))]);
-        assert_eq!(got[0], ".._..-_etc_x_y.yaml");
-        assert!(got.iter().all(|name| name.len() < 230 && !name.contains('/')), "{got:?}");
+        let actual = names(&[object("v1", "../..", "/etc/x:y"), object("v1", "Secret", &"a".repeat(400))]);
+        assert_eq!(actual[0], ".._..-_etc_x_y.yaml");
+        assert!(actual.iter().all(|name| name.len() < 230 && !name.contains('/')), "{actual:?}");
     }
 }

@@ -1,6 +1,6 @@
-//! Finds free text in a source excerpt, which may contain secrets: scripts, arguments, variables and config files.
+//! Masks possible secrets in the free-text parts of a source excerpt: scripts, arguments, variables and config files.
 //!
-//! The analysis is textual, because excerpts are also printed for invalid YAML.
+//! The masking works on raw text, not on a parsed tree, because excerpts are also printed for invalid YAML.
 
 use std::ops::Range;
 
@@ -21,7 +21,7 @@ const CONFIG_DIAGNOSTIC_CODES: [u16; 5] = [302, 303, 305, 325, 706];
 /// Masks possible secrets in scripts, arguments and config files in the source excerpts of one finding.
 pub(super) struct ExcerptMasker<'a> {
     code: u16,
-    words: FreeTextMasker<'a>,
+    masker: FreeTextMasker<'a>,
 }
 
 impl<'a> ExcerptMasker<'a> {
@@ -31,20 +31,20 @@ impl<'a> ExcerptMasker<'a> {
         let quoted = texts.flat_map(|text| text.split('`').skip(1).step_by(2)).flat_map(word_texts);
         Self {
             code: finding.code.number,
-            words: FreeTextMasker { public: quoted.collect(), is_setting: is_config_key },
+            masker: FreeTextMasker { public: quoted.collect(), is_setting: is_config_key },
         }
     }
 
-    /// Returns the ranges to mask in a line, in order. `before` is the text above it.
-    pub(super) fn ranges_to_mask(&self, before: &str, line: &str) -> Vec<Range<usize>> {
+    /// Returns the ranges to mask in a line, in order. `preceding_text` is the text above it.
+    pub(super) fn ranges_to_mask(&self, preceding_text: &str, line: &str) -> Vec<Range<usize>> {
         let is_config =
             CONFIG_DIAGNOSTIC_CODES.contains(&self.code) || keys_in_line(line).any(|(key, _)| is_config_key(key));
         let start = match () {
             () if DNS_DIAGNOSTIC_CODES.contains(&self.code) => None,
-            () if is_config || is_below_free_text(before, line) => Some(0),
+            () if is_config || is_below_free_text(preceding_text, line) => Some(0),
             () => free_text_start(line),
         };
-        start.map(|start| self.words.ranges_to_mask(line, start)).unwrap_or_default()
+        start.map(|start| self.masker.ranges_to_mask(line, start)).unwrap_or_default()
     }
 }
 
@@ -65,12 +65,12 @@ fn free_text_start(line: &str) -> Option<usize> {
 }
 
 /// Returns true if a line is nested, by its indentation, below a key that holds free text.
-fn is_below_free_text(before: &str, line: &str) -> bool {
+fn is_below_free_text(preceding_text: &str, line: &str) -> bool {
     // A list item may have the indentation of its parent key, so it counts half a level deeper.
     let depth =
         |line: &str| 2 * (line.len() - line.trim_start().len()) + usize::from(line.trim_start().starts_with('-'));
     let mut current = depth(line);
-    for above in before.rsplit('\n').filter(|above| !matches!(above.trim_start().as_bytes(), [] | [b'#', ..])) {
+    for above in preceding_text.rsplit('\n').filter(|above| !matches!(above.trim_start().as_bytes(), [] | [b'#', ..])) {
         let key = above.trim_start_matches([' ', '\t', '-']);
         let key_depth = 2 * (above.len() - key.len());
         if key_depth < current && free_text_start(above).is_some() {
@@ -84,7 +84,7 @@ fn is_below_free_text(before: &str, line: &str) -> bool {
     false
 }
 
-/// Matches RocketMQ's config keys, except those that hold credentials and the few that are also fields in the values.
+/// Returns true for a RocketMQ config key. Excludes credential keys, and keys that are also field names in the values.
 fn is_config_key(key: &str) -> bool {
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
     key.contains(|ch: char| ch.is_ascii_uppercase())
@@ -101,17 +101,17 @@ mod tests {
     /// Returns the last line of a text with `*` for each masked range.
     fn masked(text: &str, message: &str) -> String {
         let finding = Diagnostic::error(code::INVALID_VALUE, message);
-        let (before, line) = text.split_at(text.rfind('\n').map_or(0, |newline| newline + 1));
+        let (preceding_text, line) = text.split_at(text.rfind('\n').map_or(0, |newline| newline + 1));
         let mut masked = line.to_owned();
-        for range in ExcerptMasker::new(&finding).ranges_to_mask(before, line).into_iter().rev() {
+        for range in ExcerptMasker::new(&finding).ranges_to_mask(preceding_text, line).into_iter().rev() {
             masked.replace_range(range, "*");
         }
         masked
     }
 
     #[test]
-    fn unknown_words_of_free_text_are_masked() {
-        for (text, want) in [
+    fn unknown_tokens_in_scripts_and_config_are_masked() {
+        for (text, expected) in [
             (
                 r#"command: [sh, -c, "mqadmin x -p X && sh mqbroker -n a:9876"]"#,
                 r#"command: [sh, -c, "mqadmin * -p * && sh mqbroker -n a:9876"]"#,
@@ -128,12 +128,12 @@ mod tests {
             ("args:\n- echo brokerName=a; PW=X login X", "- echo brokerName=a; *"),
             ("args: [brokerName=a, X]", "args: [brokerName=a, *]"),
         ] {
-            assert_eq!(masked(text, ""), want);
+            assert_eq!(masked(text, ""), expected);
         }
     }
 
     #[test]
-    fn structure_and_known_settings_stay_readable() {
+    fn yaml_structure_and_known_config_keys_are_not_masked() {
         for text in [
             "replicas: three",
             "args: [a]\nserviceAccount: b c",

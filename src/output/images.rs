@@ -22,13 +22,13 @@ string_enum! {
 
 /// Returns a table of image references, whether each is a tag or a digest, and the components that use it.
 pub fn table(images: &[ImageUse], translate: Translate) -> String {
-    let fixed = |english: &str| Translator::from_text(translate).translate_text(english);
+    let translate_text = |english: &str| Translator::from_text(translate).translate_text(english);
     let row = |image: &ImageUse| {
-        let kind = fixed(if is_pinned(&image.reference) { "digest" } else { "tag" });
-        // The column is as wide as `digest`, even if there are only tags.
+        let kind = translate_text(if is_pinned(&image.reference) { "digest" } else { "tag" });
+        // Pad to the length of `digest`, so the column has the same width even if all images use tags.
         [image.reference.clone(), format!("{kind:6}"), image.used_by.join(", ")]
     };
-    format_table(["IMAGE", "BY", "USED BY"].map(fixed), images.iter().map(row))
+    format_table(["IMAGE", "BY", "USED BY"].map(translate_text), images.iter().map(row))
 }
 
 /// Returns a hint on how to pin a mutable tag; `None` if all images are pinned by digest.
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn engines_pull_tag_and_push() {
+    fn ctr_and_nerdctl_scripts_pull_tag_and_push() {
         let images = [image("mirror.example/apache/rocketmq:4.9.7", "apache/rocketmq:4.9.7")];
         insta::assert_snapshot!(script(&images, CopyTool::Ctr, None), @r"
         ctr images pull --all-platforms docker.io/apache/rocketmq:4.9.7
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn an_image_at_its_target_is_not_copied() {
+    fn image_already_in_target_registry_is_skipped() {
         assert_eq!(script(&[image("busybox", "docker.io/library/busybox")], CopyTool::Skopeo, None), "");
     }
 }

@@ -21,7 +21,7 @@ pub struct Finding<'a> {
     pub severity: &'static str,
     /// The English message.
     pub message: &'a str,
-    /// The primary location.
+    /// The primary source location of the diagnostic.
     #[serde(flatten)]
     pub place: Option<FileLocation<'a>>,
     /// The field path, in the API server's notation.
@@ -29,7 +29,7 @@ pub struct Finding<'a> {
     pub path: Option<&'a str>,
     /// Secondary locations.
     pub labels: Vec<Note<'a>>,
-    /// Background information.
+    /// Additional explanations, printed as `note:` lines in the text format.
     pub notes: &'a [String],
     /// How to fix the problem.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -77,7 +77,7 @@ pub struct FileLocation<'a> {
 /// A secondary location with its label text.
 #[derive(Debug, Serialize)]
 pub struct Note<'a> {
-    /// The location.
+    /// The source location that the label points at.
     #[serde(flatten)]
     pub place: FileLocation<'a>,
     /// The label text.
@@ -117,15 +117,15 @@ fn to_finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Find
         notes: &diagnostic.notes,
         help: diagnostic.help.as_deref(),
         edit: diagnostic.edit(),
-        sentences: diagnostic.said.iter().filter(|sentence| !sentence.args().is_empty()).map(message_entry).collect(),
+        sentences: diagnostic.said.iter().filter(|message| !message.args().is_empty()).map(message_entry).collect(),
     }
 }
 
-fn message_entry(sentence: &Message) -> MessageEntry<'_> {
+fn message_entry(message: &Message) -> MessageEntry<'_> {
     MessageEntry {
-        text: sentence,
-        template: sentence.template(),
-        gaps: sentence.args().iter().map(arg_entry).collect(),
+        text: message,
+        template: message.template(),
+        gaps: message.args().iter().map(arg_entry).collect(),
     }
 }
 

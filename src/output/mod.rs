@@ -2,8 +2,8 @@
 //!
 //! This is the last stage of every command: pure functions from results to text. The front end writes the text.
 //!
-//! **Invariant:** text from the input passes through the format's function in `escape`. Only manifests may contain
-//! the secrets that `diagnostic::redact` detects.
+//! **Invariant:** all text from the input is escaped with the output format's function in `escape`. Secrets that
+//! `diagnostic::redact` detects appear only in manifests.
 
 pub mod addresses;
 #[cfg(feature = "chinese")]

@@ -1,4 +1,4 @@
-//! Formats a [`Plan`] alone. [`super::assessment`] also prints the changes that were harmless or not assessed.
+//! Formats a [`Plan`]. To include the harmless and unassessed changes in detail, use [`super::assessment`].
 
 use super::assessment;
 use crate::analysis::plan::Plan;

@@ -10,7 +10,7 @@ pub fn text(reach: &Reach, language: Language) -> String {
     verdict_lines(reach, None, language) + &format_requirements(reach, language)
 }
 
-/// Like [`text`], and adds the allowed traffic sources and the objects that the reason refers to.
+/// Like [`text`], but also lists the allowed client sources, and the Kubernetes objects that cause the verdict.
 pub fn answer_text(answer: &Answer, language: Language) -> String {
     let separator = Localized(", ", "、").text(language);
     let sources: Vec<String> = answer.only_from.iter().map(|source| source_label(source, language)).collect();
@@ -48,7 +48,7 @@ fn source_label(source: &AllowedSource, language: Language) -> String {
     }
 }
 
-/// Returns the verdict, or `restriction` in its place, with the reason and the remedy.
+/// Formats the verdict, its reason and the suggested fix. `restriction`, if given, replaces the verdict.
 fn verdict_lines(reach: &Reach, restriction: Option<&str>, language: Language) -> String {
     let verdict =
         if reach.is_unsure { Localized("may work", "不确定能否连接") } else { verdict_label(reach.verdict) };

@@ -12,9 +12,9 @@ use crate::yaml::Node;
 /// Returns the output `ResourceList`; `None` if the input is not a `ResourceList`, or if there are no results.
 ///
 /// On failure the items are unchanged, because the orchestrator discards them and reports only the results.
-pub fn resource_list(sources: &Sources, stream: SourceId, result: &Report<PostRendered>) -> Option<String> {
-    let text = sources.text(stream);
-    let list = documents::resource_list(stream, text)?;
+pub fn resource_list(sources: &Sources, source_id: SourceId, result: &Report<PostRendered>) -> Option<String> {
+    let text = sources.text(source_id);
+    let list = documents::resource_list(source_id, text)?;
     let objects: Vec<&Node> = list.items().iter().chain(list.function_config()).collect();
     let mut entries: Vec<Entry> =
         result.diagnostics.iter().map(|diagnostic| diagnostic_entry(&objects, diagnostic)).collect();
@@ -61,8 +61,8 @@ struct Tags {
 
 /// Converts a diagnostic to a `results` entry. `nodes` holds the items and the `functionConfig` of the `ResourceList`.
 fn diagnostic_entry(nodes: &[&Node], diagnostic: &Diagnostic) -> Entry {
-    let more = diagnostic.notes.iter().chain(&diagnostic.help).map(|text| format!("; {}", one_line(text)));
-    let message = [one_line(&diagnostic.message)].into_iter().chain(more).collect();
+    let details = diagnostic.notes.iter().chain(&diagnostic.help).map(|text| format!("; {}", one_line(text)));
+    let message = [one_line(&diagnostic.message)].into_iter().chain(details).collect();
     let tags = Some(Tags { code: diagnostic.code.to_string(), name: diagnostic.code.name });
     let entry = Entry { message, severity: diagnostic.severity.as_str(), tags, ..Entry::default() };
     let contains = |at: Location, inner: Location| {

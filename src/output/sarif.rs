@@ -12,15 +12,15 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
 
 const SCHEMA_URL: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
-/// Returns the SARIF document. `about` returns the summary and the Markdown page of a code; GitHub requires both.
+/// Returns the SARIF document. `describe_code` returns the summary and the Markdown page of a code; GitHub requires both.
 pub(crate) fn sarif_document(
     sources: &Sources,
     diagnostics: &Diagnostics,
-    about: impl Fn(&str) -> [String; 2],
+    describe_code: impl Fn(&str) -> [String; 2],
 ) -> String {
     let rules: BTreeMap<String, &str> =
         diagnostics.iter().map(|diagnostic| (diagnostic.code.to_string(), diagnostic.code.name)).collect();
-    let rules: Vec<Value> = rules.iter().map(|(id, name)| sarif_rule(id, name, about(id))).collect();
+    let rules: Vec<Value> = rules.iter().map(|(id, name)| sarif_rule(id, name, describe_code(id))).collect();
     let positions = Positions::new(sources, diagnostics);
     let results: Vec<Value> = diagnostics.iter().map(|diagnostic| sarif_result(&positions, diagnostic)).collect();
     let driver = json!({"name": "rmq", "version": env!("CARGO_PKG_VERSION"), "rules": rules});

@@ -53,12 +53,12 @@ const PAUSE_NOT_MEASURED: Localized =
 const ASSUMPTIONS_HEADING: Localized = Localized("\nAssumptions:\n", "\n假设：\n");
 
 /// Returns the outcome of each simulated failure, followed by all assumptions. The first line is a verdict.
-pub fn report(answers: &[(&Failure, &Assessment)], language: Language) -> String {
+pub fn report(assessments: &[(&Failure, &Assessment)], language: Language) -> String {
     let texts: Vec<String> =
-        answers.iter().map(|(loss, assessment)| assessment_text(loss, assessment, language)).collect();
+        assessments.iter().map(|(failure, assessment)| assessment_text(failure, assessment, language)).collect();
     let mut text = texts.join("\n") + ASSUMPTIONS_HEADING.text(language);
     let mut listed: Vec<&Assumption> = Vec::new();
-    for assumption in answers.iter().flat_map(|(_, assessment)| &assessment.assumptions) {
+    for assumption in assessments.iter().flat_map(|(_, assessment)| &assessment.assumptions) {
         if !listed.contains(&assumption) {
             listed.push(assumption);
             text.extend(["  - ", &assumptions::describe(assumption, language), "\n"]);
@@ -68,8 +68,8 @@ pub fn report(answers: &[(&Failure, &Assessment)], language: Language) -> String
 }
 
 /// Returns the outcome of one failure. Unlike [`report`], it omits the assumptions and the length of the pause.
-pub fn text(loss: &Failure, outcome: &Outcome, language: Language) -> String {
-    [format_verdict(loss, outcome, None, language)]
+pub fn text(failure: &Failure, outcome: &Outcome, language: Language) -> String {
+    [format_verdict(failure, outcome, None, language)]
         .into_iter()
         .chain(detail_lines(outcome, language))
         .fold(String::new(), append_line)
@@ -82,9 +82,9 @@ fn append_line(mut text: String, line: impl AsRef<str>) -> String {
     text
 }
 
-fn assessment_text(loss: &Failure, assessment: &Assessment, language: Language) -> String {
+fn assessment_text(failure: &Failure, assessment: &Assessment, language: Language) -> String {
     let outcome = assessment.outcome();
-    let mut first = format_verdict(loss, outcome, Some(assessment), language);
+    let mut first = format_verdict(failure, outcome, Some(assessment), language);
     let conditions: Vec<String> = assessment
         .assumptions
         .iter()
@@ -100,7 +100,7 @@ fn assessment_text(loss: &Failure, assessment: &Assessment, language: Language) 
     let mut lines = vec![first];
     lines.extend(with_names(WORST_NODES, &assessment.worst_nodes));
     lines.extend(detail_lines(outcome, language));
-    lines.extend(assessment.causes.iter().map(|why| describe_loss_cause(*why).text(language).to_owned()));
+    lines.extend(assessment.causes.iter().map(|cause| describe_loss_cause(*cause).text(language).to_owned()));
     lines.extend(with_names(PENDING_PODS, &assessment.pending));
     if outcome.sending == Sending::GoesOn && outcome.pause > 0 {
         lines.push(
@@ -117,7 +117,7 @@ fn join_clauses(clauses: &[String], language: Language) -> String {
     }
 }
 
-fn format_verdict(loss: &Failure, outcome: &Outcome, assessment: Option<&Assessment>, language: Language) -> String {
+fn format_verdict(failure: &Failure, outcome: &Outcome, assessment: Option<&Assessment>, language: Language) -> String {
     let sending = match outcome.sending {
         Sending::Stops => PRODUCERS_STOP,
         Sending::GoesOn if outcome.pause == 0 => PRODUCERS_CONTINUE,
@@ -133,7 +133,7 @@ fn format_verdict(loss: &Failure, outcome: &Outcome, assessment: Option<&Assessm
         (Messages::Wait, false) => UNAVAILABLE_OR_LOST,
         (Messages::Lost, _) => MESSAGES_LOST,
     };
-    let failure = match loss {
+    let failure = match failure {
         Failure::OneNode => IF_ONE_NODE_FAILS.format(language, &[]),
         Failure::TwoNodes => IF_TWO_NODES_FAIL.format(language, &[]),
         Failure::Named(names) => (if names.len() == 1 { IF_NAMED_FAILS } else { IF_SEVERAL_NAMED_FAIL })
@@ -242,8 +242,8 @@ fn describe_loss_cause(cause: Cause) -> Localized {
     }
 }
 
-fn describe_disconnect(why: CutOff) -> Localized {
-    match why {
+fn describe_disconnect(reason: CutOff) -> Localized {
+    match reason {
         CutOff::AtBrokers => Localized(
             "External clients reach each broker at the address of one node, but it can run on another (RMQ501).",
             "集群外的客户端以节点地址访问 Broker，而 Broker 可能在另一节点上运行（RMQ501）。",
@@ -294,21 +294,21 @@ pub fn report_json(assessment: &Assessment) -> String {
         loss_findings: Vec<String>,
         worst_nodes: &'a [String],
         pending_pods: &'a [String],
-        assumptions: Vec<Entry<'a>>,
+        assumptions: Vec<AssumptionEntry<'a>>,
     }
     #[derive(Serialize)]
-    struct Entry<'a> {
+    struct AssumptionEntry<'a> {
         #[serde(flatten)]
         assumption: &'a Assumption,
         condition: bool,
         text: String,
     }
-    let entry = |assumption| Entry {
+    let entry = |assumption| AssumptionEntry {
         assumption,
         condition: assumptions::condition_clause(assumption, Language::English).is_some(),
         text: assumptions::describe(assumption, Language::English),
     };
-    let entries: Vec<Entry<'_>> = assessment.assumptions.iter().map(entry).collect();
+    let entries: Vec<AssumptionEntry<'_>> = assessment.assumptions.iter().map(entry).collect();
     json::document(&Report {
         answer: OutcomeEntry::new(assessment.outcome()),
         conditional: entries.iter().any(|entry| entry.condition),

@@ -101,13 +101,13 @@ fn location_elements<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Ve
     let main = diagnostic.location.map(|location| (location, None));
     let labels = diagnostic.labels.iter().map(|label| (label.location, Some(label.text.as_str())));
     let mut excerpts: Vec<Vec<LabelledLocation<'a>>> = Vec::new();
-    for mark in main.into_iter().chain(labels) {
-        match excerpts.first_mut().filter(|excerpt| is_near(context.sources, excerpt[0].0, mark.0)) {
-            Some(first) => first.push(mark),
-            None => excerpts.push(vec![mark]),
+    for labelled in main.into_iter().chain(labels) {
+        match excerpts.first_mut().filter(|excerpt| is_near(context.sources, excerpt[0].0, labelled.0)) {
+            Some(first) => first.push(labelled),
+            None => excerpts.push(vec![labelled]),
         }
     }
-    excerpts.iter().flat_map(|marks| excerpt_elements(context, marks, diagnostic)).collect()
+    excerpts.iter().flat_map(|locations| excerpt_elements(context, locations, diagnostic)).collect()
 }
 
 /// A location with its label text. The primary location has no text.
@@ -121,22 +121,22 @@ fn is_near(sources: &Sources, main: Location, other: Location) -> bool {
 /// Renders marks in one source as an excerpt, or as bare positions if the lines are secret or cannot be shown.
 fn excerpt_elements<'a>(
     context: Context<'a>,
-    marks: &[LabelledLocation<'a>],
+    locations: &[LabelledLocation<'a>],
     diagnostic: &Diagnostic,
 ) -> Vec<Element<'a>> {
-    let source = marks.first().and_then(|(location, _)| Some((location.source, context.sources.get(location.source)?)));
+    let source = locations.first().and_then(|(location, _)| Some((location.source, context.sources.get(location.source)?)));
     let Some((id, source)) = source else { return Vec::new() };
     let secrets = context.secrets.iter().filter(|secret| secret.source == id);
     let secrets: Vec<Span> = secrets.map(|secret| secret.span).collect();
-    let spans: Vec<Span> = marks.iter().map(|(location, _)| location.span).collect();
+    let spans: Vec<Span> = locations.iter().map(|(location, _)| location.span).collect();
     let free_text = ExcerptMasker::new(diagnostic);
     match excerpt::extract(source, &spans, &secrets, &|before, line| free_text.ranges_to_mask(before, line)) {
         Some(excerpt) if !diagnostic.secret => {
-            let annotations = marks.iter().zip(excerpt.ranges).map(|((_, text), range)| annotation(*text, range));
+            let annotations = locations.iter().zip(excerpt.ranges).map(|((_, text), range)| annotation(*text, range));
             let snippet = Snippet::source(excerpt.text).line_start(excerpt.first_line).annotations(annotations);
             vec![snippet.path(one_line(&source.name)).into()]
         }
-        _ => marks.iter().flat_map(|mark| position_elements(source, mark)).collect(),
+        _ => locations.iter().flat_map(|labelled| position_elements(source, labelled)).collect(),
     }
 }
 
@@ -161,9 +161,9 @@ mod tests {
     use super::*;
     use crate::diagnostic::code;
 
-    fn at(sources: &mut Sources, name: &str, text: &str, part: &str) -> Location {
-        let start = text.rfind(part).unwrap();
-        Location { source: sources.add(name, text), span: Span::new(start, start + part.len()) }
+    fn at(sources: &mut Sources, name: &str, text: &str, needle: &str) -> Location {
+        let start = text.rfind(needle).unwrap();
+        Location { source: sources.add(name, text), span: Span::new(start, start + needle.len()) }
     }
 
     fn plain(sources: &Sources, diagnostic: Diagnostic) -> String {
@@ -173,11 +173,11 @@ mod tests {
     #[test]
     fn a_diagnostic_shows_its_line_and_help() {
         let mut sources = Sources::new();
-        let place = at(&mut sources, "values.yaml", "mode: dledger\n\nbrokr:\n  port: 1\n", "brokr");
-        let found = Diagnostic::error(code::UNKNOWN_KEY, "unknown key `brokr`").at(place);
+        let location = at(&mut sources, "values.yaml", "mode: dledger\n\nbrokr:\n  port: 1\n", "brokr");
+        let diagnostic = Diagnostic::error(code::UNKNOWN_KEY, "unknown key `brokr`").at(location);
         assert_snapshot!(plain(
             &sources,
-            found.path("brokr").note("keys are case-sensitive").help("did you mean `broker`?")
+            diagnostic.path("brokr").note("keys are case-sensitive").help("did you mean `broker`?")
         ));
     }
 
@@ -188,38 +188,38 @@ mod tests {
         let source = sources.add("values.yaml", text.clone());
         let other = at(&mut sources, "--set[0]", "a=4", "a");
         let here = |start: usize| Location { source, span: Span::new(start, start + 1) };
-        let found = Diagnostic::error(code::DUPLICATE_KEY, "the key `a` stands twice")
+        let diagnostic = Diagnostic::error(code::DUPLICATE_KEY, "the key `a` stands twice")
             .at(here(5))
             .label(here(0), "near")
             .label(here(text.len() - 5), "far")
             .label(other, "elsewhere");
-        assert_snapshot!(plain(&sources, found));
+        assert_snapshot!(plain(&sources, diagnostic));
     }
 
     #[test]
     fn a_diagnostic_without_location_shows_message_and_help() {
-        let found = Diagnostic::error(code::UNREADABLE_FILE, "cannot read `x`").help("check the path");
-        assert_snapshot!(plain(&Sources::new(), found));
+        let diagnostic = Diagnostic::error(code::UNREADABLE_FILE, "cannot read `x`").help("check the path");
+        assert_snapshot!(plain(&Sources::new(), diagnostic));
     }
 
     #[test]
     fn secrets_are_not_shown() {
         let mut sources = Sources::new();
-        let place = at(&mut sources, "values.yaml", "acl:\n  accessKey: hunter2 \n", "hunter2");
+        let location = at(&mut sources, "values.yaml", "acl:\n  accessKey: hunter2 \n", "hunter2");
         let flagged = at(&mut sources, "b.yaml", "x: hunter2\n", "hunter2");
-        let found = Diagnostic::error(code::WRONG_TYPE, "expected a list").at(place).label(flagged, "and here");
-        assert_snapshot!(plain(&sources, found.clone().at(flagged).label(place, "there").secret()));
-        let own = Diagnostic::error(code::WRONG_TYPE, "expected a list").at(place);
-        assert_snapshot!(plain(&sources, own));
+        let diagnostic = Diagnostic::error(code::WRONG_TYPE, "expected a list").at(location).label(flagged, "and here");
+        assert_snapshot!(plain(&sources, diagnostic.clone().at(flagged).label(location, "there").secret()));
+        let unmarked = Diagnostic::error(code::WRONG_TYPE, "expected a list").at(location);
+        assert_snapshot!(plain(&sources, unmarked));
     }
 
     #[test]
     fn a_long_line_and_control_characters_stay_harmless() {
         let mut sources = Sources::new();
         let text = format!("{}bad\u{1b}[31m{}", "a".repeat(4000), "b".repeat(4000));
-        let place = at(&mut sources, "v\u{1b}.yaml", &text, "bad");
-        let shown = plain(&sources, Diagnostic::error(code::INVALID_YAML, "no \u{1b}[31m").at(place).help("a\u{7}b"));
-        assert!(!shown.contains(['\u{1b}', '\u{7}']), "{shown:?}");
-        assert_snapshot!(shown);
+        let location = at(&mut sources, "v\u{1b}.yaml", &text, "bad");
+        let output = plain(&sources, Diagnostic::error(code::INVALID_YAML, "no \u{1b}[31m").at(location).help("a\u{7}b"));
+        assert!(!output.contains(['\u{1b}', '\u{7}']), "{output:?}");
+        assert_snapshot!(output);
     }
 }

@@ -1,4 +1,4 @@
-//! Translates the text of reports and tables through function pointers, so they need not link the message catalogue.
+//! Translates reports and tables through function pointers, so a build can omit the message catalogue.
 
 use super::one_line;
 use crate::diagnostic::Message;
@@ -13,9 +13,10 @@ pub type Translate = fn(&str) -> Option<String>;
 pub struct Translator {
     /// Translates a fixed text, or a template whose `{}` placeholders it must keep.
     ///
-    /// Also the fallback for a message that `sentence` cannot translate: it then receives the formatted English text.
+    /// Also the fallback when the `sentence` field returns `None`: this function then receives the formatted English
+    /// text.
     pub text: Translate,
-    /// Translates a message by its template.
+    /// Translates a [`Message`] by looking up its template and filling in its arguments.
     pub sentence: fn(&Message) -> Option<String>,
 }
 
@@ -49,7 +50,7 @@ impl Translator {
 
     /// Translates a template, and inserts its arguments verbatim.
     ///
-    /// Use it for unquoted user input. In a message, an argument that equals a catalogue entry would be translated.
+    /// Use this for unquoted user input. [`Self::message`] would translate an argument that equals a catalogue entry.
     pub(super) fn format(self, template: &'static str, args: &[&str]) -> String {
         let mut text = String::new();
         for (index, piece) in self.translate_text(template).split("{}").enumerate() {

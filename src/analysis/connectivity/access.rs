@@ -1,7 +1,7 @@
-//! Builds [`Access`] from manifests, and records what had to be assumed.
+//! Builds [`Access`] (the endpoints that clients connect to) from manifests, and warns about each assumed setting.
 
 use super::endpoints::EndpointBuilder;
-use super::route::Kind;
+use super::route::RouteKind;
 use super::server::Server;
 use super::topology::Topology;
 use crate::analysis::discovery::{Image, is_rendered_by_rmq};
@@ -27,8 +27,8 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         .filter(|component| component.role == Role::Broker)
         .find_map(|component| inventory.workload(component))?;
     let mut assumptions = Assumptions::default();
-    let (named, domain) = infer_namespace_and_domain(topology);
-    let namespace = workload.identity.namespace.as_deref().or(namespace).or(named.as_deref()).unwrap_or_else(|| {
+    let (inferred_namespace, domain) = infer_namespace_and_domain(topology);
+    let namespace = workload.identity.namespace.as_deref().or(namespace).or(inferred_namespace.as_deref()).unwrap_or_else(|| {
         let message = "assuming the namespace `default`: these manifests do not name one";
         assumptions.dns.push(assumption_warning(message.into()).help("pass the namespace with `-n`"));
         "default"
@@ -46,14 +46,14 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
     let instance = instance.filter(|_| topology.object(&workload.place).is_some_and(is_rendered_by_rmq));
     let name = instance.unwrap_or(&workload.identity.name).clone();
     let rendered: Vec<Object<'_>> =
-        topology.trees.iter().flat_map(documents::objects).filter(|object| is_rendered_by_rmq(object.node)).collect();
+        topology.documents.iter().flat_map(documents::objects).filter(|object| is_rendered_by_rmq(object.node)).collect();
     let cluster_name = topology.servers_with_role(Role::Broker).find_map(|broker| broker.setting("brokerClusterName"));
     let has_assigned_port =
         |server| topology.external_route(server, Listener::Main).is_some_and(|route| route.port.is_none());
     let access = Access {
         road: ModelSource::Manifests,
         cluster_name: cluster_name.unwrap_or_else(|| "DefaultCluster".to_owned()),
-        // Manifests show neither the DNS strategy nor the addresses of nodes, so these are placeholders.
+        // Manifests contain neither the DNS strategy nor node addresses, so these two fields are placeholders.
         dns_strategy: fact_without_location("dns.strategy", DnsStrategy::Hosts),
         nodes: fact_without_location("nodes", Vec::new()),
         external: infer_external_access(topology, &endpoints),
@@ -113,7 +113,7 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
             broker.ordinal > 0 || may_be_exposed(broker)
         }
     };
-    // Other charts often expose only their masters.
+    // Third-party charts often expose only masters, so a slave without an external address is acceptable.
     let is_optional =
         |broker: &Server<'_>| broker.is_slave() && !broker.has_master_election() && !topology.is_rendered(broker);
     let required = || topology.servers_with_role(Role::Broker).filter(|broker| !is_optional(broker));
@@ -123,8 +123,8 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
     let exposure = match route.map(|route| route.kind) {
         _ if !is_exposed => Exposure::Inside,
         _ if first.is_some_and(|broker| broker.workload.is_on_host_network) => Exposure::HostNetwork,
-        Some(Kind::LoadBalancer | Kind::ExternalIp) => Exposure::LoadBalancer,
-        Some(Kind::Host | Kind::NodePort) | None => Exposure::NodePort,
+        Some(RouteKind::LoadBalancer | RouteKind::ExternalIp) => Exposure::LoadBalancer,
+        Some(RouteKind::Host | RouteKind::NodePort) | None => Exposure::NodePort,
     };
     let name = brokers().find_map(|broker| broker.outside.as_ref()?.name.as_ref()).filter(|_| is_exposed);
     let advertise = match name {
@@ -132,7 +132,7 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
         None if is_exposed => Advertised::Address,
         None => Advertised::Service,
     };
-    let service = route.filter(|route| route.kind == Kind::LoadBalancer).and_then(|route| route.service);
+    let service = route.filter(|route| route.kind == RouteKind::LoadBalancer).and_then(|route| route.service);
     let is_local = service.is_some_and(|service| topology.is_traffic_policy_local(service, "externalTrafficPolicy"));
     let class =
         service.and_then(|service| topology.service_spec_field(service, "loadBalancerClass")?.scalar_to_string());
@@ -141,7 +141,7 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
         advertise: fact_without_location("external.advertise", advertise),
         domain: fact_without_location(
             "external.domain",
-            name.and_then(|name| name.split_once('.')).map_or("", |it| it.1).to_owned(),
+            name.and_then(|name| name.split_once('.')).map_or("", |labels| labels.1).to_owned(),
         ),
         // The default node port range of kube-apiserver. No result for manifests depends on this value.
         node_port_range: fact_without_location("external.nodePortRange", PortRange { first: 30_000, last: 32_767 }),
@@ -175,21 +175,21 @@ fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) 
 /// Returns whether the servers require or offer TLS.
 /// RocketMQ's default, `permissive` with a self-signed certificate, counts as no TLS: clients cannot verify it.
 fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
-    let is_dialled = |server: &&Server<'_>| matches!(server.role(), Role::NameServer | Role::Broker | Role::Proxy);
+    let accepts_clients = |server: &&Server<'_>| matches!(server.role(), Role::NameServer | Role::Broker | Role::Proxy);
     // All Pods of a workload have the same JVM options.
-    let servers = || topology.servers.iter().filter(|server| server.ordinal == 0).filter(is_dialled);
+    let servers = || topology.servers.iter().filter(|server| server.ordinal == 0).filter(accepts_clients);
     let mode = |server: &Server<'_>| server.jvm_property("tls.server.mode=").map(|mode| mode.to_ascii_lowercase());
     if servers().any(|server| mode(server).as_deref() == Some("enforcing")) {
         return Tls::Required;
     }
-    let has_hidden_options = |server: &&Server<'_>| {
-        let is_hidden = server.environment().is_none_or(|environment| {
+    let has_unknown_options = |server: &&Server<'_>| {
+        let is_unknown = server.environment().is_none_or(|environment| {
             let mut options = environment.variables.iter().filter(|variable| variable.name.contains("JAVA_"));
             environment.has_more || options.any(|variable| variable.value.is_none())
         });
-        mode(server).map_or(is_hidden, |mode| super::server::has_placeholder(&mode))
+        mode(server).map_or(is_unknown, |mode| super::server::has_placeholder(&mode))
     };
-    if let Some(server) = servers().find(has_hidden_options) {
+    if let Some(server) = servers().find(has_unknown_options) {
         let identity = &server.workload.identity;
         let message = msg!("assuming that TLS is optional: the JVM options of {} are unknown", identity);
         let help = "if `tls.server.mode` is `enforcing`, enable TLS in the program";

@@ -7,7 +7,7 @@ use crate::analysis::discovery::Program;
 use crate::cluster::{Listener, Role};
 use crate::k8s::documents::Identity;
 
-/// A port that no ingress rule opens.
+/// A server port that no NetworkPolicy ingress rule allows.
 pub(crate) struct ClosedPort {
     pub(crate) role: Role,
     pub(crate) port: u16,
@@ -19,7 +19,7 @@ pub(super) fn find_all(topology: &Topology<'_>, policies: &Policies) -> Vec<Clos
     topology.servers.iter().filter_map(|server| closed_server_ports(topology, policies, server)).flatten().collect()
 }
 
-/// Returns the ports of a server if all of them are closed: a proxy needs only one of its two protocols.
+/// Returns a server's client ports if NetworkPolicies block all of them. One open port is enough for a proxy.
 fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Server<'_>) -> Option<Vec<ClosedPort>> {
     let mut components = topology.inventory.components_of(server.workload);
     let has_proxy = components.any(|component| {
@@ -27,7 +27,7 @@ fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Se
     });
     let listeners: &[Listener] = match server.role() {
         Role::Proxy => &[Listener::Main, Listener::Grpc],
-        // Clients can use a proxy in the same Pod instead.
+        // A name server or broker with a proxy in its Pod is skipped: clients can connect to that proxy instead.
         Role::NameServer | Role::Broker if !has_proxy => &[Listener::Main],
         _ => return None,
     };

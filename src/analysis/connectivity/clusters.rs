@@ -1,4 +1,4 @@
-//! Separates independent RocketMQ clusters in one input, by the servers that their workloads connect to.
+//! Splits an input with several independent RocketMQ clusters, by grouping the workloads that connect to each other.
 
 use std::collections::BTreeMap;
 
@@ -9,8 +9,8 @@ use crate::cluster::Role;
 
 /// Returns the workload indexes of each cluster, in input order. Empty unless there are several clusters.
 ///
-/// A cluster has brokers and name servers. Brokers whose name servers are not in the input form one further cluster.
-/// Any other unconnected workload belongs to the cluster in its namespace, if there is exactly one.
+/// A cluster has brokers and name servers. Brokers whose name servers are not in the input form one extra cluster. Any
+/// other unconnected workload joins the cluster in its namespace, if that namespace has exactly one.
 pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     let inventory = topology.inventory;
     let subgraphs = connected_components(inventory.workloads.len(), connections::workload_links(topology));
@@ -29,15 +29,15 @@ pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     let namespace =
         |index: usize| inventory.workloads.get(index).and_then(|workload| workload.identity.namespace.as_deref());
     let mut owners = BTreeMap::new();
-    for (number, cluster) in clusters.iter().enumerate() {
+    for (cluster_index, cluster) in clusters.iter().enumerate() {
         for index in cluster {
-            let owner = owners.entry(namespace(*index).unwrap_or_default()).or_insert(number);
-            *owner = if *owner == number { number } else { usize::MAX };
+            let owner = owners.entry(namespace(*index).unwrap_or_default()).or_insert(cluster_index);
+            *owner = if *owner == cluster_index { cluster_index } else { usize::MAX };
         }
     }
     for index in unconnected {
         let owner = owners.get(namespace(index).unwrap_or_default());
-        if let Some(cluster) = owner.and_then(|number| clusters.get_mut(*number)) {
+        if let Some(cluster) = owner.and_then(|cluster_index| clusters.get_mut(*cluster_index)) {
             cluster.push(index);
         }
     }
@@ -53,8 +53,8 @@ fn has_role(inventory: &Inventory, workloads: &[usize], role: Role) -> bool {
 }
 
 /// Returns the connected components of a graph, ordered by their first vertex.
-fn connected_components(vertices: usize, edges: Vec<[usize; 2]>) -> Vec<Vec<usize>> {
-    let mut neighbours = vec![Vec::new(); vertices];
+fn connected_components(vertex_count: usize, edges: Vec<[usize; 2]>) -> Vec<Vec<usize>> {
+    let mut neighbours = vec![Vec::new(); vertex_count];
     for (from, to) in edges.into_iter().flat_map(|[left, right]| [(left, right), (right, left)]) {
         if let Some(list) = neighbours.get_mut(from) {
             list.push(to);
@@ -62,7 +62,7 @@ fn connected_components(vertices: usize, edges: Vec<[usize; 2]>) -> Vec<Vec<usiz
     }
     let mut unvisited: Vec<Option<Vec<usize>>> = neighbours.into_iter().map(Some).collect();
     let mut subgraphs = Vec::new();
-    for start in 0..vertices {
+    for start in 0..vertex_count {
         let (mut members, mut pending) = (Vec::new(), vec![start]);
         while let Some(vertex) = pending.pop() {
             if let Some(next) = unvisited.get_mut(vertex).and_then(Option::take) {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::obstacles::{Check, blocked_by, combine_checks, maybe_blocked_by};
+use super::obstacles::{CheckResult, blocked_by, combine_checks, maybe_blocked_by};
 use super::reasons;
 use super::route::AdvertisedHost;
 use super::server::Server;
@@ -11,8 +11,8 @@ use crate::cluster::{Listener, Role};
 use crate::yaml::Value;
 
 impl<'a> Topology<'a> {
-    /// Checks that the workloads of a role have replicas and, if they are live objects, at least one ready Pod each.
-    pub(super) fn check_running(&self, role: Role) -> Check {
+    /// Checks that the workloads of a role have replicas. Live workloads must also have at least one ready Pod each.
+    pub(super) fn check_running(&self, role: Role) -> CheckResult {
         let inventory = self.inventory;
         let first = inventory
             .parts
@@ -30,8 +30,8 @@ impl<'a> Topology<'a> {
         }))
     }
 
-    /// Checks that the name server list of a broker or proxy leads to a name server.
-    pub(super) fn check_name_server_list(&self, server: &Server<'a>) -> Check {
+    /// Checks that at least one address in a broker's or proxy's name server list resolves to a name server.
+    pub(super) fn check_name_server_list(&self, server: &Server<'a>) -> CheckResult {
         let identity = &server.workload.identity;
         let Some(list) = server.name_server_list() else {
             let is_complete = server.has_readable_config() && !server.environment()?.has_more;
@@ -41,9 +41,9 @@ impl<'a> Topology<'a> {
             return None;
         }
         if self.is_unreachable(server, &list, Role::NameServer) {
-            return Some(blocked_by(reasons::DEAD_NAME_SERVER_LIST, identity));
+            return Some(blocked_by(reasons::NAME_SERVERS_UNREACHABLE, identity));
         }
-        if server.role() == Role::Broker && self.misses_name_servers(server, &list) {
+        if server.role() == Role::Broker && self.omits_name_servers(server, &list) {
             return Some(maybe_blocked_by(reasons::PARTIAL_NAME_SERVER_LIST, identity));
         }
         // On the host network, the default `dnsPolicy` uses the resolver of the node.
@@ -53,15 +53,16 @@ impl<'a> Topology<'a> {
             .then(|| maybe_blocked_by(reasons::USES_NODE_DNS, identity))
     }
 
-    /// Checks that the controller list of a broker leads to a controller. Without one, no broker becomes master.
-    pub(super) fn check_controller_list(&self, broker: &Server<'a>) -> Check {
+    /// Checks that a broker's `controllerAddr` resolves to a controller, which is needed to elect a master.
+    pub(super) fn check_controller_list(&self, broker: &Server<'a>) -> CheckResult {
         let list = broker.setting("controllerAddr").filter(|_| broker.is_enabled("enableControllerMode"))?;
         self.is_unreachable(broker, &list, Role::Controller)
-            .then(|| maybe_blocked_by(reasons::DEAD_CONTROLLER_LIST, &broker.workload.identity))
+            .then(|| maybe_blocked_by(reasons::CONTROLLERS_UNREACHABLE, &broker.workload.identity))
     }
 
-    /// Returns true if a broker lists fewer name servers than there are Pods. It must register with each of them.
-    fn misses_name_servers(&self, broker: &Server<'a>, list: &str) -> bool {
+    /// Returns true if a broker lists fewer addresses than there are name server Pods. A broker must register with
+    /// every name server.
+    fn omits_name_servers(&self, broker: &Server<'a>, list: &str) -> bool {
         let mut addresses = list.split(';').filter(|address| !address.trim().is_empty());
         let count = u32::try_from(addresses.clone().count()).unwrap_or(u32::MAX);
         let Some(Resolution::Servers(servers)) = addresses.next().map(|first| self.resolve(broker, first)) else {
@@ -71,7 +72,7 @@ impl<'a> Topology<'a> {
         servers.any(|server| server.role() == Role::NameServer && server.workload.count() > count)
     }
 
-    /// Returns true if no address in a list can lead to a server with this role.
+    /// Returns true if no address in the semicolon-separated `list` can resolve to a server with this role.
     fn is_unreachable(&self, from: &Server<'a>, list: &str, role: Role) -> bool {
         // A controller can be embedded in a name server.
         let has_role = |(index, _): &(usize, u16)| {
@@ -79,7 +80,7 @@ impl<'a> Topology<'a> {
         };
         let is_unreachable = |address: &str| match self.resolve(from, address) {
             Resolution::Servers(servers) => !servers.iter().any(has_role),
-            Resolution::Nowhere => true,
+            Resolution::Unreachable => true,
             Resolution::Unknown => false,
         };
         let mut addresses = list.split(';').filter(|address| !address.trim().is_empty()).take(MAX_FAN_OUT).peekable();
@@ -87,7 +88,7 @@ impl<'a> Topology<'a> {
     }
 
     /// Checks that no two broker Pods register the same address.
-    pub(super) fn check_unique_addresses(&self) -> Check {
+    pub(super) fn check_unique_addresses(&self) -> CheckResult {
         let mut seen = BTreeSet::new();
         self.servers_with_role(Role::Broker).find_map(|broker| {
             let (host, namespace) = match self.advertised_host(broker) {

@@ -1,4 +1,4 @@
-//! The connections that RocketMQ's components need among themselves, and which of them NetworkPolicies deny.
+//! Lists the connections that RocketMQ components need to each other, and finds those that NetworkPolicies deny.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
@@ -26,30 +26,31 @@ pub(crate) struct BlockedConnection {
     pub(crate) port: u16,
     /// A policy that isolates one of the two Pods.
     pub(crate) policy: Identity,
-    /// False if the decision depends on something that the input does not contain.
+    /// False if the denial depends on information that is not in the manifests, such as namespace labels.
     pub(crate) is_certain: bool,
 }
 
-/// A connection that one server needs.
-struct Link {
+/// A connection that a server must be able to open to another server.
+struct RequiredConnection {
+    /// The index of the destination in `Topology::servers`.
     to: usize,
     role: Role,
     /// The container port, if it is known.
     port: Option<u16>,
-    is_by_name: bool,
+    needs_dns: bool,
     /// True if the connection goes through a node port or a load balancer, which can apply NAT.
-    is_translated: bool,
+    may_use_nat: bool,
     /// False if the destination was inferred from the namespace, because the configuration does not name it.
     is_certain: bool,
 }
 
-/// Indexes of servers that other servers connect to.
+/// Lookup tables for connection destinations. Each `usize` is an index into `Topology::servers`.
 #[derive(Default)]
 struct ServerIndex<'a> {
-    name_servers: BTreeMap<Option<&'a str>, Vec<usize>>,
+    name_servers_by_namespace: BTreeMap<Option<&'a str>, Vec<usize>>,
     /// Brokers by the name server workload that they register with.
-    registered: BTreeMap<&'a ObjectPath, BTreeSet<usize>>,
-    groups: BTreeMap<String, Vec<usize>>,
+    brokers_by_name_server: BTreeMap<&'a ObjectPath, BTreeSet<usize>>,
+    brokers_by_group: BTreeMap<String, Vec<usize>>,
 }
 
 /// Returns the denied connections, one for each pair of workloads and port.
@@ -57,20 +58,20 @@ pub(super) fn find_blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<
     if policies.is_empty() {
         return Vec::new();
     }
-    let directory = ServerIndex::new(topology);
+    let server_index = ServerIndex::new(topology);
     let pods: Vec<Pod<'_>> = topology.servers.iter().map(Pod::new).collect();
     let (mut blocked, mut seen) = (Vec::new(), BTreeSet::new());
     for (from, source) in topology.servers.iter().zip(&pods) {
         let dns = policies.decide_dns(source);
-        for link in directory.required_links(topology, from) {
+        for link in server_index.required_links(topology, from) {
             let Some((to, destination)) = topology.servers.get(link.to).zip(pods.get(link.to)) else { continue };
             // Policies do not apply inside a Pod.
             if from.component.workload == to.component.workload && from.ordinal == to.ordinal {
                 continue;
             }
             let default = if link.role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
-            let direct = (decide(policies, source, destination, &link), link.port.unwrap_or(default));
-            for (decision, port) in [direct].into_iter().chain(link.is_by_name.then(|| (dns.clone(), DNS_PORT))) {
+            let direct = (decide_connection(policies, source, destination, &link), link.port.unwrap_or(default));
+            for (decision, port) in [direct].into_iter().chain(link.needs_dns.then(|| (dns.clone(), DNS_PORT))) {
                 let is_certain = link.is_certain && matches!(decision, Decision::Denied(_));
                 let key = (from.component.workload, from.role(), to.component.workload, link.role, port, is_certain);
                 let Some(policy) = decision.policy().filter(|_| seen.insert(key)) else { continue };
@@ -89,52 +90,52 @@ pub(super) fn find_blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<
     blocked
 }
 
-/// Returns the pairs of workloads that belong to one cluster, because a server of the first connects to the second.
+/// Returns a pair of workload indexes for each connection between servers. Connected workloads form one cluster.
 pub(super) fn workload_links(topology: &Topology<'_>) -> Vec<[usize; 2]> {
-    let (directory, mut pairs) = (ServerIndex::new(topology), Vec::new());
-    // One dashboard or exporter can serve several clusters.
+    let (server_index, mut pairs) = (ServerIndex::new(topology), Vec::new());
+    // Dashboards and exporters are skipped, because one instance can serve several clusters.
     for from in topology.servers.iter().filter(|server| !matches!(server.role(), Role::Console | Role::Exporter)) {
-        let links = directory.required_links(topology, from);
+        let links = server_index.required_links(topology, from);
         let targets = links.iter().filter_map(|link| topology.servers.get(link.to));
         pairs.extend(targets.map(|to| [from.component.workload, to.component.workload]));
     }
     pairs
 }
 
-/// Returns the workloads with the role `from` that NetworkPolicies cut off from every server with the role `to`.
+/// Returns the `from_role` workloads that NetworkPolicies cut off from every `to_role` server.
 ///
-/// The map goes from the workload's [`Identity::key`] to a policy that denies its connections.
+/// The result maps each workload's [`Identity::key`] to a policy that denies its connections.
 pub(super) fn cut_off_workloads<'b>(
     topology: &Topology<'_>,
     blocked: &'b [BlockedConnection],
-    from: Role,
-    to: Role,
+    from_role: Role,
+    to_role: Role,
 ) -> BTreeMap<String, &'b Identity> {
     let mut targets = BTreeSet::new();
-    targets.extend(topology.servers_with_role(to).map(|server| {
-        let default = if to == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
+    targets.extend(topology.servers_with_role(to_role).map(|server| {
+        let default = if to_role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
         format!("{} {}", server.workload.identity.key(), server.port(Listener::Main).unwrap_or(default))
     }));
     let (mut counts, mut cut_off) = (BTreeMap::<String, usize>::new(), BTreeMap::new());
     for connection in blocked
         .iter()
-        .filter(|connection| connection.is_certain && (connection.from_role, connection.to_role) == (from, to))
+        .filter(|connection| connection.is_certain && (connection.from_role, connection.to_role) == (from_role, to_role))
     {
         let count = counts.entry(connection.from.key()).or_default();
         *count += usize::from(targets.contains(&format!("{} {}", connection.to.key(), connection.port)));
-        if *count == targets.len() || (connection.port == DNS_PORT && to == Role::NameServer) {
+        if *count == targets.len() || (connection.port == DNS_PORT && to_role == Role::NameServer) {
             cut_off.insert(connection.from.key(), &connection.policy);
         }
     }
     cut_off
 }
 
-fn decide<'p>(policies: &'p Policies, from: &Pod<'_>, to: &Pod<'_>, link: &Link) -> Decision<'p> {
+fn decide_connection<'p>(policies: &'p Policies, from: &Pod<'_>, to: &Pod<'_>, link: &RequiredConnection) -> Decision<'p> {
     let (egress, ingress) = (
         policies.decide_egress(from, Peer::Pod(to), link.port),
         policies.decide_ingress(to, Peer::Pod(from), link.port),
     );
-    if !link.is_translated {
+    if !link.may_use_nat {
         return egress.and(ingress);
     }
     let egress = egress.merge_alternative(&policies.decide_egress(from, Peer::Address, link.port));
@@ -143,24 +144,24 @@ fn decide<'p>(policies: &'p Policies, from: &Pod<'_>, to: &Pod<'_>, link: &Link)
 
 impl<'a> ServerIndex<'a> {
     fn new(topology: &Topology<'a>) -> Self {
-        let mut directory = Self::default();
+        let mut server_index = Self::default();
         let with_role = |role| topology.servers.iter().enumerate().filter(move |(_, server)| server.role() == role);
         for (index, server) in with_role(Role::NameServer) {
-            directory.name_servers.entry(server.namespace()).or_default().push(index);
+            server_index.name_servers_by_namespace.entry(server.namespace()).or_default().push(index);
         }
         for (index, broker) in with_role(Role::Broker) {
-            for link in directory.name_server_links(topology, broker) {
+            for link in server_index.name_server_links(topology, broker) {
                 let Some(name_server) = topology.servers.get(link.to) else { continue };
-                directory.registered.entry(&name_server.workload.place).or_default().insert(index);
+                server_index.brokers_by_name_server.entry(&name_server.workload.place).or_default().insert(index);
             }
             if let Some(group) = group_key(broker) {
-                directory.groups.entry(group).or_default().push(index);
+                server_index.brokers_by_group.entry(group).or_default().push(index);
             }
         }
-        directory
+        server_index
     }
 
-    fn required_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
+    fn required_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let peers = |key: &str, role| {
             let list = from.setting(key).unwrap_or_default();
             // A Raft peer is `ID-HOST:PORT`.
@@ -185,45 +186,46 @@ impl<'a> ServerIndex<'a> {
                 let mut links = self.name_server_links(topology, from);
                 let first = links.first().and_then(|link| Some((topology.servers.get(link.to)?, link.is_certain)));
                 let Some((name_server, is_certain)) = first else { return links };
-                let brokers = self.registered.get(&name_server.workload.place).into_iter().flatten();
+                let brokers = self.brokers_by_name_server.get(&name_server.workload.place).into_iter().flatten();
                 let to_brokers = brokers
                     .take(8 * MAX_FAN_OUT)
                     .filter_map(|to| advertised_address_link(topology, *to, Listener::Main));
-                links.extend(to_brokers.map(|link| Link { is_certain, ..link }));
+                links.extend(to_brokers.map(|link| RequiredConnection { is_certain, ..link }));
                 links
             }
             Role::Toolbox | Role::SmokeTest | Role::Topics => Vec::new(),
         }
     }
 
-    fn name_server_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
+    fn name_server_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let list = from.name_server_list().unwrap_or_default();
         let links = resolve_links(topology, from, list.split(';'), Role::NameServer);
         if !links.is_empty() || ["localhost", "127."].iter().any(|host| list.starts_with(host)) {
             return links;
         }
-        let in_namespace = self.name_servers.get(&from.namespace()).or_else(|| self.name_servers.get(&None));
+        let in_namespace = self.name_servers_by_namespace.get(&from.namespace()).or_else(|| self.name_servers_by_namespace.get(&None));
         let link = |to: &usize| {
             let port = topology.servers.get(*to)?.port(Listener::Main);
             let role = Role::NameServer;
-            Some(Link { to: *to, role, port, is_by_name: true, is_translated: false, is_certain: false })
+            Some(RequiredConnection { to: *to, role, port, needs_dns: true, may_use_nat: false, is_certain: false })
         };
         in_namespace.into_iter().flatten().take(MAX_FAN_OUT).filter_map(link).collect()
     }
 
-    /// A slave replicates messages from its master's HA port, and topics from its VIP port.
-    fn replication_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
+    /// Returns the connections from a slave to its master: the HA port for messages, and the VIP port for topic
+    /// metadata.
+    fn replication_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let is_elected = from.has_master_election();
-        let group = group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.groups.get(&key));
+        let group = group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.brokers_by_group.get(&key));
         let mut links = Vec::new();
         for to in group.into_iter().flatten().take(MAX_FAN_OUT).copied() {
             let Some(master) = topology.servers.get(to).filter(|server| is_elected || !server.is_slave()) else {
                 continue;
             };
-            let is_by_name = master.setting("brokerIP2").is_some_and(|host| host.parse::<IpAddr>().is_err());
+            let needs_dns = master.setting("brokerIP2").is_some_and(|host| host.parse::<IpAddr>().is_err());
             let port = master.port(Listener::Replication);
             if port.is_some() || !master.is_config_known {
-                links.push(Link { to, role: Role::Broker, port, is_by_name, is_translated: false, is_certain: true });
+                links.push(RequiredConnection { to, role: Role::Broker, port, needs_dns, may_use_nat: false, is_certain: true });
             }
             links.extend(advertised_address_link(topology, to, Listener::Vip));
         }
@@ -245,23 +247,23 @@ fn resolve_links<'a, 't>(
     from: &Server<'a>,
     addresses: impl Iterator<Item = &'t str>,
     role: Role,
-) -> Vec<Link> {
+) -> Vec<RequiredConnection> {
     let servers = addresses.take(MAX_FAN_OUT).flat_map(|address| match topology.resolve(from, address) {
         Resolution::Servers(servers) => servers,
-        Resolution::Nowhere | Resolution::Unknown => Vec::new(),
+        Resolution::Unreachable | Resolution::Unknown => Vec::new(),
     });
     let link =
-        |(to, port)| Link { to, role, port: Some(port), is_by_name: true, is_translated: false, is_certain: true };
+        |(to, port)| RequiredConnection { to, role, port: Some(port), needs_dns: true, may_use_nat: false, is_certain: true };
     servers.take(MAX_FAN_OUT).map(link).collect()
 }
 
-/// Returns the link to a broker at the address that it registers.
-fn advertised_address_link(topology: &Topology<'_>, to: usize, listener: Listener) -> Option<Link> {
+/// Returns the connection to the broker with index `to`, at the address that the broker advertises.
+fn advertised_address_link(topology: &Topology<'_>, to: usize, listener: Listener) -> Option<RequiredConnection> {
     let broker = topology.servers.get(to)?;
-    let (is_by_name, is_translated) = match topology.advertised_host(broker) {
+    let (needs_dns, may_use_nat) = match topology.advertised_host(broker) {
         AdvertisedHost::Unknown | AdvertisedHost::PodIp => (false, false),
         AdvertisedHost::Cluster(..) => (true, false),
         AdvertisedHost::External(host) => (host.parse::<IpAddr>().is_err(), true),
     };
-    Some(Link { to, role: Role::Broker, port: broker.port(listener), is_by_name, is_translated, is_certain: true })
+    Some(RequiredConnection { to, role: Role::Broker, port: broker.port(listener), needs_dns, may_use_nat, is_certain: true })
 }

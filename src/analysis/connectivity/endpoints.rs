@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::route::{AdvertisedHost, ExternalRoute, Kind, is_host};
+use super::route::{AdvertisedHost, ExternalRoute, RouteKind, is_host};
 use super::server::Server;
 use super::topology::Topology;
 use crate::analysis::discovery::Service;
@@ -57,11 +57,11 @@ impl<'a> EndpointBuilder<'_, 'a> {
         let pod = server.pod_name().unwrap_or_else(|| host.clone());
         let route = self.topology.external_route(server, listener);
         let service = route.and_then(|route| route.service).map(|service| &service.identity.name);
-        let is_inner = |(other, _): &&(Listener, u16)| {
+        let is_internal_port = |(other, _): &&(Listener, u16)| {
             *other != listener && (other.is_internal() || *other == Listener::Vip) && !self.is_single_replica(server)
         };
         let mut inner: Vec<_> =
-            server.ports().iter().filter(is_inner).map(|(listener, port)| (*listener, u32::from(*port))).collect();
+            server.ports().iter().filter(is_internal_port).map(|(listener, port)| (*listener, u32::from(*port))).collect();
         // `Endpoint::is_grpc` needs the protocol of a proxy port if the number does not imply it.
         if role == Role::Proxy && (listener == Listener::Grpc) != (service_port == ports::PROXY_GRPC) {
             inner.push((listener, u32::from(service_port)));
@@ -78,7 +78,8 @@ impl<'a> EndpointBuilder<'_, 'a> {
         })
     }
 
-    /// Returns true for a broker that `rmq` has rendered without replicas: nothing connects to its internal ports.
+    /// Returns true for a broker that `rmq` rendered in standalone mode. No other server connects to its internal
+    /// ports.
     fn is_single_replica(&self, server: &Server<'a>) -> bool {
         server.workload.labels.get("rmq.dev/mode").is_some_and(|mode| mode == "standalone")
             && self.topology.is_rendered(server)
@@ -113,27 +114,27 @@ impl<'a> EndpointBuilder<'_, 'a> {
         listener: Listener,
         route: &ExternalRoute<'a>,
     ) -> Option<ExternalEndpoint> {
-        let is_node = matches!(route.kind, Kind::Host | Kind::NodePort);
+        let is_node = matches!(route.kind, RouteKind::Host | RouteKind::NodePort);
         let (ip, dns_name) = (self.topology.assigned_ip(route), self.topology.assigned_name(route));
         let assigned = || {
             let placeholder = if is_node { ExternalEndpoint::NODE } else { ExternalEndpoint::LOAD_BALANCER };
             ip.clone().or_else(|| dns_name.clone()).unwrap_or_else(|| placeholder.to_owned())
         };
         // A proxy's gRPC and remoting ports share one external address, unless different Services expose them.
-        let same_route = |other: ExternalRoute<'a>| {
+        let is_same_route = |other: ExternalRoute<'a>| {
             other.kind == route.kind
                 && other.service.map(|service| &service.place) == route.service.map(|service| &service.place)
         };
         let is_advertised = match server.role() {
             Role::Proxy if listener == Listener::Grpc => {
-                self.topology.external_route(server, Listener::Main).is_some_and(same_route)
+                self.topology.external_route(server, Listener::Main).is_some_and(is_same_route)
             }
             role => matches!(role, Role::Broker | Role::Proxy),
         };
         // `rmq` advertises `POD.DOMAIN`. Users must add DNS records for that name, unless ExternalDNS creates them.
         let is_pod_name = |host: &str| {
-            let is_own = server.pod_name().is_some_and(|pod| host.split('.').next() == Some(&pod));
-            is_own && self.topology.is_rendered(server) && dns_name.as_deref() != Some(host)
+            let starts_with_pod_name = server.pod_name().is_some_and(|pod| host.split('.').next() == Some(&pod));
+            starts_with_pod_name && self.topology.is_rendered(server) && dns_name.as_deref() != Some(host)
         };
         let (name, address) = match self.topology.advertised_host(server) {
             AdvertisedHost::Cluster(host, _) if server.role() == Role::Broker => (Some(host), assigned()),
@@ -143,7 +144,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
         };
         let node = match server.role() {
             Role::Broker if is_node => server.node(),
-            Role::Proxy if route.kind == Kind::NodePort && self.topology.is_rendered(server) => Some("any node"),
+            Role::Proxy if route.kind == RouteKind::NodePort && self.topology.is_rendered(server) => Some("any node"),
             _ => None,
         };
         let owner = route.service.map_or(&server.workload.identity, |service| &service.identity);
@@ -192,7 +193,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
     }
 }
 
-/// Fills in the external names and node addresses of name servers that `rmq` rendered, from those of the brokers.
+/// Derives the external DNS names and node addresses of `rmq`-rendered name servers from the brokers' endpoints.
 fn fill_name_server_addresses(name_servers: &mut [Endpoint], brokers: &[Endpoint]) {
     let exposed = brokers.iter().filter_map(|broker| Some((broker, broker.outside.as_ref()?)));
     let suffix = exposed.clone().find_map(|(broker, outside)| outside.name.as_ref()?.strip_prefix(&broker.pod));

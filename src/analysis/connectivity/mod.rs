@@ -1,6 +1,6 @@
-//! Derives from manifests how clients connect, and what stops them.
+//! Derives from manifests which addresses clients connect to, and what blocks those connections.
 //!
-//! Values are rendered to manifests first, so that values and their manifests get the same answer.
+//! Values are rendered to manifests first, so both kinds of input give the same result.
 //!
 //! **Invariant:** a verdict is certain only if every hop was checked. Missing information makes it uncertain.
 
@@ -31,41 +31,42 @@ use crate::clients::connectivity::{
 use crate::cluster::Role;
 use crate::cluster::reach::{Access, Reach};
 use crate::yaml::Node;
-use obstacles::Checks;
+use obstacles::ReachabilityChecker;
 use policy::Policies;
 use topology::Topology;
 
 /// Returns how clients connect; `None` if there is no broker.
 ///
-/// `trees` are the parsed documents, indexed by `ObjectPath::document`. `namespace` applies to objects without one.
-pub(crate) fn connectivity(inventory: &Inventory, trees: &[Node], namespace: Option<&str>) -> Option<Connectivity> {
-    let topology = Topology::new(inventory, trees);
+/// `documents` are the parsed documents, indexed by `ObjectPath::document`. `namespace` applies to objects without one.
+pub(crate) fn connectivity(inventory: &Inventory, documents: &[Node], namespace: Option<&str>) -> Option<Connectivity> {
+    let topology = Topology::new(inventory, documents);
     let (access, assumptions) = access::build(&topology, namespace)?;
-    let policies = Policies::new(trees, topology.servers.len());
-    let checks = Checks::new(&topology, &policies, &connections::find_blocked(&topology, &policies));
+    let policies = Policies::new(documents, topology.servers.len());
+    let checker = ReachabilityChecker::new(&topology, &policies, &connections::find_blocked(&topology, &policies));
     Some(Connectivity {
         access,
-        obstacles: CLIENT_POSITIONS.map(|position| checks.obstacles_from(position)),
+        obstacles: CLIENT_POSITIONS.map(|position| checker.obstacles_from(position)),
         assumptions,
     })
 }
 
 /// Returns the workload indexes of each independent cluster. Empty unless there are several clusters.
-pub(crate) fn clusters(inventory: &Inventory, trees: &[Node]) -> Vec<Vec<usize>> {
+pub(crate) fn clusters(inventory: &Inventory, documents: &[Node]) -> Vec<Vec<usize>> {
     if inventory.parts.iter().filter(|component| component.role == Role::NameServer).count() < 2 {
         return Vec::new();
     }
-    clusters::split(&Topology::new(inventory, trees))
+    clusters::split(&Topology::new(inventory, documents))
 }
 
-/// Returns the addresses alone, without checking the routes to them.
-pub(crate) fn access(inventory: &Inventory, trees: &[Node], namespace: Option<&str>) -> Option<Access> {
-    access::build(&Topology::new(inventory, trees), namespace).map(|(access, _)| access)
+/// Returns the cluster's endpoints without checking that clients can reach them; `None` if there is no broker.
+pub(crate) fn access(inventory: &Inventory, documents: &[Node], namespace: Option<&str>) -> Option<Access> {
+    access::build(&Topology::new(inventory, documents), namespace).map(|(access, _)| access)
 }
 
-/// Returns how clients connect to a cluster that values declare.
+/// Returns the client connectivity of a cluster that is defined by values.
 ///
-/// `rendered` comes from the cluster's manifests, if they render. `unpatched` comes from the manifests before patches.
+/// `declared` holds the endpoints from the values. `rendered` is the analysis of the rendered manifests, or `None` if
+/// rendering failed. `unpatched` holds the endpoints of those manifests before the user's patches are applied.
 pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpatched: Option<Access>) -> Connectivity {
     let Some(rendered) = rendered else {
         let unknown =
@@ -85,21 +86,21 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
     }
 }
 
-/// Returns what `rmq addresses --from` answers for each position; `None` if there is no broker.
-pub(crate) fn reachability_by_position(inventory: &Inventory, trees: &[Node]) -> Option<Vec<Reach>> {
-    let connectivity = connectivity(inventory, trees, None)?;
+/// Returns the result of `rmq addresses --from` for each client location; `None` if there is no broker.
+pub(crate) fn reachability_by_position(inventory: &Inventory, documents: &[Node]) -> Option<Vec<Reach>> {
+    let connectivity = connectivity(inventory, documents, None)?;
     Some(CLIENT_POSITIONS.map(|position| connectivity.answer(position).reach).into())
 }
 
 /// Returns the connections between RocketMQ's components that the NetworkPolicies in the input deny, or may deny.
-pub(crate) fn blocked_connections(inventory: &Inventory, trees: &[Node]) -> Vec<BlockedConnection> {
-    let topology = Topology::new(inventory, trees);
-    connections::find_blocked(&topology, &Policies::new(trees, topology.servers.len()))
+pub(crate) fn blocked_connections(inventory: &Inventory, documents: &[Node]) -> Vec<BlockedConnection> {
+    let topology = Topology::new(inventory, documents);
+    connections::find_blocked(&topology, &Policies::new(documents, topology.servers.len()))
 }
 
-/// Returns what [`blocked_connections`] returns, and the ports that are closed to all clients.
-pub(crate) fn denied_traffic(inventory: &Inventory, trees: &[Node]) -> (Vec<BlockedConnection>, Vec<ClosedPort>) {
-    let topology = Topology::new(inventory, trees);
-    let policies = Policies::new(trees, topology.servers.len());
+/// Returns the denied connections between components, and the server ports that are closed to all clients.
+pub(crate) fn denied_traffic(inventory: &Inventory, documents: &[Node]) -> (Vec<BlockedConnection>, Vec<ClosedPort>) {
+    let topology = Topology::new(inventory, documents);
+    let policies = Policies::new(documents, topology.servers.len());
     (connections::find_blocked(&topology, &policies), closed_ports::find_all(&topology, &policies))
 }

@@ -1,11 +1,11 @@
-//! Finds what blocks, or may block, clients at each network position.
+//! Finds what blocks, or may block, clients in each location: same namespace, other namespace, other cluster, external.
 
 use std::net::IpAddr;
 
 use super::connections::{BlockedConnection, cut_off_workloads};
 use super::policy::{Decision, Peer, Pod, Policies};
 use super::reasons;
-use super::route::{AdvertisedHost, ExternalRoute, Kind, is_host};
+use super::route::{AdvertisedHost, ExternalRoute, RouteKind, is_host};
 use super::server::Server;
 use super::topology::{ClusterDnsName, Topology};
 use crate::analysis::discovery::Service;
@@ -14,28 +14,28 @@ use crate::cluster::reach::Position;
 use crate::cluster::{Listener, Role};
 use crate::k8s::documents::Identity;
 
-/// The result of a check: `None` if nothing stops clients.
-pub(super) type Check = Option<Obstacle>;
+/// The result of a reachability check: the obstacle that clients hit, or `None` if the check passes.
+pub(super) type CheckResult = Option<Obstacle>;
 
-/// How a connection gets to a Pod.
+/// The network path from a client to a Pod.
 enum Hop<'a> {
     Direct,
     /// The client uses the name of a headless Service, which resolves to all its Pods.
     Headless(&'a Service),
     ClusterIp(&'a Service),
     Exposed(ExternalRoute<'a>),
-    /// The Pod is not exposed to this network position. The endpoints in `Access` already show that.
-    Absent,
+    /// The Pod is not exposed to these clients. This is not an obstacle, because `Access` already lists no endpoint.
+    NotExposed,
 }
 
-pub(super) struct Checks<'t, 'a> {
+pub(super) struct ReachabilityChecker<'t, 'a> {
     topology: &'t Topology<'a>,
     policies: &'t Policies,
     has_exposed_broker: bool,
-    /// What keeps brokers from serving any client.
-    cluster: Check,
-    /// What keeps proxies from reaching name servers and brokers.
-    proxy_upstreams: Check,
+    /// The obstacle, if any, that prevents brokers from serving all clients, such as unreachable name servers.
+    cluster_obstacle: CheckResult,
+    /// The obstacle, if any, that prevents proxies from reaching name servers and brokers.
+    proxy_obstacle: CheckResult,
 }
 
 pub(super) fn blocked_by(reason: ObstacleReason, object: &Identity) -> Obstacle {
@@ -46,13 +46,13 @@ pub(super) fn maybe_blocked_by(reason: ObstacleReason, object: &Identity) -> Obs
     Obstacle { effect: ObstacleEffect::Unknown, ..blocked_by(reason, object) }
 }
 
-/// Combines checks that must all pass.
-pub(super) fn combine_checks(checks: impl IntoIterator<Item = Check>) -> Check {
+/// Combines checks that must all pass, and returns the worst obstacle.
+pub(super) fn combine_checks(checks: impl IntoIterator<Item = CheckResult>) -> CheckResult {
     checks.into_iter().flatten().reduce(Obstacle::merge_worst)
 }
 
 /// Combines the checks of the Pods of one role. If only some Pods are unreachable, clients may still work.
-fn combine_pod_checks(checks: impl Iterator<Item = Check>) -> Check {
+fn combine_pod_checks(checks: impl Iterator<Item = CheckResult>) -> CheckResult {
     let mut is_partial = false;
     let worst = combine_checks(checks.inspect(|check| {
         is_partial |= check.as_ref().is_none_or(|obstacle| obstacle.effect != ObstacleEffect::Blocks);
@@ -64,12 +64,12 @@ fn combine_pod_checks(checks: impl Iterator<Item = Check>) -> Check {
     })
 }
 
-impl<'t, 'a> Checks<'t, 'a> {
+impl<'t, 'a> ReachabilityChecker<'t, 'a> {
     pub(super) fn new(topology: &'t Topology<'a>, policies: &'t Policies, blocked: &[BlockedConnection]) -> Self {
         let has_exposed_broker = topology
             .servers_with_role(Role::Broker)
             .any(|broker| topology.external_route(broker, Listener::Main).is_some());
-        let mut checks = Self { topology, policies, has_exposed_broker, cluster: None, proxy_upstreams: None };
+        let mut checks = Self { topology, policies, has_exposed_broker, cluster_obstacle: None, proxy_obstacle: None };
         let denied = |roles: &[Role]| {
             let outgoing = blocked.iter().filter(|connection| roles.contains(&connection.from_role));
             combine_checks(
@@ -87,7 +87,7 @@ impl<'t, 'a> Checks<'t, 'a> {
                 ])
             }))
         };
-        let cluster = combine_checks([
+        let cluster_obstacle = combine_checks([
             topology.check_running(Role::Broker),
             topology.check_running(Role::NameServer),
             topology
@@ -109,14 +109,14 @@ impl<'t, 'a> Checks<'t, 'a> {
         let forwarding = combine_pod_checks(topology.servers_with_role(Role::Proxy).map(|proxy| {
             Some(blocked_by(reasons::POLICY_BLOCKS_BROKERS, without_brokers.get(&proxy.workload.identity.key())?))
         }));
-        let proxy_upstreams = combine_checks([
+        let proxy_obstacle = combine_checks([
             topology.check_running(Role::Proxy),
             registration(Role::Proxy),
             forwarding,
             to_brokers,
             denied(&[Role::Proxy]),
         ]);
-        (checks.cluster, checks.proxy_upstreams) = (cluster, proxy_upstreams);
+        (checks.cluster_obstacle, checks.proxy_obstacle) = (cluster_obstacle, proxy_obstacle);
         checks
     }
 
@@ -130,12 +130,12 @@ impl<'t, 'a> Checks<'t, 'a> {
         let no_name_server =
             no_name_server.map(|broker| maybe_blocked_by(reasons::NO_NAME_SERVER, &broker.workload.identity));
         let through_proxies =
-            |listener| combine_checks([to(Role::Proxy, listener), self.cluster.clone(), self.proxy_upstreams.clone()]);
+            |listener| combine_checks([to(Role::Proxy, listener), self.cluster_obstacle.clone(), self.proxy_obstacle.clone()]);
         RouteObstacles {
             brokers: combine_checks([
                 to(Role::Broker, Listener::Main),
                 to(Role::NameServer, Listener::Main),
-                self.cluster.clone(),
+                self.cluster_obstacle.clone(),
                 no_name_server,
             ]),
             remoting: through_proxies(Listener::Main),
@@ -143,17 +143,17 @@ impl<'t, 'a> Checks<'t, 'a> {
         }
     }
 
-    fn check_connection(&self, server: &Server<'a>, listener: Listener, position: Position) -> Check {
+    fn check_connection(&self, server: &Server<'a>, listener: Listener, position: Position) -> CheckResult {
         let port = server.port(listener);
         match self.resolve_hop(server, listener, position) {
-            Ok(Hop::Absent) => None,
+            Ok(Hop::NotExposed) => None,
             Ok(hop) => combine_checks([
                 self.check_service(server, &hop, position.is_in_cluster()),
                 self.check_network_policies(server, port, &hop, position),
             ]),
             // The route is unknown or broken, but a NetworkPolicy that denies every route is still reported.
             Err(obstacle) => {
-                let hop = Hop::Exposed(ExternalRoute { kind: Kind::NodePort, service: None, port });
+                let hop = Hop::Exposed(ExternalRoute { kind: RouteKind::NodePort, service: None, port });
                 combine_checks([Some(obstacle), self.check_network_policies(server, port, &hop, position)])
             }
         }
@@ -169,7 +169,7 @@ impl<'t, 'a> Checks<'t, 'a> {
             return self.resolve_broker_hop(server, port, external, position);
         }
         if !position.is_in_cluster() {
-            return Ok(external.map_or(Hop::Absent, Hop::Exposed));
+            return Ok(external.map_or(Hop::NotExposed, Hop::Exposed));
         }
         match self.topology.internal_route(server, port) {
             Some(route) if route.is_pod_name => Ok(Hop::Direct),
@@ -209,7 +209,7 @@ impl<'t, 'a> Checks<'t, 'a> {
             (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) if self.has_exposed_broker => {
                 Err(blocked_by(reasons::INTERNAL_ADDRESS, identity))
             }
-            (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) => Ok(Hop::Absent),
+            (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) => Ok(Hop::NotExposed),
             (AdvertisedHost::External(host), None) => {
                 let has_ip = |service: &&&Service| {
                     self.topology.service_spec_field(service, "clusterIP").and_then(|ip| ip.as_str()) == Some(&host)
@@ -219,7 +219,7 @@ impl<'t, 'a> Checks<'t, 'a> {
                     return if position.is_in_cluster() {
                         self.resolve_dns_hop(broker, port, &name)
                     } else {
-                        Ok(Hop::Absent)
+                        Ok(Hop::NotExposed)
                     };
                 }
                 Err(match broker.services.iter().find(|service| service.external_exposure().is_some()) {
@@ -231,7 +231,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         }
     }
 
-    /// Checks that the cluster DNS name which a broker registers leads to that broker.
+    /// Checks that the in-cluster DNS name that a broker advertises resolves to that broker.
     fn resolve_dns_hop(&self, broker: &Server<'a>, port: u16, name: &ClusterDnsName<'a>) -> Result<Hop<'a>, Obstacle> {
         let identity = &broker.workload.identity;
         let Some(service) = name.service.filter(|service| !service.selector.is_empty()) else {
@@ -260,34 +260,34 @@ impl<'t, 'a> Checks<'t, 'a> {
     }
 
     /// Checks the traffic policies, source ranges and backends of the Service that a connection goes through.
-    fn check_service(&self, server: &Server<'a>, hop: &Hop<'a>, is_in_cluster: bool) -> Check {
-        let is_everywhere = server.workload.identity.kind == "DaemonSet";
+    fn check_service(&self, server: &Server<'a>, hop: &Hop<'a>, is_in_cluster: bool) -> CheckResult {
+        let is_daemon_set = server.workload.identity.kind == "DaemonSet";
         let (service, route) = match hop {
             Hop::Headless(service) | Hop::ClusterIp(service) => (*service, None),
             Hop::Exposed(route) => (route.service?, Some(route)),
-            Hop::Direct | Hop::Absent => return None,
+            Hop::Direct | Hop::NotExposed => return None,
         };
-        let is_local = |policy| !is_everywhere && self.topology.is_traffic_policy_local(service, policy);
+        let is_local = |policy| !is_daemon_set && self.topology.is_traffic_policy_local(service, policy);
         let check = |is_affected: bool, reason| is_affected.then(|| maybe_blocked_by(reason, &service.identity));
         let route_check = match route.map(|route| route.kind) {
             None => check(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_TRAFFIC_LOCAL),
             // A broker that is pinned to a node advertises that node, so `externalTrafficPolicy` does not matter.
-            Some(Kind::NodePort) if server.role() == Role::Broker && server.is_pinned() => None,
-            Some(Kind::NodePort) => check(is_local("externalTrafficPolicy"), reasons::EXTERNAL_TRAFFIC_LOCAL),
-            Some(Kind::LoadBalancer) => self.check_source_ranges(service, is_in_cluster),
-            Some(Kind::Host | Kind::ExternalIp) => None,
+            Some(RouteKind::NodePort) if server.role() == Role::Broker && server.is_pinned() => None,
+            Some(RouteKind::NodePort) => check(is_local("externalTrafficPolicy"), reasons::EXTERNAL_TRAFFIC_LOCAL),
+            Some(RouteKind::LoadBalancer) => self.check_source_ranges(service, is_in_cluster),
+            Some(RouteKind::Host | RouteKind::ExternalIp) => None,
         };
         let assigned = route.and_then(|route| self.topology.assigned_ip(route));
-        let is_elsewhere = matches!((self.topology.advertised_host(server), assigned), (AdvertisedHost::External(host), Some(ip))
+        let is_ip_mismatch = matches!((self.topology.advertised_host(server), assigned), (AdvertisedHost::External(host), Some(ip))
             if server.role() == Role::Broker && host.parse::<IpAddr>().is_ok() && host != ip);
         combine_checks([
             route_check,
-            check(is_elsewhere, reasons::BROKER_IP_MISMATCH),
+            check(is_ip_mismatch, reasons::BROKER_IP_MISMATCH),
             check(self.has_other_backends(server, service), reasons::SELECTS_OTHER_PODS),
         ])
     }
 
-    fn check_source_ranges(&self, service: &Service, is_in_cluster: bool) -> Check {
+    fn check_source_ranges(&self, service: &Service, is_in_cluster: bool) -> CheckResult {
         let ranges = self.topology.source_ranges(service);
         ranges.first()?;
         if is_in_cluster {
@@ -300,7 +300,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         })
     }
 
-    /// Returns true if a Service also sends connections for a server to Pods that cannot replace it.
+    /// Returns true if a Service also routes this server's connections to Pods that are not interchangeable with it.
     fn has_other_backends(&self, server: &Server<'a>, service: &'a Service) -> bool {
         let ports = server.ports().iter().flat_map(|(_, port)| self.topology.service_ports(service, server, *port));
         let port = ports.into_iter().next().filter(|_| !service.is_headless);
@@ -320,7 +320,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         port: Option<u16>,
         hop: &Hop<'a>,
         position: Position,
-    ) -> Check {
+    ) -> CheckResult {
         if self.policies.is_empty() {
             return None;
         }
@@ -328,8 +328,8 @@ impl<'t, 'a> Checks<'t, 'a> {
         let from = |peer| self.policies.decide_ingress(&pod, peer, port);
         let route = if let Hop::Exposed(route) = hop { Some(route) } else { None };
         let client = if position == Position::SameNamespace { Peer::SameNamespace } else { Peer::OtherNamespace };
-        let keeps_source = |route: &ExternalRoute<'_>| {
-            route.kind == Kind::Host
+        let preserves_source_ip = |route: &ExternalRoute<'_>| {
+            route.kind == RouteKind::Host
                 || route
                     .service
                     .is_some_and(|service| self.topology.is_traffic_policy_local(service, "externalTrafficPolicy"))
@@ -337,7 +337,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         let mut decision = match route {
             None => from(client),
             Some(_) if position.is_in_cluster() => from(client).merge_alternative(&from(Peer::Address)),
-            Some(route) if keeps_source(route) => from(Peer::External),
+            Some(route) if preserves_source_ip(route) => from(Peer::External),
             Some(_) => from(Peer::Address),
         };
         if position == Position::SameNamespace {

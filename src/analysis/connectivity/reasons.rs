@@ -1,4 +1,4 @@
-//! Why clients cannot connect, or may not, and what to do about it.
+//! The messages that explain why clients cannot connect, each with a suggested fix.
 
 use crate::clients::connectivity::ObstacleReason;
 use crate::i18n::Localized;
@@ -225,7 +225,7 @@ pub(super) const NO_NAME_SERVER_LIST: ObstacleReason = ObstacleReason {
     remedy: Some(Localized("set `namesrvAddr` or `NAMESRV_ADDR`", "设置 `namesrvAddr` 或 `NAMESRV_ADDR`")),
 };
 
-pub(super) const DEAD_NAME_SERVER_LIST: ObstacleReason = ObstacleReason {
+pub(super) const NAME_SERVERS_UNREACHABLE: ObstacleReason = ObstacleReason {
     text: Localized(
         "no address in the name server list of this workload leads to a name server",
         "该工作负载的 NameServer 列表中，没有地址能到达 NameServer",
@@ -262,7 +262,7 @@ pub(super) const INTERNAL_ADDRESS: ObstacleReason = ObstacleReason {
     )),
 };
 
-pub(super) const DEAD_CONTROLLER_LIST: ObstacleReason = ObstacleReason {
+pub(super) const CONTROLLERS_UNREACHABLE: ObstacleReason = ObstacleReason {
     text: Localized(
         "no address in `controllerAddr` leads to a controller, so no master can be elected",
         "`controllerAddr` 中没有地址能到达控制器，因此无法选出主 Broker",

@@ -8,10 +8,10 @@ use crate::analysis::discovery::Service;
 use crate::cluster::{Listener, Role};
 use crate::yaml::Node;
 
-/// How many source ranges of one Service are read. The limit keeps the analysis linear.
+/// The maximum number of `loadBalancerSourceRanges` read from one Service. The limit keeps the running time linear.
 const MAX_SOURCE_RANGES: usize = 256;
 
-/// A route through the cluster DNS.
+/// How in-cluster clients reach a Pod: through the DNS name of a Service, or of the Pod itself.
 #[derive(Clone, Copy)]
 pub(super) struct InternalRoute<'a> {
     pub(super) service: &'a Service,
@@ -21,18 +21,19 @@ pub(super) struct InternalRoute<'a> {
     pub(super) is_pod_name: bool,
 }
 
-/// A route from outside the Kubernetes cluster.
+/// How clients outside the Kubernetes cluster reach a Pod.
 #[derive(Clone, Copy)]
 pub(super) struct ExternalRoute<'a> {
-    pub(super) kind: Kind,
+    pub(super) kind: RouteKind,
     /// The Service; `None` for the host network and for a `hostPort`.
     pub(super) service: Option<&'a Service>,
     /// The port that clients connect to; `None` if Kubernetes assigns it.
     pub(super) port: Option<u16>,
 }
 
+/// How a Pod is exposed outside the Kubernetes cluster. `Host` means `hostNetwork` or `hostPort`.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum RouteKind {
     Host,
     NodePort,
     LoadBalancer,
@@ -45,22 +46,22 @@ pub(super) enum AdvertisedHost<'a> {
     Unknown,
     /// The default: the IP of the Pod, which on the host network is that of the node.
     PodIp,
-    /// A name of the cluster DNS.
+    /// A host name that the cluster DNS resolves.
     Cluster(String, ClusterDnsName<'a>),
     /// Any other name or IP address.
     External(String),
 }
 
 impl<'a> Topology<'a> {
-    /// Returns the route that clients in the Kubernetes cluster are given for a container port.
+    /// Returns the Service and port through which in-cluster clients reach a container port.
     pub(super) fn internal_route(&self, server: &Server<'a>, port: u16) -> Option<InternalRoute<'a>> {
         let governing = server.workload.service_name.as_ref().filter(|_| server.workload.is_stateful());
         let is_governing = |service: &&&Service| governing.is_some_and(|name| **name == service.identity.name);
         let by_pod = server.services.iter().find(is_governing).filter(|service| service.is_headless);
         let by_pod = by_pod.map(|service| InternalRoute { service, port, is_pod_name: true });
         let mapped = |service: &&'a Service| {
-            let targeting = *self.service_ports(service, server, port).first()?;
-            let port = if service.is_headless { port } else { targeting.port };
+            let service_port = *self.service_ports(service, server, port).first()?;
+            let port = if service.is_headless { port } else { service_port.port };
             Some(InternalRoute { service, port, is_pod_name: false })
         };
         // The name of a headless Service resolves to Pod IPs, so its port list does not matter.
@@ -74,20 +75,20 @@ impl<'a> Topology<'a> {
     pub(super) fn all_external_routes(&self, server: &Server<'a>, port: u16) -> Vec<ExternalRoute<'a>> {
         let mut routes = Vec::new();
         for service in server.services.iter().copied() {
-            for targeting in self.service_ports(service, server, port) {
+            for service_port in self.service_ports(service, server, port) {
                 let route = |kind, port| ExternalRoute { kind, service: Some(service), port };
-                let node_port = targeting.node_port.as_deref().copied();
-                let is_balanced = service.kind.as_str() == "LoadBalancer";
-                routes.extend(is_balanced.then(|| route(Kind::LoadBalancer, Some(targeting.port))));
-                routes.extend(service.external.as_ref().map(|_| route(Kind::ExternalIp, Some(targeting.port))));
-                let has_node_port = service.kind.as_str() == "NodePort" || (is_balanced && node_port.is_some());
-                routes.extend(has_node_port.then(|| route(Kind::NodePort, node_port)));
+                let node_port = service_port.node_port.as_deref().copied();
+                let is_load_balancer = service.kind.as_str() == "LoadBalancer";
+                routes.extend(is_load_balancer.then(|| route(RouteKind::LoadBalancer, Some(service_port.port))));
+                routes.extend(service.external.as_ref().map(|_| route(RouteKind::ExternalIp, Some(service_port.port))));
+                let has_node_port = service.kind.as_str() == "NodePort" || (is_load_balancer && node_port.is_some());
+                routes.extend(has_node_port.then(|| route(RouteKind::NodePort, node_port)));
             }
         }
         let mut host_ports = server.component.container.iter().flat_map(|container| &container.host_ports);
         let host_port = host_ports.find(|(container_port, _)| *container_port == port).map(|(_, host)| *host);
         let on_host = if server.workload.is_on_host_network { Some(port) } else { host_port };
-        let on_host = on_host.map(|port| ExternalRoute { kind: Kind::Host, service: None, port: Some(port) });
+        let on_host = on_host.map(|port| ExternalRoute { kind: RouteKind::Host, service: None, port: Some(port) });
         if server.role() == Role::Broker && server.workload.is_on_host_network {
             routes.splice(..0, on_host);
         } else {
@@ -119,7 +120,7 @@ impl<'a> Topology<'a> {
     pub(super) fn advertised_host(&self, server: &Server<'a>) -> AdvertisedHost<'a> {
         let key = if server.role() == Role::Proxy { "remotingAccessAddr" } else { "brokerIP1" };
         match server.setting(key) {
-            // Nothing expands a placeholder in a file that the server reads directly.
+            // A start script fills in placeholders, unless the server reads the mounted file directly.
             Some(host) if has_placeholder(&host) && server.component.files().is_empty() => AdvertisedHost::Unknown,
             _ if server.role() == Role::Broker && !server.is_config_known => AdvertisedHost::Unknown,
             Some(host) => match self.parse_cluster_dns_name(&host, server.namespace()) {
@@ -135,18 +136,18 @@ impl<'a> Topology<'a> {
     pub(super) fn assigned_ip(&self, route: &ExternalRoute<'a>) -> Option<String> {
         let service = route.service?;
         let address = match route.kind {
-            Kind::ExternalIp => service.external.as_deref().map(String::as_str),
-            Kind::LoadBalancer => self
+            RouteKind::ExternalIp => service.external.as_deref().map(String::as_str),
+            RouteKind::LoadBalancer => self
                 .load_balancer_status(service, "ip")
                 .or_else(|| self.service_spec_field(service, "loadBalancerIP")?.as_str()),
-            Kind::Host | Kind::NodePort => None,
+            RouteKind::Host | RouteKind::NodePort => None,
         };
         address.filter(|address| address.parse::<IpAddr>().is_ok()).map(str::to_owned)
     }
 
     /// Returns the DNS name of a load balancer, from ExternalDNS or from its status.
     pub(super) fn assigned_name(&self, route: &ExternalRoute<'a>) -> Option<String> {
-        let service = route.service.filter(|_| route.kind == Kind::LoadBalancer)?;
+        let service = route.service.filter(|_| route.kind == RouteKind::LoadBalancer)?;
         let keys = ["external-dns.kubernetes.io/hostname", "external-dns.alpha.kubernetes.io/hostname"];
         let names = keys.into_iter().find_map(|key| self.annotation(service, key));
         let name = names
@@ -179,7 +180,7 @@ impl<'a> Topology<'a> {
     }
 }
 
-/// Returns true for a text that has only the characters of host names and IP addresses.
+/// Returns true if `text` is non-empty and contains only characters that are valid in host names and IP addresses.
 pub(super) fn is_host(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_:".contains(&byte))
 }

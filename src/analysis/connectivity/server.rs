@@ -9,7 +9,7 @@ use crate::analysis::discovery::{
 use crate::cluster::{Listener, Role};
 use crate::rocketmq::ports;
 
-/// A process in one Pod of a StatefulSet, or in all the interchangeable Pods of another workload.
+/// A RocketMQ process. A StatefulSet has one `Server` per Pod; other workloads have one for all their Pods.
 pub(super) struct Server<'a> {
     inventory: &'a Inventory,
     pub(super) component: &'a DiscoveredComponent,
@@ -30,11 +30,11 @@ impl<'a> Server<'a> {
         workload: &'a Workload,
         ordinal: u32,
     ) -> Self {
-        let listens = inventory.listen_ports(component, ordinal);
-        let is_config_known = listens.is_some();
+        let configured_ports = inventory.listen_ports(component, ordinal);
+        let is_config_known = configured_ports.is_some();
         let mut server =
             Self { inventory, component, workload, ordinal, services: Vec::new(), ports: Vec::new(), is_config_known };
-        server.ports = listens.unwrap_or_else(|| server.inferred_ports());
+        server.ports = configured_ports.unwrap_or_else(|| server.inferred_ports());
         server
     }
 
@@ -77,7 +77,7 @@ impl<'a> Server<'a> {
         self.component.container.as_ref().map(|container| &container.environment)
     }
 
-    /// Returns a config key, from the config file or from the template that a start script completes.
+    /// Returns the value of a config key, from the config file or from a config template that a start script fills in.
     pub(super) fn setting(&self, key: &str) -> Option<String> {
         let from_template = || {
             let value = self.inventory.setting(*self.component.templates().first()?, key)?;
@@ -91,7 +91,7 @@ impl<'a> Server<'a> {
         self.setting(key).is_some_and(|value| value.eq_ignore_ascii_case("true"))
     }
 
-    /// Returns true if a key that [`Self::setting`] does not find is known to have its default.
+    /// Returns true if the server's config file is known, so a key that is absent from it has its default value.
     pub(super) fn has_readable_config(&self) -> bool {
         !matches!(self.component.config, Config::Unknown(_))
     }
@@ -115,7 +115,8 @@ impl<'a> Server<'a> {
         self.inventory.node_of(self.workload, self.ordinal)
     }
 
-    /// Returns the name server list. An option overrides the config file, which overrides the environment.
+    /// Returns the name server addresses. Precedence: the `-n` option, the config file, environment variables, JVM
+    /// properties.
     pub(super) fn name_server_list(&self) -> Option<String> {
         let environment = self.environment()?;
         let option = || self.component.program()?.option(&["-n", "--namesrvAddr"]).map(str::to_owned);
@@ -136,13 +137,13 @@ impl<'a> Server<'a> {
     /// Returns the last value of a JVM system property; `prefix` ends with `=`.
     pub(super) fn jvm_property(&self, prefix: &str) -> Option<String> {
         let environment = self.environment()?;
-        let (last, first): (Vec<_>, Vec<_>) =
+        let (overriding_variables, other_variables): (Vec<_>, Vec<_>) =
             environment.variables.iter().partition(|variable| variable.name == "_JAVA_OPTIONS");
         let variables = |list: Vec<&'a crate::analysis::discovery::Variable>| {
             list.into_iter().map(crate::analysis::discovery::Variable::text)
         };
         let args = environment.words.iter().map(|arg| arg.as_str());
-        let mut texts = variables(first).chain(args).chain(variables(last));
+        let mut texts = variables(other_variables).chain(args).chain(variables(overriding_variables));
         let rest = texts.by_ref().rev().find_map(|text| Some(text.rsplit_once(prefix)?.1))?;
         rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
     }
@@ -180,7 +181,7 @@ impl<'a> Server<'a> {
     }
 }
 
-/// Returns true for a value that a script or a template engine still has to complete.
+/// Returns true if a value contains a placeholder that a script or template engine has not yet substituted.
 pub(super) fn has_placeholder(value: &str) -> bool {
     value.contains(['{', '$', '<', '%', '@', '`'])
 }

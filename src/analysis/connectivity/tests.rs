@@ -11,19 +11,19 @@ const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/connectivity/cluste
 fn format_blocked_connections(text: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let file = sources.add("input.yaml", text);
-    let (mut finder, mut trees) = (Finder::default(), Vec::new());
+    let (mut finder, mut documents) = (Finder::default(), Vec::new());
     for document in documents::split(file, text).unwrap() {
         let tree = document.read().unwrap();
-        finder.add_document(trees.len(), &document, &tree);
-        trees.push(tree);
+        finder.add_document(documents.len(), &document, &tree);
+        documents.push(tree);
     }
-    let inventory = finder.finish(&mut |number| trees.get(number).cloned());
-    assert_eq!(reachability_by_position(&inventory, &trees).map(|all| all.len()), Some(4));
+    let inventory = finder.finish(&mut |number| documents.get(number).cloned());
+    assert_eq!(reachability_by_position(&inventory, &documents).map(|all| all.len()), Some(4));
     let line = |connection: BlockedConnection| {
         let mark = if connection.is_certain { "" } else { "?" };
         format!("{}>{}:{}{mark}", connection.from_role.label(), connection.to_role.label(), connection.port)
     };
-    blocked_connections(&inventory, &trees).into_iter().map(line).collect()
+    blocked_connections(&inventory, &documents).into_iter().map(line).collect()
 }
 
 fn with_policy(cluster: &str, spec: &str) -> String {
@@ -33,7 +33,7 @@ fn with_policy(cluster: &str, spec: &str) -> String {
 }
 
 #[test]
-fn a_master_and_its_slave_need_the_name_server_and_replication() {
+fn reports_denied_name_server_replication_and_dns_connections() {
     let dns = "{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}";
     for (spec, expected) in [
         ("{}", "broker>namesrv:9876 broker>broker:10912 broker>broker:10909"),
@@ -63,14 +63,14 @@ fn namespace_labels_are_known_only_from_a_namespace_object() {
 }
 
 #[test]
-fn the_host_network_is_left_to_the_network_plugin() {
+fn denial_is_uncertain_for_host_network_pods() {
     let cluster = CLUSTER_MANIFESTS.replace("      volumes:", "      hostNetwork: true\n      volumes:");
     let open_to_pods = "{podSelector: {matchLabels: {app: namesrv}}, ingress: [{from: [{podSelector: {}}]}]}";
     assert_eq!(format_blocked_connections(&with_policy(&cluster, open_to_pods)), ["broker>namesrv:9876?"]);
 }
 
 #[test]
-fn rendered_policies_deny_nothing_and_deny_all_denies_every_link() {
+fn rendered_policies_allow_all_connections_and_deny_all_blocks_them() {
     let rendered = include_str!("../../../tests/data/golden/accounts.yaml");
     assert_eq!(format_blocked_connections(rendered), [""; 0]);
     let closed = with_policy(&rendered.replace("kind: NetworkPolicy", "kind: Removed"), "{}");

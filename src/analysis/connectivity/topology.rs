@@ -7,15 +7,15 @@ use crate::analysis::discovery::{Inventory, ObjectPath, Service, ServicePort, Wo
 use crate::cluster::Role;
 use crate::yaml::Node;
 
-/// How many Services, peers or list entries are considered for one Pod. The limit keeps the analysis linear.
+/// The maximum number of Services, peers or list entries considered per Pod. The limit keeps the running time linear.
 pub(super) const MAX_FAN_OUT: usize = 32;
 
-/// Beyond this many servers, only the first Pod of each further workload is considered.
+/// Once this many servers are collected, each remaining workload contributes only its first Pod.
 const MAX_SERVERS: usize = 20_000;
 
 pub(super) struct Topology<'a> {
     pub(super) inventory: &'a Inventory,
-    pub(super) trees: &'a [Node],
+    pub(super) documents: &'a [Node],
     pub(super) servers: Vec<Server<'a>>,
     pub(super) has_name_servers: bool,
     /// The indexes of the servers that each Service selects.
@@ -36,21 +36,21 @@ pub(super) struct ClusterDnsName<'a> {
     pub(super) namespace: Option<String>,
 }
 
-/// Where connections to `host:port` arrive.
+/// The result of resolving `host:port` to servers.
 pub(super) enum Resolution {
     /// Connections reach these servers, each given as its index and container port.
     Servers(Vec<(usize, u16)>),
     /// Connections fail: the Service is missing, selects no server, or does not have the port.
-    Nowhere,
+    Unreachable,
     /// The manifests do not show where connections arrive.
     Unknown,
 }
 
 impl<'a> Topology<'a> {
-    pub(super) fn new(inventory: &'a Inventory, trees: &'a [Node]) -> Self {
+    pub(super) fn new(inventory: &'a Inventory, documents: &'a [Node]) -> Self {
         let (backends, pods, services) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
         let has_name_servers = inventory.parts.iter().any(|component| component.role == Role::NameServer);
-        let mut topology = Self { inventory, trees, servers: Vec::new(), has_name_servers, backends, pods, services };
+        let mut topology = Self { inventory, documents, servers: Vec::new(), has_name_servers, backends, pods, services };
         for service in &inventory.services {
             let identity = &service.identity;
             topology.services.entry(&identity.name).or_default().insert(identity.namespace.as_deref(), service);
@@ -65,17 +65,17 @@ impl<'a> Topology<'a> {
         let inventory = self.inventory;
         let has_ordinals = workload.is_stateful() && self.servers.len() < MAX_SERVERS;
         let count = if has_ordinals { workload.pods() } else { workload.pods().min(1) };
-        let (mut own, mut shared) = (BTreeMap::<u32, Vec<&Service>>::new(), Vec::new());
+        let (mut per_pod, mut shared) = (BTreeMap::<u32, Vec<&Service>>::new(), Vec::new());
         let limit = MAX_FAN_OUT.saturating_mul(usize::try_from(count).unwrap_or(1));
         for service in inventory.services_of(workload).take(limit).filter(|service| self.routes_to_pods(service)) {
-            let list = service.ordinal(workload).map_or(&mut shared, |ordinal| own.entry(ordinal).or_default());
+            let list = service.ordinal(workload).map_or(&mut shared, |ordinal| per_pod.entry(ordinal).or_default());
             list.extend((list.len() < MAX_FAN_OUT).then_some(service));
         }
         for (component, ordinal) in
             inventory.components_of(workload).flat_map(|component| (0..count).map(move |ordinal| (component, ordinal)))
         {
             let (index, mut server) = (self.servers.len(), Server::new(inventory, component, workload, ordinal));
-            server.services = own.get(&ordinal).into_iter().flatten().chain(&shared).copied().collect();
+            server.services = per_pod.get(&ordinal).into_iter().flatten().chain(&shared).copied().collect();
             for service in &server.services {
                 self.backends.entry(&service.place).or_default().push(index);
                 if let Some(pod) = server.pod_name() {
@@ -97,8 +97,8 @@ impl<'a> Topology<'a> {
     }
 
     /// Returns the parsed object at a path in the input.
-    pub(super) fn object(&self, place: &ObjectPath) -> Option<&'a Node> {
-        self.trees.get(place.document)?.at(&place.path)
+    pub(super) fn object(&self, object_path: &ObjectPath) -> Option<&'a Node> {
+        self.documents.get(object_path.document)?.at(&object_path.path)
     }
 
     /// Returns true for a server that `rmq` has rendered.
@@ -116,7 +116,7 @@ impl<'a> Topology<'a> {
         self.service_spec_field(service, policy).and_then(Node::as_str) == Some("Local")
     }
 
-    /// Returns a Service by name. An object without a namespace can be in any namespace.
+    /// Looks up a Service by name. An omitted namespace, in the argument or in the Service, matches any namespace.
     pub(super) fn service(&self, namespace: Option<&str>, name: &str) -> Option<&'a Service> {
         let named = self.services.get(name)?;
         let exact = named.get(&namespace).or_else(|| named.get(&None));
@@ -145,20 +145,20 @@ impl<'a> Topology<'a> {
     pub(super) fn parse_cluster_dns_name(&self, host: &str, namespace: Option<&str>) -> Option<ClusterDnsName<'a>> {
         let labels: Vec<&str> = host.trim_end_matches('.').split('.').collect();
         let svc = labels.iter().skip(2).position(|label| *label == "svc").map(|index| index + 2);
-        let name = |pod: Option<&str>, service: &str, named: Option<&str>| ClusterDnsName {
-            service: self.service(named.or(namespace), service),
+        let name = |pod: Option<&str>, service: &str, host_namespace: Option<&str>| ClusterDnsName {
+            service: self.service(host_namespace.or(namespace), service),
             pod: pod.map(str::to_owned),
-            namespace: named.map(str::to_owned),
+            namespace: host_namespace.map(str::to_owned),
         };
         let existing = |name: ClusterDnsName<'a>| name.service.is_some().then_some(name);
         match (svc.and_then(|end| labels.get(..end)).unwrap_or(&labels), svc) {
-            ([service, named], Some(_)) => Some(name(None, service, Some(named))),
-            ([pod, service, named], Some(_)) => Some(name(Some(pod), service, Some(named))),
+            ([service, host_namespace], Some(_)) => Some(name(None, service, Some(host_namespace))),
+            ([pod, service, host_namespace], Some(_)) => Some(name(Some(pod), service, Some(host_namespace))),
             ([service], None) => existing(name(None, service, None)),
             ([first, second], None) => {
                 existing(name(Some(first), second, None)).or_else(|| existing(name(None, first, Some(second))))
             }
-            ([pod, service, named], None) => existing(name(Some(pod), service, Some(named))),
+            ([pod, service, host_namespace], None) => existing(name(Some(pod), service, Some(host_namespace))),
             _ => None,
         }
     }
@@ -169,8 +169,8 @@ impl<'a> Topology<'a> {
         let Some((host, port)) = parsed.filter(|_| !has_placeholder(address)) else { return Resolution::Unknown };
         let Some(name) = self.parse_cluster_dns_name(host, from.namespace()) else { return Resolution::Unknown };
         let Some(service) = name.service else {
-            let is_here = from.namespace().is_some() && name.namespace.as_deref() == from.namespace();
-            return if is_here && self.has_services() { Resolution::Nowhere } else { Resolution::Unknown };
+            let is_same_namespace = from.namespace().is_some() && name.namespace.as_deref() == from.namespace();
+            return if is_same_namespace && self.has_services() { Resolution::Unreachable } else { Resolution::Unknown };
         };
         if service.selector.is_empty() || service.kind.as_str() == "ExternalName" {
             return Resolution::Unknown;
@@ -183,17 +183,18 @@ impl<'a> Topology<'a> {
             _ => self.backends.get(&service.place),
         };
         let mapped = self.tcp_ports(service).find(|candidate| candidate.port == port);
-        let arrival = |index: &usize| {
+        let destination = |index: &usize| {
             let server = self.servers.get(*index)?;
             let target = if is_direct { port } else { server.target_port(mapped?)? };
-            let listens = server.ports().is_empty() || server.ports().iter().any(|(_, open)| *open == target);
+            let listens = server.ports().is_empty() || server.ports().iter().any(|(_, listen_port)| *listen_port == target);
             (listens || !server.has_readable_config()).then_some((*index, target))
         };
-        let servers: Vec<(usize, u16)> = indexes.into_iter().flatten().take(MAX_FAN_OUT).filter_map(arrival).collect();
-        if servers.is_empty() { Resolution::Nowhere } else { Resolution::Servers(servers) }
+        let servers: Vec<(usize, u16)> = indexes.into_iter().flatten().take(MAX_FAN_OUT).filter_map(destination).collect();
+        if servers.is_empty() { Resolution::Unreachable } else { Resolution::Servers(servers) }
     }
 
-    /// Returns true if the input has any Service. If it has none, a missing Service may just not have been passed.
+    /// Returns true if the input has any Service. If not, the user may have left Services out, so a missing one is no
+    /// error.
     pub(super) fn has_services(&self) -> bool {
         !self.inventory.services.is_empty()
     }

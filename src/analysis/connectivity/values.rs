@@ -1,7 +1,7 @@
-//! Combines what values declare with what their rendered manifests contain.
+//! Merges the endpoints declared in the values with those discovered in the rendered manifests.
 //!
-//! The manifests take precedence: patches and config overrides show only there. The values add what manifests cannot
-//! hold, such as the names and addresses of nodes.
+//! The manifests take precedence, because only they reflect patches and config overrides. The values add information
+//! that manifests lack, such as node names and addresses.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +19,7 @@ pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Ac
     }
     let mut endpoints = merge_endpoints(declared.endpoints, &unpatched.endpoints, &patched.endpoints);
     let mut services = merge_endpoints(declared.services, &unpatched.services, &patched.services);
-    // A load balancer works even if the values do not list its address, unless a server must advertise that address.
+    // Add load balancers whose address is not in the values. Skip this if a broker lacks the address it must advertise.
     if endpoints.iter().all(|endpoint| endpoint.role != Role::Broker || endpoint.outside.is_some()) {
         add_load_balancers(endpoints.iter_mut(), &patched.endpoints);
     }

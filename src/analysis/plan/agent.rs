@@ -1,4 +1,4 @@
-//! Assesses changes to `rmq`'s Java agent: its ConfigMap, a new build, and the migration from the earlier scripts.
+//! Assesses changes to `rmq`'s Java agent: its ConfigMap, a new JAR, and migration from the shell scripts it replaced.
 
 use serde_json::Value;
 
@@ -20,7 +20,7 @@ const LEGACY_SCRIPT_NAMES: [&str; 6] =
 /// The digest of the script that the last `rmq` release without the agent ran in the init container `join`.
 const JOIN_SCRIPT_DIGEST: &str = "15991987cad89113e4109628629ebca1";
 
-pub(super) fn is_config_map(object: &Value) -> bool {
+pub(super) fn is_agent_config_map(object: &Value) -> bool {
     object.at("kind") == "ConfigMap"
         && object.at("immutable") == true
         && object.annotation("rmq.dev/agent-sha256").is_some()
@@ -29,7 +29,7 @@ pub(super) fn is_config_map(object: &Value) -> bool {
 
 /// Assesses a legacy script that an upgrade to the agent removes, or a rollback restores; `None` for any other file.
 pub(super) fn assess_script(pair: &ObjectPair<'_>, file: &str) -> Option<Verdict> {
-    let [old, new] = [&pair.old, &pair.new].map(|view| view.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
+    let [old, new] = [&pair.old, &pair.new].map(|resource| resource.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
     (pair.is_rendered_by_rmq() && old != new && LEGACY_SCRIPT_NAMES.contains(&file))
         .then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON))
 }
@@ -39,7 +39,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
     if !pair.is_rendered_by_rmq() {
         return None;
     }
-    let uses_agent = |view: &ObjectVersion<'_>| view.value.pod_spec().to_string().contains(AGENT_DIR);
+    let uses_agent = |resource: &ObjectVersion<'_>| resource.value.pod_spec().to_string().contains(AGENT_DIR);
     let is_switched = || uses_agent(&pair.old) != uses_agent(&pair.new);
     match path {
         ["volumes", name] if name.starts_with(AGENT_VOLUME) && is_switched() => match change.new.text("configMap.name")
@@ -52,11 +52,11 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
         }
         [list @ ("containers" | "initContainers"), name, rest @ ..] => {
             let [old, new] = [&pair.old, &pair.new]
-                .map(|view| view.value.pod_spec().items(list).iter().find(|container| container.at("name") == *name));
+                .map(|resource| resource.value.pod_spec().items(list).iter().find(|container| container.at("name") == *name));
             let containers = [old?, new?];
-            let is_same_work = || replaces_script(containers, name, rest, change) && is_switched();
+            let is_script_migration = || replaces_script(containers, name, rest, change) && is_switched();
             assess_option(pair, rest, change)
-                .or_else(|| is_same_work().then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON)))
+                .or_else(|| is_script_migration().then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON)))
         }
         _ => None,
     }
@@ -66,7 +66,7 @@ fn assess_volume(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
     let Some(object) = pair.new.side.objects_named("ConfigMap", config_map).next() else {
         return Some(unknown(msg!("{} `{}` may have changed, and it is not in the input", "ConfigMap", config_map)));
     };
-    is_config_map(&object.value()).then_some(Verdict::Harmless("the new Pods run this build of the agent"))
+    is_agent_config_map(&object.value()).then_some(Verdict::Harmless("the new Pods run this build of the agent"))
 }
 
 /// Assesses a changed argument of the agent that `rmq` derives from other settings; `None` for any other argument.
@@ -78,7 +78,8 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
             (change.is_addition() || is_unneeded)
                 .then_some(Verdict::Harmless("replicas keep getting the consumer offsets"))
         }
-        // The agent's JVM option mirrors the coordinator sidecar's `election` feature, which is assessed separately.
+        // The agent's JVM option changes together with the coordinator sidecar's `election` flag, which is assessed
+        // separately.
         ["args", option] if agent::jvm_option(option).is_some() => {
             let is_broker = |value: &Value| {
                 matches!(
@@ -86,14 +87,14 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
                     Some("=broker" | "=broker,election")
                 )
             };
-            let elects = |view: &ObjectVersion<'_>| {
-                let mut containers = view.value.pod_spec().items("containers").iter();
+            let has_election = |resource: &ObjectVersion<'_>| {
+                let mut containers = resource.value.pod_spec().items("containers").iter();
                 containers.any(|container| match agent::arguments(command_line(container)) {
-                    Some(mut arguments) => arguments.nth(1).is_some_and(|off| !off.contains("election")),
+                    Some(mut arguments) => arguments.nth(1).is_some_and(|disabled| !disabled.contains("election")),
                     None => false,
                 })
             };
-            (is_broker(change.old) && is_broker(change.new) && elects(&pair.old) != elects(&pair.new))
+            (is_broker(change.old) && is_broker(change.new) && has_election(&pair.old) != has_election(&pair.new))
                 .then_some(Verdict::Covered)
         }
         _ => None,
@@ -133,7 +134,7 @@ pub(super) fn command_line(container: &Value) -> impl Iterator<Item = &str> {
     container.items("command").iter().chain(container.items("args")).filter_map(Value::as_str)
 }
 
-/// Returns the check that a probe or hook command runs, by its name in `probe.sh`.
+/// Returns the name of the check that a probe or hook runs, as `probe.sh` calls it. Also recognises legacy commands.
 fn probe_check_name(command: &Value) -> Option<&str> {
     let args: Vec<&str> = command.as_array()?.iter().filter_map(Value::as_str).collect();
     match args.as_slice() {

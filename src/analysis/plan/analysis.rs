@@ -1,8 +1,9 @@
-//! The results of `lint`, `survives` and `addresses` for the old or the new manifests, reduced to what a plan compares.
+//! Runs the analyses behind `rmq lint`, `rmq survives` and `rmq addresses` on one set of manifests, for later
+//! comparison.
 
 use std::collections::BTreeMap;
 
-use super::findings::{Collector, Finding};
+use super::findings::{FindingCollector, Finding};
 use crate::analysis::connectivity::{self, BlockedConnection};
 use crate::analysis::discovery::{DiscoveredComponent, Inventory, Workload};
 use crate::analysis::lint;
@@ -17,7 +18,7 @@ use crate::yaml::Node;
 #[derive(Clone, Default)]
 pub(super) struct Analysis {
     pub(super) findings: Vec<Finding>,
-    /// What the failure of any one node does; `None` if the manifests do not determine it.
+    /// The outcome if any single node fails; `None` if it cannot be determined from the manifests.
     pub(super) node_failure: Option<Outcome>,
     /// Whether clients can connect from each network position, such as another namespace or outside Kubernetes.
     pub(super) access: Vec<ClientReachability>,
@@ -25,13 +26,13 @@ pub(super) struct Analysis {
     pub(super) blocked: Vec<BlockedConnection>,
     pub(super) groups: Vec<ReplicaGroup>,
     /// The index in `groups` of each broker Pod, by [`pod_key`].
-    membership: BTreeMap<String, usize>,
+    group_by_pod_key: BTreeMap<String, usize>,
     /// The index in `groups` by Pod name alone, because the old or the new manifests may omit the namespace.
-    by_pod: BTreeMap<String, usize>,
-    /// True if the cluster has the configuration in which docs/modes.md measured the failover pauses.
+    group_by_pod_name: BTreeMap<String, usize>,
+    /// True if the cluster matches the configuration used for the failover benchmark in docs/modes.md.
     pub(super) is_measured: bool,
-    /// How many dashboards require no login.
-    pub(super) open_dashboards: usize,
+    /// The number of RocketMQ Dashboard instances that have login disabled.
+    pub(super) dashboards_without_login: usize,
     pub(super) counts: ObjectCounts,
 }
 
@@ -54,7 +55,7 @@ pub(super) struct ClientReachability {
 #[derive(Clone)]
 pub(super) struct ReplicaGroup {
     pub(super) namespace: Option<String>,
-    /// The names of the Pods. Without elections, the first is the master.
+    /// The Pod names. In modes without automatic failover, the first Pod is the master.
     pub(super) pods: Vec<String>,
     pub(super) mode: Mode,
     /// How many brokers must run for the group to accept messages.
@@ -70,7 +71,7 @@ impl ReplicaGroup {
         matches!(self.mode, Mode::Controller | Mode::Dledger)
     }
 
-    /// Returns true if the group cannot accept messages without this Pod, however many replicas run.
+    /// Returns true if this Pod is the fixed master of a group without automatic failover.
     pub(super) fn is_static_master(&self, pod: &str) -> bool {
         !self.has_failover() && self.pods.first().is_some_and(|master| master == pod)
     }
@@ -81,11 +82,11 @@ fn pod_key(workload: &Workload, pod: &str) -> String {
 }
 
 impl Analysis {
-    /// Analyses a set of manifests. Each element of `trees` is one parsed Kubernetes object.
-    pub(super) fn new(inventory: &Inventory, sources: &Sources, trees: Vec<Node>) -> Self {
-        let mut findings = Collector::default();
-        lint::for_each_finding(inventory, sources, &trees, &mut |finding| findings.add(&finding));
-        let reaches = connectivity::reachability_by_position(inventory, &trees).into_iter().flatten();
+    /// Analyses a set of manifests. Each element of `objects` is one parsed Kubernetes object.
+    pub(super) fn new(inventory: &Inventory, sources: &Sources, objects: Vec<Node>) -> Self {
+        let mut findings = FindingCollector::default();
+        lint::for_each_finding(inventory, sources, &objects, &mut |finding| findings.add(&finding));
+        let reaches = connectivity::reachability_by_position(inventory, &objects).into_iter().flatten();
         let mut analysis = Self {
             access: reaches
                 .map(|reach| ClientReachability {
@@ -94,9 +95,9 @@ impl Analysis {
                     is_uncertain: reach.is_unsure,
                 })
                 .collect(),
-            blocked: connectivity::blocked_connections(inventory, &trees),
+            blocked: connectivity::blocked_connections(inventory, &objects),
             counts: ObjectCounts {
-                objects: trees.len(),
+                objects: objects.len(),
                 workloads: inventory.workloads.len(),
                 services: inventory.services.len(),
             },
@@ -104,7 +105,7 @@ impl Analysis {
         };
         // The parsed objects are the largest allocation, so they are freed before the model is built.
         let starts: Vec<_> =
-            trees.into_iter().map(|tree| tree.location.map(|at| (at.source, at.span.range().start))).collect();
+            objects.into_iter().map(|tree| tree.location.map(|at| (at.source, at.span.range().start))).collect();
         let model = Model::from_manifests(inventory, sources);
         lint::check_model(&model).iter().for_each(|finding| findings.add(finding));
         analysis.findings = findings.finish(&starts);
@@ -113,7 +114,7 @@ impl Analysis {
             component.container.as_ref().is_none_or(|container| container.asks_for_login)
                 || inventory.may_require_login(component)
         };
-        analysis.open_dashboards =
+        analysis.dashboards_without_login =
             inventory.parts.iter().filter(|component| component.role == Role::Console && !has_login(component)).count();
         let mut brokers = inventory
             .parts
@@ -135,8 +136,8 @@ impl Analysis {
         for (workload, brokers) in workloads.zip(&model.brokers) {
             let (Ok(mode), Ok(quorum)) = (&brokers.mode, &brokers.acknowledged) else { continue };
             for pod_group in &brokers.teams {
-                self.membership.extend(pod_group.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
-                self.by_pod.extend(pod_group.pods.iter().map(|pod| (pod.clone(), self.groups.len())));
+                self.group_by_pod_key.extend(pod_group.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
+                self.group_by_pod_name.extend(pod_group.pods.iter().map(|pod| (pod.clone(), self.groups.len())));
                 let namespace = workload.identity.namespace.clone();
                 self.groups.push(ReplicaGroup {
                     namespace,
@@ -148,18 +149,19 @@ impl Analysis {
         }
     }
 
-    /// Returns the broker group of a Pod. `workload` comes from the other set of manifests in the comparison.
+    /// Returns the broker group of a Pod. `workload` belongs to the other set of manifests, so its namespace may be
+    /// unset.
     pub(super) fn find_matching_group(&self, workload: &Workload, pod: &str) -> Option<&ReplicaGroup> {
         let index = match workload.identity.namespace {
-            None => self.by_pod.get(pod),
-            Some(_) => self.membership.get(&pod_key(workload, pod)).or_else(|| self.membership.get(&format!("/{pod}"))),
+            None => self.group_by_pod_name.get(pod),
+            Some(_) => self.group_by_pod_key.get(&pod_key(workload, pod)).or_else(|| self.group_by_pod_key.get(&format!("/{pod}"))),
         };
         self.groups.get(*index?)
     }
 
     /// Returns the broker group of a Pod in the namespace of a workload, with its index.
     pub(super) fn group_of_pod(&self, workload: &Workload, pod: &str) -> Option<(usize, &ReplicaGroup)> {
-        let index = *self.membership.get(&pod_key(workload, pod))?;
+        let index = *self.group_by_pod_key.get(&pod_key(workload, pod))?;
         Some((index, self.groups.get(index)?))
     }
 }

@@ -13,6 +13,7 @@ use crate::cluster::Role;
 use crate::k8s::schema;
 use crate::rocketmq::Version;
 
+/// The old and the new manifests of a change, with cached facts about both.
 pub(super) struct Comparison<'a> {
     pub(super) old: &'a Side<'a>,
     pub(super) new: &'a Side<'a>,
@@ -29,7 +30,7 @@ pub(super) struct ObjectVersion<'a> {
 
 /// The old and the new version of a Kubernetes object.
 pub(super) struct ObjectPair<'a> {
-    pub(super) sides: &'a Comparison<'a>,
+    pub(super) comparison: &'a Comparison<'a>,
     pub(super) old: ObjectVersion<'a>,
     pub(super) new: ObjectVersion<'a>,
 }
@@ -59,14 +60,15 @@ impl<'a> Comparison<'a> {
         self.new.workload(self.new.find_matching_object(&old.identity)?)
     }
 
-    /// Returns true if the live objects were listed without this kind, so that its old state is unknown.
+    /// Returns true if the old manifests are `kubectl get` output that omits this kind, so its old state is unknown.
     pub(super) fn live_objects_omit_kind(&self, kind: &str) -> bool {
-        // `kubectl get all` includes these kinds and Services, so a Service suggests that these kinds were listed too.
+        // `kubectl get all` lists Services and these kinds. If the input has a Service, assume that they were listed
+        // too.
         let is_in_all = matches!(kind, "DaemonSet" | "Deployment" | "Job" | "CronJob" | "HorizontalPodAutoscaler");
         self.old.is_live && !self.old.kinds.contains(kind) && !(is_in_all && self.old.kinds.contains("Service"))
     }
 
-    /// Returns true if some broker that can be a master has the write permission afterwards.
+    /// Returns true if, after the change, any broker that can become master has write permission (`brokerPermission`).
     pub(super) fn has_writable_group(&self) -> bool {
         let is_writable = |(workload, component): (&Workload, &DiscoveredComponent)| {
             let pod = workload.pod_name(0);
@@ -134,7 +136,7 @@ impl<'a> ObjectVersion<'a> {
         self.side.component_label(&self.value)
     }
 
-    /// Returns true for the dashboard, the exporter, the toolbox and their objects: no message passes through them.
+    /// Returns true for objects of the dashboard, exporter, toolbox or smoke test, which do not carry client messages.
     pub(super) fn is_auxiliary(&self) -> bool {
         let is_auxiliary =
             |component: &DiscoveredComponent| matches!(component.role, Role::Console | Role::Exporter | Role::Toolbox);
@@ -146,8 +148,8 @@ impl<'a> ObjectVersion<'a> {
 }
 
 impl<'a> ObjectPair<'a> {
-    pub(super) fn new(sides: &'a Comparison<'a>, old: &'a Object, new: &'a Object) -> Self {
-        Self { sides, old: ObjectVersion::new(sides.old, old), new: ObjectVersion::new(sides.new, new) }
+    pub(super) fn new(comparison: &'a Comparison<'a>, old: &'a Object, new: &'a Object) -> Self {
+        Self { comparison, old: ObjectVersion::new(comparison.old, old), new: ObjectVersion::new(comparison.new, new) }
     }
 
     /// Returns the fields that applying the new version changes.
@@ -157,7 +159,7 @@ impl<'a> ObjectPair<'a> {
             || !identity.group().contains('.')
             || identity.group().ends_with(".k8s.io");
         let mut changes = diff::changes(&identity.kind, is_built_in, &self.old.value, &self.new.value);
-        live::retain_effective_changes(&mut changes, &self.old.value, [self.sides.old.is_live, self.sides.new.is_live]);
+        live::retain_effective_changes(&mut changes, &self.old.value, [self.comparison.old.is_live, self.comparison.new.is_live]);
         changes
     }
 
@@ -175,6 +177,6 @@ impl<'a> ObjectPair<'a> {
 
     /// Returns the old and the new RocketMQ version of the first server in the workload's Pods.
     pub(super) fn versions(&self) -> [Option<Version>; 2] {
-        [&self.old, &self.new].map(|view| view.components().next()?.image()?.version())
+        [&self.old, &self.new].map(|resource| resource.components().next()?.image()?.version())
     }
 }

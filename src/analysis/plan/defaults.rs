@@ -1,7 +1,7 @@
-//! The values that the API server gives to absent fields of built-in kinds.
+//! The default values that the API server sets for omitted fields of built-in kinds.
 //!
-//! Only real defaults belong here. A field such as `enableServiceLinks` is not defaulted in a Pod template, so writing
-//! its default value restarts the Pods.
+//! List only fields that the API server actually fills in. For example, it leaves `enableServiceLinks` unset in a Pod
+//! template, so setting that field to its default value still restarts the Pods.
 
 use serde_json::Value;
 

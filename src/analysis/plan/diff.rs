@@ -1,4 +1,4 @@
-//! The fields in which two versions of an object differ.
+//! Computes the field-level diff between two versions of a Kubernetes object.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use crate::diagnostic::redact::{self, TextKind, hide};
 use crate::k8s::Quantity;
 use crate::k8s::view::POD_SPEC_PATH;
 
-/// Fields whose presence matters even if they are empty.
+/// Fields for which an empty value, such as `emptyDir: {}`, differs from an absent one.
 const FIELDS_SIGNIFICANT_IF_EMPTY: [&str; 5] =
     ["emptyDir", "labelSelector", "namespaceSelector", "selector", "storageClassName"];
 
@@ -30,7 +30,7 @@ pub(super) struct PathSegment<'a> {
 /// One changed, added or removed field.
 #[derive(Clone, Debug)]
 pub(super) struct Change<'a> {
-    pub(super) steps: Vec<PathSegment<'a>>,
+    pub(super) segments: Vec<PathSegment<'a>>,
     pub(super) old: &'a Value,
     pub(super) new: &'a Value,
     /// The API server's default for the field, which applies to the version that omits it.
@@ -43,7 +43,7 @@ pub(super) struct Change<'a> {
 
 impl Change<'_> {
     pub(super) fn path(&self) -> Vec<&str> {
-        self.steps.iter().map(|step| step.key.as_str()).collect()
+        self.segments.iter().map(|segment| segment.key.as_str()).collect()
     }
 
     pub(super) fn is_addition(&self) -> bool {
@@ -65,27 +65,27 @@ impl Change<'_> {
     }
 
     /// Returns true if the field is removed, or set to one of these values.
-    pub(super) fn is_unset_or_in(&self, valid: &[&str]) -> bool {
-        self.is_removal() || self.new.as_str().is_some_and(|value| valid.contains(&value))
+    pub(super) fn is_unset_or_in(&self, allowed: &[&str]) -> bool {
+        self.is_removal() || self.new.as_str().is_some_and(|value| allowed.contains(&value))
     }
 
-    pub(super) fn is_raised(&self) -> bool {
+    pub(super) fn is_increased(&self) -> bool {
         matches!(self.milli_quantities(), [Some(old), Some(new)] if new > old)
     }
 
     /// Returns true if the new list of scalars contains every item of the old one.
     pub(super) fn is_superset(&self) -> bool {
-        let mut kept = BTreeSet::new();
-        kept.extend(self.new.as_array().into_iter().flatten().map(Value::to_string));
-        self.old.as_array().into_iter().flatten().all(|item| kept.contains(&item.to_string()))
+        let mut new_items = BTreeSet::new();
+        new_items.extend(self.new.as_array().into_iter().flatten().map(Value::to_string));
+        self.old.as_array().into_iter().flatten().all(|item| new_items.contains(&item.to_string()))
     }
 
-    /// Returns true if a value of the field is known not to be a secret.
+    /// Returns true if this value can be printed, because the field is known not to hold secrets.
     fn is_printable(&self, value: &Value) -> bool {
         if matches!(self.path().as_slice(), [.., "args" | "command", "-Xms" | "-Xmx" | "-XX:MaxDirectMemorySize"]) {
             return value.as_str().is_some_and(|option| !option.contains(char::is_whitespace));
         }
-        let fields: Vec<&str> = self.steps.iter().filter(|step| step.item.is_none()).map(|step| &*step.key).collect();
+        let fields: Vec<&str> = self.segments.iter().filter(|segment| segment.item.is_none()).map(|segment| &*segment.key).collect();
         let is_known = match fields.as_slice() {
             [.., map, _] if redact::is_non_secret_map(map) => true,
             [.., field] => redact::is_non_secret_field(field) || value.is_number() || value.is_boolean(),
@@ -100,10 +100,10 @@ impl Change<'_> {
         let prefixes: [&[&str]; 3] = [&POD_SPEC_PATH, &["spec", "template"], &["spec"]];
         let is_prefix = |prefix: &&&[&str]| path.len() > prefix.len() && path.starts_with(prefix);
         let mut name = String::new();
-        for step in self.steps.iter().skip(prefixes.iter().find(is_prefix).map_or(0, |prefix| prefix.len())) {
+        for segment in self.segments.iter().skip(prefixes.iter().find(is_prefix).map_or(0, |prefix| prefix.len())) {
             let (open, close) =
-                if step.item.is_some() { ("[", "]") } else { (if name.is_empty() { "" } else { "." }, "") };
-            name.extend([open, &step.key, close]);
+                if segment.item.is_some() { ("[", "]") } else { (if name.is_empty() { "" } else { "." }, "") };
+            name.extend([open, &segment.key, close]);
         }
         let [old, new] = self.values();
         let show = |text: Option<String>, value: &Value| match text {
@@ -146,7 +146,7 @@ fn abbreviate(text: &str) -> String {
 
 /// Returns the differences between two versions of an object. Only built-in kinds have known defaults.
 pub(super) fn changes<'a>(kind: &str, is_built_in: bool, old: &'a Value, new: &'a Value) -> Vec<Change<'a>> {
-    let mut differ = Differ { kind, is_built_in, steps: Vec::new(), changes: Vec::new() };
+    let mut differ = Differ { kind, is_built_in, segments: Vec::new(), changes: Vec::new() };
     differ.compare([old, new], [&ABSENT; 2]);
     differ.changes
 }
@@ -154,7 +154,7 @@ pub(super) fn changes<'a>(kind: &str, is_built_in: bool, old: &'a Value, new: &'
 struct Differ<'a, 'k> {
     kind: &'k str,
     is_built_in: bool,
-    steps: Vec<PathSegment<'a>>,
+    segments: Vec<PathSegment<'a>>,
     changes: Vec<Change<'a>>,
 }
 
@@ -165,9 +165,9 @@ impl<'a> Differ<'a, '_> {
         }
         let is_one_sided = old.is_null() || new.is_null();
         let is_atomic = self
-            .steps
+            .segments
             .last()
-            .is_some_and(|step| step.item.is_some() || FIELDS_SIGNIFICANT_IF_EMPTY.contains(&&*step.key));
+            .is_some_and(|segment| segment.item.is_some() || FIELDS_SIGNIFICANT_IF_EMPTY.contains(&&*segment.key));
         match (old, new) {
             _ if is_one_sided && is_atomic => self.push([old, new], None, false),
             (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
@@ -176,9 +176,9 @@ impl<'a> Differ<'a, '_> {
                     [old, new].into_iter().filter_map(Value::as_object).flat_map(|map| map.keys().map(String::as_str)),
                 );
                 for key in keys {
-                    self.steps.push(PathSegment { key: key.to_owned(), item: None });
+                    self.segments.push(PathSegment { key: key.to_owned(), item: None });
                     self.compare([old.field(key), new.field(key)], [old, new]);
-                    self.steps.pop();
+                    self.segments.pop();
                 }
             }
             (Value::Array(_) | Value::Null, Value::Array(_) | Value::Null) => self.compare_lists([old, new]),
@@ -187,7 +187,7 @@ impl<'a> Differ<'a, '_> {
     }
 
     fn compare_scalars(&mut self, [old, new]: [&'a Value; 2], [old_parent, new_parent]: [&Value; 2]) {
-        let path: Vec<&str> = self.steps.iter().map(|step| step.key.as_str()).collect();
+        let path: Vec<&str> = self.segments.iter().map(|segment| segment.key.as_str()).collect();
         let is_unset = |value: &Value| value.is_null() || (value.as_str() == Some("") && !is_free_form(&path));
         let parent = if is_unset(old) { Some(old_parent) } else { is_unset(new).then_some(new_parent) };
         let default = parent.filter(|_| self.is_built_in).and_then(|parent| field_default(self.kind, &path, parent));
@@ -208,9 +208,9 @@ impl<'a> Differ<'a, '_> {
     }
 
     fn compare_lists(&mut self, [old, new]: [&'a Value; 2]) {
-        let list = self.steps.last().map_or("", |step| &step.key);
+        let list = self.segments.last().map_or("", |segment| &segment.key);
         // The command of a probe or hook is compared as a whole.
-        let is_command = matches!(list, "args" | "command") && self.steps.iter().all(|step| step.key != "exec");
+        let is_command = matches!(list, "args" | "command") && self.segments.iter().all(|segment| segment.key != "exec");
         let [before, after] = [old, new].map(|list| list.as_array().map_or(&[][..], Vec::as_slice));
         if !is_command && !before.iter().chain(after).any(Value::is_object) {
             if before != after {
@@ -234,15 +234,15 @@ impl<'a> Differ<'a, '_> {
             self.push([old, new], None, true);
         }
         for (key, [old, new]) in pairs {
-            self.steps.push(PathSegment { key: key.to_owned(), item: Some(old) });
+            self.segments.push(PathSegment { key: key.to_owned(), item: Some(old) });
             self.compare([old, new], [&ABSENT; 2]);
-            self.steps.pop();
+            self.segments.pop();
         }
     }
 
     fn push(&mut self, [old, new]: [&'a Value; 2], default: Option<String>, is_reordered: bool) {
         self.changes.push(Change {
-            steps: self.steps.clone(),
+            segments: self.segments.clone(),
             old,
             new,
             default,
@@ -253,9 +253,9 @@ impl<'a> Differ<'a, '_> {
 }
 
 /// Returns the items of a list with the keys that identify them across versions.
-fn key_list_items<'a>(list: &str, items: &'a [Value]) -> Vec<(String, &'a Value)> {
+fn key_list_items<'a>(field_name: &str, items: &'a [Value]) -> Vec<(String, &'a Value)> {
     let key = |(index, item): (usize, &'a Value)| {
-        let name = match list {
+        let name = match field_name {
             "volumeMounts" => item.text("mountPath"),
             "sources" => item.items("secret.items").first().and_then(|file| file.text("path")),
             _ => item.text("name").or_else(|| item.text("metadata.name")),
@@ -296,7 +296,7 @@ pub(super) fn positional_arguments(items: &[Value]) -> impl Iterator<Item = &str
 pub(super) fn option_name(argument: &str) -> Option<&str> {
     let sized = ["-Xms", "-Xmx", "-Xmn", "-Xss", "-Xlog"].into_iter().find(|option| argument.starts_with(option));
     let is_named = ["-D", "-X", "--"].iter().any(|prefix| argument.starts_with(prefix));
-    // The option name is printed, so it is cut before any character that can start a value, which may be secret.
+    // The option name is printed, but its value may be secret, so cut at the first character that could start a value.
     let is_end =
         |ch: char| !ch.is_ascii_alphanumeric() && !".+-_".contains(ch) && (ch != ':' || !argument.starts_with("-XX:"));
     sized.or_else(|| agent::jvm_option(argument)).or_else(|| argument.split(is_end).next().filter(|_| is_named))

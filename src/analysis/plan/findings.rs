@@ -1,4 +1,4 @@
-//! The lint findings of the old or the new manifests, and the severity that a newly introduced finding has in a plan.
+//! Collects the lint findings of one set of manifests, and maps a newly introduced finding to a plan severity.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -8,7 +8,7 @@ use crate::analysis::lint::{self, rules};
 use crate::diagnostic::source::{Location, SourceId};
 use crate::diagnostic::{self, Code, Diagnostic, Message};
 
-/// A warning or error of lint.
+/// A lint warning or error.
 #[derive(Clone)]
 pub(super) struct Finding {
     pub(super) code: Code,
@@ -59,13 +59,13 @@ impl Finding {
 
 /// Collects lint diagnostics, and keeps only the fields that a plan compares.
 #[derive(Default)]
-pub(super) struct Collector {
-    /// An info diagnostic has no `Finding`, but it can be the root cause of one.
+pub(super) struct FindingCollector {
+    /// Every diagnostic. Info diagnostics have no `Finding`, but are kept because they can be the root cause of one.
     reported: Vec<(Code, Option<Location>, Option<Finding>)>,
     messages: BTreeSet<Arc<Message>>,
 }
 
-impl Collector {
+impl FindingCollector {
     pub(super) fn add(&mut self, diagnostic: &Diagnostic) {
         let Diagnostic { code, severity, location, .. } = *diagnostic;
         let message = diagnostic.said.first().filter(|_| severity > diagnostic::Severity::Info).map(|message| {
@@ -77,10 +77,10 @@ impl Collector {
         self.reported.push((code, location, message.map(|message| Finding { code, is_error, message, object: None })));
     }
 
-    /// Returns the findings that are root causes, without duplicates. `starts` holds each object's offset in its file.
-    pub(super) fn finish(self, starts: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
+    /// Returns the findings that are root causes, without duplicates. `object_offsets` holds each object's offset in its file.
+    pub(super) fn finish(self, object_offsets: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
         let mut objects = BTreeMap::new();
-        objects.extend(starts.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));
+        objects.extend(object_offsets.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));
         let mut is_cause = lint::root_cause_filter(self.reported.iter().map(|(code, location, _)| (*code, *location)));
         let (mut seen, mut findings) = (BTreeSet::new(), Vec::new());
         for (code, location, finding) in &self.reported {

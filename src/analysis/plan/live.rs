@@ -1,4 +1,4 @@
-//! Objects read from an API server: their status, and the fields that an apply does not touch.
+//! Handles live objects (`kubectl get` output): reads their status, and ignores fields that an apply does not change.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -38,15 +38,15 @@ const TOOL_KEY_PREFIXES: [&str; 18] = [
 pub(super) struct Status {
     /// The number of ready Pods of each workload that reports it.
     ready: BTreeMap<Identity, u32>,
-    /// The workloads whose Pods do not all have the current template.
+    /// The workloads with an unfinished rollout: `currentRevision` differs from `updateRevision`.
     outdated: BTreeSet<Identity>,
     /// The node of each Pod, by Pod name.
-    pub(super) placement: BTreeMap<String, String>,
-    pub(super) cordoned: BTreeSet<String>,
+    pub(super) node_by_pod: BTreeMap<String, String>,
+    pub(super) cordoned_nodes: BTreeSet<String>,
     /// How many nodes accept new Pods.
-    pub(super) schedulable: u32,
+    pub(super) schedulable_nodes: u32,
     /// The highest allocatable CPU and memory of any node, in thousandths.
-    pub(super) allocatable: BTreeMap<String, u64>,
+    pub(super) max_allocatable: BTreeMap<String, u64>,
     /// The Service that holds each node port.
     pub(super) node_ports: BTreeMap<u32, Identity>,
 }
@@ -54,20 +54,20 @@ pub(super) struct Status {
 impl Status {
     pub(super) fn record_object(&mut self, identity: &Identity, object: &Value) {
         match identity.kind.as_str() {
-            "Node" if object.at("spec.unschedulable") == true => drop(self.cordoned.insert(identity.name.clone())),
+            "Node" if object.at("spec.unschedulable") == true => drop(self.cordoned_nodes.insert(identity.name.clone())),
             "Node" => {
-                self.schedulable += 1;
+                self.schedulable_nodes += 1;
                 for (resource, amount) in object.at("status.allocatable").as_object().into_iter().flatten() {
                     let amount = scalar_to_string(amount)
                         .as_deref()
                         .and_then(Quantity::parse)
                         .map_or(0, |amount| amount.milli());
-                    let max = self.allocatable.entry(resource.clone()).or_default();
+                    let max = self.max_allocatable.entry(resource.clone()).or_default();
                     *max = amount.max(*max);
                 }
             }
             "Pod" => {
-                self.placement
+                self.node_by_pod
                     .extend(object.text("spec.nodeName").map(|node| (identity.name.clone(), node.to_owned())));
             }
             "Service" => {
@@ -98,7 +98,7 @@ impl Status {
     }
 }
 
-/// Returns true for an object that a controller created and that no apply touches.
+/// Returns true for an object that Kubernetes or a controller creates, and that applying manifests does not change.
 pub(super) fn is_generated(kind: &str, object: &Value, is_live: bool) -> bool {
     match kind {
         "Pod" | "ReplicaSet" | "Job" | "Secret" => !object.items("metadata.ownerReferences").is_empty(),
@@ -110,14 +110,14 @@ pub(super) fn is_generated(kind: &str, object: &Value, is_live: bool) -> bool {
 
 /// Returns true if the metadata of a live object shows that kubectl, Helm, Argo CD or Flux applied it.
 pub(super) fn was_applied(object: &Value) -> bool {
-    let marks = [LAST_APPLIED_ANNOTATION, "meta.helm.sh/release-name", "argocd.argoproj.io/tracking-id"];
+    let apply_annotations = [LAST_APPLIED_ANNOTATION, "meta.helm.sh/release-name", "argocd.argoproj.io/tracking-id"];
     let is_apply = |entry: &Value| entry.text("operation") == Some("Apply");
-    marks.iter().any(|mark| object.annotation(mark).is_some())
+    apply_annotations.iter().any(|key| object.annotation(key).is_some())
         || object.items("metadata.managedFields").iter().any(is_apply)
         || !object.at("metadata.labels").field("kustomize.toolkit.fluxcd.io/name").is_null()
 }
 
-/// Removes the differences that an apply would not change: fields that the API server or another field manager sets.
+/// Drops the diffs that an apply would not cause: fields set by the API server or by another field manager.
 pub(super) fn retain_effective_changes(
     changes: &mut Vec<Change<'_>>,
     old: &Value,
@@ -127,7 +127,7 @@ pub(super) fn retain_effective_changes(
     let owner = FieldOwnership::new(old);
     changes.retain(|change| {
         let path = change.path();
-        let is_only_live = if change.is_removal() { is_old_live } else { change.is_addition() && is_new_live };
+        let is_only_in_live = if change.is_removal() { is_old_live } else { change.is_addition() && is_new_live };
         let is_helm = matches!(path.as_slice(), ["metadata", "labels", "app.kubernetes.io/managed-by"])
             && [change.old, change.new].iter().any(|value| *value == "Helm")
             && (is_old_live || is_new_live);
@@ -136,9 +136,9 @@ pub(super) fn retain_effective_changes(
         let is_ignored = is_server_field(&path)
             || is_helm
             || is_converted
-            || (is_only_live && is_server_assigned(kind, &path, change));
+            || (is_only_in_live && is_server_assigned(kind, &path, change));
         !is_ignored
-            && (!is_only_live
+            && (!is_only_in_live
                 || (change.is_removal() && owner.owns(old, change))
                 || change.is_addition() && !is_managed_by_others(old, &path))
     });
@@ -188,7 +188,8 @@ fn is_tool_key(key: &str) -> bool {
     TOOL_KEY_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
 }
 
-/// Decides, without ownership records, whether a field that only the live object has belongs to another manager.
+/// Guesses whether a field that only the live object has belongs to another field manager. Used without
+/// `managedFields`.
 fn is_managed_by_others(object: &Value, path: &[&str]) -> bool {
     // Annotations configure load balancers and ingress controllers, so their removal must be reported.
     let is_configured = object.text("spec.type") == Some("LoadBalancer") || object.text("kind") == Some("Ingress");
@@ -200,12 +201,12 @@ fn is_managed_by_others(object: &Value, path: &[&str]) -> bool {
     }
 }
 
-/// The record of the fields that the last apply set. The next apply removes only those.
+/// Records which fields the last apply set. The next apply removes an omitted field only if it is one of these.
 enum FieldOwnership<'a> {
     /// The `fieldsV1` of the applying manager.
     ManagedFields(&'a Value),
     LastApplied(Value),
-    /// `kubectl get` omits `managedFields` unless it is given `--show-managed-fields`.
+    /// No record is available: `kubectl get` omits `managedFields` unless it is given `--show-managed-fields`.
     Unrecorded,
 }
 
@@ -229,19 +230,19 @@ impl<'a> FieldOwnership<'a> {
             _ if matches!(path.as_slice(), [.., "labels" | "annotations", key] if key.starts_with("meta.helm.sh/")) => {
                 false
             }
-            Self::ManagedFields(fields) => change.steps.iter().try_fold(*fields, managed_field).is_some(),
-            Self::LastApplied(applied) => change.steps.iter().try_fold(applied, applied_field).is_some(),
+            Self::ManagedFields(fields) => change.segments.iter().try_fold(*fields, managed_field).is_some(),
+            Self::LastApplied(applied) => change.segments.iter().try_fold(applied, applied_field).is_some(),
         }
     }
 }
 
-fn managed_field<'a>(fields: &'a Value, step: &PathSegment<'_>) -> Option<&'a Value> {
+fn managed_field<'a>(fields: &'a Value, segment: &PathSegment<'_>) -> Option<&'a Value> {
     let entries = fields.as_object()?;
-    // An empty entry owns an atomic list or map with all that it contains.
+    // In `fieldsV1`, an empty entry means that the manager owns the whole atomic list or map.
     if entries.is_empty() {
         return Some(fields);
     }
-    let Some(item) = step.item else { return entries.get(&format!("f:{}", step.key)) };
+    let Some(item) = segment.item else { return entries.get(&format!("f:{}", segment.key)) };
     let is_item = |key: &str| {
         let keys = key.strip_prefix("k:").and_then(|keys| serde_json::from_str::<Value>(keys).ok());
         keys.as_ref()
@@ -251,10 +252,10 @@ fn managed_field<'a>(fields: &'a Value, step: &PathSegment<'_>) -> Option<&'a Va
     entries.iter().find(|(key, _)| is_item(key)).map(|(_, fields)| fields)
 }
 
-fn applied_field<'a>(applied: &'a Value, step: &PathSegment<'_>) -> Option<&'a Value> {
-    match step.item.map(|item| item.text("name").or_else(|| item.text("metadata.name"))) {
+fn applied_field<'a>(applied: &'a Value, segment: &PathSegment<'_>) -> Option<&'a Value> {
+    match segment.item.map(|item| item.text("name").or_else(|| item.text("metadata.name"))) {
         None if applied.is_array() => Some(applied),
-        None => applied.get(&step.key),
+        None => applied.get(&segment.key),
         Some(Some(name)) if !applied.is_null() => {
             let is_named = |item: &&Value| item.text("name").or_else(|| item.text("metadata.name")) == Some(name);
             applied.as_array()?.iter().find(is_named)

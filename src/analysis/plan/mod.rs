@@ -16,7 +16,7 @@ mod diff;
 mod findings;
 mod input;
 mod json;
-mod ledger;
+mod collector;
 mod live;
 mod objects;
 mod outcome;
@@ -36,21 +36,21 @@ use crate::diagnostic::Message;
 use crate::macros::string_enum;
 
 use comparison::Comparison;
-use ledger::EffectCollector;
+use collector::EffectCollector;
 pub use side::Side;
 
 string_enum! {
     /// How harmful an effect is, in ascending order.
     Severity {
-        /// Clients are not affected.
+        /// Minor: clients are not affected.
         Small = "small",
-        /// Objects are orphaned, or the change takes effect later or never.
+        /// Objects are orphaned, or the change takes effect only later or never.
         Behind = "behind",
-        /// Some clients must be changed.
+        /// Some clients must be reconfigured.
         Clients = "clients",
         /// Servers restart, or the cluster tolerates fewer failures.
         Restart = "restart",
-        /// Clients cannot send or connect, or access control is removed.
+        /// Outage: clients cannot send or connect. Also used when access control is removed.
         Stop = "stop",
         /// The API server rejects the change.
         Refused = "refused",
@@ -74,7 +74,7 @@ pub struct Effect {
     pub changes: Vec<String>,
     /// Advice on how to avoid or handle the effect.
     pub help: Vec<Message>,
-    /// Always empty: procedures are in the guides, whose commands the end-to-end tests run.
+    /// Always empty; kept for API compatibility. See `guide` for the commands to run.
     pub commands: Vec<String>,
     /// The file name of the procedure in docs/guides.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -92,7 +92,7 @@ pub struct Plan {
     pub added: usize,
     /// How many objects are unchanged.
     pub same: usize,
-    /// The changes that are not assessed. Unless this is empty, `effects` may be incomplete.
+    /// Descriptions of the changes whose effect could not be assessed. If there are any, `effects` may be incomplete.
     pub unknown: Vec<Message>,
 }
 
@@ -112,9 +112,9 @@ pub struct Assessment {
     pub restarts: Vec<String>,
     /// How many changed, added or removed objects are unrelated to RocketMQ.
     pub unrelated: usize,
-    /// The kinds that are missing from the live objects, but whose new objects are harmless whatever the old ones were.
+    /// The kinds that the live objects omit, and whose new objects are harmless regardless of their old state.
     pub not_compared: Vec<String>,
-    /// If a routine restart is the first effect, the index of a later effect that matters more to clients.
+    /// The index of a second effect to show in the summary line. Set only if the first effect is a routine restart.
     #[serde(skip)]
     pub(crate) notable: Option<usize>,
 }
@@ -151,16 +151,16 @@ pub fn plan(old: &Side<'_>, new: &Side<'_>) -> Plan {
 /// Like [`plan`], but also returns the harmless and unassessed changes, and the workloads that restart.
 pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     let restricted = old.restricted_to(new);
-    let sides = Comparison::new(restricted.as_ref().unwrap_or(old), new);
-    let mut ledger = EffectCollector::default();
-    let mut transition = workload::assess(&sides, &mut ledger);
-    routing::assess(&sides, &mut transition, &mut ledger);
-    objects::assess(&sides, &mut transition, &mut ledger);
-    topics::assess(&sides, &mut ledger);
-    // Without any change, skip the regression checks: live objects and their manifests can give different findings.
-    if ledger.has_differences() {
-        outcome::assess(&sides, &transition, &mut ledger);
+    let comparison = Comparison::new(restricted.as_ref().unwrap_or(old), new);
+    let mut collector = EffectCollector::default();
+    let mut transition = workload::assess(&comparison, &mut collector);
+    routing::assess(&comparison, &mut transition, &mut collector);
+    objects::assess(&comparison, &mut transition, &mut collector);
+    topics::assess(&comparison, &mut collector);
+    // Skip the regression checks if nothing changed: live objects and their source manifests can lint differently.
+    if collector.has_differences() {
+        outcome::assess(&comparison, &transition, &mut collector);
     }
-    rollout::assess(&sides, &transition.rollouts, &mut ledger);
-    ledger.into_assessment()
+    rollout::assess(&comparison, &transition.rollouts, &mut collector);
+    collector.into_assessment()
 }

@@ -1,10 +1,11 @@
-//! Compares the results of `lint`, `survives` and `addresses` before and after a change, and reports regressions.
+//! Compares the results of `rmq lint`, `rmq survives` and `rmq addresses` before and after a change, and reports
+//! regressions.
 
 use std::collections::BTreeSet;
 
 use super::comparison::{Comparison, ObjectVersion};
 use super::findings::Finding;
-use super::ledger::{EffectCollector, Rank};
+use super::collector::{EffectCollector, Rank};
 use super::side::{Object, Side, label};
 use super::transition::Transition;
 use super::verdict::{Verdict, unknown};
@@ -15,29 +16,29 @@ use crate::cluster::Role;
 use crate::cluster::reach::{self, Position};
 use crate::diagnostic::{Message, msg};
 
-pub(super) fn assess(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut EffectCollector) {
-    report_blocked_connections(sides, ledger);
+pub(super) fn assess(comparison: &Comparison<'_>, transition: &Transition<'_>, collector: &mut EffectCollector) {
+    report_blocked_connections(comparison, collector);
     // If the live objects omit ConfigMaps or Services, the old state is incomplete and would show false regressions.
-    if ["ConfigMap", "Service"].iter().any(|kind| sides.live_objects_omit_kind(kind) && sides.new.kinds.contains(*kind))
+    if ["ConfigMap", "Service"].iter().any(|kind| comparison.live_objects_omit_kind(kind) && comparison.new.kinds.contains(*kind))
     {
         return;
     }
-    report_authentication_changes(sides, ledger);
-    report_new_findings(sides, transition, ledger);
-    report_lost_access(sides, ledger);
-    if transition.rejected.is_empty() {
-        report_lost_fault_tolerance(sides, ledger);
+    report_authentication_changes(comparison, collector);
+    report_new_findings(comparison, transition, collector);
+    report_lost_access(comparison, collector);
+    if transition.rejected_workloads.is_empty() {
+        report_lost_fault_tolerance(comparison, collector);
     }
 }
 
-fn record_on_all_brokers(sides: &Comparison<'_>, rank: Rank, effect: &Effect, ledger: &mut EffectCollector) {
-    for (workload, _) in sides.new.workloads_with_role(Role::Broker) {
-        ledger.add(rank, &label(&workload.identity.kind, &workload.identity.name), effect.clone());
+fn record_on_all_brokers(comparison: &Comparison<'_>, rank: Rank, effect: &Effect, collector: &mut EffectCollector) {
+    for (workload, _) in comparison.new.workloads_with_role(Role::Broker) {
+        collector.add(rank, &label(&workload.identity.kind, &workload.identity.name), effect.clone());
     }
 }
 
-fn report_authentication_changes(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
-    if let Some(is_required) = sides.changed_acl_requirement() {
+fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
+    if let Some(is_required) = comparison.changed_acl_requirement() {
         let effect = if is_required {
             Effect::new(Severity::Stop, msg!("Clients without ACL credentials can no longer send or receive"))
                 .with_guide("renew.md")
@@ -48,21 +49,21 @@ fn report_authentication_changes(sides: &Comparison<'_>, ledger: &mut EffectColl
             )
             .help(msg!("Set `authenticationEnabled=true` and `authorizationEnabled=true`, with their providers"))
         };
-        record_on_all_brokers(sides, Rank::Direct, &effect, ledger);
+        record_on_all_brokers(comparison, Rank::Direct, &effect, collector);
     }
-    let had_login = sides.old.workloads_with_role(Role::Console).count() > sides.old.analysis.open_dashboards;
-    if had_login && sides.new.analysis.open_dashboards > sides.old.analysis.open_dashboards {
-        for (workload, _) in sides.new.workloads_with_role(Role::Console) {
+    let had_login = comparison.old.workloads_with_role(Role::Console).count() > comparison.old.analysis.dashboards_without_login;
+    if had_login && comparison.new.analysis.dashboards_without_login > comparison.old.analysis.dashboards_without_login {
+        for (workload, _) in comparison.new.workloads_with_role(Role::Console) {
             let effect = Effect::new(
                 Severity::Stop,
                 msg!("The dashboard no longer requires a login: anyone who reaches it can delete topics"),
             );
-            ledger.add(Rank::Direct, &label(&workload.identity.kind, &workload.identity.name), effect);
+            collector.add(Rank::Direct, &label(&workload.identity.kind, &workload.identity.name), effect);
         }
     }
 }
 
-/// What makes two findings the same: the rule, the kind and name of the object, and the template of an error's message.
+/// Identifies a finding across versions: its code, the object's kind and name, and (for errors) the message template.
 type FindingKey<'a> = (u16, Option<[&'a str; 2]>, Option<&'a str>);
 
 fn finding_key<'a>(side: &'a Side<'_>, finding: &'a Finding) -> FindingKey<'a> {
@@ -72,28 +73,28 @@ fn finding_key<'a>(side: &'a Side<'_>, finding: &'a Finding) -> FindingKey<'a> {
     (finding.code.number, identity.map(|identity| [identity.kind.as_str(), identity.name.as_str()]), cause)
 }
 
-fn report_new_findings(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut EffectCollector) {
-    let (mut known, mut codes) = (BTreeSet::new(), BTreeSet::new());
-    for finding in &sides.old.analysis.findings {
-        known.insert(finding_key(sides.old, finding));
+fn report_new_findings(comparison: &Comparison<'_>, transition: &Transition<'_>, collector: &mut EffectCollector) {
+    let (mut existing, mut codes) = (BTreeSet::new(), BTreeSet::new());
+    for finding in &comparison.old.analysis.findings {
+        existing.insert(finding_key(comparison.old, finding));
         codes.insert(finding.code.number);
     }
-    for finding in &sides.new.analysis.findings {
-        let holder = finding.object.and_then(|index| sides.new.objects.get(index));
+    for finding in &comparison.new.analysis.findings {
+        let object = finding.object.and_then(|index| comparison.new.objects.get(index));
         // A finding in a new object is no regression if the old manifests already had a finding with the same code.
         let is_repeated = codes.contains(&finding.code.number)
-            && holder.is_none_or(|holder| sides.old.find_matching_object(&holder.identity).is_none());
+            && object.is_none_or(|object| comparison.old.find_matching_object(&object.identity).is_none());
         // Lint cannot attribute config files to a workload without Pods.
         let is_scaled_to_zero =
-            holder.and_then(|holder| sides.new.workload(holder)).is_some_and(|workload| workload.count() == 0);
+            object.and_then(|object| comparison.new.workload(object)).is_some_and(|workload| workload.count() == 0);
         if is_scaled_to_zero
-            || known.contains(&finding_key(sides.new, finding))
+            || existing.contains(&finding_key(comparison.new, finding))
             || is_repeated
-            || finding.object.is_some_and(|index| transition.rejected.contains(&index))
+            || finding.object.is_some_and(|index| transition.rejected_workloads.contains(&index))
         {
             continue;
         }
-        let is_auxiliary = holder.is_some_and(|holder| ObjectVersion::new(sides.new, holder).is_auxiliary());
+        let is_auxiliary = object.is_some_and(|object| ObjectVersion::new(comparison.new, object).is_auxiliary());
         let message = if finding.is_error {
             msg!("New lint error {}: {}", finding.code, *finding.message)
         } else {
@@ -101,7 +102,7 @@ fn report_new_findings(sides: &Comparison<'_>, transition: &Transition<'_>, ledg
         };
         let effect = Effect::new(finding.severity(is_auxiliary), message)
             .help(msg!("`rmq explain {}` describes the fix", finding.code));
-        ledger.add(Rank::Regression, &holder.map(Object::label).unwrap_or_default(), effect);
+        collector.add(Rank::Regression, &object.map(Object::label).unwrap_or_default(), effect);
     }
 }
 
@@ -114,9 +115,9 @@ fn describe_clients(position: Position) -> Message {
     }
 }
 
-fn report_lost_access(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
+fn report_lost_access(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     use reach::Verdict::{Fails, Works, WorksWithNames};
-    let positions = sides.old.analysis.access.iter().zip(&sides.new.analysis.access);
+    let positions = comparison.old.analysis.access.iter().zip(&comparison.new.analysis.access);
     // Other Kubernetes clusters are skipped: the result for external clients covers them.
     for (old, new) in positions.filter(|(old, _)| old.position != Position::OtherCluster && old.verdict != Fails) {
         let clients = describe_clients(new.position);
@@ -125,29 +126,29 @@ fn report_lost_access(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
             (_, Fails) => msg!("{} can no longer connect", clients),
             (Works, WorksWithNames) => msg!("{} cannot connect until the broker names resolve for them", clients),
             _ if new.is_uncertain && !old.is_uncertain => {
-                ledger.record("", String::new(), unknown(msg!("{} may no longer connect; {}", clients, help)));
+                collector.record("", String::new(), unknown(msg!("{} may no longer connect; {}", clients, help)));
                 continue;
             }
             _ => continue,
         };
-        record_on_all_brokers(sides, Rank::Regression, &Effect::new(Severity::Stop, message).help(help), ledger);
+        record_on_all_brokers(comparison, Rank::Regression, &Effect::new(Severity::Stop, message).help(help), collector);
     }
 }
 
 /// Reports the connections between components that a NetworkPolicy newly denies.
-fn report_blocked_connections(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
+fn report_blocked_connections(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     let describe =
         |blocked: &BlockedConnection| format!("{} → {}:{}", blocked.from.name, blocked.to.name, blocked.port);
-    let mut known = BTreeSet::new();
-    known.extend(
-        sides.old.analysis.blocked.iter().map(|blocked| format!("{} {}", describe(blocked), blocked.is_certain)),
+    let mut existing = BTreeSet::new();
+    existing.extend(
+        comparison.old.analysis.blocked.iter().map(|blocked| format!("{} {}", describe(blocked), blocked.is_certain)),
     );
-    for blocked in sides
+    for blocked in comparison
         .new
         .analysis
         .blocked
         .iter()
-        .filter(|blocked| !known.contains(&format!("{} {}", describe(blocked), blocked.is_certain)))
+        .filter(|blocked| !existing.contains(&format!("{} {}", describe(blocked), blocked.is_certain)))
     {
         let verdict: Verdict = match blocked.from_role {
             _ if !blocked.is_certain => unknown(msg!("the policy may deny this connection")),
@@ -162,20 +163,20 @@ fn report_blocked_connections(sides: &Comparison<'_>, ledger: &mut EffectCollect
             )
             .into(),
         };
-        ledger.record(&label(&blocked.policy.kind, &blocked.policy.name), describe(blocked), verdict);
+        collector.record(&label(&blocked.policy.kind, &blocked.policy.name), describe(blocked), verdict);
     }
 }
 
-fn report_lost_fault_tolerance(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
-    let Some(old) = &sides.old.analysis.node_failure else { return };
-    let Some(new) = &sides.new.analysis.node_failure else {
-        if sides.new.workloads_with_role(Role::Broker).any(|(workload, _)| workload.count() > 0) {
-            ledger.record("", String::new(), unknown(msg!("the new manifests do not show what a node failure does")));
+fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
+    let Some(old) = &comparison.old.analysis.node_failure else { return };
+    let Some(new) = &comparison.new.analysis.node_failure else {
+        if comparison.new.workloads_with_role(Role::Broker).any(|(workload, _)| workload.count() > 0) {
+            collector.record("", String::new(), unknown(msg!("the new manifests do not show what a node failure does")));
         }
         return;
     };
     // Newly added proxies have no clients yet, so their failure is no regression.
-    let had_proxies = sides.old.workloads_with_role(Role::Proxy).next().is_some();
+    let had_proxies = comparison.old.workloads_with_role(Role::Proxy).next().is_some();
     let is_newly_cut_off = |reason| {
         !old.cut_off.contains(reason) && (had_proxies || !matches!(reason, CutOff::NoProxy | CutOff::AtProxies))
     };
@@ -195,9 +196,9 @@ fn report_lost_fault_tolerance(sides: &Comparison<'_>, ledger: &mut EffectCollec
         _ => return,
     };
     record_on_all_brokers(
-        sides,
+        comparison,
         Rank::Regression,
         &Effect::new(Severity::Restart, message).help(msg!("`rmq survives` gives the reason")),
-        ledger,
+        collector,
     );
 }

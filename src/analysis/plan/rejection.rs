@@ -1,4 +1,4 @@
-//! The updates that the API server rejects.
+//! Detects updates that the API server rejects: immutable fields, schema violations and node port conflicts.
 
 use std::collections::BTreeMap;
 
@@ -21,11 +21,11 @@ const MUTABLE_STATEFULSET_FIELDS: [&str; 7] = [
 ];
 
 /// Returns true for a change of an immutable field.
-pub(super) fn is_rejected(pair: &ObjectPair<'_>, change: &Change<'_>) -> bool {
+pub(super) fn changes_immutable_field(pair: &ObjectPair<'_>, change: &Change<'_>) -> bool {
     let (old, new) = (&pair.old.value, &pair.new.value);
     match (pair.new.kind(), change.path().as_slice()) {
         ("StatefulSet", ["spec", field, ..]) => !MUTABLE_STATEFULSET_FIELDS.contains(field),
-        ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => !change.is_raised(),
+        ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => !change.is_increased(),
         ("PersistentVolumeClaim", ["spec", field, ..]) => *field != "volumeAttributesClassName",
         ("PersistentVolume", ["spec", field, ..]) => !matches!(
             *field,
@@ -58,7 +58,7 @@ pub(super) fn is_rejected(pair: &ObjectPair<'_>, change: &Change<'_>) -> bool {
             ["spec", "containers" | "initContainers", _, "image"]
             | ["spec", "tolerations" | "activeDeadlineSeconds", ..],
         ) => false,
-        ("Pod", ["spec", ..]) => !pair.sides.old.is_live || !change.is_removal(),
+        ("Pod", ["spec", ..]) => !pair.comparison.old.is_live || !change.is_removal(),
         ("DaemonSet" | "Deployment" | "ReplicaSet", ["spec", "selector", ..])
         | ("ClusterRoleBinding" | "RoleBinding", ["roleRef", ..])
         | ("PriorityClass", ["value" | "preemptionPolicy"])
@@ -76,7 +76,7 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
     let is_size = |change: &Change<'_>| change.path().ends_with(&["requests", "storage"]);
     let touches = |field: &str| rejected.iter().any(|change| change.path().get(1) == Some(&field));
     match pair.new.kind() {
-        "StatefulSet" | "PersistentVolumeClaim" if rejected.iter().all(|change| is_size(change) && !change.is_raised()) => {
+        "StatefulSet" | "PersistentVolumeClaim" if rejected.iter().all(|change| is_size(change) && !change.is_increased()) => {
             rejection(msg!("Kubernetes will reject this: a PVC cannot shrink")).help(msg!("Keep the current size"))
         }
         "StatefulSet" if rejected.iter().all(is_size) => {
@@ -112,14 +112,15 @@ pub(super) fn find_schema_violation(old: Option<&ObjectVersion<'_>>, new: &Objec
     Some(Effect::new(Severity::Refused, msg!("Kubernetes will reject this: {}", error)))
 }
 
-/// The node ports in use while Services are applied in order. Removed Services are pruned only afterwards.
+/// Tracks which Service owns each node port as Services are applied in order. Removed Services keep theirs until
+/// pruned.
 pub(super) struct NodePorts(pub(super) BTreeMap<u32, Identity>);
 
 impl NodePorts {
     /// Applies a Service, and returns its rejection if another Service still holds one of its node ports.
     pub(super) fn apply(&mut self, old: Option<&ObjectVersion<'_>>, new: &ObjectVersion<'_>) -> Option<Effect> {
-        let ports = |view: &ObjectVersion<'_>| -> Vec<u32> {
-            view.value
+        let ports = |resource: &ObjectVersion<'_>| -> Vec<u32> {
+            resource.value
                 .items("spec.ports")
                 .iter()
                 .filter_map(|port| to_u32(port.at("nodePort")))
@@ -128,14 +129,14 @@ impl NodePorts {
         };
         let identity = old.map_or(&new.object.identity, |old| &old.object.identity);
         let requested = ports(new);
-        if let Some((port, holder)) =
-            requested.iter().find_map(|port| Some((port, self.0.get(port).filter(|holder| *holder != identity)?)))
+        if let Some((port, owner)) =
+            requested.iter().find_map(|port| Some((port, self.0.get(port).filter(|owner| *owner != identity)?)))
         {
             let effect = Effect::new(
                 Severity::Refused,
                 msg!("Kubernetes will reject this: another Service still holds the node port"),
             );
-            return Some(effect.with_changes(vec![format!("nodePort {port}: Service {}", holder.name)]));
+            return Some(effect.with_changes(vec![format!("nodePort {port}: Service {}", owner.name)]));
         }
         // A Service keeps its node ports if the manifest omits them, unless its type has none.
         let keeps_ports =

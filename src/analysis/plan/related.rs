@@ -1,4 +1,4 @@
-//! Decides which objects can affect RocketMQ. All others are only counted.
+//! Decides which objects can affect RocketMQ. The plan only counts changes to other objects, without assessing them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use super::json::{self, Lookup, visit_fields};
 use super::side::{Object, Side, label};
 use crate::analysis::discovery::{Selector, Workload, includes};
 
-/// Kinds that apply to Pods without naming them.
+/// Kinds that can affect RocketMQ Pods without referring to them by name.
 const IMPLICITLY_APPLIED_KINDS: [&str; 9] = [
     "LimitRange",
     "MutatingWebhookConfiguration",
@@ -29,14 +29,14 @@ pub(super) struct References {
     pub(super) objects: BTreeSet<String>,
     /// The label keys that any selector in the input uses.
     pub(super) selector_keys: BTreeSet<String>,
-    /// The names of the workloads, of their Services and of the objects that they need.
+    /// The names of the RocketMQ workloads, of their Services, and of the objects that their Pods refer to.
     names: BTreeSet<String>,
-    /// The dot-separated parts of the host names in the RocketMQ workloads and config files.
+    /// The DNS labels (dot-separated segments) of the host names in the RocketMQ workloads and config files.
     hosts: BTreeSet<String>,
     /// The names of the PVCs that `volumeClaimTemplates` create, without the ordinal.
-    claim_prefixes: BTreeSet<String>,
+    pvc_prefixes: BTreeSet<String>,
     /// The indexes of the workloads, by each `key=value` of their Pods' labels.
-    labelled: BTreeMap<String, Vec<usize>>,
+    workloads_by_label: BTreeMap<String, Vec<usize>>,
     /// The object indexes of the Services that select RocketMQ Pods, by the last `key=value` of the selector.
     services: BTreeMap<String, Vec<usize>>,
     /// True if the RocketMQ operator creates Pods. It mounts ConfigMaps that no manifest refers to.
@@ -45,48 +45,48 @@ pub(super) struct References {
 
 impl References {
     pub(super) fn new(side: &Side<'_>) -> Self {
-        let (mut all, mut routed) = (Self::default(), BTreeSet::new());
+        let (mut references, mut routed) = (Self::default(), BTreeSet::new());
         for object in
             side.objects.iter().filter(|object| !matches!(object.identity.kind.as_str(), "ConfigMap" | "Secret"))
         {
             let value = object.value();
             visit_fields(value.at("spec"), &mut |key, field| match key {
-                "matchLabels" | "selector" => all.selector_keys.extend(json::parse_labels(field).into_keys()),
-                "key" => all.selector_keys.extend(field.as_str().map(str::to_owned)),
+                "matchLabels" | "selector" => references.selector_keys.extend(json::parse_labels(field).into_keys()),
+                "key" => references.selector_keys.extend(field.as_str().map(str::to_owned)),
                 _ => {}
             });
             let Some(workload) = side.workload(object) else { continue };
             for (kind, name) in required_objects(&value) {
-                all.objects.insert(label(kind, name));
-                all.names.insert(name.to_owned());
+                references.objects.insert(label(kind, name));
+                references.names.insert(name.to_owned());
             }
             let templates =
                 value.items("spec.volumeClaimTemplates").iter().filter_map(|claim| claim.text("metadata.name"));
-            all.claim_prefixes.extend(templates.map(|template| format!("{template}-{}", object.identity.name)));
-            all.names.insert(object.identity.name.clone());
-            all.add_hosts(&object.json);
-            all.has_operator |= workload.operated.is_some();
+            references.pvc_prefixes.extend(templates.map(|template| format!("{template}-{}", object.identity.name)));
+            references.names.insert(object.identity.name.clone());
+            references.add_hosts(&object.json);
+            references.has_operator |= workload.operated.is_some();
             for service in side.inventory.services_of(workload) {
-                all.names.insert(service.identity.name.clone());
+                references.names.insert(service.identity.name.clone());
                 if let Some((key, value)) =
                     service.selector.last_key_value().filter(|_| routed.insert(service.place.document))
                 {
-                    all.services.entry(format!("{key}={value}")).or_default().push(service.place.document);
+                    references.services.entry(format!("{key}={value}")).or_default().push(service.place.document);
                 }
             }
         }
         for (index, workload) in side.inventory.workloads.iter().enumerate() {
             for (key, value) in &workload.labels {
-                all.labelled.entry(format!("{key}={value}")).or_default().push(index);
+                references.workloads_by_label.entry(format!("{key}={value}")).or_default().push(index);
             }
         }
         for file in side.inventory.config_maps.iter().flat_map(|map| &map.entries) {
-            all.add_hosts(&file.text.value);
+            references.add_hosts(&file.text.value);
             for line in file.text.value.lines().filter(|line| line.trim_start().starts_with("brokerIP")) {
-                all.add_hosts(&format!("{}:0", line.trim_end()));
+                references.add_hosts(&format!("{}:0", line.trim_end()));
             }
         }
-        all
+        references
     }
 
     /// Adds the dot-separated parts of the host of every `HOST:PORT` in a text.
@@ -101,9 +101,9 @@ impl References {
     }
 
     /// Returns true for a PVC that RocketMQ Pods mount.
-    pub(super) fn is_pvc_mounted(&self, claim: &str) -> bool {
-        self.objects.contains(&label("PersistentVolumeClaim", claim))
-            || claim.rsplit_once('-').is_some_and(|(prefix, _)| self.claim_prefixes.contains(prefix))
+    pub(super) fn is_pvc_mounted(&self, pvc_name: &str) -> bool {
+        self.objects.contains(&label("PersistentVolumeClaim", pvc_name))
+            || pvc_name.rsplit_once('-').is_some_and(|(prefix, _)| self.pvc_prefixes.contains(prefix))
     }
 
     /// Returns true if a configured `HOST:PORT` can refer to a Service of this name.
@@ -148,7 +148,7 @@ pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> boo
     match kind {
         "Service" => references.names.contains(name) || references.is_configured_host(name),
         "Endpoints" | "EndpointSlice" => references.is_configured_host(name),
-        "ConfigMap" => name.contains("coredns") || references.has_operator || agent::is_config_map(value),
+        "ConfigMap" => name.contains("coredns") || references.has_operator || agent::is_agent_config_map(value),
         "Secret" | "ServiceAccount" => false,
         "PersistentVolumeClaim" => references.is_pvc_mounted(name),
         "PersistentVolume" => value.text("spec.claimRef.name").is_none_or(|claim| references.is_pvc_mounted(claim)),
@@ -176,14 +176,14 @@ pub(super) fn selected_workloads<'a>(
     object: &'a Object,
     selector: &'a Selector,
 ) -> impl Iterator<Item = &'a Workload> {
-    let labelled = &side.references().labelled;
+    let workloads_by_label = &side.references().workloads_by_label;
     let candidates = selector
         .labels
         .iter()
-        .map(|(key, value)| labelled.get(&format!("{key}={value}")).map_or(&[][..], Vec::as_slice));
-    let fewest = candidates.min_by_key(|indexes| indexes.len());
-    let indexed = fewest.into_iter().flatten().filter_map(|index| side.inventory.workloads.get(*index));
-    indexed.chain(side.inventory.workloads.iter().take_while(move |_| fewest.is_none())).filter(|workload| {
+        .map(|(key, value)| workloads_by_label.get(&format!("{key}={value}")).map_or(&[][..], Vec::as_slice));
+    let smallest_candidates = candidates.min_by_key(|indexes| indexes.len());
+    let indexed = smallest_candidates.into_iter().flatten().filter_map(|index| side.inventory.workloads.get(*index));
+    indexed.chain(side.inventory.workloads.iter().take_while(move |_| smallest_candidates.is_none())).filter(|workload| {
         let (left, right) = (&object.identity.namespace, &workload.identity.namespace);
         (left == right || left.is_none() || right.is_none()) && selector.matches(&workload.labels)
     })
@@ -193,7 +193,7 @@ fn selects_any_workload(side: &Side<'_>, object: &Object, selector: &Selector) -
     selected_workloads(side, object, selector).next().is_some()
 }
 
-/// Returns true for other Pods that run a RocketMQ image, share a PVC with a server or receive a server's traffic.
+/// Returns true for a non-server workload that runs a RocketMQ image, or shares a PVC or Service with a server.
 fn is_related_workload(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     let references = side.references();
     let mut has_image = false;
@@ -225,7 +225,7 @@ fn refers_to_rocketmq(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     visit_fields(value, &mut |key, field| {
         let texts =
             field.as_array().map_or(std::slice::from_ref(field), Vec::as_slice).iter().filter_map(Value::as_str);
-        // Labels such as the Helm release name are shared with unrelated objects.
+        // Skip keys such as `release` and prefixed labels: unrelated objects share their values.
         is_mentioned |= !key.contains('/') && !matches!(key, "namespace" | "release") && { texts }.any(is_name);
         is_mentioned |= !is_mentioned
             && !field.at("matchLabels").is_null()

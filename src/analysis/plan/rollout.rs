@@ -1,6 +1,6 @@
 //! Predicts what clients experience while the Pods of servers are replaced.
 //!
-//! All workloads roll at the same time, each under its own strategy, among the Pods that exist afterwards.
+//! All workloads are assumed to roll out at the same time, each with its own update strategy and new replica count.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use super::analysis::ReplicaGroup;
 use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::Change;
 use super::json::{self, Lookup};
-use super::ledger::{EffectCollector, Rank};
+use super::collector::{EffectCollector, Rank};
 use super::side::label;
 use super::{Effect, Severity};
 use crate::analysis::discovery::Workload;
@@ -66,8 +66,8 @@ pub(super) struct Rollout<'a> {
     changes: Vec<String>,
     is_upgrade: bool,
     /// Warnings about what can stall the rollout, such as an image that cannot be pulled.
-    conditions: Vec<Message>,
-    /// True if the old and new brokers have the configuration in which docs/modes.md measured the failover pause.
+    stall_warnings: Vec<Message>,
+    /// True if the old and new brokers both match the configuration of the failover benchmark in docs/modes.md.
     is_measured: bool,
 }
 
@@ -76,17 +76,17 @@ impl<'a> Rollout<'a> {
         pair: &ObjectPair<'_>,
         [old, new]: [&'a Workload; 2],
         strategy: Strategy,
-        template: &[&Change<'_>],
+        template_changes: &[&Change<'_>],
         changes: Vec<String>,
     ) -> Self {
         let [before, after] = pair.versions();
         let is_measured =
             pair.is_rendered_by_rmq() && matches_failover_benchmark(&pair.old) && matches_failover_benchmark(&pair.new);
-        let has_new_image = template.iter().any(|change| change.path().last() == Some(&"image"));
-        let is_larger = template
+        let has_new_image = template_changes.iter().any(|change| change.path().last() == Some(&"image"));
+        let is_larger = template_changes
             .iter()
-            .any(|change| change.path().contains(&"requests") && (change.is_raised() || change.is_addition()));
-        let conditions = [
+            .any(|change| change.path().contains(&"requests") && (change.is_increased() || change.is_addition()));
+        let stall_warnings = [
             has_new_image.then(|| msg!("The rollout stalls at the first Pod if the image cannot be pulled")),
             is_larger.then(|| msg!("The rollout stalls at the first Pod if no node has room for the new requests")),
         ];
@@ -96,114 +96,115 @@ impl<'a> Rollout<'a> {
             strategy,
             changes,
             is_upgrade: before != after,
-            conditions: conditions.into_iter().flatten().collect(),
+            stall_warnings: stall_warnings.into_iter().flatten().collect(),
             is_measured,
         }
     }
 
     /// Returns the maximum number of Pods that are down at once, including those that are already unready.
-    fn max_pods_down(&self, sides: &Comparison<'_>) -> u32 {
+    fn max_pods_down(&self, comparison: &Comparison<'_>) -> u32 {
         let Strategy::Rolling { partition, unavailable } = self.strategy else { return 0 };
         let replaced = self.old.count().min(self.new.count()).saturating_sub(partition);
-        unavailable.min(replaced).saturating_add(self.unready_pod_count(sides))
+        unavailable.min(replaced).saturating_add(self.unready_pod_count(comparison))
     }
 
-    fn unready_pod_count(&self, sides: &Comparison<'_>) -> u32 {
-        sides.old.status.unready_pod_count(&self.old.identity, self.old.count())
+    fn unready_pod_count(&self, comparison: &Comparison<'_>) -> u32 {
+        comparison.old.status.unready_pod_count(&self.old.identity, self.old.count())
     }
 }
 
-fn matches_failover_benchmark(view: &ObjectVersion<'_>) -> bool {
-    let Some((component, workload)) = view.component(Role::Broker).zip(view.workload()) else { return false };
+fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
+    let Some((component, workload)) = resource.component(Role::Broker).zip(resource.workload()) else { return false };
     let has_arg = |field: &str, arg: &str| {
-        view.value
+        resource.value
             .pod_spec()
             .items("containers")
             .iter()
             .any(|container| container.items(field).iter().any(|item| item == arg))
     };
-    // TLS and ACL slow down the requests of the switchover.
+    // The benchmark ran without TLS and ACL, both of which slow down a switchover.
     let has_acl = component
         .likely_files()
         .iter()
-        .any(|file| view.side.inventory.setting(*file, "authenticationEnabled").is_some());
-    view.side.analysis.is_measured
+        .any(|file| resource.side.inventory.setting(*file, "authenticationEnabled").is_some());
+    resource.side.analysis.is_measured
         && has_arg("lifecycle.preStop.exec.command", "hand-over")
         && has_arg("args", "-Dtls.server.mode=disabled")
         && !has_acl
-        && view.side.analysis.group_of_pod(workload, &workload.pod_name(0)).is_some_and(|(_, group)| group.quorum == 2)
+        && resource.side.analysis.group_of_pod(workload, &workload.pod_name(0)).is_some_and(|(_, group)| group.quorum == 2)
 }
 
-/// The state of all servers at the worst moment of the rollouts.
-struct Outage<'a> {
-    sides: &'a Comparison<'a>,
+/// Which servers are down at the worst moment of all concurrent rollouts.
+struct RolloutOutage<'a> {
+    comparison: &'a Comparison<'a>,
     /// The Pods that are down in each broker group, by its index.
     down: BTreeMap<usize, u32>,
     /// The broker groups whose master restarts without a failover.
-    masterless: BTreeSet<usize>,
+    masterless_groups: BTreeSet<usize>,
     /// For each role, the total number of Pods and the number that are down.
-    totals: BTreeMap<Role, (u32, u32)>,
+    pods_by_role: BTreeMap<Role, (u32, u32)>,
     /// The namespaces in which some broker group always accepts messages.
-    writable: BTreeSet<Option<&'a String>>,
+    writable_namespaces: BTreeSet<Option<&'a String>>,
 }
 
-impl<'a> Outage<'a> {
-    fn new(sides: &'a Comparison<'a>, rollouts: &[Rollout<'a>]) -> Self {
+impl<'a> RolloutOutage<'a> {
+    fn new(comparison: &'a Comparison<'a>, rollouts: &[Rollout<'a>]) -> Self {
         let mut outage = Self {
-            sides,
+            comparison,
             down: BTreeMap::new(),
-            masterless: BTreeSet::new(),
-            totals: BTreeMap::new(),
-            writable: BTreeSet::new(),
+            masterless_groups: BTreeSet::new(),
+            pods_by_role: BTreeMap::new(),
+            writable_namespaces: BTreeSet::new(),
         };
-        for component in &sides.new.inventory.parts {
-            let (total, _) = outage.totals.entry(component.role).or_default();
-            *total = total.saturating_add(sides.new.inventory.workload(component).map_or(0, Workload::count));
+        for component in &comparison.new.inventory.parts {
+            let (total, _) = outage.pods_by_role.entry(component.role).or_default();
+            *total = total.saturating_add(comparison.new.inventory.workload(component).map_or(0, Workload::count));
         }
         for rollout in rollouts {
-            let down = rollout.max_pods_down(sides);
-            for component in sides.new.inventory.components_of(rollout.new) {
-                let (_, total) = outage.totals.entry(component.role).or_default();
+            let down = rollout.max_pods_down(comparison);
+            for component in comparison.new.inventory.components_of(rollout.new) {
+                let (_, total) = outage.pods_by_role.entry(component.role).or_default();
                 *total = total.saturating_add(down);
             }
-            // In modes without failover the master has the lowest ordinal, so the worst case stops the lowest ones.
+            // Without failover, the master has the lowest ordinal, so assume the worst case: the lowest ordinals are
+            // down.
             let first = if let Strategy::Rolling { partition, .. } = rollout.strategy { partition } else { 0 };
             for pod in (first..rollout.new.pods())
                 .chain(0..first)
                 .take(usize::try_from(down).unwrap_or(usize::MAX))
                 .map(|ordinal| rollout.new.pod_name(ordinal))
             {
-                let Some((index, group)) = sides.new.analysis.group_of_pod(rollout.new, &pod) else { continue };
+                let Some((index, group)) = comparison.new.analysis.group_of_pod(rollout.new, &pod) else { continue };
                 *outage.down.entry(index).or_default() += 1;
-                outage.masterless.extend(group.is_static_master(&pod).then_some(index));
+                outage.masterless_groups.extend(group.is_static_master(&pod).then_some(index));
             }
         }
-        let groups = sides.new.analysis.groups.iter().enumerate();
-        let writable: Vec<_> = groups
+        let groups = comparison.new.analysis.groups.iter().enumerate();
+        let writable_namespaces: Vec<_> = groups
             .filter(|(index, group)| !outage.is_group_unwritable(*index, group))
             .map(|(_, group)| group.namespace.as_ref())
             .collect();
-        outage.writable.extend(writable);
+        outage.writable_namespaces.extend(writable_namespaces);
         outage
     }
 
     fn is_group_unwritable(&self, index: usize, group: &ReplicaGroup) -> bool {
-        self.masterless.contains(&index)
+        self.masterless_groups.contains(&index)
             || group.size().saturating_sub(self.down.get(&index).copied().unwrap_or(0)) < group.quorum
     }
 
     /// Returns how many Pods of a role exist, and how many of them stay up.
     fn total_and_running_pods(&self, role: Role) -> (u32, u32) {
-        self.totals.get(&role).map_or((0, 0), |(total, down)| (*total, total.saturating_sub(*down)))
+        self.pods_by_role.get(&role).map_or((0, 0), |(total, down)| (*total, total.saturating_sub(*down)))
     }
 
-    fn assess_broker_restart(&self, rollout: &Rollout<'_>, quotes_pause: bool) -> (Severity, Message) {
-        let (new, unready) = (rollout.new, rollout.unready_pod_count(self.sides));
+    fn assess_broker_restart(&self, rollout: &Rollout<'_>, show_measured_pause: bool) -> (Severity, Message) {
+        let (new, unready) = (rollout.new, rollout.unready_pod_count(self.comparison));
         if rollout.strategy.max_unavailable() == 0 {
-            return assess_broker_surge(self.sides, new);
+            return assess_broker_surge(self.comparison, new);
         }
         let groups: Option<Vec<_>> =
-            (0..new.pods()).map(|ordinal| self.sides.new.analysis.group_of_pod(new, &new.pod_name(ordinal))).collect();
+            (0..new.pods()).map(|ordinal| self.comparison.new.analysis.group_of_pod(new, &new.pod_name(ordinal))).collect();
         let Some(groups) = groups else {
             return if self.total_and_running_pods(Role::Broker).1 == 0 {
                 (Severity::Stop, msg!("Sending stops while brokers restart"))
@@ -216,7 +217,7 @@ impl<'a> Outage<'a> {
         };
         let is_stopped = groups.iter().any(|(index, group)| self.is_group_unwritable(*index, group));
         let has_failover = groups.iter().all(|(_, group)| group.has_failover());
-        match (is_stopped, self.writable.contains(&new.identity.namespace.as_ref())) {
+        match (is_stopped, self.writable_namespaces.contains(&new.identity.namespace.as_ref())) {
             (true, false) if unready > 0 => (
                 Severity::Stop,
                 msg!("Sending stops while brokers restart, because some are not ready now. Wait until all are ready"),
@@ -231,7 +232,7 @@ impl<'a> Outage<'a> {
             (false, _) if !has_failover => {
                 (Severity::Restart, msg!("Broker replicas restart; their master keeps accepting messages"))
             }
-            (false, _) if quotes_pause && rollout.is_measured && rollout.max_pods_down(self.sides) == 1 => (
+            (false, _) if show_measured_pause && rollout.is_measured && rollout.max_pods_down(self.comparison) == 1 => (
                 Severity::Restart,
                 msg!(
                     "Brokers restart one at a time. Sending pauses when the master restarts: about 2 s, at times up to 14 s, with the recommended client settings"
@@ -271,11 +272,11 @@ impl<'a> Outage<'a> {
 }
 
 /// Assesses a rollout that starts a new broker before it stops the old one.
-fn assess_broker_surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity, Message) {
-    let shares_store = sides
+fn assess_broker_surge(comparison: &Comparison<'_>, workload: &Workload) -> (Severity, Message) {
+    let shares_store = comparison
         .new
         .component(workload, Role::Broker)
-        .is_some_and(|component| !sides.new.inventory.persistent_directories(component, 0).is_empty());
+        .is_some_and(|component| !comparison.new.inventory.persistent_directories(component, 0).is_empty());
     if shares_store {
         return (
             Severity::Stop,
@@ -292,27 +293,27 @@ fn assess_broker_surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity
 
 /// Reports the effect of each rollout on clients.
 /// This runs after all other checks: the measured failover pause is shown only if no other change can prolong it.
-pub(super) fn assess(sides: &Comparison<'_>, rollouts: &[Rollout<'_>], ledger: &mut EffectCollector) {
-    let outage = Outage::new(sides, rollouts);
+pub(super) fn assess(comparison: &Comparison<'_>, rollouts: &[Rollout<'_>], collector: &mut EffectCollector) {
+    let outage = RolloutOutage::new(comparison, rollouts);
     let (controllers, controllers_up) = outage.total_and_running_pods(Role::Controller);
-    let quotes_pause = controllers == controllers_up
+    let show_measured_pause = controllers == controllers_up
         && outage.total_and_running_pods(Role::NameServer).1 > 0
-        && ledger.result.not_assessed.is_empty()
-        && ledger.worst_severity().is_none_or(|worst| worst < Severity::Clients);
+        && collector.result.not_assessed.is_empty()
+        && collector.worst_severity().is_none_or(|worst| worst < Severity::Clients);
     for rollout in rollouts.iter().filter(|rollout| rollout.old.count() > 0 && rollout.new.count() > 0) {
         let roles = [Role::Broker, Role::Proxy, Role::NameServer, Role::Controller];
-        let Some(role) = roles.into_iter().find(|role| sides.new.component(rollout.new, *role).is_some()) else {
+        let Some(role) = roles.into_iter().find(|role| comparison.new.component(rollout.new, *role).is_some()) else {
             continue;
         };
         let (severity, message) = if role == Role::Broker {
-            outage.assess_broker_restart(rollout, quotes_pause)
+            outage.assess_broker_restart(rollout, show_measured_pause)
         } else {
             outage.assess_non_broker_restart(role)
         };
         let mut effect = Effect::new(severity, message).with_changes(rollout.changes.clone());
-        effect.help.clone_from(&rollout.conditions);
+        effect.help.clone_from(&rollout.stall_warnings);
         effect.guide = (rollout.is_upgrade && role == Role::Broker).then_some("upgrade.md");
         let rank = if role == Role::Broker { Rank::BrokerRollout } else { Rank::Routine };
-        ledger.add(rank, &label(&rollout.new.identity.kind, &rollout.new.identity.name), effect);
+        collector.add(rank, &label(&rollout.new.identity.kind, &rollout.new.identity.name), effect);
     }
 }

@@ -1,9 +1,9 @@
-//! Finds the connections through Services that break. A Service changes at once, but its Pods are replaced one by one.
+//! Finds Service connections that a change breaks. A Service is updated at once, but its Pods are replaced one by one.
 
 use std::collections::BTreeSet;
 
 use super::comparison::Comparison;
-use super::ledger::{EffectCollector, Rank};
+use super::collector::{EffectCollector, Rank};
 use super::side::{Side, label};
 use super::transition::Transition;
 use super::{Effect, Severity};
@@ -11,41 +11,41 @@ use crate::analysis::discovery::{DiscoveredComponent, Service, ServicePort, Work
 use crate::cluster::{Listener, Role};
 use crate::diagnostic::msg;
 
-pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut EffectCollector) {
+pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_>, collector: &mut EffectCollector) {
     for component in
-        sides.old.inventory.parts.iter().filter(|component| {
+        comparison.old.inventory.parts.iter().filter(|component| {
             matches!(component.role, Role::Broker | Role::NameServer | Role::Controller | Role::Proxy)
         })
     {
-        let Some(workload) = sides.old.inventory.workload(component) else { continue };
-        let Some((successor, new_component)) =
-            sides.new_version_of(workload).and_then(|new| Some((new, sides.new.component(new, component.role)?)))
+        let Some(workload) = comparison.old.inventory.workload(component) else { continue };
+        let Some((new_workload, new_component)) =
+            comparison.new_version_of(workload).and_then(|new| Some((new, comparison.new.component(new, component.role)?)))
         else {
             continue;
         };
-        for service in sides.old.inventory.services_of(workload) {
+        for service in comparison.old.inventory.services_of(workload) {
             let ordinal = service.ordinal(workload).unwrap_or(0);
-            let is_rejected = transition.rejected.contains(&successor.place.document);
-            let route = Route {
-                sides,
+            let is_rejected = transition.rejected_workloads.contains(&new_workload.place.document);
+            let route = ServiceRoute {
+                comparison,
                 service,
-                workloads: [workload, successor],
+                workloads: [workload, new_workload],
                 components: [component, new_component],
                 ordinal,
                 is_rejected,
             };
-            if let Some(effect) = (ordinal < successor.count()).then(|| route.find_breakage()).flatten() {
-                transition.rerouted.insert(service.place.document);
-                ledger.add(Rank::Direct, &label("Service", &service.identity.name), effect);
+            if let Some(effect) = (ordinal < new_workload.count()).then(|| route.find_breakage()).flatten() {
+                transition.broken_services.insert(service.place.document);
+                collector.add(Rank::Direct, &label("Service", &service.identity.name), effect);
             }
         }
     }
-    report_lost_addresses(sides, transition, ledger);
+    report_lost_addresses(comparison, transition, collector);
 }
 
 /// A Service of the old manifests and one server that it selects, before and after the change.
-struct Route<'a> {
-    sides: &'a Comparison<'a>,
+struct ServiceRoute<'a> {
+    comparison: &'a Comparison<'a>,
     service: &'a Service,
     workloads: [&'a Workload; 2],
     components: [&'a DiscoveredComponent; 2],
@@ -54,36 +54,36 @@ struct Route<'a> {
     is_rejected: bool,
 }
 
-impl Route<'_> {
+impl ServiceRoute<'_> {
     fn find_breakage(&self) -> Option<Effect> {
-        let (sides, service) = (self.sides, self.service);
+        let (comparison, service) = (self.comparison, self.service);
         let ([old, new], [component, _]) = (self.workloads, self.components);
         let is_advertised = component.role == Role::Broker
             && service.is_external()
             && service.ports.iter().any(|port| self.serves_clients(port));
-        let Some(successor) = sides
+        let Some(new_service) = comparison
             .new
             .find_matching_object(&service.identity)
-            .and_then(|object| sides.new.inventory.service_at(&object.place))
+            .and_then(|object| comparison.new.inventory.service_at(&object.place))
         else {
             let message = msg!(
                 "Clients lose the running brokers if these Services are pruned: the brokers advertise their addresses until they restart"
             );
             return is_advertised.then(|| Effect::new(Severity::Stop, message));
         };
-        let is_relabelled = successor.selector != service.selector || old.labels != new.labels;
-        let selector = is_relabelled.then(|| self.assess_selector_change(successor, is_advertised)).flatten();
+        let is_relabelled = new_service.selector != service.selector || old.labels != new.labels;
+        let selector = is_relabelled.then(|| self.assess_selector_change(new_service, is_advertised)).flatten();
         let mut ports = service.ports.iter().filter(|port| !service.is_headless && self.serves_clients(port));
-        selector.or_else(|| ports.find_map(|port| self.assess_port_change(port, successor)))
+        selector.or_else(|| ports.find_map(|port| self.assess_port_change(port, new_service)))
     }
 
-    fn assess_selector_change(&self, successor: &Service, is_advertised: bool) -> Option<Effect> {
+    fn assess_selector_change(&self, new_service: &Service, is_advertised: bool) -> Option<Effect> {
         let [component, _] = self.components;
         let is_used = is_advertised
             || matches!(component.role, Role::NameServer | Role::Proxy)
-            || self.sides.old.references().is_configured_host(&self.service.identity.name);
+            || self.comparison.old.references().is_configured_host(&self.service.identity.name);
         let selects = |workload| {
-            successor.selects(workload) && successor.ordinal(workload).is_none_or(|ordinal| ordinal == self.ordinal)
+            new_service.selects(workload) && new_service.ordinal(workload).is_none_or(|ordinal| ordinal == self.ordinal)
         };
         let effect = match self.workloads.map(selects) {
             [false, _] if self.is_rejected => {
@@ -108,25 +108,25 @@ impl Route<'_> {
     }
 
     /// Returns the container port that a Service port reaches in the old (0) or new (1) Pods.
-    fn target_port(&self, side: usize, port: &ServicePort) -> Option<u16> {
-        self.components.get(side)?.container.as_ref()?.target_port(port)
+    fn target_port(&self, side_index: usize, port: &ServicePort) -> Option<u16> {
+        self.components.get(side_index)?.container.as_ref()?.target_port(port)
     }
 
     /// Returns whether the old (0) or new (1) server accepts clients on a port; `None` if its config is unknown.
-    fn listens_on(&self, side: usize, port: Option<u16>) -> Option<bool> {
-        let listeners = [self.sides.old, self.sides.new]
-            .get(side)?
+    fn listens_on(&self, side_index: usize, port: Option<u16>) -> Option<bool> {
+        let listeners = [self.comparison.old, self.comparison.new]
+            .get(side_index)?
             .inventory
-            .listen_ports(self.components.get(side)?, self.ordinal)?;
+            .listen_ports(self.components.get(side_index)?, self.ordinal)?;
         Some(listeners.iter().any(|(listener, listening)| *listener != Listener::Metrics && Some(*listening) == port))
     }
 
     /// Returns true if the old server accepts clients on a Service port; false for a metrics port or an unused one.
     fn serves_clients(&self, port: &ServicePort) -> bool {
-        self.listens_on(0, self.target_port(0, port)).unwrap_or_else(|| !is_metrics(port))
+        self.listens_on(0, self.target_port(0, port)).unwrap_or_else(|| !is_metrics_port(port))
     }
 
-    fn assess_port_change(&self, port: &ServicePort, successor: &Service) -> Option<Effect> {
+    fn assess_port_change(&self, port: &ServicePort, new_service: &Service) -> Option<Effect> {
         let switched = || {
             Effect::new(
                 Severity::Stop,
@@ -136,41 +136,41 @@ impl Route<'_> {
             )
         };
         let is_broker = self.components.iter().all(|server| server.role == Role::Broker);
-        let Some(kept) = successor.ports.iter().find(|other| other.port == port.port) else {
+        let Some(new_port) = new_service.ports.iter().find(|other| other.port == port.port) else {
             // Removed ports of name servers and proxies are reported separately, as lost addresses.
             return (is_broker
                 && (self.service.is_external()
-                    || self.sides.old.references().is_configured_host(&self.service.identity.name)))
+                    || self.comparison.old.references().is_configured_host(&self.service.identity.name)))
             .then(switched);
         };
-        let is_moved = port.node_port.as_deref().zip(kept.node_port.as_deref()).is_some_and(|(old, new)| old != new);
-        if self.listens_on(1, self.target_port(1, kept)) == Some(false)
-            || (self.target_port(1, kept).is_none() && self.target_port(0, port).is_some())
+        let is_moved = port.node_port.as_deref().zip(new_port.node_port.as_deref()).is_some_and(|(old, new)| old != new);
+        if self.listens_on(1, self.target_port(1, new_port)) == Some(false)
+            || (self.target_port(1, new_port).is_none() && self.target_port(0, port).is_some())
         {
             return Some(Effect::new(
                 Severity::Stop,
                 msg!("These Services forward to a port on which the server does not listen"),
             ));
         }
-        let is_withdrawn = is_broker && self.service.is_external() && (is_moved || !successor.is_external());
+        let is_withdrawn = is_broker && self.service.is_external() && (is_moved || !new_service.is_external());
         (is_withdrawn
-            || (self.target_port(0, kept) != self.target_port(0, port)
-                && self.listens_on(0, self.target_port(0, kept)) == Some(false)))
+            || (self.target_port(0, new_port) != self.target_port(0, port)
+                && self.listens_on(0, self.target_port(0, new_port)) == Some(false)))
         .then(switched)
     }
 }
 
 /// An address that clients are configured with.
-struct Address {
+struct ClientAddress {
     text: String,
-    /// Keys for matching this address, primary key first. It keeps working if a new address has any of these keys.
+    /// Lookup keys, primary key first. The address keeps working if any key equals the primary key of a new address.
     keys: Vec<String>,
-    is_outside: bool,
+    is_external: bool,
     /// The object index of the Service with this address; `None` for a DNS name of a headless Service.
     service: Option<usize>,
 }
 
-fn client_addresses(side: &Side<'_>, role: Role) -> Vec<Address> {
+fn client_addresses(side: &Side<'_>, role: Role) -> Vec<ClientAddress> {
     let mut addresses = Vec::new();
     for (workload, _) in side.workloads_with_role(role).filter(|(workload, _)| workload.count() > 0) {
         let has_pod = |service: &&Service| service.ordinal(workload).is_none_or(|ordinal| ordinal < workload.count());
@@ -186,21 +186,21 @@ fn client_addresses(side: &Side<'_>, role: Role) -> Vec<Address> {
 }
 
 /// Returns the DNS names of a headless Service and its Pods. The keys omit the port, which such a Service ignores.
-fn headless_addresses(service: &Service, workload: &Workload) -> Vec<Address> {
+fn headless_addresses(service: &Service, workload: &Workload) -> Vec<ClientAddress> {
     let name = &service.identity.name;
     let port = service.ports.first().map(|port| format!(":{}", port.port)).unwrap_or_default();
     let pods =
         (0..workload.pods()).filter(|_| workload.is_stateful()).map(|pod| format!("{}.{name}", workload.pod_name(pod)));
     let address =
-        |host: String| Address { text: format!("{host}{port}"), keys: vec![host], is_outside: false, service: None };
+        |host: String| ClientAddress { text: format!("{host}{port}"), keys: vec![host], is_external: false, service: None };
     pods.chain([name.clone()]).map(address).collect()
 }
 
-fn service_addresses(service: &Service) -> Vec<Address> {
+fn service_addresses(service: &Service) -> Vec<ClientAddress> {
     let mut addresses = Vec::new();
-    for port in service.ports.iter().filter(|port| !is_metrics(port)) {
+    for port in service.ports.iter().filter(|port| !is_metrics_port(port)) {
         let internal = format!("{}:{}", service.identity.name, port.port);
-        let outside = match (service.kind.as_str(), port.node_port.as_deref()) {
+        let external_keys = match (service.kind.as_str(), port.node_port.as_deref()) {
             ("LoadBalancer", _) => Some(vec![format!("LoadBalancer {internal}")]),
             // The Service name is a second key: a manifest that omits `nodePort` keeps the assigned node port.
             ("NodePort", number) => Some(
@@ -212,11 +212,11 @@ fn service_addresses(service: &Service) -> Vec<Address> {
             ),
             _ => None,
         };
-        for (keys, is_outside) in outside.map(|keys| (keys, true)).into_iter().chain([(vec![internal], false)]) {
-            addresses.push(Address {
+        for (keys, is_external) in external_keys.map(|keys| (keys, true)).into_iter().chain([(vec![internal], false)]) {
+            addresses.push(ClientAddress {
                 text: keys.first().cloned().unwrap_or_default(),
                 keys,
-                is_outside,
+                is_external,
                 service: Some(service.place.document),
             });
         }
@@ -224,25 +224,25 @@ fn service_addresses(service: &Service) -> Vec<Address> {
     addresses
 }
 
-fn is_metrics(port: &ServicePort) -> bool {
+fn is_metrics_port(port: &ServicePort) -> bool {
     port.name.as_deref().is_some_and(|name| name.contains("metrics"))
 }
 
 /// Reports the addresses of name servers and proxies that stop working.
-fn report_lost_addresses(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut EffectCollector) {
-    // The `scaling` module reports a role that has no Pods left.
-    let has_pods = |role: &Role| sides.new.workloads_with_role(*role).any(|(workload, _)| workload.count() > 0);
+fn report_lost_addresses(comparison: &Comparison<'_>, transition: &mut Transition<'_>, collector: &mut EffectCollector) {
+    // Skip roles without remaining Pods: the `scaling` module reports those.
+    let has_pods = |role: &Role| comparison.new.workloads_with_role(*role).any(|(workload, _)| workload.count() > 0);
     for role in [Role::NameServer, Role::Proxy].into_iter().filter(has_pods) {
         let mut kept = BTreeSet::new();
         kept.extend(
-            client_addresses(sides.new, role).into_iter().filter_map(|address| address.keys.into_iter().next()),
+            client_addresses(comparison.new, role).into_iter().filter_map(|address| address.keys.into_iter().next()),
         );
-        let all = client_addresses(sides.old, role);
-        for is_outside in [false, true] {
-            let old = all.iter().filter(|address| address.is_outside == is_outside);
-            let (lost, working): (Vec<&Address>, Vec<_>) =
+        let all = client_addresses(comparison.old, role);
+        for is_external in [false, true] {
+            let old = all.iter().filter(|address| address.is_external == is_external);
+            let (lost, working): (Vec<&ClientAddress>, Vec<_>) =
                 old.partition(|address| !address.keys.iter().any(|key| kept.contains(key)));
-            let effect = match (working.is_empty(), is_outside) {
+            let effect = match (working.is_empty(), is_external) {
                 (true, true) => Effect::new(
                     Severity::Stop,
                     msg!("External clients can no longer connect: all of these addresses stop working"),
@@ -257,8 +257,8 @@ fn report_lost_addresses(sides: &Comparison<'_>, transition: &mut Transition<'_>
                 ),
             };
             for address in lost {
-                transition.rerouted.extend(address.service);
-                ledger.add(
+                transition.broken_services.extend(address.service);
+                collector.add(
                     Rank::Direct,
                     &address.text,
                     effect.clone().help(msg!("`rmq addresses` lists the new ones")),

@@ -19,13 +19,13 @@ use crate::k8s::documents::Identity;
 use crate::k8s::schema;
 use crate::yaml::{FieldPath, Node};
 
-/// The state of a cluster before or after a change, as manifests describe it.
+/// One side of a comparison: the parsed old (current) or new (desired) manifests of a cluster.
 pub struct Side<'a> {
     /// The discovered components. Their `document` numbers are indexes into `objects`.
     pub(super) inventory: Inventory,
     pub(super) sources: &'a Sources,
     pub(super) objects: Vec<Object>,
-    /// True if an API server returned the objects.
+    /// True if the objects were read from a running cluster, for example with `kubectl get -o yaml`.
     pub(super) is_live: bool,
     pub(super) status: Status,
     /// The kinds in the input, including those of objects that are not compared.
@@ -37,11 +37,11 @@ pub struct Side<'a> {
     instances: BTreeSet<String>,
     namespaces: BTreeSet<String>,
     /// True if `rmq` rendered some of the objects.
-    has_rendered: bool,
+    has_rmq_objects: bool,
     references: OnceCell<References>,
 }
 
-type Objects<'a> = Box<dyn DoubleEndedIterator<Item = &'a Object> + 'a>;
+type ObjectIter<'a> = Box<dyn DoubleEndedIterator<Item = &'a Object> + 'a>;
 
 /// One Kubernetes object of the old or the new manifests.
 #[derive(Debug)]
@@ -76,7 +76,7 @@ impl<'a> Side<'a> {
     /// # Errors
     /// A file is not valid YAML.
     pub fn read(sources: &'a Sources, files: &[SourceId]) -> Result<Self, Diagnostics> {
-        Self::read_within(sources, files, None, analyse(sources, files, None)?)
+        Self::read_filtered(sources, files, None, analyse(sources, files, None)?)
     }
 
     /// Reads the old and the new manifests of a change, each from its own sources.
@@ -86,21 +86,21 @@ impl<'a> Side<'a> {
     ) -> Result<[Self; 2], Diagnostics> {
         // Memory use peaks during an analysis, so both analyses run before any objects are stored.
         let (before, after) = (analyse(old.0, &[old.1], None)?, analyse(new.0, &[new.1], None)?);
-        Ok([Self::read_within(old.0, &[old.1], None, before)?, Self::read_within(new.0, &[new.1], None, after)?])
+        Ok([Self::read_filtered(old.0, &[old.1], None, before)?, Self::read_filtered(new.0, &[new.1], None, after)?])
     }
 
-    /// Returns the live objects without those that applying `desired` would not touch.
-    /// Returns `None` unless `self` holds live objects and `desired` holds manifests.
+    /// Returns a copy of these live objects, keeping only those that applying `desired` would update or prune. Returns
+    /// `None` unless `self` holds live objects and `desired` holds plain manifests.
     pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
         if !self.is_live || desired.is_live {
             return None;
         }
         let analysis = analyse(self.sources, &self.files, Some(desired)).ok()?;
-        Self::read_within(self.sources, &self.files, Some(desired), analysis).ok()
+        Self::read_filtered(self.sources, &self.files, Some(desired), analysis).ok()
     }
 
     /// Reads manifests, leaving out the live objects that applying `desired` would not touch.
-    fn read_within(
+    fn read_filtered(
         sources: &'a Sources,
         files: &[SourceId],
         desired: Option<&Side<'_>>,
@@ -119,20 +119,20 @@ impl<'a> Side<'a> {
             index: Vec::new(),
             instances: BTreeSet::new(),
             namespaces: BTreeSet::new(),
-            has_rendered: false,
+            has_rmq_objects: false,
             references: OnceCell::new(),
         };
-        let (mut finder, mut maps) = (Finder::with_detail(DetailLevel::Comparison), Vec::with_capacity(objects));
+        let (mut finder, mut config_maps) = (Finder::with_detail(DetailLevel::Comparison), Vec::with_capacity(objects));
         finder.reserve(workloads, services);
         for_each_object(sources, files, &mut |document, mut tree| {
             if let Some(identity) = side.add(&mut tree, desired) {
-                finder.add_document(maps.len(), document, &tree);
-                maps.push(identity.is_kind("", "ConfigMap").then(|| Box::new(tree.clone())));
+                finder.add_document(config_maps.len(), document, &tree);
+                config_maps.push(identity.is_kind("", "ConfigMap").then(|| Box::new(tree.clone())));
             }
         })?;
         side.index = (0..side.objects.len()).collect();
         side.index.sort_by_key(|index| side.objects.get(*index).map(|object| sort_key(&object.identity)));
-        side.inventory = finder.finish(&mut |number| maps.get_mut(number)?.take().map(|tree| *tree));
+        side.inventory = finder.finish(&mut |number| config_maps.get_mut(number)?.take().map(|tree| *tree));
         Ok(side)
     }
 
@@ -149,7 +149,7 @@ impl<'a> Side<'a> {
         remove_status(tree);
         self.instances.extend(instance_label(&value).map(str::to_owned));
         self.namespaces.extend(identity.namespace.clone());
-        self.has_rendered |= !value.at("metadata.labels").field("rmq.dev/group").is_null();
+        self.has_rmq_objects |= !value.at("metadata.labels").field("rmq.dev/group").is_null();
         let schema_error = if is_live {
             None
         } else {
@@ -166,7 +166,7 @@ impl<'a> Side<'a> {
         if self.find_matching_object(identity).is_some() {
             return true;
         }
-        let is_elsewhere = identity
+        let is_other_namespace = identity
             .namespace
             .as_ref()
             .is_some_and(|name| !self.namespaces.is_empty() && !self.namespaces.contains(name));
@@ -174,10 +174,10 @@ impl<'a> Side<'a> {
             instance_label(live).map_or(self.instances.is_empty(), |name| self.instances.contains(name));
         // These kinds count as managed only if a tool applied them: a PVC inherits its labels from its StatefulSet,
         // and the other kinds are often created by hand.
-        let needs_mark = identity.kind == "PersistentVolumeClaim"
+        let needs_apply_marker = identity.kind == "PersistentVolumeClaim"
             || (instance_label(live).is_none()
                 && matches!(identity.kind.as_str(), "ConfigMap" | "Secret" | "ServiceAccount" | "PersistentVolume"));
-        !is_elsewhere && is_same_instance && (!needs_mark || live::was_applied(live))
+        !is_other_namespace && is_same_instance && (!needs_apply_marker || live::was_applied(live))
     }
 
     /// Returns true if the manifests contain a RocketMQ component.
@@ -215,12 +215,12 @@ impl<'a> Side<'a> {
     }
 
     /// Returns the objects of a kind and name, in any namespace.
-    pub(super) fn objects_named(&self, kind: &str, name: &str) -> Objects<'_> {
+    pub(super) fn objects_named(&self, kind: &str, name: &str) -> ObjectIter<'_> {
         self.search_objects(|other| (other.kind.as_str(), other.name.as_str()).cmp(&(kind, name)))
     }
 
     /// Returns the objects for which `compare` returns `Equal`, by binary search. It must order as [`sort_key`] does.
-    fn search_objects(&self, compare: impl Fn(&Identity) -> Ordering) -> Objects<'_> {
+    fn search_objects(&self, compare: impl Fn(&Identity) -> Ordering) -> ObjectIter<'_> {
         let order = |index: &usize| self.objects.get(*index).map(|object| compare(&object.identity));
         let [start, end] = [Ordering::Equal, Ordering::Greater]
             .map(|bound| self.index.partition_point(|index| order(index) < Some(bound)));
@@ -252,7 +252,7 @@ impl<'a> Side<'a> {
     /// Returns the component label of an object that `rmq` rendered. `managed-by` is unreliable: Helm overwrites it.
     pub(super) fn component_label<'v>(&self, object: &'v Value) -> Option<&'v str> {
         let labels = object.at("metadata.labels");
-        let is_rendered = self.has_rendered && labels.field("app.kubernetes.io/name") == "rocketmq";
+        let is_rendered = self.has_rmq_objects && labels.field("app.kubernetes.io/name") == "rocketmq";
         is_rendered.then(|| labels.field("app.kubernetes.io/component").as_str().unwrap_or(""))
     }
 
@@ -261,7 +261,7 @@ impl<'a> Side<'a> {
     }
 }
 
-/// Runs the lint, survival and connectivity analyses on the objects that [`Side::read_within`] keeps.
+/// Runs the lint, survival and connectivity analyses on the objects that [`Side::read_filtered`] keeps.
 /// They need all objects in parsed form at once, so this is a separate pass over the input.
 fn analyse(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Analysis, Diagnostics> {
     let (mut finder, mut trees) = (Finder::with_detail(DetailLevel::Analysis), Vec::new());
@@ -274,7 +274,7 @@ fn analyse(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) ->
         }
     })?;
     let analysis = Analysis::new(&finder.finish(&mut |number| trees.get(number).cloned()), sources, trees);
-    // Clone to defragment the heap: the original's allocations lie between the freed objects, and would keep the
+    // The clone defragments the heap. The original's allocations are interleaved with freed objects, which prevents the
     // allocator from reusing that memory for large vectors.
     Ok(analysis.clone())
 }

@@ -10,9 +10,9 @@ use serde_json::Value;
 use super::agent::command_line;
 use super::comparison::Comparison;
 use super::json::Lookup;
-use super::ledger::EffectCollector;
+use super::collector::EffectCollector;
 use super::side::Side;
-use super::verdict::{UNKNOWN, Verdict, harmful};
+use super::verdict::{NOT_ASSESSED, Verdict, harmful};
 use super::{Effect, Severity};
 use crate::analysis::discovery::agent;
 use crate::diagnostic::{Message, msg};
@@ -37,7 +37,7 @@ fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> 
     })?;
     let container = job.pod_spec().items("containers").first()?;
     let mut declarations = Declarations::new();
-    // Earlier releases pass a script before the `topics` argument.
+    // Skip the leading arguments: `topics` for the agent, or the script text and `topics` in earlier releases.
     let skipped = if runs_agent(container) { 1 } else { 2 };
     for line in container.items("args").iter().skip(skipped).filter_map(|line| line.as_str()) {
         let mut fields = line.split(' ').map(str::to_owned);
@@ -54,15 +54,15 @@ fn runs_agent(container: &Value) -> bool {
 pub(super) fn runs_known_script(job: &Value) -> bool {
     let pod = job.pod_spec();
     let [container] = pod.items("containers") else { return false };
-    let is_released = |script: &str| digest::hex(script.as_bytes()) == LEGACY_SCRIPT_DIGEST;
+    let is_legacy_script = |script: &str| digest::hex(script.as_bytes()) == LEGACY_SCRIPT_DIGEST;
     let runs_script =
-        container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_released);
+        container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_legacy_script);
     (runs_agent(container) || runs_script)
         && pod.items("initContainers").iter().all(|container| container.at("name") == "credentials")
 }
 
-pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
-    let [old, new] = [(sides.old, sides.new), (sides.new, sides.old)]
+pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
+    let [old, new] = [(comparison.old, comparison.new), (comparison.new, comparison.old)]
         .map(|(side, other)| read_declarations(side, other).unwrap_or_default());
     for (name, fields) in &new {
         let Some(before) = old.get(name) else {
@@ -72,7 +72,7 @@ pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
             } else {
                 Verdict::Harmless("the Job creates it if it is missing")
             };
-            ledger.record(name, format!("+ {name}"), verdict);
+            collector.record(name, format!("+ {name}"), verdict);
             continue;
         };
         let labels: &[&str] = if name.starts_with("topic ") { &["queues", "type", "allow"] } else { &["ordered"] };
@@ -80,7 +80,7 @@ pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
             let [old, new] = [before, fields].map(|fields| fields.get(index).map_or("", String::as_str));
             if old != new {
                 let is_fifo = before.get(1).is_some_and(|kind| kind == "FIFO");
-                ledger.record(
+                collector.record(
                     name,
                     format!("{field}: {} → {}", display_value(field, old), display_value(field, new)),
                     assess_setting(field, [old, new], is_fifo),
@@ -90,7 +90,7 @@ pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut EffectCollector) {
     }
     for name in old.keys().filter(|name| !new.contains_key(*name)) {
         let message = msg!("These topics and consumer groups stay on the brokers: the topics Job never deletes any");
-        ledger.record(name, String::new(), harmful(Severity::Behind, message));
+        collector.record(name, String::new(), harmful(Severity::Behind, message));
     }
 }
 
@@ -138,7 +138,7 @@ fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict 
                 Severity::Small,
                 msg!("Queues are added; producers that select a queue by key select a different one afterwards"),
             ),
-            _ => UNKNOWN,
+            _ => NOT_ASSESSED,
         },
         // RocketMQ 4 has no topic types.
         ("type", "" | "-", _) | ("type", _, "" | "-") | ("allow", "6", "") | ("allow", _, "6") => {
@@ -152,6 +152,6 @@ fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict 
             ),
         ),
         ("type" | "allow" | "ordered", ..) => ignored(),
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }

@@ -17,7 +17,7 @@ pub(super) enum Verdict {
 }
 
 /// The fallback verdict for a change that no rule recognises.
-pub(super) const UNKNOWN: Verdict = Verdict::NotAssessed(None);
+pub(super) const NOT_ASSESSED: Verdict = Verdict::NotAssessed(None);
 
 pub(super) fn harmful(severity: Severity, message: Message) -> Verdict {
     Effect::new(severity, message).into()
@@ -29,12 +29,12 @@ pub(super) fn unknown(reason: Message) -> Verdict {
 
 /// Returns `Harmless` if the condition holds, and otherwise `NotAssessed`.
 pub(super) fn harmless_if(condition: bool, reason: &'static str) -> Verdict {
-    if condition { Verdict::Harmless(reason) } else { UNKNOWN }
+    if condition { Verdict::Harmless(reason) } else { NOT_ASSESSED }
 }
 
 /// Returns `Covered` (another check reports the effect) if the condition holds, and otherwise `NotAssessed`.
 pub(super) fn reported_elsewhere_if(condition: bool) -> Verdict {
-    if condition { Verdict::Covered } else { UNKNOWN }
+    if condition { Verdict::Covered } else { NOT_ASSESSED }
 }
 
 impl From<Effect> for Verdict {

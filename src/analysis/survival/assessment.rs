@@ -1,4 +1,4 @@
-//! An outcome together with its causes and assumptions.
+//! The outcome of a simulated failure, with its causes and assumptions.
 
 use serde::Serialize;
 
@@ -14,7 +14,8 @@ pub struct Assessment {
     pub(crate) causes: Vec<Cause>,
     /// The codes of the lint findings that report message loss in this cluster, from this failure or any other cause.
     pub(crate) risks: Vec<Code>,
-    /// The worst nodes to lose. Empty unless the failure names no node and the placement of some Pods is known.
+    /// The nodes whose failure has the worst outcome. Empty if the user named the failed nodes, or Pod placement is
+    /// unknown.
     pub(crate) worst_nodes: Vec<String>,
     /// The failed Pods that stay Pending, because the only nodes that fit them are cordoned.
     pub(crate) pending: Vec<String>,
@@ -22,7 +23,7 @@ pub struct Assessment {
 }
 
 impl Assessment {
-    /// Returns the outcome.
+    /// Returns the effect of the failure on producers and on acknowledged messages.
     pub fn outcome(&self) -> &Outcome {
         &self.outcome
     }
@@ -38,7 +39,7 @@ impl Assessment {
     }
 }
 
-/// An assumption behind the outcome of a failure, with the names that it applies to.
+/// An assumption that the outcome depends on. `subjects` names the Pods, nodes or workloads that it concerns.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub(crate) struct Assumption {
     #[serde(rename = "kind")]
@@ -73,7 +74,7 @@ pub(crate) enum Premise {
     Zone,
     /// The listed names in the failure match nothing in the input, so each is counted as one node.
     UnknownName,
-    /// Replicas are in sync, and volumes outlast the failure.
+    /// Replicas are in sync before the failure, and persistent volumes survive it.
     InSync,
     /// Brokers flush a message to disk after they acknowledge it.
     AsyncFlush,
@@ -97,9 +98,9 @@ pub(crate) enum Premise {
     UnknownVersion,
     /// Lint reports errors with the listed codes, and the outcome does not take them into account.
     LintErrors,
-    /// The listed fields of the values, such as `patches`, were not evaluated.
+    /// The listed values fields, such as `patches`, were not evaluated.
     UnreadValues,
-    /// The input has several clusters. The outcome is for the worst affected one, listed by its broker workload.
+    /// The input has several clusters. The outcome is for the worst affected one; the subject is its broker workload.
     WorstCluster,
     /// Pods run on the nodes that the live objects in the input report.
     LivePlacement,

@@ -1,4 +1,4 @@
-//! The settings and defects that decide whether acknowledged messages outlast a failure.
+//! The settings and RocketMQ bugs that determine whether acknowledged messages survive a failure.
 
 use serde::Serialize;
 
@@ -19,11 +19,11 @@ pub(crate) enum Cause {
     DledgerRecovery,
     /// In this RocketMQ version, replicas delete their topics or never replicate (RMQ405).
     ReplicationDefect,
-    /// A config key leaves replicas without some messages (RMQ406).
+    /// A config key such as `syncFromLastFile` makes replicas skip some messages (RMQ406).
     IncompleteReplicas,
     /// The new master may lack messages that the old one acknowledged.
     Unreplicated,
-    /// Every broker that has a message fails before it is flushed.
+    /// All brokers that hold a message fail before they flush it to disk.
     Unflushed,
 }
 
@@ -42,7 +42,7 @@ impl Cause {
 
 /// When a broker writes a message to disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Flush {
+pub(super) enum FlushMode {
     /// The broker flushes a message before it acknowledges the message.
     Sync,
     /// The broker flushes a message after it acknowledges the message.
@@ -52,16 +52,16 @@ pub(super) enum Flush {
     Unknown,
 }
 
-pub(super) fn flush_mode(brokers: &Brokers) -> Flush {
+pub(super) fn flush_mode(brokers: &Brokers) -> FlushMode {
     let mut types = config_values(brokers, "flushDiskType").peekable();
     if brokers.has_mode(Mode::Dledger) {
-        Flush::Dledger
+        FlushMode::Dledger
     } else if brokers.config.is_err() {
-        Flush::Unknown
+        FlushMode::Unknown
     } else if types.peek().is_some() && types.all(|value| value == "SYNC_FLUSH") {
-        Flush::Sync
+        FlushMode::Sync
     } else {
-        Flush::Async
+        FlushMode::Async
     }
 }
 

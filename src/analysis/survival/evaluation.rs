@@ -1,4 +1,4 @@
-//! The effect of a failure on a whole cluster, and the search for the worst nodes to lose.
+//! Evaluates a failure for a whole cluster, and searches for the nodes whose failure has the worst outcome.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,19 +17,19 @@ pub(super) struct Evaluation {
     pub(super) nodes: Vec<String>,
 }
 
-/// The limit on the search for the worst nodes to lose, as the number of Pods times the number of node sets.
-/// Above the limit, each Pod group is assumed to lose its own worst nodes, which can only overstate the effect.
+/// The maximum cost (Pods × candidate node sets) of the search for the worst-case nodes. Above it, each Pod group is
+/// evaluated with its own worst-case nodes, which can only overstate the effect.
 const MAX_SEARCH_STEPS: usize = 200_000;
 
 /// Returns the worst outcome of a failure.
-/// Pods with the role `colocated` are assumed to share a node despite their preferred anti-affinity.
+/// Pods with the role `colocated_role` are assumed to share a node despite their preferred anti-affinity.
 pub(super) fn evaluate_worst_case(
     model: &Model,
     status: &Status,
     failure: &Failure,
-    colocated: Option<Role>,
+    colocated_role: Option<Role>,
 ) -> Known<Evaluation> {
-    let fail = |names: &[String], nodes| evaluate(model, &Scenario::new(model, status, (names, nodes), colocated));
+    let fail = |names: &[String], nodes| evaluate(model, &Scenario::new(model, status, (names, nodes), colocated_role));
     let nodes = match failure {
         Failure::OneNode => 1,
         Failure::TwoNodes => 2,
@@ -86,8 +86,8 @@ impl Outcome {
 }
 
 impl Evaluation {
-    /// Returns the worse of two evaluations, with the worst effects of both.
-    /// One node can be the worst to lose for producers, and another for stored messages.
+    /// Returns the worse of two evaluations, merged with the worst effects of the other. The worst node for producers
+    /// can differ from the worst node for stored messages.
     fn merge_worst(self, other: Self) -> Self {
         let (mut worse, milder) =
             if other.outcome.severity_key() > self.outcome.severity_key() { (other, self) } else { (self, other) };
@@ -106,17 +106,17 @@ type GroupResult<'a> = (Group<'a>, (GroupOutcome, Option<Cause>));
 fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     let has_controller_quorum = has_controller_quorum(model, scenario);
     let has_name_server = !are_all_down(model.registries.iter(), Role::NameServer, scenario);
-    let mut rows: Vec<GroupResult<'_>> = Vec::new();
+    let mut results: Vec<GroupResult<'_>> = Vec::new();
     for brokers in &model.brokers {
         let is_address_lost = is_address_lost(brokers, scenario);
-        for team in brokers.known_pod_groups()? {
-            let group = Group { brokers, team, has_controller_quorum, has_name_server, is_address_lost };
-            rows.push((group, group.outcome(scenario.impact(team, Role::Broker))?));
+        for pod_group in brokers.known_pod_groups()? {
+            let group = Group { brokers, pod_group, has_controller_quorum, has_name_server, is_address_lost };
+            results.push((group, group.outcome(scenario.impact(pod_group, Role::Broker))?));
         }
     }
-    limit_affected_groups(&mut rows, scenario)?;
+    limit_affected_groups(&mut results, scenario)?;
     let (mut groups, mut causes): (Vec<GroupOutcome>, Vec<Cause>) = (Vec::new(), Vec::new());
-    for (_, (outcome, cause)) in rows {
+    for (_, (outcome, cause)) in results {
         causes.extend(cause.filter(|cause| !causes.contains(cause)));
         match groups.iter_mut().find(|known| has_same_effect(known, &outcome)) {
             Some(known) => known.count += 1,
@@ -145,29 +145,29 @@ fn has_same_effect(left: &GroupOutcome, right: &GroupOutcome) -> bool {
     effect(left) == effect(right)
 }
 
-/// Where anti-affinity keeps broker groups on separate nodes, a failed node affects at most one of these groups.
-/// Keeps the worst outcomes, one per failed node, and re-evaluates the other groups without the node failure.
-fn limit_affected_groups(rows: &mut [GroupResult<'_>], scenario: &Scenario<'_>) -> Known<()> {
+/// Corrects the results for broker groups that anti-affinity keeps on separate nodes: one failed node affects at most
+/// one of them. Keeps the worst result per failed node, and re-evaluates the other groups without the node failure.
+fn limit_affected_groups(results: &mut [GroupResult<'_>], scenario: &Scenario<'_>) -> Known<()> {
     let mut exclusive_sets: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for (index, (group, _)) in rows.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.team))
+    for (index, (group, _)) in results.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.pod_group))
     {
         // A group that is already down has no Pod on a failed node.
-        let is_up = scenario.impact_without_node_failure(group.team).down < saturating_u32(group.team.pods.len());
-        if let Some(key) = group.team.circle.as_ref().filter(|_| is_up) {
+        let is_up = scenario.impact_without_node_failure(group.pod_group).down < saturating_u32(group.pod_group.pods.len());
+        if let Some(key) = group.pod_group.circle.as_ref().filter(|_| is_up) {
             exclusive_sets.entry(key).or_default().push(index);
         }
     }
     for mut indexes in exclusive_sets.into_values() {
         for _ in 0..scenario.nodes {
             let severity_key =
-                |index: &usize| rows.get(*index).map(|(_, (outcome, _))| (outcome.messages, outcome.sending));
+                |index: &usize| results.get(*index).map(|(_, (outcome, _))| (outcome.messages, outcome.sending));
             // If several groups are equally affected, the first one is chosen.
             let worst = (0..indexes.len()).rev().max_by_key(|position| indexes.get(*position).and_then(severity_key));
             worst.map(|position| indexes.remove(position));
         }
         for index in indexes {
-            if let Some((group, outcome)) = rows.get_mut(index) {
-                *outcome = group.outcome(scenario.impact_without_node_failure(group.team))?;
+            if let Some((group, outcome)) = results.get_mut(index) {
+                *outcome = group.outcome(scenario.impact_without_node_failure(group.pod_group))?;
             }
         }
     }
@@ -177,18 +177,18 @@ fn limit_affected_groups(rows: &mut [GroupResult<'_>], scenario: &Scenario<'_>) 
 /// Returns true if every Raft group of controllers keeps its quorum.
 /// All single-Pod controller workloads form one Raft group; a larger workload is a Raft group of its own.
 fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
-    let (mut singles, mut singles_up) = (0, 0);
+    let (mut single_pod_count, mut single_pods_up) = (0, 0);
     for pod_group in model.controllers.iter().map(|controllers| &controllers.team) {
         let size = saturating_u32(pod_group.pods.len());
         let up = size - scenario.impact(pod_group, Role::Controller).unavailable_pod_count();
         if size == 1 {
-            singles += 1;
-            singles_up += up;
+            single_pod_count += 1;
+            single_pods_up += up;
         } else if up <= size / 2 {
             return false;
         }
     }
-    singles == 0 || singles_up > singles / 2
+    single_pod_count == 0 || single_pods_up > single_pod_count / 2
 }
 
 fn cut_off_reasons(model: &Model, scenario: &Scenario<'_>, has_name_server: bool) -> Vec<CutOff> {
@@ -214,6 +214,6 @@ fn are_all_down<'a>(pod_groups: impl Iterator<Item = &'a PodGroup>, role: Role, 
 /// Returns true when a broker that is not pinned to a node may advertise the address of a failed node.
 fn is_address_lost(brokers: &Brokers, scenario: &Scenario<'_>) -> bool {
     let advertises_node = matches!(brokers.advertised.as_deref(), Ok(Advertised::Address | Advertised::Name));
-    let is_unpinned = brokers.teams.iter().any(|team| team.nodes.is_empty());
+    let is_unpinned = brokers.teams.iter().any(|pod_group| pod_group.nodes.is_empty());
     scenario.nodes > 0 && advertises_node && is_unpinned && brokers.exposure == Exposure::NodePort
 }

@@ -1,6 +1,6 @@
 //! The effect of a failure on one broker group.
 
-use super::durability::{self, Cause, Flush};
+use super::durability::{self, Cause, FlushMode};
 use super::scenario::{Impact, saturating_u32};
 use super::{GroupOutcome, Messages, Reason, Sending, pause};
 use crate::cluster::Advertised;
@@ -11,7 +11,7 @@ use crate::values::Mode;
 #[derive(Clone, Copy)]
 pub(super) struct Group<'a> {
     pub(super) brokers: &'a Brokers,
-    pub(super) team: &'a PodGroup,
+    pub(super) pod_group: &'a PodGroup,
     pub(super) has_controller_quorum: bool,
     pub(super) has_name_server: bool,
     /// True when the brokers may advertise the address of a failed node.
@@ -22,13 +22,13 @@ impl Group<'_> {
     /// Returns the outcome for the group, and the cause of any message loss.
     pub(super) fn outcome(&self, impact: Impact) -> Known<(GroupOutcome, Option<Cause>)> {
         let (mode, quorum) = (self.brokers.mode.clone()?, self.brokers.acknowledged.clone()?);
-        let brokers = saturating_u32(self.team.pods.len());
+        let brokers = saturating_u32(self.pod_group.pods.len());
         let left = brokers - impact.unavailable_pod_count();
         let local_reason = self.outcome_reason(impact, mode, quorum, left);
         let keeps_sending = |reason| matches!(reason, Reason::Untouched | Reason::TakenOver | Reason::MasterLeft);
         // If brokers advertise a name, in-cluster clients still reach them through their Services.
-        let is_by_address = matches!(self.brokers.advertised.as_deref(), Ok(Advertised::Address));
-        let reason = if keeps_sending(local_reason) && is_by_address && self.is_address_lost {
+        let advertises_address = matches!(self.brokers.advertised.as_deref(), Ok(Advertised::Address));
+        let reason = if keeps_sending(local_reason) && advertises_address && self.is_address_lost {
             Reason::AddressGone
         } else {
             local_reason
@@ -40,17 +40,17 @@ impl Group<'_> {
             _ => 0,
         };
         let (messages, cause) = self.assess_message_loss(impact, mode, quorum.holders, local_reason)?;
-        let group = self.team.name.clone();
+        let group = self.pod_group.name.clone();
         Ok((GroupOutcome { group, count: 1, brokers, left, sending, pause, messages, reason }, cause))
     }
 
     /// Returns the reason for the group's outcome, ignoring whether its advertised address is reachable.
-    fn outcome_reason(&self, impact: Impact, mode: Mode, quorum: WriteQuorum, left: u32) -> Reason {
-        // A group that is scaled to zero accepts nothing, even if none of its Pods fails.
-        if impact.unavailable_pod_count() == 0 && left > 0 {
+    fn outcome_reason(&self, impact: Impact, mode: Mode, quorum: WriteQuorum, remaining: u32) -> Reason {
+        // A group with zero replicas cannot accept messages, so it is not `Untouched` even though no Pod fails.
+        if impact.unavailable_pod_count() == 0 && remaining > 0 {
             return Reason::Untouched;
         }
-        if left < quorum.needs {
+        if remaining < quorum.needs {
             return if mode == Mode::Standalone { Reason::NoHeir } else { Reason::TooFewLeft };
         }
         match mode {
@@ -67,12 +67,12 @@ impl Group<'_> {
     }
 
     /// Returns the effect of a failure on the group's acknowledged messages, and the cause of any loss.
-    /// `holders` is the number of brokers that have stored a message when it is acknowledged.
+    /// `min_replicas` is the number of brokers that have stored a message when it is acknowledged.
     fn assess_message_loss(
         &self,
         impact: Impact,
         mode: Mode,
-        holders: u32,
+        min_replicas: u32,
         reason: Reason,
     ) -> Known<(Messages, Option<Cause>)> {
         let is_elected = matches!(mode, Mode::Controller | Mode::Dledger);
@@ -81,25 +81,26 @@ impl Group<'_> {
             return Ok((Messages::Kept, None));
         }
         let defect = durability::message_loss_defects(self.brokers).next().filter(|_| impact.failed > 0);
-        // Without failover, a replica that lacks messages never becomes master, so these messages are only delayed.
+        // A replication defect loses messages only on failover. Without failover, they are unavailable until the master
+        // returns.
         if defect.is_some_and(|defect| is_elected || defect == Cause::EphemeralStore) {
             return Ok((Messages::Lost, defect));
         }
-        let holders = if defect.is_some() { 1 } else { holders };
-        if impact.unavailable_pod_count() < holders {
+        let min_replicas = if defect.is_some() { 1 } else { min_replicas };
+        if impact.unavailable_pod_count() < min_replicas {
             return Ok((Messages::Kept, None));
         }
         self.brokers.store.as_ref().map_err(Clone::clone)?;
         // When the old master returns, it truncates the messages that the new master lacks.
-        if matches!(reason, Reason::TakenOver | Reason::NoNameServer) && impact.failed >= holders {
+        if matches!(reason, Reason::TakenOver | Reason::NoNameServer) && impact.failed >= min_replicas {
             return Ok((Messages::Lost, Some(Cause::Unreplicated)));
         }
-        let ready = saturating_u32(self.team.pods.len()) - impact.down;
-        let all_holders_fail = impact.failed > 0 && impact.failed >= holders.min(ready);
+        let ready = saturating_u32(self.pod_group.pods.len()) - impact.down;
+        let all_replicas_fail = impact.failed > 0 && impact.failed >= min_replicas.min(ready);
         // Unflushed messages in the page cache survive a process crash; those in the transient store pool do not.
         let is_memory_lost =
             impact.is_node_failure || durability::is_key_enabled(self.brokers, "transientStorePoolEnable");
-        if all_holders_fail && is_memory_lost && durability::flush_mode(self.brokers) != Flush::Sync {
+        if all_replicas_fail && is_memory_lost && durability::flush_mode(self.brokers) != FlushMode::Sync {
             return Ok((Messages::Lost, Some(Cause::Unflushed)));
         }
         Ok((if reason == Reason::TakenOver { Messages::Kept } else { Messages::Wait }, None))

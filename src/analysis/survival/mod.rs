@@ -1,7 +1,7 @@
 //! The effect of a node or Pod failure on producers and on acknowledged messages.
 //!
-//! The result is the worst case: the failed broker is the master, a failed node loses power, and broker and controller
-//! Pods that may share a node do share one. [`Setup::assess`] also reports the assumptions behind a result.
+//! The result is the worst case: the failed broker is the master, a failed node loses power, and brokers and
+//! controllers without anti-affinity share a node. [`Setup::assess`] also reports the assumptions behind a result.
 
 mod assessment;
 mod durability;
@@ -36,14 +36,14 @@ pub enum Failure {
 }
 
 string_enum! {
-    /// The effect on producers, from best to worst.
+    /// Whether producers can still send after a failure, ordered from best to worst.
     Sending {
         /// Sending continues, possibly after a pause.
         GoesOn = "goes-on",
         /// Sending stops until the failed nodes or Pods recover.
         Stops = "stops",
     }
-    /// The effect on acknowledged messages, from best to worst.
+    /// What happens to acknowledged messages after a failure, ordered from best to worst.
     Messages {
         /// All messages can be consumed.
         Kept = "kept",
@@ -91,7 +91,7 @@ pub struct GroupOutcome {
     pub count: usize,
     /// The number of brokers in the group.
     pub brokers: u32,
-    /// The number of brokers that remain.
+    /// The number of brokers that are still running after the failure.
     pub left: u32,
     /// The effect on producers.
     pub sending: Sending,
@@ -108,17 +108,18 @@ string_enum! {
     Reason {
         /// The failure does not affect the group.
         Untouched = "untouched",
-        /// The group fails over to another broker.
+        /// Failover: another broker becomes master.
         TakenOver = "taken-over",
-        /// The master and enough replicas remain.
+        /// The master is still running, with enough replicas to acknowledge messages.
         MasterLeft = "master-left",
         /// Too few brokers remain to acknowledge a message.
         TooFewLeft = "too-few-left",
-        /// This configuration has no automatic failover.
+        /// The master has failed, and this configuration has no automatic failover.
         NoHeir = "no-heir",
         /// The controllers have lost their quorum and cannot elect a master.
         NoElection = "no-election",
-        /// The controllers may elect a broker that has failed too. The group then has no master until it recovers.
+        /// The controllers may elect a broker that has also failed, which leaves the group without a master until it
+        /// recovers.
         HeirGone = "heir-gone",
         /// No name server remains, so clients cannot discover the new master.
         NoNameServer = "no-name-server",
@@ -131,7 +132,7 @@ string_enum! {
 ///
 /// # Errors
 ///
-/// The manifests do not determine the outcome. The error is a clause that gives the reason.
+/// Returns the reason if the manifests do not contain enough information to determine the outcome.
 pub fn survive(model: &Model, failure: &Failure) -> Result<Outcome, String> {
     outcome(model, failure).map_err(String::from)
 }
@@ -170,8 +171,8 @@ impl Model {
         self.names().any(|known| known == name)
     }
 
-    /// Returns the names of nodes and Pods.
+    /// Returns the names of all nodes and Pods in the cluster.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        self.nodes.iter().chain(self.pod_groups().flat_map(|team| &team.pods)).map(String::as_str)
+        self.nodes.iter().chain(self.pod_groups().flat_map(|pod_group| &pod_group.pods)).map(String::as_str)
     }
 }

@@ -1,4 +1,5 @@
-//! How long sending pauses during a failover, as measured in docs/modes.md, and the configuration that was measured.
+//! The measured durations of a failover (docs/modes.md), and the check that a cluster matches the benchmark
+//! configuration.
 
 use crate::cluster::ConfigEntry;
 use crate::cluster::model::{Brokers, Model, ModelSource};
@@ -20,9 +21,9 @@ const DEFAULTED_TIMER_KEYS: [&str; 5] = [
     "syncBrokerMetadataPeriod",
 ];
 
-/// Returns the median failover pause, in seconds, of the measurement whose longest pause is `longest`.
-pub(super) fn median_seconds(longest: u32) -> Option<u32> {
-    match longest {
+/// Returns the median failover pause, in seconds, of the benchmark whose maximum pause is `longest_seconds`.
+pub(super) fn median_seconds(longest_seconds: u32) -> Option<u32> {
+    match longest_seconds {
         NODE_FAILURE_SECONDS => Some(6),
         POD_FAILURE_SECONDS => Some(2),
         _ => None,
@@ -48,10 +49,10 @@ pub(crate) fn is_measured(model: &Model) -> bool {
 
 /// Returns true if the failover timers are set as they were when the pauses were measured.
 /// A config from values lists only overridden keys; a config from manifests must list every timer.
-fn has_measured_timers(config: &[ConfigEntry], input_kind: ModelSource) -> bool {
+fn has_measured_timers(config: &[ConfigEntry], source: ModelSource) -> bool {
     let is_unchanged = |(key, value): &(&str, &str)| {
         let mut entries = config.iter().filter(|entry| entry.key.value == *key).peekable();
-        (input_kind == ModelSource::Values || entries.peek().is_some())
+        (source == ModelSource::Values || entries.peek().is_some())
             && entries.all(|entry| entry.value.trim() == *value)
     };
     FAILOVER_TIMERS.iter().all(is_unchanged)

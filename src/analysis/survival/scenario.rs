@@ -1,4 +1,4 @@
-//! Which Pods a failure takes down.
+//! Determines which Pods a simulated failure takes down.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ pub(super) struct Scenario<'a> {
     /// How many nodes fail.
     pub(super) nodes: u32,
     /// The role whose preferred anti-affinity the scheduler is assumed to have ignored.
-    colocated: Option<Role>,
+    colocated_role: Option<Role>,
     /// The Pods that were already unready or unschedulable before the failure.
     down: BTreeSet<&'a str>,
 }
@@ -39,14 +39,15 @@ impl Impact {
 }
 
 impl<'a> Scenario<'a> {
-    /// `names` lists the failed nodes and Pods. If it is empty, each Pod group loses the nodes that affect it most.
+    /// `names` lists the failed nodes and Pods. If it is empty, the worst-case nodes are chosen separately for each Pod
+    /// group.
     pub(super) fn new(
         model: &'a Model,
         status: &'a Status,
         (names, nodes): (&'a [String], u32),
-        colocated: Option<Role>,
+        colocated_role: Option<Role>,
     ) -> Self {
-        let mut scenario = Self { status, names, nodes, colocated, down: unschedulable_pods(model, status) };
+        let mut scenario = Self { status, names, nodes, colocated_role, down: unschedulable_pods(model, status) };
         scenario.down.extend(status.unready.iter().map(String::as_str));
         if status.shortfalls.is_empty() {
             return scenario;
@@ -76,13 +77,13 @@ impl<'a> Scenario<'a> {
             && (self.names.is_empty() || pod_placements(pod_group, self.status).all(|(_, node)| node.is_none()))
     }
 
-    /// Returns the Pods of a group that the failure names, or that run on a node that it names, each with its node.
+    /// Returns the Pods of a group that are listed as failed or run on a failed node, each with its node.
     pub(super) fn known_failed_pods<'t>(
         &'t self,
         pod_group: &'a PodGroup,
     ) -> impl Iterator<Item = (&'a str, Option<&'a str>)> + 't {
         pod_placements(pod_group, self.status)
-            .filter(|(pod, node)| self.is_listed_as_failed(pod) || node.is_some_and(|it| self.is_listed_as_failed(it)))
+            .filter(|(pod, node)| self.is_listed_as_failed(pod) || node.is_some_and(|node| self.is_listed_as_failed(node)))
     }
 
     fn is_listed_as_failed(&self, name: &str) -> bool {
@@ -91,7 +92,7 @@ impl<'a> Scenario<'a> {
 
     /// Returns the worst-case impact on a Pod group.
     pub(super) fn impact(&self, pod_group: &PodGroup, role: Role) -> Impact {
-        let is_ignored = self.colocated == Some(role) && pod_group.circle.is_none();
+        let is_ignored = self.colocated_role == Some(role) && pod_group.circle.is_none();
         self.worst_case_impact(self.nodes, pod_group, pod_group.is_apart && !is_ignored)
     }
 
@@ -129,7 +130,7 @@ impl<'a> Scenario<'a> {
     }
 }
 
-/// Returns each Pod with its node, where the live status or the manifests name it.
+/// Returns each Pod with its node, if the live status or the manifests specify one.
 pub(super) fn pod_placements<'a>(
     pod_group: &'a PodGroup,
     status: &'a Status,
@@ -141,9 +142,9 @@ pub(super) fn pod_placements<'a>(
 /// Returns the Pod groups that never run two Pods on one node.
 pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator<Item = &PodGroup> {
     let brokers = model.brokers.iter().flat_map(|brokers| &brokers.teams);
-    let strict = brokers.chain(model.controllers.iter().map(|controllers| &controllers.team));
+    let quorum_groups = brokers.chain(model.controllers.iter().map(|controllers| &controllers.team));
     let others = model.registries.iter().chain(model.proxies.iter().map(|proxies| &proxies.team));
-    strict.filter(|pod_group| pod_group.is_apart).chain(others.filter(|pod_group| pod_group.circle.is_some()))
+    quorum_groups.filter(|pod_group| pod_group.is_apart).chain(others.filter(|pod_group| pod_group.circle.is_some()))
 }
 
 /// Returns the Pods that stay Pending: they are pinned to the same node as another Pod, which anti-affinity forbids.

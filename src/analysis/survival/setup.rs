@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::durability::{self, Flush};
+use super::durability::{self, FlushMode};
 use super::evaluation::evaluate_worst_case;
 use super::scenario::{Scenario, groups_with_required_anti_affinity, pod_placements, unschedulable_pods};
 use super::{Assessment, Assumption, Failure, Messages, NodeStatus, Outcome, Premise, Reason, Status, pause};
@@ -12,7 +12,7 @@ use crate::cluster::{Cluster, ExternalAddress, Role, naming};
 use crate::diagnostic::{Code, Diagnostics, Severity};
 use crate::values::{Mode, ServiceType};
 
-/// A cluster whose failures can be assessed: its [`Model`], and what else affects the outcome.
+/// The input of a failure simulation: a cluster's [`Model`], its live status, and its lint findings.
 #[derive(Clone, Debug)]
 pub struct Setup {
     pub(crate) model: Model,
@@ -44,8 +44,8 @@ impl From<Model> for Setup {
     }
 }
 
-/// Reads the values without rendering them, so patches and affinity rules are only listed as not evaluated.
-/// [`pipeline::setup`](crate::pipeline::setup) evaluates them.
+/// Builds a setup without rendering the values, so patches and affinity rules are reported as not evaluated. Use
+/// [`pipeline::setup`](crate::pipeline::setup) to evaluate them.
 impl From<&Cluster> for Setup {
     fn from(cluster: &Cluster) -> Self {
         let mut model = Model::from(cluster);
@@ -63,8 +63,8 @@ impl From<&Cluster> for Setup {
             matches!(process.role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy)
                 && process.workload.affinity.as_mapping().is_some_and(|rules| rules.iter().next().is_some())
         });
-        let unread = [(!cluster.patches.is_empty()).then_some("patches"), has_affinity.then_some("affinity")];
-        setup.assumptions.extend(Assumption::with_subjects(Premise::UnreadValues, unread.into_iter().flatten()));
+        let unevaluated = [(!cluster.patches.is_empty()).then_some("patches"), has_affinity.then_some("affinity")];
+        setup.assumptions.extend(Assumption::with_subjects(Premise::UnreadValues, unevaluated.into_iter().flatten()));
         setup
     }
 }
@@ -79,12 +79,12 @@ fn push_unique<T: PartialEq>(list: &mut Vec<T>, item: T) {
 const FIRST_SECURITY_CODE: u16 = 700;
 
 impl Setup {
-    /// Returns the model.
+    /// Returns the model of the cluster's Pods and nodes.
     pub fn model(&self) -> &Model {
         &self.model
     }
 
-    /// Adds the names that the cluster does not know as nodes, for the examples in a diagram. Any Pod may run on them.
+    /// Adds each unknown name as a node on which any Pod may run. Diagrams use this for their example nodes.
     #[must_use]
     pub fn with_nodes(mut self, names: &[String]) -> Self {
         for name in names {
@@ -96,7 +96,8 @@ impl Setup {
         self
     }
 
-    /// Adds what only values contain: the list of nodes, and the node through which clients reach the proxies.
+    /// Adds information that only the values contain: the node list, and the node through which clients reach the
+    /// proxies.
     pub(crate) fn with_values(mut self, cluster: &Cluster) -> Self {
         let Model { nodes, proxies, .. } = Model::from(cluster);
         for (modelled, declared) in self.model.proxies.iter_mut().zip(proxies) {
@@ -110,7 +111,7 @@ impl Setup {
         });
         let unlisted = unlisted.map(|_| naming::proxies(&cluster.release.name));
         self.assumptions.extend(Assumption::with_subjects(Premise::ProxyAddress, unlisted));
-        // As RMQ310 reports, brokers beyond the number of nodes stay Pending.
+        // A group with more brokers than nodes leaves the extra brokers Pending (RMQ310).
         let pod_groups = self.model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
         pod_groups
             .filter(|pod_group| pod_group.is_apart && pod_group.pods.len() > nodes.len())
@@ -119,11 +120,11 @@ impl Setup {
         self
     }
 
-    /// Records the lint findings to report with an outcome: those whose code is in `message_loss`, and other errors.
-    pub(crate) fn add_findings(&mut self, findings: &Diagnostics, message_loss: &[Code]) {
+    /// Records the lint findings to report with an outcome: those whose code is in `message_loss_codes`, and other errors.
+    pub(crate) fn add_findings(&mut self, findings: &Diagnostics, message_loss_codes: &[Code]) {
         let mut errors = Vec::new();
         for finding in findings.iter() {
-            if message_loss.contains(&finding.code) || finding.code == rules::storage_ephemeral::CODE {
+            if message_loss_codes.contains(&finding.code) || finding.code == rules::storage_ephemeral::CODE {
                 push_unique(&mut self.risks, finding.code);
             } else if finding.severity == Severity::Error
                 && finding.code.number < FIRST_SECURITY_CODE
@@ -164,7 +165,7 @@ impl Setup {
     ///
     /// # Errors
     ///
-    /// Why the outcome cannot be determined, as a clause.
+    /// Returns the reason if the input does not contain enough information to determine the outcome.
     pub fn assess(&self, failure: &Failure) -> Known<Assessment> {
         let (failure, assumptions) = self.resolve_names(failure);
         if self.clusters.is_empty() {
@@ -223,11 +224,11 @@ impl Setup {
 
     /// Replaces each zone with its nodes, and records how each name was interpreted.
     fn resolve_names(&self, failure: &Failure) -> (Failure, Vec<Assumption>) {
-        let Failure::Named(given) = failure else { return (failure.clone(), Vec::new()) };
+        let Failure::Named(requested) = failure else { return (failure.clone(), Vec::new()) };
         let (mut names, mut assumptions) = (Vec::new(), Vec::new());
         for premise in [Premise::Pod, Premise::Node, Premise::Zone, Premise::UnknownName] {
             let mut matching = Vec::new();
-            for name in given.iter().filter(|name| self.classify_name(name) == premise) {
+            for name in requested.iter().filter(|name| self.classify_name(name) == premise) {
                 match premise {
                     Premise::Zone => matching.extend(self.nodes_in_zone(name).map(|node| node.name.clone())),
                     _ => push_unique(&mut matching, name.clone()),
@@ -298,10 +299,10 @@ impl Setup {
         let mut state: Vec<Assumption> = all.into_iter().flatten().collect();
         for brokers in self.model.brokers.iter().filter(|brokers| !brokers.teams.is_empty()) {
             let premise = match durability::flush_mode(brokers) {
-                Flush::Sync => Premise::SyncFlush,
-                Flush::Async => Premise::AsyncFlush,
-                Flush::Dledger => Premise::DledgerFlush,
-                Flush::Unknown => Premise::UnknownFlush,
+                FlushMode::Sync => Premise::SyncFlush,
+                FlushMode::Async => Premise::AsyncFlush,
+                FlushMode::Dledger => Premise::DledgerFlush,
+                FlushMode::Unknown => Premise::UnknownFlush,
             };
             push_unique(&mut state, Assumption::new(premise));
         }

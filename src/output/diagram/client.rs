@@ -27,10 +27,10 @@ pub(super) fn verdict_label(client: &Client, language: Language) -> String {
         return outage.text(language);
     }
     match client.verdict {
-        _ if client.is_unsure => labels::MAY_WORK.text(language).to_owned(),
+        _ if client.is_uncertain => labels::MAY_WORK.text(language).to_owned(),
         Verdict::Works => labels::WORKS.text(language).to_owned(),
-        Verdict::WorksWithNames if client.names == 1 => labels::WORKS_WITH_NAME.text(language).to_owned(),
-        Verdict::WorksWithNames => labels::WORKS_WITH_NAMES.format(language, &[&client.names.to_string()]),
+        Verdict::WorksWithNames if client.unconfigured_names == 1 => labels::WORKS_WITH_NAME.text(language).to_owned(),
+        Verdict::WorksWithNames => labels::WORKS_WITH_NAMES.format(language, &[&client.unconfigured_names.to_string()]),
         Verdict::Fails => labels::UNREACHABLE.text(language).to_owned(),
     }
 }
@@ -49,7 +49,7 @@ pub(super) fn css_class(client: &Client) -> &'static str {
 /// Returns the verdict that the status icon shows. A short pause counts as working.
 pub(super) fn icon_verdict(client: &Client) -> Verdict {
     match client.outage {
-        None if client.is_unsure => Verdict::WorksWithNames,
+        None if client.is_uncertain => Verdict::WorksWithNames,
         None => client.verdict,
         Some(Outage::Pause(..)) => Verdict::Works,
         Some(Outage::CutOff | Outage::ExampleNodes | Outage::HasErrors) => Verdict::WorksWithNames,
@@ -57,7 +57,7 @@ pub(super) fn icon_verdict(client: &Client) -> Verdict {
     }
 }
 
-/// Draws a tick or a bar in a circle, or an exclamation mark in a diamond. The icons differ in shape, not only colour.
+/// Draws the status icon: a tick, an exclamation mark or a bar. The shapes differ, so colour is not the only cue.
 pub(super) fn draw_icon(svg: &mut SvgWriter, (x, y): Point, verdict: Verdict) {
     match verdict {
         Verdict::Works => {
@@ -77,19 +77,20 @@ pub(super) fn draw_icon(svg: &mut SvgWriter, (x, y): Point, verdict: Verdict) {
 
 /// Draws an arrow to the cluster. It is dashed if the client first needs DNS configuration.
 pub(super) fn draw_arrow(svg: &mut SvgWriter, (x, from): Point, to: i32, verdict: Verdict) {
-    let down = if to > from { 1 } else { -1 };
-    let neck = to - down * 8;
+    let direction = if to > from { 1 } else { -1 };
+    let arrowhead_y = to - direction * 8;
     let dashes = if verdict == Verdict::Works { "way" } else { "way once" };
-    svg.path(&format!("M{x} {from}V{neck}"), dashes);
-    svg.path(&format!("M{} {neck}h10l-5 {}z", x - 5, down * 8), "sign");
+    svg.path(&format!("M{x} {from}V{arrowhead_y}"), dashes);
+    svg.path(&format!("M{} {arrowhead_y}h10l-5 {}z", x - 5, direction * 8), "sign");
 }
 
 /// Draws a blocked connection: a short line that ends in a bar.
-pub(super) fn draw_blocked(svg: &mut SvgWriter, (x, from): Point, down: i32) {
-    svg.path(&format!("M{x} {from}v{}m-8 0h16", down * 22), "way");
+pub(super) fn draw_blocked(svg: &mut SvgWriter, (x, from): Point, direction: i32) {
+    svg.path(&format!("M{x} {from}v{}m-8 0h16", direction * 22), "way");
 }
 
-/// Draws a client's box and its connection. `tip` is the y coordinate of the cluster's edge.
+/// Draws a client's box and its connection. `layout` is the box's top left corner, its width, and the y of the
+/// cluster's edge.
 pub(super) fn draw(
     svg: &mut SvgWriter,
     diagram: &Diagram,
@@ -97,9 +98,9 @@ pub(super) fn draw(
     client: &Client,
     layout: (Point, i32, i32),
 ) {
-    let ((x, y), width, tip) = layout;
-    let down = if tip > y { 1 } else { -1 };
-    let (line, from) = (x + 21, if down > 0 { y + 48 } else { y });
+    let ((x, y), width, cluster_edge_y) = layout;
+    let direction = if cluster_edge_y > y { 1 } else { -1 };
+    let (line, from) = (x + 21, if direction > 0 { y + 48 } else { y });
     svg.open_group(&[("class", css_class(client)), ("data-from", client.position.as_str())]);
     svg.rect((x, y), (width, 48), 6, "box");
     svg.text((x + 14, y + 20), &title(client, diagram, language), "head");
@@ -107,15 +108,15 @@ pub(super) fn draw(
     svg.text((x + 36, y + 38), &verdict_label(client, language), "sign");
     let [first, second] = client.hops.map(|step| step.text(language));
     if client.verdict == Verdict::Fails {
-        draw_blocked(svg, (line, from), down);
-        svg.text((line + 15, from + down * 18 + 4), first, "small quiet");
+        draw_blocked(svg, (line, from), direction);
+        svg.text((line + 15, from + direction * 18 + 4), first, "small quiet");
         return svg.close_group();
     }
-    let stops = [from + down * 18, from + down * 38];
-    // Without an outage, the hop to the name servers always works.
+    let stops = [from + direction * 18, from + direction * 38];
+    // Unless an outage is shown, the first hop (to the name servers) is drawn as working.
     let [first_path, first_dot] = if client.outage.is_none() { ["way good", "sign good"] } else { ["way", "sign"] };
     svg.path(&format!("M{line} {from}V{}", stops[0]), first_path);
-    draw_arrow(svg, (line, stops[0]), tip, client.verdict);
+    draw_arrow(svg, (line, stops[0]), cluster_edge_y, client.verdict);
     svg.circle((line, stops[0]), 4, first_dot);
     if client.verdict == Verdict::Works {
         svg.circle((line, stops[1]), 4, "sign");

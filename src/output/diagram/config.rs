@@ -1,7 +1,7 @@
 //! Builds a diagram from a single `broker.conf`: the broker, and the name servers and controllers that it lists.
 
 use super::labels;
-use super::model::{Diagram, Groups, Pod, PodFinding, Port, Row};
+use super::model::{Diagram, BrokerGroups, Pod, PodFinding, Port, Row};
 use crate::cluster::Role;
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::rocketmq::ports;
@@ -23,7 +23,8 @@ impl Diagram {
             let start = finding.location?.span.range().start;
             entries.iter().find(|entry| entry.lines.contains(&start))
         };
-        // A finding on a line with one of these keys marks the listed servers. Any other finding marks the broker.
+        // A finding on a `namesrvAddr` or `controllerAddr` line is shown on those servers. Other findings are shown on
+        // the broker.
         let findings_for = |key: Option<&str>| {
             let server_key =
                 |entry: &Entry| SERVER_ADDRESS_KEYS.iter().map(|server| server.0).find(|key| *key == entry.key);
@@ -37,15 +38,15 @@ impl Diagram {
                 |address: &str| Pod { findings: findings_for(Some(key)), ..Pod::new(address.trim().to_owned(), 1) };
             Some(Row { role, title, pods: value(key)?.split_terminator(';').map(pod).collect() })
         };
-        let inside = value("listenPort").and_then(|port| port.parse().ok()).unwrap_or(u32::from(ports::BROKER));
+        let container = value("listenPort").and_then(|port| port.parse().ok()).unwrap_or(u32::from(ports::BROKER));
         let name = value("brokerName").unwrap_or("broker").to_owned();
         let broker =
-            Pod { ports: vec![Port { inside, outside: None }], findings: findings_for(None), ..Pod::new(name, 1) };
+            Pod { ports: vec![Port { container, external: None }], findings: findings_for(None), ..Pod::new(name, 1) };
         Some(Self {
             name: value("brokerClusterName").unwrap_or_default().to_owned(),
-            is_one_node: true,
+            may_share_node: true,
             rows: SERVER_ADDRESS_KEYS.into_iter().filter_map(row).collect(),
-            groups: Groups { brokers: vec![vec![broker]], ..Groups::default() },
+            groups: BrokerGroups { brokers: vec![vec![broker]], ..BrokerGroups::default() },
             ..Self::default()
         })
     }

@@ -13,8 +13,8 @@ pub(super) fn diagram_client(access: &Access, reach: &Reach) -> Client {
     Client {
         position: reach.position,
         verdict: reach.verdict,
-        is_unsure: reach.is_unsure && reach.verdict != Verdict::Fails,
-        names: reach.names.iter().filter(needs_setup).count(),
+        is_uncertain: reach.is_unsure && reach.verdict != Verdict::Fails,
+        unconfigured_names: reach.names.iter().filter(needs_setup).count(),
         hops: hop_labels(access, reach),
         outage: None,
     }
@@ -28,7 +28,7 @@ fn hop_labels(access: &Access, reach: &Reach) -> [Localized; 2] {
             ModelSource::Manifests if *access.external.advertise == Advertised::Service => {
                 [labels::INTERNAL_ADDRESSES; 2]
             }
-            ModelSource::Manifests => [labels::SERVERS_NOT_EXPOSED; 2],
+            ModelSource::Manifests => [labels::NAME_SERVERS_NOT_EXPOSED; 2],
             ModelSource::Values if uses_load_balancer => [labels::NO_LOAD_BALANCER_ADDRESS; 2],
             ModelSource::Values => [labels::NOT_EXPOSED; 2],
         };
@@ -46,9 +46,9 @@ fn hop_labels(access: &Access, reach: &Reach) -> [Localized; 2] {
         ];
     }
     let first = match (reach.position.is_in_cluster(), uses_load_balancer) {
-        (true, _) => labels::SERVERS_BY_NAME,
-        (false, false) => labels::SERVERS_AT_NODES,
-        (false, true) => labels::SERVERS_AT_LOAD_BALANCER,
+        (true, _) => labels::NAME_SERVERS_BY_DNS,
+        (false, false) => labels::NAME_SERVERS_AT_NODES,
+        (false, true) => labels::NAME_SERVERS_AT_LOAD_BALANCER,
     };
     [first, broker_hop_label(access, reach, uses_load_balancer)]
 }

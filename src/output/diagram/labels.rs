@@ -81,16 +81,16 @@ pub(super) const MAY_DISCONNECT: Localized = Localized("may be cut off until it 
 pub(super) const NEEDS_REAL_NODES: Localized =
     Localized("works once you give your own nodes", "填写自己的节点后可以连通");
 pub(super) const FAILS_WITH_CODE: Localized = Localized("does not work: {}", "无法连通：{}");
-pub(super) const SERVERS_NOT_EXPOSED: Localized =
+pub(super) const NAME_SERVERS_NOT_EXPOSED: Localized =
     Localized("the name servers are not open outside", "NameServer 未对外开放");
 pub(super) const HAS_ERRORS: Localized = Localized("the way is there, but errors remain", "网络可达，但仍有错误");
 pub(super) const RESUMES_AFTER_PAUSE: Localized = Localized("resumes after a pause", "中断一段时间后恢复");
 pub(super) const MEASURED_PAUSE: Localized = Localized("goes on after {} s, at most {}", "约 {} 秒后恢复，最多 {} 秒");
 
-pub(super) const SERVERS_BY_NAME: Localized = Localized("asks name servers by name", "通过域名查询 NameServer");
-pub(super) const SERVERS_AT_NODES: Localized =
+pub(super) const NAME_SERVERS_BY_DNS: Localized = Localized("asks name servers by name", "通过域名查询 NameServer");
+pub(super) const NAME_SERVERS_AT_NODES: Localized =
     Localized("asks name servers at node addresses", "通过节点地址查询 NameServer");
-pub(super) const SERVERS_AT_LOAD_BALANCER: Localized =
+pub(super) const NAME_SERVERS_AT_LOAD_BALANCER: Localized =
     Localized("asks name servers at their load balancer", "通过负载均衡器查询 NameServer");
 pub(super) const BROKERS_BY_SERVICE: Localized = Localized("reaches brokers by Service", "通过 Service 连接 Broker");
 pub(super) const BROKERS_BY_POD: Localized = Localized("reaches brokers by Pod name", "通过 Pod 域名连接 Broker");

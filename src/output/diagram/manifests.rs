@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::hops::diagram_client;
 use super::labels;
 use super::model::{
-    CLIENT_POSITIONS, Diagram, Groups, MAX_STANDALONE_IN_ROW, Node, Pod, PodFinding, Port, Replication, Row,
+    CLIENT_POSITIONS, Diagram, BrokerGroups, MAX_STANDALONE_IN_ROW, Node, Pod, PodFinding, Port, Replication, Row,
     storage_label, strip_cluster_name,
 };
 use crate::cluster::Role;
@@ -36,11 +36,11 @@ impl Diagram {
             ),
             namespace: access.map(|access| access.release.namespace.clone()),
             replication: weakest_replication(model),
-            is_one_node: nodes.is_empty() && may_share_node(&groups, &model.registries),
+            may_share_node: nodes.is_empty() && may_share_node(&groups, &model.registries),
             nodes: nodes.iter().map(|name| Node { name: name.clone(), address: String::new() }).collect(),
             has_placement: true,
             rows: builder.build_rows(model, &nodes),
-            groups: Groups {
+            groups: BrokerGroups {
                 mode: common_value(model.brokers.iter().map(|workload| workload.mode.as_ref().ok().copied())),
                 brokers,
                 store: common_value(
@@ -75,7 +75,8 @@ struct PodBuilder<'a> {
 
 impl<'a> PodBuilder<'a> {
     fn new(model: &Model, access: Option<&'a Access>, findings: &'a [WorkloadFinding]) -> Self {
-        // A container's name is the label of its workload, such as `Deployment mq/console`.
+        // In the model, a container is named after its workload, such as `Deployment mq/console`. Keep only the last
+        // part.
         let name = |text: &str| text.rsplit([' ', '/']).next().unwrap_or_default().to_owned();
         let workloads: Vec<String> = model.containers.iter().map(|container| name(&container.name)).collect();
         Self { name: common_prefix(&workloads), access, findings, workloads }
@@ -102,17 +103,17 @@ impl<'a> PodBuilder<'a> {
 
     /// Returns the Pods of a group, each with its ports and in the column of its node.
     fn build_pods(&self, group: &PodGroup, nodes: &[String]) -> Vec<Pod> {
-        let column = |number: usize| nodes.iter().position(|node| Some(node) == group.nodes.get(number));
+        let column = |ordinal: usize| nodes.iter().position(|node| Some(node) == group.nodes.get(ordinal));
         let pods = group.pods.iter().enumerate();
-        pods.map(|(number, name)| Pod { column: column(number), ..self.build_pod(name, 1) }).collect()
+        pods.map(|(ordinal, name)| Pod { column: column(ordinal), ..self.build_pod(name, 1) }).collect()
     }
 
     fn build_pod(&self, name: &str, count: u32) -> Pod {
         let endpoints = self.access.iter().flat_map(|access| access.endpoints.iter().chain(&access.services));
         let matching = endpoints.filter(|endpoint| endpoint.pod == name);
         let ports = matching.map(|endpoint| Port {
-            inside: endpoint.port,
-            outside: endpoint.outside.as_ref().map(|outside| outside.port),
+            container: endpoint.port,
+            external: endpoint.outside.as_ref().map(|outside| outside.port),
         });
         Pod {
             ports: ports.collect(),
@@ -155,8 +156,8 @@ impl<'a> PodBuilder<'a> {
 
 /// Returns true if the Pod name is the workload name, optionally followed by an ordinal.
 fn owns_pod(workload: &str, pod: &str) -> bool {
-    let number = pod.strip_prefix(workload).map(|rest| rest.strip_prefix('-').unwrap_or(rest));
-    number.is_some_and(|number| number.chars().all(|ch| ch.is_ascii_digit()))
+    let ordinal = pod.strip_prefix(workload).map(|rest| rest.strip_prefix('-').unwrap_or(rest));
+    ordinal.is_some_and(|ordinal| ordinal.chars().all(|ch| ch.is_ascii_digit()))
 }
 
 /// Returns the longest hyphen-separated prefix that all names share. It is empty for fewer than two names.
@@ -198,9 +199,9 @@ fn may_share_node(brokers: &[&PodGroup], name_servers: &[PodGroup]) -> bool {
 }
 
 /// Returns the common value, if all items are known and equal.
-fn common_value<T: PartialEq>(mut all: impl Iterator<Item = Option<T>>) -> Option<T> {
-    let first = all.next()??;
-    all.all(|other| other.as_ref() == Some(&first)).then_some(first)
+fn common_value<T: PartialEq>(mut values: impl Iterator<Item = Option<T>>) -> Option<T> {
+    let first = values.next()??;
+    values.all(|other| other.as_ref() == Some(&first)).then_some(first)
 }
 
 fn memory_requests(model: &Model) -> impl Iterator<Item = Option<u64>> {

@@ -41,7 +41,7 @@ pub struct SvgOptions {
     pub width: Width,
     /// The language of the labels.
     pub language: Language,
-    /// True to embed the CSS in the SVG. The web UI forbids inline styles, and has the rules in its own style sheet.
+    /// True for a standalone SVG file, which embeds its CSS. False for the web UI, which forbids inline styles.
     pub is_alone: bool,
 }
 

@@ -23,12 +23,12 @@ pub struct Diagram {
     /// The nodes, one column each.
     pub(super) nodes: Vec<Node>,
     /// True if no anti-affinity spreads the brokers of a group across nodes.
-    pub(super) is_one_node: bool,
-    /// False for a config file, which has no information about nodes.
+    pub(super) may_share_node: bool,
+    /// False for a diagram of a single `broker.conf`, which has no node information.
     pub(super) has_placement: bool,
     /// The name servers and the controllers, one row each.
     pub(super) rows: Vec<Row>,
-    pub(super) groups: Groups,
+    pub(super) groups: BrokerGroups,
     /// Pods that can run on any node, such as proxies.
     pub(super) unpinned: Vec<Pod>,
     /// One entry per client position, in the order of [`CLIENT_POSITIONS`].
@@ -123,13 +123,13 @@ impl Pod {
 /// A container port, with its external port if it is exposed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Port {
-    pub(super) inside: u32,
-    pub(super) outside: Option<u32>,
+    pub(super) container: u32,
+    pub(super) external: Option<u32>,
 }
 
 /// The broker groups. The diagram shows the same settings for all of them.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Groups {
+pub(super) struct BrokerGroups {
     /// The replication mode, if it is known and the same for all groups.
     pub(super) mode: Option<Mode>,
     /// The brokers of each group.
@@ -140,15 +140,15 @@ pub(super) struct Groups {
     pub(super) memory: Option<u64>,
 }
 
-/// The connectivity of clients at one position.
+/// The connectivity of the clients in one location, such as another namespace.
 #[derive(Clone, Debug)]
 pub(super) struct Client {
     pub(super) position: Position,
     pub(super) verdict: Verdict,
     /// True if the verdict depends on something that was not checked, or holds only for some clients.
-    pub(super) is_unsure: bool,
+    pub(super) is_uncertain: bool,
     /// The number of DNS names that need manual configuration.
-    pub(super) names: usize,
+    pub(super) unconfigured_names: usize,
     /// The labels of the two hops: the route lookup, then the connection to a broker.
     pub(super) hops: [Localized; 2],
     /// An error or simulated failure that is shown instead of the connectivity verdict.
@@ -162,7 +162,7 @@ pub(super) const MAX_STANDALONE_IN_ROW: usize = 4;
 pub(super) const CLIENT_POSITIONS: [Position; 4] =
     [Position::Outside, Position::OtherCluster, Position::SameNamespace, Position::OtherNamespace];
 
-impl Groups {
+impl BrokerGroups {
     /// Returns true if the brokers of a group replicate their messages.
     pub(super) fn is_replicated(&self) -> bool {
         self.mode.is_some_and(|mode| mode != Mode::Standalone)
@@ -184,7 +184,8 @@ impl Diagram {
         };
         let rows = [(Role::NameServer, name_servers), (Role::Controller, labels::CONTROLLERS)];
         let rows = rows.map(|(role, title)| Row { role, title, pods: pods(role) });
-        // Only the rendered manifests show how patches and source ranges affect clients: see `Self::with_connectivity`.
+        // Patches and source ranges are not evaluated here, so mark clients as uncertain. See
+        // `Self::with_connectivity`.
         let is_restricted = !cluster.patches.is_empty() || !cluster.external.load_balancer.source_ranges.is_empty();
         let unchecked = |position| {
             let reach = access.reach(position);
@@ -196,7 +197,7 @@ impl Diagram {
             version: Some(cluster.version.to_string()),
             replication: Some(cluster_replication(cluster)),
             nodes: cluster.nodes.iter().map(diagram_node).collect(),
-            is_one_node: cluster.nodes.is_empty() && fits_one_node(cluster),
+            may_share_node: cluster.nodes.is_empty() && fits_one_node(cluster),
             has_placement: true,
             rows: rows.into_iter().filter(|row| !row.pods.is_empty()).collect(),
             groups: diagram_groups(cluster, &pods(Role::Broker)),
@@ -231,7 +232,7 @@ impl Diagram {
 
     /// Returns the number of nodes that the diagram shows.
     pub(super) fn node_count(&self) -> usize {
-        if self.is_one_node { 1 } else { self.column_count() }
+        if self.may_share_node { 1 } else { self.column_count() }
     }
 
     /// Returns the index of a Pod's node, given the Pod and its index in its row.
@@ -240,20 +241,20 @@ impl Diagram {
     }
 
     /// Returns the name that identifies a node in a simulated failure. Unnamed nodes are `node 1`, `node 2` and so on.
-    pub(super) fn node_name(&self, number: usize) -> String {
-        self.nodes.get(number).map_or_else(|| format!("node {}", number + 1), |node| node.name.clone())
+    pub(super) fn node_name(&self, node_index: usize) -> String {
+        self.nodes.get(node_index).map_or_else(|| format!("node {}", node_index + 1), |node| node.name.clone())
     }
 
     /// Returns the display name of a node; `None` if the diagram has no such node.
     pub fn label(&self, name: &str, language: Language) -> Option<String> {
-        let number = (0..self.node_count()).find(|number| self.node_name(*number) == name);
-        number.map(|number| self.node_label(number, language))
+        let node_index = (0..self.node_count()).find(|node_index| self.node_name(*node_index) == name);
+        node_index.map(|node_index| self.node_label(node_index, language))
     }
 
     /// Returns the display name of a node, which is translated for unnamed nodes.
-    pub(super) fn node_label(&self, number: usize, language: Language) -> String {
-        let unnamed = || labels::NODE.format(language, &[&(number + 1).to_string()]);
-        self.nodes.get(number).map_or_else(unnamed, |node| node.name.clone())
+    pub(super) fn node_label(&self, node_index: usize, language: Language) -> String {
+        let unnamed = || labels::NODE.format(language, &[&(node_index + 1).to_string()]);
+        self.nodes.get(node_index).map_or_else(unnamed, |node| node.name.clone())
     }
 
     /// Returns the name of a Pod with the cluster name prefix.
@@ -314,8 +315,8 @@ pub(super) fn strip_cluster_name(cluster: &str, name: &str) -> String {
 }
 
 fn diagram_pod(access: &Access, endpoint: &Endpoint) -> Pod {
-    let outside = endpoint.outside.as_ref().map(|outside| outside.port);
-    let ports = vec![Port { inside: endpoint.port, outside }];
+    let external = endpoint.outside.as_ref().map(|outside| outside.port);
+    let ports = vec![Port { container: endpoint.port, external }];
     Pod { ports, ..Pod::new(strip_cluster_name(&access.release.name, &endpoint.pod), 1) }
 }
 
@@ -328,7 +329,7 @@ pub(super) fn storage_label(kind: PersistenceType) -> Localized {
     }
 }
 
-fn diagram_groups(cluster: &Cluster, brokers: &[Pod]) -> Groups {
+fn diagram_groups(cluster: &Cluster, brokers: &[Pod]) -> BrokerGroups {
     let persistence = &cluster.brokers.persistence;
     let memory = cluster.brokers.process.memory.resources.requests.get("memory");
     let members = cluster.groups.first().map_or(1, |group| group.members.len()).max(1);
@@ -336,7 +337,7 @@ fn diagram_groups(cluster: &Cluster, brokers: &[Pod]) -> Groups {
     let is_row =
         *cluster.mode == Mode::Standalone && cluster.nodes.is_empty() && brokers.len() <= MAX_STANDALONE_IN_ROW;
     let members = if is_row { brokers.len() } else { members };
-    Groups {
+    BrokerGroups {
         mode: Some(*cluster.mode),
         brokers: brokers.chunks(members).map(<[Pod]>::to_vec).collect(),
         store: Some((storage_label(persistence.r#type), Some(persistence.size.units()))),

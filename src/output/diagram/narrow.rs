@@ -8,16 +8,18 @@ use crate::cluster::reach::Verdict;
 use crate::i18n::Language;
 
 const WIDTH: i32 = 360;
-/// The top of the cluster panel, and the height of the client area above and below it.
+/// The y coordinate of the cluster panel's top edge, if no clients are drawn above it.
 const PANEL_TOP: i32 = 38;
+/// The height of the client area, both above and below the panel.
 const CLIENTS_HEIGHT: i32 = 118;
 /// The left edge and the width of the left column, the right column, and a full-width column.
 const LEFT_COLUMN: (i32, i32) = (26, 150);
 const RIGHT_COLUMN: (i32, i32) = (184, 150);
 const FULL_WIDTH_COLUMN: (i32, i32) = (26, 308);
 const LINE_HEIGHT: i32 = 40;
-/// The maximum number of nodes that are drawn, and of boxes in one column of a node.
+/// The maximum number of nodes that are drawn.
 const MAX_NODES: usize = 9;
+/// The maximum number of Pod boxes in one column of a node.
 const MAX_BOXES: usize = 4;
 
 pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
@@ -26,7 +28,7 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     let mut panel = Panel::new(diagram, language, top);
     draw_header(&mut panel);
     let brokers: Vec<[i32; 2]> =
-        (0..diagram.node_count().min(MAX_NODES)).filter_map(|at| draw_node(&mut panel, at)).collect();
+        (0..diagram.node_count().min(MAX_NODES)).filter_map(|node_index| draw_node(&mut panel, node_index)).collect();
     draw_unpinned_pods(&mut panel);
     if let ([first, .., last], true) = (brokers.as_flattened(), diagram.groups.is_replicated()) {
         panel.background.path(&format!("M322 {first}V{last}"), "copies");
@@ -39,11 +41,11 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
         svg.text((334, top - 10), labels::KUBERNETES.text(language), "small quiet end");
     }
     panel.write_layers(&mut svg, (18, top), 324);
-    if let Some((far, near)) = diagram.clients.split_at_checked(2) {
-        draw_clients(&mut svg, diagram, language, far, (10, 10, 340));
-        draw_connection(&mut svg, far, (30, 102), top);
-        draw_clients(&mut svg, diagram, language, near, (18, bottom + 28, 324));
-        draw_connection(&mut svg, near, (38, bottom + 28), bottom);
+    if let Some((external, internal)) = diagram.clients.split_at_checked(2) {
+        draw_clients(&mut svg, diagram, language, external, (10, 10, 340));
+        draw_connection(&mut svg, external, (30, 102), top);
+        draw_clients(&mut svg, diagram, language, internal, (18, bottom + 28, 324));
+        draw_connection(&mut svg, internal, (38, bottom + 28), bottom);
     }
     Drawing { svg, width: WIDTH, height }
 }
@@ -64,34 +66,34 @@ fn draw_header(panel: &mut Panel) {
 }
 
 /// Draws a node, and returns the y coordinates of its first and last broker box.
-fn draw_node(panel: &mut Panel, number: usize) -> Option<[i32; 2]> {
+fn draw_node(panel: &mut Panel, node_index: usize) -> Option<[i32; 2]> {
     let diagram = panel.diagram;
     panel.background.path(&format!("M18 {}h324", panel.y), "line");
     if diagram.has_placement {
-        draw_node_header(panel, number);
+        draw_node_header(panel, node_index);
     }
     panel.y += if diagram.has_placement { 34 } else { 14 };
     let rows = diagram.rows.iter().flat_map(|row| row.pods.iter().enumerate());
     let groups = diagram.groups.brokers.iter().flat_map(|members| members.iter().enumerate());
-    let is_here = |member: &(usize, &Pod)| diagram.node_index(*member) == number;
-    let servers: Vec<&Pod> = rows.filter(is_here).map(|(_, pod)| pod).collect();
-    let brokers: Vec<&Pod> = groups.filter(is_here).map(|(_, pod)| pod).collect();
+    let is_on_node = |member: &(usize, &Pod)| diagram.node_index(*member) == node_index;
+    let servers: Vec<&Pod> = rows.filter(is_on_node).map(|(_, pod)| pod).collect();
+    let brokers: Vec<&Pod> = groups.filter(is_on_node).map(|(_, pod)| pod).collect();
     let heights = [panel.y + 15, panel.y + 15 + (line_count(&brokers) - 1) * LINE_HEIGHT];
-    draw_column(panel, LEFT_COLUMN, &servers, Some(number));
-    draw_column(panel, if diagram.rows.is_empty() { FULL_WIDTH_COLUMN } else { RIGHT_COLUMN }, &brokers, Some(number));
+    draw_column(panel, LEFT_COLUMN, &servers, Some(node_index));
+    draw_column(panel, if diagram.rows.is_empty() { FULL_WIDTH_COLUMN } else { RIGHT_COLUMN }, &brokers, Some(node_index));
     panel.y += line_count(&servers).max(line_count(&brokers)) * LINE_HEIGHT + 2;
     (!brokers.is_empty()).then_some(heights)
 }
 
 /// Draws the header of a node: its name, and its address or a note that Kubernetes picks the node.
-fn draw_node_header(panel: &mut Panel, number: usize) {
-    let (y, (address, font, classes)) = (panel.y, panel.node_note(number, 150, panel.unnamed_node_note()));
+fn draw_node_header(panel: &mut Panel, node_index: usize) {
+    let (y, (address, font, classes)) = (panel.y, panel.node_note(node_index, 150, panel.unnamed_node_note()));
     let name = truncate(
-        &panel.diagram.node_label(number, panel.language),
+        &panel.diagram.node_label(node_index, panel.language),
         278 - width(&address, font),
         Font::Proportional(13),
     );
-    panel.open_node_group(number, 18, (324, 32));
+    panel.open_node_group(node_index, 18, (324, 32));
     panel.svg.text((26, y + 19), &name, "head");
     panel.svg.text((312, y + 19), &address, classes);
     panel.svg.close_group();
@@ -99,10 +101,10 @@ fn draw_node_header(panel: &mut Panel, number: usize) {
 
 /// Draws Pods in a column. If there are too many, the last box represents the rest.
 fn draw_column(panel: &mut Panel, (x, box_width): (i32, i32), pods: &[&Pod], node: Option<usize>) {
-    let (single, rest) = pods.split_at(pods.len().min(MAX_BOXES - 1));
-    for (here, y) in single.chunks(1).chain([rest]).zip((panel.y..).step_by(LINE_HEIGHT as usize)) {
-        let Some(first) = here.first() else { continue };
-        panel.draw_pods(here, node, (x, y), box_width, false);
+    let (individual, rest) = pods.split_at(pods.len().min(MAX_BOXES - 1));
+    for (box_pods, y) in individual.chunks(1).chain([rest]).zip((panel.y..).step_by(LINE_HEIGHT as usize)) {
+        let Some(first) = box_pods.first() else { continue };
+        panel.draw_pods(box_pods, node, (x, y), box_width, false);
         panel.draw_role_change(first, (x + box_width - 12, y + 30));
     }
 }
@@ -144,13 +146,13 @@ fn draw_clients(
 }
 
 /// Draws one shared arrow from these clients to the cluster, styled for the client with the best connectivity.
-fn draw_connection(svg: &mut SvgWriter, clients: &[Client], from: Point, tip: i32) {
+fn draw_connection(svg: &mut SvgWriter, clients: &[Client], from: Point, cluster_edge_y: i32) {
     let with_verdict = |verdict| clients.iter().find(|entry| entry.verdict == verdict);
     let best = with_verdict(Verdict::Works).or_else(|| with_verdict(Verdict::WorksWithNames));
     svg.open_group(&[("class", best.map_or("shut", client::css_class))]);
     match best {
-        Some(best) => client::draw_arrow(svg, from, tip, best.verdict),
-        None => client::draw_blocked(svg, from, if tip > from.1 { 1 } else { -1 }),
+        Some(best) => client::draw_arrow(svg, from, cluster_edge_y, best.verdict),
+        None => client::draw_blocked(svg, from, if cluster_edge_y > from.1 { 1 } else { -1 }),
     }
     svg.close_group();
 }

@@ -43,7 +43,7 @@ impl Outage {
 }
 
 impl Diagram {
-    /// Marks all clients as waiting for real nodes, because the nodes in the values are examples.
+    /// Marks all reachable clients as needing real node addresses, because the values contain example nodes.
     #[must_use]
     pub fn with_example_nodes(self) -> Self {
         self.with_outage(Some(Outage::ExampleNodes))
@@ -73,38 +73,39 @@ impl Diagram {
         self.with_failures(failed, outcome, outcome.and_then(|outcome| outcome.median_pause(model)))
     }
 
-    /// Like [`Self::with_outcome`], but takes an assessment, which also knows whether the coordinator runs.
+    /// Like [`Self::with_outcome`], but takes an [`Assessment`], which also knows whether the failover pause was
+    /// measured.
     #[must_use]
     pub fn with_assessment(self, failed: &[String], assessment: Option<&Assessment>) -> Self {
         self.with_failures(failed, assessment.map(Assessment::outcome), assessment.and_then(Assessment::median_pause))
     }
 
-    fn with_failures(mut self, failed: &[String], outcome: Option<&Outcome>, usual_pause: Option<u32>) -> Self {
+    fn with_failures(mut self, failed: &[String], outcome: Option<&Outcome>, median_pause: Option<u32>) -> Self {
         failed.clone_into(&mut self.failed);
         let Some(outcome) = outcome else { return self };
         for client in self.clients.iter_mut().filter(|client| client.verdict != Verdict::Fails) {
-            client.outage = match (client.outage, client_outage(client, outcome, usual_pause)) {
-                // A failure never improves an existing outage.
+            client.outage = match (client.outage, client_outage(client, outcome, median_pause)) {
+                // Keep an existing outage if it is worse than the effect of the simulated failure.
                 (Some(before @ Outage::Broken(_)), _) | (Some(before), None | Some(Outage::Pause(..))) => Some(before),
                 (_, after) => after,
             };
         }
         if outcome.groups.iter().all(|group| matches!(group.reason, Reason::TakenOver | Reason::Untouched)) {
-            self.groups.brokers = self.groups.brokers.iter().map(|members| self.after_failover(members)).collect();
+            self.groups.brokers = self.groups.brokers.iter().map(|brokers_in_group| self.after_failover(brokers_in_group)).collect();
         }
         self
     }
 
     /// Returns a broker group after a failover, assuming the worst case: the failed broker was its master.
-    fn after_failover(&self, members: &[Pod]) -> Vec<Pod> {
+    fn after_failover(&self, brokers_in_group: &[Pod]) -> Vec<Pod> {
         let is_failed = |member: (usize, &Pod)| self.is_failed(member.1, Some(self.node_index(member)));
-        let first = |has_failed: bool| members.iter().enumerate().position(|member| is_failed(member) == has_failed);
+        let first = |has_failed: bool| brokers_in_group.iter().enumerate().position(|member| is_failed(member) == has_failed);
         let change = first(true).zip(first(false));
         let role_change = |index| match change? {
             (demoted, _) if demoted == index => Some(RoleChange::Demoted),
             (_, promoted) => (promoted == index).then_some(RoleChange::Promoted),
         };
-        members.iter().enumerate().map(|(index, pod)| Pod { role_change: role_change(index), ..pod.clone() }).collect()
+        brokers_in_group.iter().enumerate().map(|(index, pod)| Pod { role_change: role_change(index), ..pod.clone() }).collect()
     }
 
     /// Returns true if the Pod or its node has failed.
@@ -114,17 +115,17 @@ impl Diagram {
     }
 }
 
-fn client_outage(client: &Client, outcome: &Outcome, usual_pause: Option<u32>) -> Option<Outage> {
-    let is_by_proxy = client.hops.contains(&labels::PROXIES_TO_BROKERS);
+fn client_outage(client: &Client, outcome: &Outcome, median_pause: Option<u32>) -> Option<Outage> {
+    let uses_proxy = client.hops.contains(&labels::PROXIES_TO_BROKERS);
     let is_cut_off = outcome.cut_off.iter().any(|cause| match cause {
         CutOff::AtBrokers | CutOff::AtProxies => !client.position.is_in_cluster(),
-        CutOff::NoProxy => is_by_proxy,
+        CutOff::NoProxy => uses_proxy,
         CutOff::NoNameServer => true,
     });
     match (outcome.sending, outcome.pause) {
         (Sending::Stops, _) => Some(Outage::Stops),
         _ if is_cut_off => Some(Outage::CutOff),
         (Sending::GoesOn, 0) => None,
-        (Sending::GoesOn, max) => Some(Outage::Pause(usual_pause.map(|median| (max, median)))),
+        (Sending::GoesOn, max) => Some(Outage::Pause(median_pause.map(|median| (max, median)))),
     }
 }

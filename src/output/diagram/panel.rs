@@ -35,17 +35,17 @@ impl<'a> Panel<'a> {
     }
 
     /// Opens the group of a node header, and draws its clickable area.
-    pub(super) fn open_node_group(&mut self, number: usize, left: i32, size: Point) {
-        let name = self.diagram.node_name(number);
+    pub(super) fn open_node_group(&mut self, node_index: usize, left: i32, size: Point) {
+        let name = self.diagram.node_name(node_index);
         let failed = if self.diagram.failed.contains(&name) { "gone" } else { "" };
-        self.svg.open_group(&[("class", failed), ("data-node", &name), ("data-at", &number.to_string())]);
+        self.svg.open_group(&[("class", failed), ("data-node", &name), ("data-at", &node_index.to_string())]);
         self.svg.rect((left, self.y), size, 0, "hit");
     }
 
     /// Returns the text next to a node's name, with its font and CSS classes: "off", the address, or `unnamed_note`.
-    pub(super) fn node_note(&self, number: usize, box_width: i32, unnamed_note: &str) -> (String, Font, &'static str) {
-        match self.diagram.nodes.get(number) {
-            _ if self.diagram.failed.contains(&self.diagram.node_name(number)) => {
+    pub(super) fn node_note(&self, node_index: usize, box_width: i32, unnamed_note: &str) -> (String, Font, &'static str) {
+        match self.diagram.nodes.get(node_index) {
+            _ if self.diagram.failed.contains(&self.diagram.node_name(node_index)) => {
                 (labels::NODE_FAILED.text(self.language).to_owned(), Font::Proportional(13), "head shut sign end")
             }
             Some(node) => (truncate(&node.address, box_width, Font::Mono(12)), Font::Mono(12), "mono quiet end"),
@@ -55,7 +55,7 @@ impl<'a> Panel<'a> {
 
     /// Returns the note that Kubernetes picks the node, for nodes without a name.
     pub(super) fn unnamed_node_note(&self) -> &'static str {
-        if self.diagram.is_one_node { labels::SCHEDULER_PICKS_NODES } else { labels::SCHEDULER_PICKS_NODE }
+        if self.diagram.may_share_node { labels::SCHEDULER_PICKS_NODES } else { labels::SCHEDULER_PICKS_NODE }
             .text(self.language)
     }
 
@@ -77,8 +77,8 @@ impl<'a> Panel<'a> {
         box_width: i32,
         has_wide_columns: bool,
     ) {
-        let [first, more @ ..] = pods else { return };
-        let name = if more.is_empty() { first.label() } else { format!("{} +{}", first.name, more.len()) };
+        let [first, rest @ ..] = pods else { return };
+        let name = if rest.is_empty() { first.label() } else { format!("{} +{}", first.name, rest.len()) };
         self.open_pod_group(first, node);
         self.svg.rect((x, y), (box_width, 30), 4, "box");
         self.svg.text((x + 10, y + 20), &truncate(&name, box_width - 20, Font::Mono(12)), "mono");
@@ -122,13 +122,13 @@ impl<'a> Panel<'a> {
 
     /// Draws the code of the first finding and the number of further ones, right-aligned.
     pub(super) fn draw_row_findings(&mut self, findings: &[&Diagnostic], (right, y): Point) {
-        let [first, more @ ..] = findings else { return };
-        let more = if more.is_empty() { String::new() } else { format!(" +{}", more.len()) };
+        let [first, rest @ ..] = findings else { return };
+        let rest = if rest.is_empty() { String::new() } else { format!(" +{}", rest.len()) };
         self.svg.open_group(&[("class", css_class(first.severity)), ("data-finding", &first.code.to_string())]);
         self.svg.push_tooltip(&first.message);
         self.svg.path(&format!("M{} {}l7 12h-14z", right - 7, y - 10), "sign");
         self.svg.path(&format!("M{} {}v4m0 1.2v1.4", right - 7, y - 6), "cut");
-        self.svg.text((right - 20, y), &format!("{} {}{more}", first.code, first.code.name), "small sign end");
+        self.svg.text((right - 20, y), &format!("{} {}{rest}", first.code, first.code.name), "small sign end");
         self.svg.close_group();
     }
 

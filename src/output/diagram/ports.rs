@@ -5,25 +5,25 @@ use super::svg_writer::{Point, SvgWriter};
 
 /// Returns the width that a port occupies in a Pod's box.
 pub(super) fn port_width(port: Port) -> i32 {
-    let inside = if port.outside == Some(port.inside) { 0 } else { 38 };
-    inside + if port.outside.is_some() { 46 } else { 0 }
+    let container = if port.external == Some(port.container) { 0 } else { 38 };
+    container + if port.external.is_some() { 46 } else { 0 }
 }
 
 /// Returns the width that remains for the Pod name in a box of this width.
 pub(super) fn name_width(width: i32, ports: &[Port], has_wide_columns: bool) -> i32 {
-    let occupied = |port: &Port| if has_wide_columns || port.outside.is_none() { port_width(*port) } else { 46 };
+    let occupied = |port: &Port| if has_wide_columns || port.external.is_none() { port_width(*port) } else { 46 };
     width - 20 - ports.iter().map(occupied).sum::<i32>()
 }
 
 /// Draws the ports of a Pod, right-aligned.
 pub(super) fn draw_ports(svg: &mut SvgWriter, (mut right, y): Point, ports: &[Port], has_wide_columns: bool) {
     for port in ports.iter().rev() {
-        if let Some(outside) = port.outside {
-            draw_badge(svg, (right, y), &outside.to_string(), 40);
+        if let Some(external) = port.external {
+            draw_badge(svg, (right, y), &external.to_string(), 40);
             right -= 46;
         }
-        if port.outside != Some(port.inside) && (has_wide_columns || port.outside.is_none()) {
-            svg.text((right, y), &port.inside.to_string(), "mono small quiet end");
+        if port.external != Some(port.container) && (has_wide_columns || port.external.is_none()) {
+            svg.text((right, y), &port.container.to_string(), "mono small quiet end");
             right -= 38;
         }
     }
@@ -35,11 +35,11 @@ fn draw_badge(svg: &mut SvgWriter, (right, y): Point, text: &str, width: i32) {
 }
 
 /// Draws the ports of several brokers as a range from the first to the last.
-pub(super) fn draw_port_range(svg: &mut SvgWriter, at: Point, first: &Pod, last: &Pod) {
+pub(super) fn draw_port_range(svg: &mut SvgWriter, position: Point, first: &Pod, last: &Pod) {
     let (Some(first), Some(last)) = (first.ports.first(), last.ports.first()) else { return };
     let text = |first: u32, last: u32| if first == last { first.to_string() } else { format!("{first}–{last}") };
-    match first.outside.zip(last.outside) {
-        Some((from, to)) => draw_badge(svg, at, &text(from, to), if from == to { 40 } else { 86 }),
-        None => svg.text(at, &text(first.inside, last.inside), "mono small quiet end"),
+    match first.external.zip(last.external) {
+        Some((from, to)) => draw_badge(svg, position, &text(from, to), if from == to { 40 } else { 86 }),
+        None => svg.text(position, &text(first.container, last.container), "mono small quiet end"),
     }
 }

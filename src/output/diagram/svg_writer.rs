@@ -110,14 +110,14 @@ mod tests {
 
     #[test]
     fn long_text_is_truncated_with_an_ellipsis() {
-        for (text, max_width, want) in [
+        for (text, max_width, expected) in [
             ("broker-0", 100, "broker-0"),
             ("broker-0", 40, "brok…"),
             ("节点一二三", 40, "节点…"),
             ("broker-0", 3, ""),
             ("", 0, ""),
         ] {
-            assert_eq!(truncate(text, max_width, Font::Mono(12)), want, "{text} in {max_width}");
+            assert_eq!(truncate(text, max_width, Font::Mono(12)), expected, "{text} in {max_width}");
         }
     }
 

@@ -9,7 +9,7 @@ use crate::i18n::Language;
 use crate::values::Mode;
 
 const WIDTH: i32 = 800;
-/// The left edge, width and top of the cluster panel. `TOP` applies if no clients are drawn above it.
+/// The left edge, width and top edge of the cluster panel. `PANEL_TOP` applies if no clients are drawn above it.
 const PANEL_LEFT: i32 = 36;
 const PANEL_WIDTH: i32 = 728;
 const PANEL_TOP: i32 = 56;
@@ -41,9 +41,9 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
         svg.text((WIDTH - 36, top - 14), labels::KUBERNETES.text(language), "quiet end");
     }
     panel.write_layers(&mut svg, (PANEL_LEFT, top), PANEL_WIDTH);
-    let places = [(20, 20, 372, top), (408, 20, 372, top), (PANEL_LEFT, low, 356, bottom), (408, low, 356, bottom)];
-    for (item, (x, y, width, tip)) in diagram.clients.iter().zip(places) {
-        client::draw(&mut svg, diagram, language, item, ((x, y), width, tip));
+    let client_bounds = [(20, 20, 372, top), (408, 20, 372, top), (PANEL_LEFT, low, 356, bottom), (408, low, 356, bottom)];
+    for (item, (x, y, width, cluster_edge_y)) in diagram.clients.iter().zip(client_bounds) {
+        client::draw(&mut svg, diagram, language, item, ((x, y), width, cluster_edge_y));
     }
     Drawing { svg, width: WIDTH, height }
 }
@@ -67,13 +67,13 @@ fn has_wide_columns(panel: &Panel) -> bool {
 
 /// Returns the Pods of a row or broker group that belong in a column.
 fn pods_in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a Pod> {
-    let is_here =
+    let is_in_column =
         |(number, pod): &(usize, &Pod)| (pod.column.unwrap_or(*number) % panel.columns).min(MAX_COLUMNS - 1) == column;
-    pods.iter().enumerate().filter(is_here).map(|(_, pod)| pod).collect()
+    pods.iter().enumerate().filter(is_in_column).map(|(_, pod)| pod).collect()
 }
 
 fn node_index(panel: &Panel, column: usize) -> usize {
-    if panel.diagram.is_one_node { 0 } else { column }
+    if panel.diagram.may_share_node { 0 } else { column }
 }
 
 fn draw_header(panel: &mut Panel) {
@@ -96,38 +96,38 @@ fn draw_header(panel: &mut Panel) {
 }
 
 fn draw_nodes(panel: &mut Panel) {
-    let rule = panel.y;
-    panel.background.path(&format!("M{PANEL_LEFT} {rule}h{PANEL_WIDTH}"), "line");
+    let top = panel.y;
+    panel.background.path(&format!("M{PANEL_LEFT} {top}h{PANEL_WIDTH}"), "line");
     if !panel.diagram.has_placement {
         panel.y += 6;
         return;
     }
-    let heads =
-        if panel.diagram.is_one_node { vec![(PANEL_LEFT, PANEL_LEFT + PANEL_WIDTH)] } else { column_edges(panel) };
-    for (number, (begin, end)) in heads.into_iter().enumerate() {
-        if number + 1 == MAX_COLUMNS && panel.columns > MAX_COLUMNS {
-            let rest = labels::MORE_NODES.format(panel.language, &[&(panel.columns - number).to_string()]);
+    let header_bounds =
+        if panel.diagram.may_share_node { vec![(PANEL_LEFT, PANEL_LEFT + PANEL_WIDTH)] } else { column_edges(panel) };
+    for (node_index, (begin, end)) in header_bounds.into_iter().enumerate() {
+        if node_index + 1 == MAX_COLUMNS && panel.columns > MAX_COLUMNS {
+            let rest = labels::MORE_NODES.format(panel.language, &[&(panel.columns - node_index).to_string()]);
             panel.svg.text((begin + 14, panel.y + 22), &rest, "head");
         } else {
-            draw_node(panel, number, (begin, end));
+            draw_node(panel, node_index, (begin, end));
         }
     }
     panel.y += 34;
-    draw_dividers(panel, rule);
+    draw_dividers(panel, top);
 }
 
 /// Draws the header of a node: its name, and its address or a note that Kubernetes picks the node.
-fn draw_node(panel: &mut Panel, number: usize, (begin, end): (i32, i32)) {
+fn draw_node(panel: &mut Panel, node_index: usize, (begin, end): (i32, i32)) {
     let (diagram, y, max_width) = (panel.diagram, panel.y + 22, end - begin - 28);
-    let unnamed_note = if has_wide_columns(panel) && number == 0 { panel.unnamed_node_note() } else { "" };
-    let (address, font, classes) = panel.node_note(number, max_width, unnamed_note);
+    let unnamed_note = if has_wide_columns(panel) && node_index == 0 { panel.unnamed_node_note() } else { "" };
+    let (address, font, classes) = panel.node_note(node_index, max_width, unnamed_note);
     let address = truncate(&address, max_width * 65 / 100, font);
     let name = truncate(
-        &diagram.node_label(number, panel.language),
+        &diagram.node_label(node_index, panel.language),
         max_width - width(&address, font) - 8,
         Font::Proportional(13),
     );
-    panel.open_node_group(number, begin, (end - begin, 34));
+    panel.open_node_group(node_index, begin, (end - begin, 34));
     panel.svg.text((begin + 14, y), &name, "head");
     if !address.is_empty() {
         panel.svg.text((end - 14, y), &address, classes);
@@ -135,25 +135,25 @@ fn draw_node(panel: &mut Panel, number: usize, (begin, end): (i32, i32)) {
     panel.svg.close_group();
 }
 
-/// Draws the lines between the columns, from `from` down to the current y position.
-fn draw_dividers(panel: &mut Panel, from: i32) {
-    for (x, _) in column_edges(panel).into_iter().skip(1).filter(|_| !panel.diagram.is_one_node) {
-        panel.background.path(&format!("M{x} {from}V{}", panel.y), "line");
+/// Draws the lines between the columns, from `top` down to the current y position.
+fn draw_dividers(panel: &mut Panel, top: i32) {
+    for (x, _) in column_edges(panel).into_iter().skip(1).filter(|_| !panel.diagram.may_share_node) {
+        panel.background.path(&format!("M{x} {top}V{}", panel.y), "line");
     }
 }
 
 fn draw_row(panel: &mut Panel, row: &Row) {
     // With narrow columns the title is wider than the first column, so the dividers start below it.
-    let from = if has_wide_columns(panel) { panel.y } else { panel.y + 20 };
+    let top = if has_wide_columns(panel) { panel.y } else { panel.y + 20 };
     panel.svg.text((PANEL_LEFT + 14, panel.y + 14), row.title.text(panel.language), "small quiet");
     draw_findings(panel, panel.y + 14, &[row.role.section()]);
     panel.y += 22;
     for (column, (x, width)) in pod_box_bounds(panel).into_iter().enumerate() {
-        let here = pods_in_column(panel, &row.pods, column);
-        panel.draw_pods(&here, Some(node_index(panel, column)), (x, panel.y), width, has_wide_columns(panel));
+        let column_pods = pods_in_column(panel, &row.pods, column);
+        panel.draw_pods(&column_pods, Some(node_index(panel, column)), (x, panel.y), width, has_wide_columns(panel));
     }
     panel.y += 42;
-    draw_dividers(panel, from);
+    draw_dividers(panel, top);
 }
 
 fn draw_brokers(panel: &mut Panel) {
@@ -164,8 +164,8 @@ fn draw_brokers(panel: &mut Panel) {
     draw_findings(panel, panel.y + 18, &["broker", "external", "mode"]);
     panel.y += 26;
     let drawn = if is_collapsed { 1 } else { groups.brokers.len() };
-    for number in 0..drawn {
-        draw_group(panel, number, is_collapsed);
+    for group_index in 0..drawn {
+        draw_group(panel, group_index, is_collapsed);
     }
     if is_collapsed {
         draw_group_squares(panel, groups.brokers.len());
@@ -191,21 +191,21 @@ fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
 }
 
 /// Draws the brokers of one group. If the groups are collapsed, draws all of them as one stack per node.
-fn draw_group(panel: &mut Panel, number: usize, is_collapsed: bool) {
+fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
     let groups = &panel.diagram.groups;
     let boxes = pod_box_bounds(panel);
-    let members = groups.brokers.get(number).map_or(0, Vec::len).min(boxes.len());
+    let members = groups.brokers.get(group_index).map_or(0, Vec::len).min(boxes.len());
     if let ([(first, _), .., (last, _)], true) = (boxes.get(..members).unwrap_or_default(), groups.is_replicated()) {
         panel.svg.path(&format!("M{} {}H{}", first + 40, panel.y + 22, last + 9), "copies");
     }
-    let shown = if is_collapsed { &groups.brokers } else { groups.brokers.get(number..=number).unwrap_or_default() };
+    let shown = if is_collapsed { &groups.brokers } else { groups.brokers.get(group_index..=group_index).unwrap_or_default() };
     for (column, (x, width)) in boxes.into_iter().enumerate() {
-        let here: Vec<&Pod> = shown.iter().flat_map(|members| pods_in_column(panel, members, column)).collect();
-        if let (Some(first), Some(last)) = (here.first(), here.last()) {
+        let column_pods: Vec<&Pod> = shown.iter().flat_map(|members| pods_in_column(panel, members, column)).collect();
+        if let (Some(first), Some(last)) = (column_pods.first(), column_pods.last()) {
             panel.open_pod_group(first, Some(node_index(panel, column)));
-            draw_broker_stack(panel, (x, width), (first, last), here.len());
+            draw_broker_stack(panel, (x, width), (first, last), column_pods.len());
             panel.svg.close_group();
-            panel.draw_pod_findings(&here, (x, panel.y), width);
+            panel.draw_pod_findings(&column_pods, (x, panel.y), width);
             panel.draw_role_change(first, (x + width, panel.y + 44));
         }
     }
@@ -238,18 +238,18 @@ fn draw_broker_stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (
 /// Returns the label with the total storage and memory of `count` brokers.
 fn resources_label(panel: &Panel, count: usize) -> String {
     let groups = &panel.diagram.groups;
-    let times = |bytes: u64| format_bytes(bytes.saturating_mul(u64::try_from(count).unwrap_or(1)));
-    let size = |size: Option<u64>| size.map(times).unwrap_or_default();
+    let total = |bytes: u64| format_bytes(bytes.saturating_mul(u64::try_from(count).unwrap_or(1)));
+    let size = |size: Option<u64>| size.map(total).unwrap_or_default();
     let store = groups.store.map(|(store, bytes)| store.format(panel.language, &[&size(bytes)]));
     let memory = groups.memory.filter(|_| has_wide_columns(panel) && store.is_some());
-    let memory = memory.map(|memory| labels::MEMORY.format(panel.language, &[&times(memory)]));
+    let memory = memory.map(|memory| labels::MEMORY.format(panel.language, &[&total(memory)]));
     (store.unwrap_or_default() + &memory.unwrap_or_default()).trim().to_owned()
 }
 
 /// Draws one square per group, in blocks of ten. Above 100 groups, each square represents several.
-fn draw_group_squares(panel: &mut Panel, groups: usize) {
-    let groups_per_square = groups.div_ceil(100);
-    let count = i32::try_from(groups.div_ceil(groups_per_square)).unwrap_or(100);
+fn draw_group_squares(panel: &mut Panel, group_count: usize) {
+    let groups_per_square = group_count.div_ceil(100);
+    let count = i32::try_from(group_count.div_ceil(groups_per_square)).unwrap_or(100);
     let square_x = |square: i32| PANEL_LEFT + 14 + square / 10 * 70 + square % 10 * 6;
     let paths: Vec<String> =
         (0..count).map(|square| format!("M{} {}v8h4v-8z", square_x(square), panel.y + 6)).collect();
@@ -264,7 +264,7 @@ fn draw_group_squares(panel: &mut Panel, groups: usize) {
 fn draw_unpinned_pods(panel: &mut Panel) {
     let (diagram, language) = (panel.diagram, panel.language);
     panel.background.path(&format!("M{PANEL_LEFT} {}h{PANEL_WIDTH}", panel.y), "line");
-    let is_exposed = |pod: &Pod| pod.ports.iter().any(|port| port.outside.is_some());
+    let is_exposed = |pod: &Pod| pod.ports.iter().any(|port| port.external.is_some());
     let mut all = diagram.rows.iter().flat_map(|row| &row.pods).chain(diagram.groups.brokers.iter().flatten());
     let has_exposed = all.any(is_exposed) || diagram.unpinned.iter().any(is_exposed);
     if diagram.unpinned.is_empty() && !has_exposed {
@@ -291,9 +291,9 @@ fn draw_unpinned_pods(panel: &mut Panel) {
     panel.y += if diagram.unpinned.is_empty() { 4 } else { 42 };
 }
 
-/// Draws the findings about these values sections at the right end of a row.
+/// Draws, at the right end of a row, the findings whose field path starts with one of `sections`.
 fn draw_findings(panel: &mut Panel, y: i32, sections: &[&str]) {
     let is_in_row = |path: &str| path.split(['.', '[']).next().is_some_and(|section| sections.contains(&section));
-    let here = panel.diagram.findings.iter().filter(|finding| finding.path.as_deref().is_some_and(is_in_row));
-    panel.draw_row_findings(&here.collect::<Vec<_>>(), (TEXT_RIGHT, y));
+    let findings = panel.diagram.findings.iter().filter(|finding| finding.path.as_deref().is_some_and(is_in_row));
+    panel.draw_row_findings(&findings.collect::<Vec<_>>(), (TEXT_RIGHT, y));
 }

@@ -55,13 +55,13 @@ impl<'a> EvidencePositions<'a> {
     pub(super) fn new(sources: &'a Sources, inventory: &Inventory) -> Self {
         let evidence = inventory.parts.iter().flat_map(|component| &component.evidence);
         let mut evidence = evidence.chain(inventory.unsure.iter().flat_map(|unclassified| &unclassified.evidence));
-        let stream = evidence.find_map(|item| item.location).map(|location| location.source);
-        Self(stream.and_then(|stream| Some((stream, LineIndex::new(sources.get(stream)?)))))
+        let source_id = evidence.find_map(|item| item.location).map(|location| location.source);
+        Self(source_id.and_then(|source_id| Some((source_id, LineIndex::new(sources.get(source_id)?)))))
     }
 
     fn get(&self, item: &Evidence) -> Option<Position> {
-        let (location, (stream, lines)) = (item.location?, self.0.as_ref()?);
-        (location.source == *stream).then(|| lines.position(location.span.start))
+        let (location, (source_id, lines)) = (item.location?, self.0.as_ref()?);
+        (location.source == *source_id).then(|| lines.position(location.span.start))
     }
 }
 

@@ -34,7 +34,7 @@ pub fn text(sources: &Sources, output: &Report<PostRendered>, translate: Transla
     text_in(sources, output, Translator::from_text(translate))
 }
 
-/// Like [`text`], but can also translate messages by their templates.
+/// Like [`text`], but takes a [`Translator`], which can also translate messages that have arguments.
 pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Translator) -> String {
     let mut out = ReportWriter { text: String::new(), translator };
     output.value.iter().for_each(|output| out.push_skipped_restarts(output));
@@ -78,9 +78,9 @@ impl ReportWriter {
             message.map_or_else(|| self.translator.translate_text(text), |message| self.translator.message(message))
         };
         let mut lines = concise::format_line(positions, diagnostic, &translate(&diagnostic.message));
-        let more =
+        let details =
             diagnostic.notes.iter().map(|note| ("note", note)).chain(diagnostic.help.iter().map(|help| ("help", help)));
-        for (prefix, text) in more {
+        for (prefix, text) in details {
             lines += &["  ", prefix, ": ", &translate(text), "\n"].concat();
         }
         self.text += &lines;
@@ -105,11 +105,11 @@ impl ReportWriter {
         self.push_rewrite_note(&self.translator.translate_text("the list"), expansion.anew);
     }
 
-    fn push_rewrite_note(&mut self, what: &str, reason: Option<CannotEdit>) {
+    fn push_rewrite_note(&mut self, subject: &str, reason: Option<CannotEdit>) {
         if let Some(reason) = reason {
             self.push(
                 "written anew {}: {}; comments inside it are lost",
-                &[what, &self.translator.translate_text(reason.as_str())],
+                &[subject, &self.translator.translate_text(reason.as_str())],
             );
         }
     }

@@ -1,4 +1,4 @@
-//! The post-render report as translated data, grouped by object, for front ends with their own layout.
+//! The post-render report as structured, translated data, grouped by object, for front ends such as the web UI.
 
 use std::collections::BTreeMap;
 
@@ -89,10 +89,10 @@ pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator)
         sections
             .update(&object.identity, object.origin.template(), |section| section.record_changes(object, translator));
     }
-    let (mut urgent, rest): (Vec<Section>, Vec<Section>) =
+    let (mut at_risk, rest): (Vec<Section>, Vec<Section>) =
         sections.list.into_iter().partition(|section| section.skipped.iter().any(|skipped| skipped.risks_loss));
-    urgent.extend(rest);
-    urgent
+    at_risk.extend(rest);
+    at_risk
 }
 
 #[derive(Default)]

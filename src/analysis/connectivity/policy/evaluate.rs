@@ -13,7 +13,7 @@ use crate::k8s::documents::Identity;
 
 const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
-/// A Pod in the manifests.
+/// The properties of a Pod that NetworkPolicies match on.
 pub(in crate::analysis::connectivity) struct Pod<'a> {
     namespace: Option<&'a str>,
     labels: Cow<'a, Labels>,
@@ -32,7 +32,7 @@ impl<'a> Pod<'a> {
     }
 }
 
-/// The other end of a connection.
+/// The remote end of a connection, as seen from the Pod that a NetworkPolicy selects.
 #[derive(Clone, Copy)]
 pub(in crate::analysis::connectivity) enum Peer<'a> {
     Pod(&'a Pod<'a>),
@@ -48,12 +48,13 @@ pub(in crate::analysis::connectivity) enum Peer<'a> {
     Dns,
 }
 
+/// Whether NetworkPolicies allow a connection. The `Identity` is the policy that is responsible.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::analysis::connectivity) enum Decision<'a> {
     Allowed,
     /// The connection is allowed only from the listed sources.
     Restricted(&'a Identity, Vec<AllowedSource>),
-    /// The decision depends on something that the manifests do not contain.
+    /// The result depends on information that is not in the manifests, such as labels or the network plugin.
     Unknown(&'a Identity),
     Denied(&'a Identity),
 }
@@ -68,7 +69,8 @@ impl<'a> Decision<'a> {
         }
     }
 
-    /// Combines two alternative decisions, where the network plugin determines which applies. A conflict is `Unknown`.
+    /// Combines two decisions of which only one applies, depending on the network plugin. Returns `Unknown` if they
+    /// differ.
     pub(in crate::analysis::connectivity) fn merge_alternative(self, other: &Self) -> Self {
         match (self.policy().or(other.policy()), &self, other) {
             (None, ..) | (_, Self::Denied(_), Self::Denied(_)) => self,
@@ -84,6 +86,7 @@ impl<'a> Decision<'a> {
     }
 }
 
+/// Whether a NetworkPolicy rule matches a connection.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Match {
     No,
@@ -99,9 +102,9 @@ impl From<bool> for Match {
     }
 }
 
-/// One direction of a connection, seen from the Pod that policies select.
+/// An ingress or egress connection to evaluate, seen from the Pod that policies select.
 struct Request<'a> {
-    subject: &'a Pod<'a>,
+    pod: &'a Pod<'a>,
     peer: Peer<'a>,
     /// The destination port; `None` if it is unknown.
     port: Option<u16>,
@@ -116,7 +119,7 @@ impl Policies {
         from: Peer<'_>,
         port: Option<u16>,
     ) -> Decision<'_> {
-        self.decide(&Request { subject: to, peer: from, port, is_ingress: true })
+        self.decide(&Request { pod: to, peer: from, port, is_ingress: true })
     }
 
     /// Decides whether the policies allow a TCP connection out of a Pod.
@@ -126,7 +129,7 @@ impl Policies {
         to: Peer<'_>,
         port: Option<u16>,
     ) -> Decision<'_> {
-        self.decide(&Request { subject: from, peer: to, port, is_ingress: false })
+        self.decide(&Request { pod: from, peer: to, port, is_ingress: false })
     }
 
     /// Decides whether the policies allow a Pod to query the cluster DNS.
@@ -151,7 +154,7 @@ impl Policies {
                     !is_empty(&other.selector) && other.egress.as_ref().is_some_and(|rules| !rules.is_empty())
                 };
                 let is_certain =
-                    self.consume_budget(self.all.len()) && !self.all.iter().filter(is_same_namespace).any(may_allow);
+                    self.spend_comparisons(self.all.len()) && !self.all.iter().filter(is_same_namespace).any(may_allow);
                 if is_certain { Decision::Denied(policy) } else { Decision::Unknown(policy) }
             }
             decision => decision,
@@ -159,27 +162,28 @@ impl Policies {
     }
 
     fn decide(&self, request: &Request<'_>) -> Decision<'_> {
-        let subject = request.subject;
+        let pod = request.pod;
         let (mut isolating, mut unsupported, mut best, mut sources) = (None, None, Match::No, Vec::new());
         let mut is_certain = false;
-        for policy in self.candidate_policies(subject.namespace, &subject.labels) {
-            if !self.consume_budget(comparison_cost(&policy.selector)) {
+        for policy in self.candidate_policies(pod.namespace, &pod.labels) {
+            if !self.spend_comparisons(comparison_cost(&policy.selector)) {
                 return Decision::Unknown(&policy.identity);
             }
             let rules = if request.is_ingress { &policy.ingress } else { &policy.egress };
-            let Some(rules) = rules.as_ref().filter(|_| policy.selector.matches(&subject.labels)) else { continue };
-            if !policy.is_standard {
+            let Some(rules) = rules.as_ref().filter(|_| policy.selector.matches(&pod.labels)) else { continue };
+            if !policy.is_network_policy {
                 unsupported = Some(&policy.identity);
                 continue;
             }
-            // A policy that names a namespace may not apply to a workload that names none.
-            is_certain |= subject.namespace.is_some() || policy.identity.namespace.is_none();
+            // If only the policy has a namespace, the workload may be applied to another one, so the result is
+            // uncertain.
+            is_certain |= pod.namespace.is_some() || policy.identity.namespace.is_none();
             isolating = isolating.or(Some(&policy.identity));
             for rule in rules {
                 best = best.max(self.match_rule(rule, request, &mut sources));
             }
         }
-        is_certain &= !subject.is_on_host_network;
+        is_certain &= !pod.is_on_host_network;
         match (unsupported, isolating, best) {
             (None, None, _) | (None, _, Match::Yes) => Decision::Allowed,
             (None, Some(policy), Match::Some) if is_certain => Decision::Restricted(policy, sources),
@@ -190,7 +194,7 @@ impl Policies {
 
     /// Matches a connection against one policy rule. If the rule allows only some clients, adds them to `sources`.
     fn match_rule(&self, rule: &Rule, request: &Request<'_>, sources: &mut Vec<AllowedSource>) -> Match {
-        if !self.consume_budget(1 + rule.ports.len()) {
+        if !self.spend_comparisons(1 + rule.ports.len()) {
             return Match::Maybe;
         }
         let port = rule.ports.iter().map(|port| port_matches(port, request)).max().unwrap_or(Match::Yes);
@@ -203,7 +207,7 @@ impl Policies {
                 RulePeer::Pods { namespaces, pods } => namespaces.iter().chain(pods).map(comparison_cost).sum(),
                 RulePeer::IpBlock { except, .. } => except.len(),
             };
-            if !self.consume_budget(1 + size) {
+            if !self.spend_comparisons(1 + size) {
                 return Match::Maybe;
             }
             let matched = self.match_peer(peer, request).min(port);
@@ -221,7 +225,7 @@ impl Policies {
                 Match::Yes
             }
             (RulePeer::IpBlock { .. }, Peer::External) => Match::Some,
-            // The API server rejects a peer without any field.
+            // A peer without any field is invalid (the API server rejects it), so its match is unknown.
             (RulePeer::IpBlock { .. } | RulePeer::Pods { namespaces: None, pods: None }, _) => Match::Maybe,
             (RulePeer::Pods { .. }, Peer::External | Peer::Address) => Match::No,
             (RulePeer::Pods { namespaces, pods }, other) => {
@@ -233,7 +237,7 @@ impl Policies {
                     Peer::Dns => Match::Maybe,
                     _ => Match::Some,
                 });
-                // Most plugins see a Pod on the host network as its node.
+                // Most network plugins treat traffic from a `hostNetwork` Pod as traffic from its node.
                 let is_node = matches!(other, Peer::Pod(pod) if pod.is_on_host_network);
                 let limit = if is_node { Match::Maybe } else { Match::Yes };
                 by_labels.min(self.match_peer_namespace(namespaces.as_ref(), request)).min(limit)
@@ -243,7 +247,7 @@ impl Policies {
 
     /// Matches a `namespaceSelector`; without one, a peer must be in the namespace of the policy.
     fn match_peer_namespace(&self, selector: Option<&Selector>, request: &Request<'_>) -> Match {
-        let own_namespace = request.subject.namespace;
+        let own_namespace = request.pod.namespace;
         let name = match request.peer {
             Peer::Pod(pod) => pod.namespace.or(own_namespace),
             Peer::Dns => Some("kube-system"),
@@ -267,11 +271,12 @@ impl Policies {
         }
     }
 
-    /// Matches one namespace. Without its Namespace object, only the label with its name is known.
+    /// Matches a selector against a namespace. Without its Namespace object, only `kubernetes.io/metadata.name` is
+    /// known.
     fn namespace_matches(&self, selector: &Selector, name: &str) -> Match {
         let mut labels = single_label(NAMESPACE_NAME_LABEL, name);
         if let Some(declared) = self.namespaces.get(name) {
-            self.consume_budget(declared.len());
+            self.spend_comparisons(declared.len());
             labels.extend(declared.clone());
             return selector.matches(&labels).into();
         }
@@ -296,7 +301,7 @@ fn port_matches(rule: &RulePort, request: &Request<'_>) -> Match {
         (PortRange::Name(name), _) if is_dns => (name == "dns").into(),
         (PortRange::Name(name), Some(port)) => {
             let destination = match request.peer {
-                _ if request.is_ingress => request.subject,
+                _ if request.is_ingress => request.pod,
                 Peer::Pod(pod) => pod,
                 _ => return Match::No,
             };

@@ -15,22 +15,22 @@ pub(crate) const DNS_PORT: u16 = 53;
 
 pub(super) struct Policies {
     all: Vec<Policy>,
-    /// Indexes into `all`, by one label that the policy requires (empty if none), then by namespace.
+    /// Indexes into `all`, keyed by one `key=value` label of the policy's selector (empty if none), then by namespace.
     by_label: BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>>,
     /// The labels of the Namespace objects in the manifests.
     namespaces: BTreeMap<String, Labels>,
-    /// The remaining number of comparisons. At zero every decision is unknown, which bounds the running time.
-    budget: Cell<usize>,
+    /// How many more selector comparisons may run. At zero, every decision is `Unknown`. This bounds the running time.
+    remaining_comparisons: Cell<usize>,
 }
 
 struct Policy {
     identity: Identity,
     selector: Selector,
-    /// The rules for each direction in which the policy isolates Pods.
+    /// The ingress and egress rules; `None` if the policy does not restrict that direction.
     ingress: Option<Vec<Rule>>,
     egress: Option<Vec<Rule>>,
     /// False for the policy kinds of network plugins and service meshes, whose rules are not evaluated.
-    is_standard: bool,
+    is_network_policy: bool,
 }
 
 /// An ingress or egress rule of a NetworkPolicy. An empty list matches all peers or all ports.
@@ -66,9 +66,9 @@ const THIRD_PARTY_POLICY_KINDS: [(&str, &[&str]); 6] = [
 
 impl Policies {
     /// Reads the policies in the manifests. The limit on comparisons grows with the number of servers.
-    pub(super) fn new(trees: &[Node], servers: usize) -> Self {
+    pub(super) fn new(documents: &[Node], server_count: usize) -> Self {
         let (mut policies, mut namespaces) = (BTreeMap::new(), BTreeMap::new());
-        for object in trees.iter().flat_map(documents::objects) {
+        for object in documents.iter().flat_map(documents::objects) {
             if object.identity.is_kind("", "Namespace") {
                 let entries = object.node.get("metadata").and_then(|metadata| metadata.get("labels")?.as_mapping());
                 let entries = entries.into_iter().flat_map(Mapping::iter);
@@ -76,13 +76,13 @@ impl Policies {
                 labels.extend(entries.filter_map(|entry| Some((entry.key.clone(), entry.value.scalar_to_string()?))));
                 namespaces.insert(object.identity.name, labels);
             } else if let Some(policy) = Policy::new(&object) {
-                // Of two objects with one name, the API server keeps the last.
+                // If two policies have the same name, the last one wins, as with `kubectl apply`.
                 policies.insert(object.identity.key(), policy);
             }
         }
         let all: Vec<Policy> = policies.into_values().collect();
-        let budget = Cell::new((servers + all.len()).saturating_mul(5_000).saturating_add(1_000_000));
-        Self { by_label: index_by_rarest_label(&all), all, namespaces, budget }
+        let remaining_comparisons = Cell::new((server_count + all.len()).saturating_mul(5_000).saturating_add(1_000_000));
+        Self { by_label: index_by_rarest_label(&all), all, namespaces, remaining_comparisons }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -90,9 +90,9 @@ impl Policies {
     }
 
     /// Subtracts `cost` from the remaining number of comparisons, and returns false if none are left.
-    fn consume_budget(&self, cost: usize) -> bool {
-        self.budget.set(self.budget.get().saturating_sub(cost));
-        self.budget.get() > 0
+    fn spend_comparisons(&self, cost: usize) -> bool {
+        self.remaining_comparisons.set(self.remaining_comparisons.get().saturating_sub(cost));
+        self.remaining_comparisons.get() > 0
     }
 
     /// Returns the policies that can select a Pod with these labels in this namespace.
@@ -143,7 +143,7 @@ impl Policy {
                 selector: selector("podSelector").unwrap_or_default(),
                 ingress: rules("Ingress", true, "ingress", "from"),
                 egress: rules("Egress", !items("egress").is_empty(), "egress", "to"),
-                is_standard: true,
+                is_network_policy: true,
             });
         }
         THIRD_PARTY_POLICY_KINDS
@@ -154,7 +154,7 @@ impl Policy {
         selector.labels.retain(|key, _| !key.contains(':') && !key.starts_with("io."));
         selector.expressions.clear();
         let (ingress, egress) = (Some(Vec::new()), Some(Vec::new()));
-        Some(Self { identity: identity.clone(), selector, ingress, egress, is_standard: false })
+        Some(Self { identity: identity.clone(), selector, ingress, egress, is_network_policy: false })
     }
 }
 

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::json::{Lookup, scalar_to_string};
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if};
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 use crate::diagnostic::source::Sources;
@@ -17,7 +17,7 @@ pub(super) struct AclFile {
     /// The entries of `accounts`, by access key.
     users: BTreeMap<String, Value>,
     /// All other fields, such as the global IP allowlist.
-    rest: Value,
+    other_fields: Value,
 }
 
 /// Parses an ACL file; `None` for any other text.
@@ -26,17 +26,18 @@ pub(super) fn parse_acl_file(text: &str) -> Option<AclFile> {
     let file = sources.add("", text.contains("accounts").then_some(text)?);
     let documents = documents::split(file, sources.text(file)).ok()?;
     let [document] = documents.as_slice() else { return None };
-    let mut rest = serde_json::to_value(document.read().ok()?).ok()?;
-    let accounts = rest.as_object_mut()?.remove("accounts")?;
+    let mut other_fields = serde_json::to_value(document.read().ok()?).ok()?;
+    let accounts = other_fields.as_object_mut()?.remove("accounts")?;
     let mut users = BTreeMap::new();
     for user in accounts.as_array().into_iter().flatten() {
         users.insert(scalar_to_string(user.at("accessKey"))?, user.clone());
     }
-    Some(AclFile { users, rest })
+    Some(AclFile { users, other_fields })
 }
 
 pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &AclFile) -> Vec<(String, Verdict)> {
-    // `rmq` imports the file into ACL 2.0, which never changes an existing user. ACL 1.0 reloads it.
+    // `rmq` imports this file into ACL 2.0, and the import never updates an existing user. ACL 1.0 reloads the whole
+    // file.
     let is_imported = pair.is_rendered_by_rmq();
     // In ACL 1.0 an access key is part of the credentials, so the output identifies users by position instead.
     let name = |(index, key): (usize, &String)| {
@@ -46,7 +47,7 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
     let mut verdicts = Vec::new();
     for (index, (key, user)) in old.users.iter().enumerate() {
         let (sign, verdict) = match new.users.get(key) {
-            Some(kept) if kept == user => continue,
+            Some(new_user) if new_user == user => continue,
             Some(_) if is_imported => {
                 ('~', stale(msg!("Changed rules do not take effect: brokers never change an existing ACL user")))
             }
@@ -72,8 +73,8 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
             harmless_if(!has_allowlist, "existing users are not affected"),
         ));
     }
-    if old.rest != new.rest {
-        verdicts.push(("~ globalWhiteRemoteAddresses".to_owned(), UNKNOWN));
+    if old.other_fields != new.other_fields {
+        verdicts.push(("~ globalWhiteRemoteAddresses".to_owned(), NOT_ASSESSED));
     }
     verdicts
 }

@@ -1,11 +1,11 @@
-//! Assesses the addresses that servers dial or advertise.
+//! Assesses changes to the addresses that servers connect to or advertise.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
 use crate::analysis::plan::comparison::Comparison;
 use crate::analysis::plan::side::Side;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
@@ -15,7 +15,7 @@ fn split_addresses(addresses: &str) -> BTreeSet<&str> {
     list
 }
 
-/// Returns true if the host of an address is a Service in the manifests, or a Pod of one.
+/// Returns true if the host of an address is the DNS name of a Service in the manifests, or of a Pod behind one.
 fn is_in_manifests(side: &Side<'_>, address: &str) -> bool {
     let host = address.split(':').next().unwrap_or(address);
     host.split('.').take(2).any(|name| side.has_object("Service", name))
@@ -37,16 +37,16 @@ pub(super) fn assess_domain_change(old: &str, new: &str) -> Option<Verdict> {
 
 /// Assesses a changed list of name servers.
 pub(in crate::analysis::plan) fn assess_name_server_list(
-    sides: &Comparison<'_>,
+    comparison: &Comparison<'_>,
     values: &[Option<String>; 2],
 ) -> Verdict {
-    let [Some(old), Some(new)] = values else { return UNKNOWN };
+    let [Some(old), Some(new)] = values else { return NOT_ASSESSED };
     if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
     let (old, new) = (split_addresses(old), split_addresses(new));
-    let drops_external = old.difference(&new).any(|address| !is_in_manifests(sides.old, address));
-    let adds_external = new.difference(&old).any(|address| !is_in_manifests(sides.new, address));
+    let drops_external = old.difference(&new).any(|address| !is_in_manifests(comparison.old, address));
+    let adds_external = new.difference(&old).any(|address| !is_in_manifests(comparison.new, address));
     match (drops_external, adds_external) {
         _ if old.is_disjoint(&new) && (drops_external || adds_external || new.is_empty()) => harmful(
             Severity::Stop,
@@ -67,7 +67,7 @@ pub(in crate::analysis::plan) fn assess_name_server_list(
     }
 }
 
-pub(super) fn assess_controller_list(sides: &Comparison<'_>, old: &str, new: &str) -> Verdict {
+pub(super) fn assess_controller_list(comparison: &Comparison<'_>, old: &str, new: &str) -> Verdict {
     if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
@@ -81,7 +81,7 @@ pub(super) fn assess_controller_list(sides: &Comparison<'_>, old: &str, new: &st
         .into();
     }
     harmless_if(
-        new.difference(&old).all(|address| is_in_manifests(sides.new, address)),
+        new.difference(&old).all(|address| is_in_manifests(comparison.new, address)),
         "the list still names this cluster's controllers",
     )
 }

@@ -5,7 +5,7 @@
 use std::ops::RangeInclusive;
 
 use super::{ChangedSetting, addresses, raft};
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::workload::{Context, StoreChange, is_tls_switched};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
@@ -17,7 +17,7 @@ use crate::values::Mode;
 const PERM_READ: u64 = 4;
 pub(in crate::analysis::plan) const PERM_WRITE: u64 = 2;
 
-/// Each thread that stores messages holds 4 MiB of direct memory, so only moderate pool sizes are known to be safe.
+/// Each send thread allocates 4 MiB of direct memory, so only thread pool sizes in this range are known to be safe.
 const SAFE_THREAD_POOL_SIZES: RangeInclusive<u64> = 4..=64;
 
 impl ChangedSetting<'_> {
@@ -26,8 +26,8 @@ impl ChangedSetting<'_> {
         Some([old?, new?])
     }
 
-    /// Returns true if the new value is `true`. Java reads every other text as false.
-    fn is_on(&self) -> bool {
+    /// Returns true if the new value is `true`, ignoring case. Java parses any other string as false.
+    fn is_enabled(&self) -> bool {
         self.new_value().is_some_and(|value| value.eq_ignore_ascii_case("true"))
     }
 
@@ -35,7 +35,7 @@ impl ChangedSetting<'_> {
         self.values.last()?.as_deref()
     }
 
-    fn is_raised(&self) -> bool {
+    fn is_increased(&self) -> bool {
         self.old_and_new_numbers().is_some_and(|[old, new]| new > old)
     }
 
@@ -49,7 +49,7 @@ impl ChangedSetting<'_> {
 
     /// Assesses a boolean key that is harmless to enable. Disabling it has the given effect.
     fn harmful_if_disabled(&self, severity: Severity, message: Message) -> Verdict {
-        if self.is_on() { Verdict::Harmless("it enables a feature") } else { harmful(severity, message) }
+        if self.is_enabled() { Verdict::Harmless("it enables a feature") } else { harmful(severity, message) }
     }
 }
 
@@ -103,7 +103,7 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
                 Severity::Loss,
                 msg!("Unconsumed messages are deleted from {}% disk usage instead of {}%", new, old),
             ),
-            _ => UNKNOWN,
+            _ => NOT_ASSESSED,
         },
         "deleteWhen" | "diskMaxUsedSpaceRatio" => Verdict::Harmless("it only decides when expired files are deleted"),
         // `ScheduleMessageService` delivers one queue per configured level.
@@ -129,14 +129,15 @@ fn assess_timer_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
             Severity::Unread,
             msg!("Pending timer messages are never delivered, and new ones are rejected"),
         ),
-        "timerStopEnqueue" if setting.is_on() => {
+        "timerStopEnqueue" if setting.is_enabled() => {
             harmful(Severity::Unread, msg!("New timer messages are stored but not delivered"))
         }
         "timerMaxDelaySec" => setting.harmful_if_lowered(Severity::Clients, |_, new| {
             msg!("Timer messages with a delay above {} seconds are rejected", new)
         }),
         "timerPrecisionMs" => unknown(msg!("pending timer messages were scheduled with the old value")),
-        // Each timer log entry records whether its message must be rewritten later, so pending ones are not affected.
+        // Pending timer messages are not affected: each timer log entry already records whether its message must be
+        // rolled.
         "timerRollWindowSlot" if new_timer_settings(context).is_some_and(TimerConfig::rolls_within_retention) => {
             Verdict::Harmless("timer messages are rewritten before the retention deletes them")
         }
@@ -167,7 +168,7 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
         msg!("Durability is weaker: a broker acknowledges messages sooner, so a failure can lose acknowledged messages")
     };
     Some(match (setting.key, setting.values.each_ref().map(Option::as_deref)) {
-        // These keys change with the replication mode, whose effect the comparison of the stores already reports.
+        // These keys change together with the replication mode, and `workload::storage` already reports that change.
         (
             "brokerId"
             | "brokerRole"
@@ -198,11 +199,11 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
         ("flushDiskType", [Some("SYNC_FLUSH"), _]) | ("brokerRole", [Some("SYNC_MASTER"), Some("ASYNC_MASTER")]) => {
             harmful(Severity::Restart, weaker())
         }
-        ("transientStorePoolEnable" | "enableAutoInSyncReplicas", _) if setting.is_on() => {
+        ("transientStorePoolEnable" | "enableAutoInSyncReplicas", _) if setting.is_enabled() => {
             harmful(Severity::Restart, weaker())
         }
-        ("allAckInSyncStateSet", _) if !setting.is_on() => harmful(Severity::Restart, weaker()),
-        ("inSyncReplicas" | "minInSyncReplicas", _) if !setting.is_raised() => {
+        ("allAckInSyncStateSet", _) if !setting.is_enabled() => harmful(Severity::Restart, weaker()),
+        ("inSyncReplicas" | "minInSyncReplicas", _) if !setting.is_increased() => {
             setting.harmful_if_lowered(Severity::Restart, |_, _| weaker())
         }
         ("inSyncReplicas" | "minInSyncReplicas" | "allAckInSyncStateSet", _)
@@ -213,7 +214,7 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
             group => harmless_if(group.is_some(), "the group has enough replicas"),
         },
         ("dLegerPeers", [Some(old), Some(new)]) => raft::assess_broker_peers(old, new),
-        ("slaveReadEnable", _) => harmless_if(setting.is_on(), "consumers can also read from replicas"),
+        ("slaveReadEnable", _) => harmless_if(setting.is_enabled(), "consumers can also read from replicas"),
         _ => return None,
     })
 }
@@ -226,7 +227,7 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
                 Severity::Unread,
                 msg!("These brokers no longer deliver messages: `brokerPermission` lacks the read permission"),
             ),
-            Some([old, new]) if old & !new & PERM_WRITE != 0 && context.pair.sides.has_writable_group() => harmful(
+            Some([old, new]) if old & !new & PERM_WRITE != 0 && context.pair.comparison.has_writable_group() => harmful(
                 Severity::Restart,
                 msg!("These brokers become read-only; producers use other groups that have the topic"),
             ),
@@ -249,7 +250,7 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
         "traceTopicEnable" => {
             setting.harmful_if_disabled(Severity::Clients, msg!("Clients can no longer store message traces"))
         }
-        "rejectTransactionMessage" if setting.is_on() => {
+        "rejectTransactionMessage" if setting.is_enabled() => {
             harmful(Severity::Clients, msg!("Transactional messages are rejected"))
         }
         "defaultTopicQueueNums" => harmless_if(
@@ -257,7 +258,7 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
             "it only applies to topics that are created later",
         ),
         "transactionCheckMax" | "transactionTimeOut" => {
-            harmless_if(setting.is_raised(), "producers get more time to commit")
+            harmless_if(setting.is_increased(), "producers get more time to commit")
         }
         _ => return None,
     })
@@ -288,24 +289,24 @@ fn assess_proxy_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
 
 /// Assesses the keys that hold addresses and ports; `None` for other keys.
 fn assess_network_key(context: &Context<'_>, role: Role, setting: &ChangedSetting<'_>) -> Option<Verdict> {
-    let sides = context.pair.sides;
+    let comparison = context.pair.comparison;
 
     Some(match (setting.key, &setting.values) {
-        ("namesrvAddr", _) => addresses::assess_name_server_list(sides, &setting.values),
-        ("controllerAddr", [Some(old), Some(new)]) => addresses::assess_controller_list(sides, old, new),
+        ("namesrvAddr", _) => addresses::assess_name_server_list(comparison, &setting.values),
+        ("controllerAddr", [Some(old), Some(new)]) => addresses::assess_controller_list(comparison, old, new),
         ("controllerDLegerPeers", [Some(old), Some(new)]) => raft::assess_controller_peers(old, new),
         ("brokerIP1", [Some(old), Some(new)]) => addresses::assess_advertised_host(old, new),
-        ("brokerIP2", [Some(old), Some(new)]) => addresses::assess_domain_change(old, new).unwrap_or(UNKNOWN),
+        ("brokerIP2", [Some(old), Some(new)]) => addresses::assess_domain_change(old, new).unwrap_or(NOT_ASSESSED),
         ("listenPort", _) if role == Role::Broker => Effect::new(
             Severity::Clients,
             msg!("Brokers listen on a different port, which firewalls and NetworkPolicies must allow"),
         )
         .help(msg!("The master restarts without a switchover, so sending pauses longer than usual"))
         .into(),
-        // `rmq` derives `haListenPort` from `listenPort`, whose change reports the effect.
+        // `rmq` derives `haListenPort` from `listenPort`, so the effect is reported for `listenPort` instead.
         ("haListenPort", _) => {
             let [old, new] = [&context.pair.old, &context.pair.new]
-                .map(|view| view.side.inventory.setting(*view.component(role)?.likely_files().first()?, "listenPort"));
+                .map(|resource| resource.side.inventory.setting(*resource.component(role)?.likely_files().first()?, "listenPort"));
             reported_elsewhere_if(context.pair.is_rendered_by_rmq() && old != new)
         }
         // A proxy has a remoting port and a gRPC port, so changing one of them affects only some of its clients.
@@ -325,8 +326,9 @@ fn assess_tuning_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Ver
         || matches!(key, "aclEnable" | "migrateAuthFromV1Enabled" | "enableAclRpcHookForClusterMode");
     let is_pool_size = |size: &str| size.parse().is_ok_and(|size| SAFE_THREAD_POOL_SIZES.contains(&size));
     match key {
-        _ if is_auth => reported_elsewhere_if(context.pair.sides.changed_acl_requirement().is_some()),
-        // `rmq` sets the `tls*` keys together with the JVM's TLS options, whose change reports the effect.
+        _ if is_auth => reported_elsewhere_if(context.pair.comparison.changed_acl_requirement().is_some()),
+        // `rmq` changes the `tls*` keys together with the JVM's TLS options, so the effect is reported for those
+        // options.
         _ if key.starts_with("tls") => reported_elsewhere_if(is_rendered && is_tls_switched(context.pair)),
         "metricsExporterType"
         | "metricsPromExporterHost"
@@ -339,14 +341,14 @@ fn assess_tuning_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Ver
             harmless_if(setting.new_value().is_some_and(is_pool_size), "the pool has a moderate size")
         }
         _ if key.ends_with("QueueCapacity") || key.starts_with("waitTimeMillsIn") => {
-            harmless_if(setting.is_raised(), "fewer requests are rejected under load")
+            harmless_if(setting.is_increased(), "fewer requests are rejected under load")
         }
         "osPageCacheBusyTimeOutMills" | "syncFlushTimeout" => {
-            harmless_if(setting.is_raised(), "fewer requests are rejected under load")
+            harmless_if(setting.is_increased(), "fewer requests are rejected under load")
         }
         "useReentrantLockWhenPutMessage" | "transferMsgByHeap" | "useEpollNativeSelector" => {
             Verdict::Harmless("it only affects performance")
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }

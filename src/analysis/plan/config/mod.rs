@@ -12,7 +12,7 @@ use serde_json::Value;
 use super::comparison::{ObjectPair, ObjectVersion};
 use super::diff::{Change, format_change};
 use super::transition::Transition;
-use super::verdict::{UNKNOWN, Verdict, harmful, reported_elsewhere_if, unknown};
+use super::verdict::{NOT_ASSESSED, Verdict, harmful, reported_elsewhere_if, unknown};
 use super::workload::Context;
 use super::{Severity, agent};
 use crate::analysis::discovery::volume::Volume;
@@ -37,7 +37,7 @@ const NON_SECRET_STRING_KEYS: [&str; 8] = [
     "storeType",
 ];
 
-/// The files that one Pod's server reads before and after the change. `None` means RocketMQ's defaults.
+/// The old and the new config file of the server in one Pod. `None` means that the server uses RocketMQ's defaults.
 pub(super) struct FilePair<'a> {
     components: [&'a DiscoveredComponent; 2],
     files: [Option<&'a ConfigText>; 2],
@@ -61,7 +61,7 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
             return None;
         }
         let [old_files, new_files] = [old, new].map(DiscoveredComponent::likely_files);
-        // A single file serves every Pod. Otherwise each Pod has its own, in the order of the ordinals.
+        // A workload has either one config file for all Pods, or one file per Pod in ordinal order.
         let count = if old_files.len() > 1 && new_files.len() > 1 {
             old_files.len().min(new_files.len())
         } else {
@@ -75,7 +75,7 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
         }
         for index in 0..if is_per_pod { count.min(pods.max(1)) } else { count } {
             let file =
-                |view: &ObjectVersion<'a>, ids: &[FileId]| view.side.inventory.file(*ids.get(index).or(ids.first())?);
+                |resource: &ObjectVersion<'a>, ids: &[FileId]| resource.side.inventory.file(*ids.get(index).or(ids.first())?);
             pairs.push(FilePair {
                 components: [old, new],
                 files: [file(&pair.old, old_files), file(&pair.new, new_files)],
@@ -84,8 +84,8 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
         compared.push([old_files, new_files]);
     }
     for [old, new] in compared {
-        transition.retired.extend(old);
-        transition.compared.extend(new);
+        transition.handled_old_files.extend(old);
+        transition.compared_new_files.extend(new);
     }
     Some(pairs)
 }
@@ -108,7 +108,7 @@ fn record_renamed_config_maps(pair: &ObjectPair<'_>, transition: &mut Transition
         if let (Some(old), Some(new)) =
             (pair.old.side.inventory.config_map(before, old), pair.new.side.inventory.config_map(after, new))
         {
-            transition.renamed.insert(new.place.document, old.place.document);
+            transition.renamed_config_maps.insert(new.place.document, old.place.document);
         }
     }
 }
@@ -136,21 +136,21 @@ pub(super) fn assess_settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> 
         if old == new {
             continue;
         }
-        let mut written: BTreeMap<String, [Option<String>; 2]> = BTreeMap::new();
+        let mut changed_keys: BTreeMap<String, [Option<String>; 2]> = BTreeMap::new();
         for (side, file) in files.iter().enumerate() {
             for (_, key, value) in file.map(ConfigText::lines).into_iter().flatten() {
-                written.entry(key).or_default().get_mut(side).into_iter().for_each(|slot| *slot = Some(value.clone()));
+                changed_keys.entry(key).or_default().get_mut(side).into_iter().for_each(|slot| *slot = Some(value.clone()));
             }
         }
-        written.retain(|_, [old, new]| old != new);
+        changed_keys.retain(|_, [old, new]| old != new);
         // Nested JSON values and malformed JSON cannot be compared key by key, so the file is reported as a whole.
         let [old_json, new_json] = [old, new].map(|text| {
             text.filter(|text| text.trim_start().starts_with('{')).map(|text| serde_json::from_str::<Value>(text).ok())
         });
-        if [&old_json, &new_json].contains(&&Some(None)) || (written.is_empty() && old_json != new_json) {
+        if [&old_json, &new_json].contains(&&Some(None)) || (changed_keys.is_empty() && old_json != new_json) {
             verdicts.push((String::new(), unknown(msg!("a config file cannot be compared key by key"))));
         }
-        for (key, values) in written {
+        for (key, values) in changed_keys {
             if seen.insert(format!("{key} {values:?}")) {
                 verdicts.push(assess_setting(context, *components, &key, values));
             }
@@ -220,22 +220,22 @@ pub(super) fn assess_file(
     if let Some(verdict) = agent::assess_script(pair, name) {
         return vec![(change.text(), verdict)];
     }
-    let [old, new] = [&pair.old, &pair.new].map(|view| {
-        let (map, config_map) = view.side.inventory.config_map_at(&view.object.place)?;
+    let [old, new] = [&pair.old, &pair.new].map(|resource| {
+        let (map, config_map) = resource.side.inventory.config_map_at(&resource.object.place)?;
         Some(FileId { map, entry: config_map.entries.iter().position(|entry| entry.key == name)? })
     });
-    // A file is added or removed together with its workloads if they exist only before or only after the change.
-    let is_unpaired = |view: &ObjectVersion<'_>, other: &ObjectVersion<'_>, id| {
+    // True if all workloads that read the file are themselves added or removed. Their assessment then covers the file.
+    let is_unpaired = |resource: &ObjectVersion<'_>, other: &ObjectVersion<'_>, id| {
         let mut readers =
-            view.side.inventory.readers(id).filter_map(|component| view.side.inventory.workload(component)).peekable();
+            resource.side.inventory.readers(id).filter_map(|component| resource.side.inventory.workload(component)).peekable();
         readers.peek().is_some() && readers.all(|reader| other.side.find_matching_object(&reader.identity).is_none())
     };
     let verdict = match (old, new) {
-        (_, Some(new)) if transition.compared.contains(&new) || is_unpaired(&pair.new, &pair.old, new) => {
+        (_, Some(new)) if transition.compared_new_files.contains(&new) || is_unpaired(&pair.new, &pair.old, new) => {
             Verdict::Covered
         }
         (Some(old), None) => reported_elsewhere_if(
-            transition.retired.contains(&old)
+            transition.handled_old_files.contains(&old)
                 || is_unpaired(&pair.old, &pair.new, old)
                 || is_acl_file(pair, name)
                 || (is_coordinator_script(pair, name) && !is_script_needed(pair, name)),
@@ -247,7 +247,7 @@ pub(super) fn assess_file(
         }
         _ => match [change.old, change.new].map(|text| acl::parse_acl_file(text.as_str()?)) {
             [Some(old), Some(new)] => return acl::assess_user_changes(pair, &old, &new),
-            _ => UNKNOWN,
+            _ => NOT_ASSESSED,
         },
     };
     vec![(change.text(), verdict)]
@@ -255,7 +255,7 @@ pub(super) fn assess_file(
 
 /// Returns true for `users.yml`, the ACL file that `rmq` adds or removes when ACL is switched on or off.
 fn is_acl_file(pair: &ObjectPair<'_>, name: &str) -> bool {
-    pair.is_rendered_by_rmq() && name == "users.yml" && pair.sides.changed_acl_requirement().is_some()
+    pair.is_rendered_by_rmq() && name == "users.yml" && pair.comparison.changed_acl_requirement().is_some()
 }
 
 /// Returns true for a script of the coordinator sidecar. Only the manifests of earlier `rmq` releases have them.

@@ -1,7 +1,7 @@
 //! Assesses a changed list of Raft peers.
 //!
-//! DLedger has no membership change: each peer counts votes against the list that it read at startup. During a rollout,
-//! old and new peers therefore disagree about the quorum. RMQ401's docs list what `cargo xtask e2e change` observed.
+//! DLedger does not support membership changes: each peer counts votes against the peer list that it read at startup.
+//! During a rollout, old and new peers therefore disagree about the quorum. The docs of RMQ401 list test results.
 
 use super::addresses::assess_domain_change;
 use crate::analysis::plan::verdict::{Verdict, harmful, unknown};
@@ -12,12 +12,12 @@ use crate::diagnostic::msg;
 enum MembershipChange {
     /// The same number of peers, with other ids or addresses.
     Replaced,
-    /// Peers are removed, and the remaining ones keep a quorum of the old list even while one of them restarts.
+    /// Peers are removed, but the rest still form a quorum of the old list, even while one of them restarts.
     ShrunkSafely,
     Shrunk,
     /// Peers are added. The new peers, which have no data, are a minority.
     Grown,
-    /// So many peers are added that they can elect a leader among themselves.
+    /// The added peers are a majority, so they can elect a leader that has no data.
     GrownByMajority,
 }
 

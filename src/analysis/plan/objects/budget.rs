@@ -1,31 +1,31 @@
-//! What a PodDisruptionBudget lets a node drain do.
+//! Assesses PodDisruptionBudgets by how many Pods they let a node drain evict.
 
 use crate::analysis::discovery::Workload;
 use crate::analysis::plan::Severity;
 use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::{self, Lookup};
 use crate::analysis::plan::related::selected_workloads;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful};
 use crate::cluster::Role;
 use crate::diagnostic::msg;
 
 /// Assesses the new state of a PodDisruptionBudget.
-pub(super) fn assess(budget: &ObjectVersion<'_>) -> Verdict {
-    let selector = json::parse_selector(budget.value.at("spec.selector"));
-    let workloads: Vec<&Workload> = selected_workloads(budget.side, budget.object, &selector).collect();
+pub(super) fn assess(pdb: &ObjectVersion<'_>) -> Verdict {
+    let selector = json::parse_selector(pdb.value.at("spec.selector"));
+    let workloads: Vec<&Workload> = selected_workloads(pdb.side, pdb.object, &selector).collect();
     let pods = workloads.iter().fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
-    let share = |field| json::resolve_int_or_percent(budget.value.at(field), pods, true);
-    let Some(allowed) = share("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(share("spec.minAvailable")?)))
+    let pod_count = |field| json::resolve_int_or_percent(pdb.value.at(field), pods, true);
+    let Some(allowed) = pod_count("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(pod_count("spec.minAvailable")?)))
     else {
-        return UNKNOWN;
+        return NOT_ASSESSED;
     };
-    let is_tolerated = |workload: &&Workload| match budget.side.analysis.group_of_pod(workload, &workload.pod_name(0)) {
+    let is_tolerated = |workload: &&Workload| match pdb.side.analysis.group_of_pod(workload, &workload.pod_name(0)) {
         Some((_, group)) => allowed <= group.size().saturating_sub(group.quorum),
-        None if budget.side.component(workload, Role::Broker).is_some() => false,
+        None if pdb.side.component(workload, Role::Broker).is_some() => false,
         None => allowed <= (workload.count().saturating_sub(1)) / 2,
     };
     match allowed {
-        _ if pods == 0 => UNKNOWN,
+        _ if pods == 0 => NOT_ASSESSED,
         0 => harmful(
             Severity::Behind,
             msg!("The PodDisruptionBudget allows no eviction, so `kubectl drain` blocks on these Pods"),
@@ -41,25 +41,25 @@ pub(super) fn assess(budget: &ObjectVersion<'_>) -> Verdict {
 }
 
 /// Assesses the new `unhealthyPodEvictionPolicy`.
-pub(super) fn assess_eviction_policy(budget: &ObjectVersion<'_>) -> Verdict {
-    let selector = json::parse_selector(budget.value.at("spec.selector"));
-    let brokers = selected_workloads(budget.side, budget.object, &selector)
-        .filter(|workload| budget.side.component(workload, Role::Broker).is_some())
+pub(super) fn assess_eviction_policy(pdb: &ObjectVersion<'_>) -> Verdict {
+    let selector = json::parse_selector(pdb.value.at("spec.selector"));
+    let brokers = selected_workloads(pdb.side, pdb.object, &selector)
+        .filter(|workload| pdb.side.component(workload, Role::Broker).is_some())
         .fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
-    match budget.value.text("spec.unhealthyPodEvictionPolicy") {
+    match pdb.value.text("spec.unhealthyPodEvictionPolicy") {
         None | Some("IfHealthyBudget") => Verdict::Harmless("evictions only become stricter"),
         Some("AlwaysAllow") if brokers > 1 => harmful(
             Severity::Behind,
             msg!("Node drains can evict unready brokers even when their group has no replica to spare"),
         ),
         Some("AlwaysAllow") => Verdict::Harmless("node drains can evict Pods that serve no requests"),
-        Some(_) => UNKNOWN,
+        Some(_) => NOT_ASSESSED,
     }
 }
 
 /// Returns true if the Pods that an old PodDisruptionBudget protects still exist afterwards.
-pub(super) fn still_selects_pods(sides: &Comparison<'_>, budget: &ObjectVersion<'_>) -> bool {
-    selected_workloads(sides.new, budget.object, &json::parse_selector(budget.value.at("spec.selector")))
+pub(super) fn still_selects_pods(comparison: &Comparison<'_>, pdb: &ObjectVersion<'_>) -> bool {
+    selected_workloads(comparison.new, pdb.object, &json::parse_selector(pdb.value.at("spec.selector")))
         .next()
         .is_some()
 }

@@ -3,9 +3,9 @@
 use super::{budget, lifecycle, metadata, service};
 use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::diff::Change;
-use crate::analysis::plan::ledger::EffectCollector;
+use crate::analysis::plan::collector::EffectCollector;
 use crate::analysis::plan::transition::Transition;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Severity, config};
 use crate::diagnostic::msg;
 
@@ -13,16 +13,16 @@ pub(super) fn record_field_change(
     pair: &ObjectPair<'_>,
     change: &Change<'_>,
     transition: &Transition<'_>,
-    ledger: &mut EffectCollector,
+    collector: &mut EffectCollector,
 ) {
     let label = pair.new.object.label();
     match (pair.new.kind(), change.path().as_slice()) {
         ("ConfigMap", ["data", key]) if !lifecycle::is_monitoring(&pair.new) && !pair.new.is_auxiliary() => {
             for (text, verdict) in config::assess_file(pair, key, change, transition) {
-                ledger.record(&label, text, verdict);
+                collector.record(&label, text, verdict);
             }
         }
-        (kind, path) => ledger.record(&label, change.text(), assess_field(pair, kind, path, change, transition)),
+        (kind, path) => collector.record(&label, change.text(), assess_field(pair, kind, path, change, transition)),
     }
 }
 
@@ -50,13 +50,13 @@ fn assess_field(
         }
         ("PodDisruptionBudget", ["spec", "maxUnavailable" | "minAvailable"]) => budget::assess(&pair.new),
         ("PodDisruptionBudget", ["spec", "unhealthyPodEvictionPolicy"]) => budget::assess_eviction_policy(&pair.new),
-        ("NetworkPolicy", ["spec", ..]) => lifecycle::assess_network_policy(pair.sides),
+        ("NetworkPolicy", ["spec", ..]) => lifecycle::assess_network_policy(pair.comparison),
         ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => harmful(
             Severity::Small,
             msg!("The PVC grows if its StorageClass allows volume expansion; otherwise Kubernetes rejects the change"),
         ),
         ("PersistentVolume", ["spec", "capacity", "storage"]) => {
-            harmless_if(change.is_raised(), "the capacity of a bound volume is informational")
+            harmless_if(change.is_increased(), "the capacity of a bound volume is informational")
         }
         ("PersistentVolume", ["spec", "persistentVolumeReclaimPolicy"]) if change.new == "Retain" => {
             Verdict::Harmless("it protects the data")
@@ -70,7 +70,7 @@ fn assess_field(
         ("Secret", ["stringData", _]) => {
             unknown(msg!("the effect depends on how the servers and their clients use this Secret"))
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 

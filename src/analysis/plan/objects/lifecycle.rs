@@ -4,25 +4,25 @@ use super::{budget, service};
 use crate::analysis::plan::analysis::ClientReachability;
 use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::Lookup;
-use crate::analysis::plan::ledger::{EffectCollector, Rank};
+use crate::analysis::plan::collector::{EffectCollector, Rank};
 use crate::analysis::plan::transition::Transition;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmless_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, unknown};
 use crate::analysis::plan::workload::scaling;
 use crate::analysis::plan::{Effect, Severity, side, topics};
 use crate::diagnostic::msg;
 
-pub(super) fn is_monitoring(view: &ObjectVersion<'_>) -> bool {
-    let is_dashboard = view.kind() == "ConfigMap" && !view.side.references().objects.contains(&view.object.label());
-    matches!(view.kind(), "PodMonitor" | "ServiceMonitor" | "PrometheusRule")
-        || (is_dashboard && !view.value.at("metadata.labels").field("grafana_dashboard").is_null())
+pub(super) fn is_monitoring(resource: &ObjectVersion<'_>) -> bool {
+    let is_dashboard = resource.kind() == "ConfigMap" && !resource.side.references().objects.contains(&resource.object.label());
+    matches!(resource.kind(), "PodMonitor" | "ServiceMonitor" | "PrometheusRule")
+        || (is_dashboard && !resource.value.at("metadata.labels").field("grafana_dashboard").is_null())
 }
 
-pub(super) fn assess_added(sides: &Comparison<'_>, new: &ObjectVersion<'_>) -> Verdict {
+pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>) -> Verdict {
     // If the old Pods already refer to this object, it existed outside the manifests, and its contents may change.
-    let is_replacing = || sides.old.references().objects.contains(&new.object.label());
+    let is_replacing = || comparison.old.references().objects.contains(&new.object.label());
     match new.kind() {
         _ if is_monitoring(new) => Verdict::Harmless("it only affects monitoring"),
-        _ if new.workload().is_some() => scaling::assess_added(sides, new),
+        _ if new.workload().is_some() => scaling::assess_added(comparison, new),
         "Service" => service::assess_added(new),
         "Ingress" if new.is_auxiliary() => service::newly_exposed_verdict(),
         _ if new.is_auxiliary() => Verdict::Harmless("no message passes through this component"),
@@ -30,15 +30,15 @@ pub(super) fn assess_added(sides: &Comparison<'_>, new: &ObjectVersion<'_>) -> V
             harmless_if(topics::runs_known_script(&new.value), "the Job only applies the declared topics and groups")
         }
         "PodDisruptionBudget" => budget::assess(new),
-        "NetworkPolicy" => assess_network_policy(sides),
+        "NetworkPolicy" => assess_network_policy(comparison),
         "ServiceAccount" => {
             harmless_if(new.value.at("imagePullSecrets").is_null(), "it grants no permission by itself")
         }
-        "ConfigMap" if !new.side.references().objects.contains(&new.object.label()) => UNKNOWN,
+        "ConfigMap" if !new.side.references().objects.contains(&new.object.label()) => NOT_ASSESSED,
         "ConfigMap" | "Secret" | "PersistentVolumeClaim" => harmless_if(!is_replacing(), "only new Pods use it"),
         "PersistentVolume" => {
             let is_for_new_pod =
-                new.value.text("spec.claimRef.name").is_some_and(|claim| !scaling::mounts_pvc(sides.old, claim));
+                new.value.text("spec.claimRef.name").is_some_and(|claim| !scaling::mounts_pvc(comparison.old, claim));
             if is_for_new_pod {
                 Verdict::Harmless("only new Pods use it")
             } else {
@@ -46,10 +46,10 @@ pub(super) fn assess_added(sides: &Comparison<'_>, new: &ObjectVersion<'_>) -> V
             }
         }
         "Certificate" if new.component_label().is_some() => harmless_if(
-            !sides.old.references().objects.contains(&certificate_secret_label(new)),
+            !comparison.old.references().objects.contains(&certificate_secret_label(new)),
             "only new Pods use it",
         ),
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
@@ -57,14 +57,14 @@ fn certificate_secret_label(certificate: &ObjectVersion<'_>) -> String {
     side::label("Secret", certificate.value.text("spec.secretName").unwrap_or(""))
 }
 
-/// Assesses any change of a NetworkPolicy by the connections that all policies together allow afterwards.
-pub(super) fn assess_network_policy(sides: &Comparison<'_>) -> Verdict {
-    let (old, new) = (&sides.old.analysis, &sides.new.analysis);
-    let is_open = |access: &ClientReachability| {
+/// Assesses a changed NetworkPolicy by evaluating all new policies together against the required connections.
+pub(super) fn assess_network_policy(comparison: &Comparison<'_>) -> Verdict {
+    let (old, new) = (&comparison.old.analysis, &comparison.new.analysis);
+    let is_unchanged = |access: &ClientReachability| {
         let before = old.access.iter().find(|before| before.position == access.position);
         !access.is_uncertain && before.is_some_and(|before| before.verdict == access.verdict)
     };
-    if new.blocked.is_empty() && !new.access.is_empty() && new.access.iter().all(is_open) {
+    if new.blocked.is_empty() && !new.access.is_empty() && new.access.iter().all(is_unchanged) {
         Verdict::Harmless("the policies allow every connection that clients and servers need")
     } else {
         unknown(msg!("the effect depends on where your clients run; see `rmq addresses --from`"))
@@ -72,32 +72,32 @@ pub(super) fn assess_network_policy(sides: &Comparison<'_>) -> Verdict {
 }
 
 pub(super) fn assess_removed(
-    sides: &Comparison<'_>,
+    comparison: &Comparison<'_>,
     old: &ObjectVersion<'_>,
     transition: &Transition<'_>,
-    ledger: &mut EffectCollector,
+    collector: &mut EffectCollector,
 ) {
     let is_kept = old.value.annotation("helm.sh/resource-policy") == Some("keep");
-    let is_rerouted = transition.rerouted.contains(&old.object.place.document);
+    let is_rerouted = transition.broken_services.contains(&old.object.place.document);
     let verdict = match old.kind() {
         _ if old.is_auxiliary() || is_monitoring(old) || is_rerouted => None,
-        _ if old.workload().is_some() => scaling::assess_removed(sides, old),
+        _ if old.workload().is_some() => scaling::assess_removed(comparison, old),
         "Namespace" | "PersistentVolumeClaim" if is_kept => None,
-        _ => assess_pruning(sides, old),
+        _ => assess_pruning(comparison, old),
     };
     if let Some(verdict) = verdict {
-        return ledger.record(&old.object.label(), String::new(), verdict);
+        return collector.record(&old.object.label(), String::new(), verdict);
     }
     let message = msg!(
         "These objects are removed from the manifests. Helm, and Argo CD or Flux with pruning, delete them; `kubectl apply` leaves them"
     );
-    ledger.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Behind, message));
+    collector.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Behind, message));
 }
 
-/// Assesses the deletion of an object; `None` if nothing needs it any more.
-fn assess_pruning(sides: &Comparison<'_>, old: &ObjectVersion<'_>) -> Option<Verdict> {
-    let (name, references) = (&old.object.identity.name, sides.new.references());
-    let is_bound = || old.value.text("spec.claimRef.name").is_none_or(|claim| scaling::mounts_pvc(sides.new, claim));
+/// Assesses what happens if a removed object is pruned; `None` if the new manifests do not need the object.
+fn assess_pruning(comparison: &Comparison<'_>, old: &ObjectVersion<'_>) -> Option<Verdict> {
+    let (name, references) = (&old.object.identity.name, comparison.new.references());
+    let is_bound = || old.value.text("spec.claimRef.name").is_none_or(|claim| scaling::mounts_pvc(comparison.new, claim));
     let (severity, message) = match old.kind() {
         "Namespace" => {
             (Severity::Loss, msg!("Messages are lost if the namespace is pruned: its PVCs are deleted with it"))
@@ -116,14 +116,14 @@ fn assess_pruning(sides: &Comparison<'_>, old: &ObjectVersion<'_>) -> Option<Ver
         "NetworkPolicy" => {
             (Severity::Behind, msg!("If this NetworkPolicy is pruned, its rules no longer protect or admit anything"))
         }
-        "PodDisruptionBudget" if budget::still_selects_pods(sides, old) => (
+        "PodDisruptionBudget" if budget::still_selects_pods(comparison, old) => (
             Severity::Behind,
             msg!("If this PodDisruptionBudget is pruned, node drains can evict all of its Pods at once"),
         ),
-        "Certificate" => return references.objects.contains(&certificate_secret_label(old)).then_some(UNKNOWN),
-        "ConfigMap" => return name.contains("coredns").then_some(UNKNOWN),
+        "Certificate" => return references.objects.contains(&certificate_secret_label(old)).then_some(NOT_ASSESSED),
+        "ConfigMap" => return name.contains("coredns").then_some(NOT_ASSESSED),
         "Secret" | "Service" | "ServiceAccount" | "PersistentVolume" | "PodDisruptionBudget" => return None,
-        _ => return Some(UNKNOWN),
+        _ => return Some(NOT_ASSESSED),
     };
     let help = msg!("Helm, and Argo CD or Flux with pruning, delete removed objects; `kubectl apply` leaves them");
     Some(Effect::new(severity, message).help(help).into())

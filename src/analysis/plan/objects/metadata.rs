@@ -2,7 +2,7 @@
 
 use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::related::required_objects;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmless_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, unknown};
 use crate::diagnostic::msg;
 use crate::k8s::schema;
 
@@ -60,7 +60,7 @@ pub(in crate::analysis::plan) fn object_verdict(pair: &ObjectPair<'_>, path: &[&
     let kind = pair.new.kind();
     let is_inert = INERT_METADATA_KINDS.contains(&kind);
     match path {
-        // Admission, policies and injection select namespaces and nodes by their labels.
+        // Admission webhooks, policies and sidecar injection select Namespaces and Nodes by label.
         ["labels", key] if matches!(kind, "Namespace" | "Node") => {
             harmless_if(key.starts_with("app.kubernetes.io/"), "it only describes the object")
         }
@@ -76,7 +76,7 @@ pub(in crate::analysis::plan) fn object_verdict(pair: &ObjectPair<'_>, path: &[&
         ["annotations", _] if matches!(kind, "Service" | "Ingress") => {
             unknown(msg!("annotations configure the load balancer, and some replace it or change its address"))
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
@@ -88,7 +88,7 @@ pub(in crate::analysis::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str
         ["labels", key] if is_selected(key) => unknown(msg!("a selector uses this label")),
         ["annotations", key] if is_checksum(key) => assess_checksum(pair, key),
         ["labels" | "annotations", key] => harmless_if(is_descriptive(key), "it only describes the Pods"),
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
@@ -96,7 +96,8 @@ pub(in crate::analysis::plan) fn is_checksum(key: &str) -> bool {
     key.contains("checksum") || key.ends_with("-hash")
 }
 
-/// Assesses a changed checksum annotation. It is harmless only if the input has the objects that it may be a hash of.
+/// Assesses a changed checksum annotation. It is harmless only if the ConfigMaps or Secrets it may hash are in the
+/// input.
 fn assess_checksum(pair: &ObjectPair<'_>, key: &str) -> Verdict {
     let is_missing = |(kind, name): &(&str, &str)| {
         (*kind == "ConfigMap" || (*kind == "Secret" && key.contains("secret")))

@@ -8,36 +8,36 @@ mod service;
 
 use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::Change;
-use super::ledger::{EffectCollector, Rank};
+use super::collector::{EffectCollector, Rank};
 use super::rejection::{self, NodePorts};
 use super::related::is_related;
 use super::side::Object;
 use super::transition::Transition;
-use super::verdict::{UNKNOWN, Verdict};
+use super::verdict::{NOT_ASSESSED, Verdict};
 use super::{Effect, Severity, agent};
 use crate::diagnostic::msg;
 
-pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut EffectCollector) {
-    let mut node_ports = NodePorts(sides.old.status.node_ports.clone());
-    for (old, new) in sides.objects_to_apply() {
+pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_>, collector: &mut EffectCollector) {
+    let mut node_ports = NodePorts(comparison.old.status.node_ports.clone());
+    for (old, new) in comparison.objects_to_apply() {
         match old {
-            Some(old) if sides.old.workload(old).is_some() && sides.new.workload(new).is_some() => {}
-            Some(old) if old.json == new.json => ledger.result.plan.same += 1,
-            Some(old) => assess_update(&ObjectPair::new(sides, old, new), transition, &mut node_ports, ledger),
-            None => assess_creation(sides, new, transition, &mut node_ports, ledger),
+            Some(old) if comparison.old.workload(old).is_some() && comparison.new.workload(new).is_some() => {}
+            Some(old) if old.json == new.json => collector.result.plan.same += 1,
+            Some(old) => assess_update(&ObjectPair::new(comparison, old, new), transition, &mut node_ports, collector),
+            None => assess_creation(comparison, new, transition, &mut node_ports, collector),
         }
     }
-    for old in sides.removed_objects() {
-        let old = ObjectVersion::new(sides.old, old);
+    for old in comparison.removed_objects() {
+        let old = ObjectVersion::new(comparison.old, old);
         // Finished Jobs are harmless, whether they are pruned or not.
         if old.kind() == "Job" {
             continue;
         }
-        ledger.other_differences += 1;
+        collector.other_differences += 1;
         if is_related(old.side, old.object, &old.value) {
-            lifecycle::assess_removed(sides, &old, transition, ledger);
+            lifecycle::assess_removed(comparison, &old, transition, collector);
         } else {
-            ledger.result.unrelated += 1;
+            collector.result.unrelated += 1;
         }
     }
 }
@@ -46,26 +46,26 @@ fn assess_update(
     pair: &ObjectPair<'_>,
     transition: &Transition<'_>,
     node_ports: &mut NodePorts,
-    ledger: &mut EffectCollector,
+    collector: &mut EffectCollector,
 ) {
     let label = pair.new.object.label();
     let (rejected, changes): (Vec<Change<'_>>, _) =
-        pair.changes().into_iter().partition(|change| rejection::is_rejected(pair, change));
+        pair.changes().into_iter().partition(|change| rejection::changes_immutable_field(pair, change));
     let is_unreadable = pair.old.value.is_null() || pair.new.value.is_null();
     if rejected.is_empty() && changes.is_empty() && !is_unreadable {
-        ledger.result.plan.same += 1;
+        collector.result.plan.same += 1;
         return;
     }
-    ledger.changed.push(label.clone());
+    collector.changed.push(label.clone());
     let rejection = (!rejected.is_empty()).then(|| rejection::describe_rejection(pair, &rejected));
     if is_unreadable {
-        ledger.record(&label, String::new(), UNKNOWN);
+        collector.record(&label, String::new(), NOT_ASSESSED);
     } else if let Some(effect) = rejection.or_else(|| find_api_rejection(Some(&pair.old), &pair.new, node_ports)) {
-        ledger.add(Rank::Direct, &label, effect);
-    } else if [&pair.old, &pair.new].iter().any(|view| is_related(view.side, view.object, &view.value)) {
-        record_changes(pair, &changes, transition, ledger);
+        collector.add(Rank::Direct, &label, effect);
+    } else if [&pair.old, &pair.new].iter().any(|resource| is_related(resource.side, resource.object, &resource.value)) {
+        record_changes(pair, &changes, transition, collector);
     } else {
-        ledger.result.unrelated += 1;
+        collector.result.unrelated += 1;
     }
 }
 
@@ -73,21 +73,21 @@ fn record_changes(
     pair: &ObjectPair<'_>,
     changes: &[Change<'_>],
     transition: &Transition<'_>,
-    ledger: &mut EffectCollector,
+    collector: &mut EffectCollector,
 ) {
     let label = pair.new.object.label();
     let (restarting, others): (Vec<&Change<'_>>, _) =
         changes.iter().partition(|change| pair.new.is_auxiliary() && change.path().starts_with(&["spec", "template"]));
     if !restarting.is_empty() {
-        ledger.result.restarts.push(label.clone());
-        ledger.add(
+        collector.result.restarts.push(label.clone());
+        collector.add(
             Rank::Routine,
             &label,
             auxiliary_restart_effect().with_changes(restarting.into_iter().map(Change::text).collect()),
         );
     }
     for change in others {
-        fields::record_field_change(pair, change, transition, ledger);
+        fields::record_field_change(pair, change, transition, collector);
     }
 }
 
@@ -104,48 +104,49 @@ pub(super) fn auxiliary_restart_effect() -> Effect {
 }
 
 fn assess_creation(
-    sides: &Comparison<'_>,
+    comparison: &Comparison<'_>,
     new: &Object,
     transition: &Transition<'_>,
     node_ports: &mut NodePorts,
-    ledger: &mut EffectCollector,
+    collector: &mut EffectCollector,
 ) {
-    let (label, view) = (new.label(), ObjectVersion::new(sides.new, new));
-    let is_unlisted = sides.live_objects_omit_kind(view.kind());
-    *(if is_unlisted { &mut ledger.other_differences } else { &mut ledger.result.plan.added }) += 1;
-    if let Some(effect) = find_api_rejection(None, &view, node_ports) {
-        return ledger.add(Rank::Direct, &label, effect);
+    let (label, resource) = (new.label(), ObjectVersion::new(comparison.new, new));
+    let is_kind_missing = comparison.live_objects_omit_kind(resource.kind());
+    *(if is_kind_missing { &mut collector.other_differences } else { &mut collector.result.plan.added }) += 1;
+    if let Some(effect) = find_api_rejection(None, &resource, node_ports) {
+        return collector.add(Rank::Direct, &label, effect);
     }
     // A new ConfigMap with `rmq`'s agent JAR is harmless: the workloads that mount it report their own restart.
-    if agent::is_config_map(&view.value) && !is_unlisted {
-        return ledger.record(&label, String::new(), Verdict::Harmless("only new Pods use it"));
+    if agent::is_agent_config_map(&resource.value) && !is_kind_missing {
+        return collector.record(&label, String::new(), Verdict::Harmless("only new Pods use it"));
     }
-    if let Some(old) = transition.renamed.get(&new.place.document).and_then(|index| sides.old.objects.get(*index)) {
-        let pair = ObjectPair::new(sides, old, new);
+    if let Some(old) = transition.renamed_config_maps.get(&new.place.document).and_then(|index| comparison.old.objects.get(*index)) {
+        let pair = ObjectPair::new(comparison, old, new);
         let mut changes = pair.changes();
         changes.retain(|change| change.path().first() != Some(&"metadata"));
-        return record_changes(&pair, &changes, transition, ledger);
+        return record_changes(&pair, &changes, transition, collector);
     }
-    if !is_related(sides.new, new, &view.value) {
-        ledger.result.unrelated += usize::from(!is_unlisted);
+    if !is_related(comparison.new, new, &resource.value) {
+        collector.result.unrelated += usize::from(!is_kind_missing);
         return;
     }
-    match lifecycle::assess_added(sides, &view) {
-        verdict if !is_unlisted => ledger.record(&label, String::new(), verdict),
-        // The live objects omit this kind. A harmless new object needs no old state, except for the kinds below.
+    match lifecycle::assess_added(comparison, &resource) {
+        verdict if !is_kind_missing => collector.record(&label, String::new(), verdict),
+        // The old state of this kind is unknown. That is acceptable if the new object is harmless, except for the kinds
+        // below.
         Verdict::Harmless(_)
             if !matches!(
-                view.kind(),
+                resource.kind(),
                 "ConfigMap" | "Service" | "PersistentVolume" | "PersistentVolumeClaim" | "Secret"
             ) =>
         {
-            if !ledger.result.not_compared.iter().any(|kind| kind == view.kind()) {
-                ledger.result.not_compared.push(view.kind().to_owned());
+            if !collector.result.not_compared.iter().any(|kind| kind == resource.kind()) {
+                collector.result.not_compared.push(resource.kind().to_owned());
             }
         }
         _ => {
-            let reason = msg!("the live objects include no {}; add this kind to `kubectl get`", view.kind());
-            ledger.record(&label, String::new(), Verdict::NotAssessed(Some(reason)));
+            let reason = msg!("the live objects include no {}; add this kind to `kubectl get`", resource.kind());
+            collector.record(&label, String::new(), Verdict::NotAssessed(Some(reason)));
         }
     }
 }

@@ -5,7 +5,7 @@ use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::transition::Transition;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
@@ -16,13 +16,13 @@ pub(super) fn assess_changed(
     change: &Change<'_>,
     transition: &Transition<'_>,
 ) -> Verdict {
-    let (Some(old), Some(new)) = (discovered_service(&pair.old), discovered_service(&pair.new)) else { return UNKNOWN };
-    let is_rerouted = transition.rerouted.contains(&pair.old.object.place.document);
-    let is_balanced = [old, new].iter().all(|service| service.kind.value == "LoadBalancer");
+    let (Some(old), Some(new)) = (discovered_service(&pair.old), discovered_service(&pair.new)) else { return NOT_ASSESSED };
+    let is_reported = transition.broken_services.contains(&pair.old.object.place.document);
+    let is_load_balancer = [old, new].iter().all(|service| service.kind.value == "LoadBalancer");
     match path {
         ["type"] if !old.is_external() && new.is_external() => newly_exposed_verdict(),
-        ["selector" | "ports" | "type", ..] if is_rerouted => Verdict::Covered,
-        ["ports", _, "protocol" | "appProtocol"] => UNKNOWN,
+        ["selector" | "ports" | "type", ..] if is_reported => Verdict::Covered,
+        ["ports", _, "protocol" | "appProtocol"] => NOT_ASSESSED,
         ["ports" | "type", ..] if pair.new.is_auxiliary() => super::assess_auxiliary_change(),
         ["ports", ..] if old.is_headless && new.is_headless => {
             Verdict::Harmless("clients of a headless Service connect to the Pods directly")
@@ -42,8 +42,8 @@ pub(super) fn assess_changed(
         {
             Verdict::Covered
         }
-        ["loadBalancerSourceRanges"] if is_balanced => assess_source_ranges(pair, change),
-        ["loadBalancerIP"] if is_balanced && !change.is_addition() && !change.is_removal() => {
+        ["loadBalancerSourceRanges"] if is_load_balancer => assess_source_ranges(pair, change),
+        ["loadBalancerIP"] if is_load_balancer && !change.is_addition() && !change.is_removal() => {
             let message = msg!(
                 "The load balancer changes its address at once: clients lose it until they and the brokers use the new one"
             );
@@ -56,22 +56,22 @@ pub(super) fn assess_changed(
         ["externalTrafficPolicy" | "internalTrafficPolicy"] => {
             harmless_if(change.old == "Local", "every node forwards connections")
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
-pub(super) fn assess_added(view: &ObjectVersion<'_>) -> Verdict {
-    match discovered_service(view) {
+pub(super) fn assess_added(resource: &ObjectVersion<'_>) -> Verdict {
+    match discovered_service(resource) {
         Some(service) if service.external_exposure().is_some() => newly_exposed_verdict(),
         Some(service) if !service.selector.is_empty() => {
             Verdict::Harmless("it adds an address inside the Kubernetes cluster")
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
-fn discovered_service<'a>(view: &ObjectVersion<'a>) -> Option<&'a Service> {
-    view.side.inventory.service_at(&view.object.place)
+fn discovered_service<'a>(resource: &ObjectVersion<'a>) -> Option<&'a Service> {
+    resource.side.inventory.service_at(&resource.object.place)
 }
 
 pub(super) fn newly_exposed_verdict() -> Verdict {
@@ -87,7 +87,7 @@ fn is_port_unchanged(port: &ServicePort, new: &Service) -> bool {
 }
 
 fn assess_source_ranges(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
-    let [old, new] = [&pair.old, &pair.new].map(|view| view.value.items("spec.loadBalancerSourceRanges"));
+    let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.items("spec.loadBalancerSourceRanges"));
     if new.is_empty() || new.iter().any(|range| range == "0.0.0.0/0") || (!old.is_empty() && change.is_superset()) {
         return Verdict::Harmless("it only admits more clients");
     }

@@ -8,18 +8,18 @@ use crate::analysis::discovery::DiscoveredComponent;
 use crate::analysis::plan::comparison::ObjectVersion;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::{ABSENT, Lookup, scalar_to_string};
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Severity, config};
 use crate::diagnostic::msg;
 
-/// Requests that few nodes can satisfy, in thousandths: 16 CPUs and 64 GiB.
+/// Resource requests above these values fit only on large nodes: 16 CPUs and 64 GiB, in milli-units.
 const LARGE_REQUEST_THRESHOLDS: [(&str, u64); 3] =
     [("cpu", 16_000), ("memory", (64 << 30) * 1000), ("ephemeral-storage", (64 << 30) * 1000)];
 
-/// Requests that no common node can satisfy, in thousandths: 256 CPUs and 4 TiB.
+/// The assumed capacity of the largest node: 256 CPUs and 4 TiB, in milli-units.
 const MAX_NODE_CAPACITY: [(&str, u64); 2] = [("cpu", 256_000), ("memory", (4 << 40) * 1000)];
 
-/// Below this CPU limit, in thousandths, a JVM may not start before its probes fail.
+/// Below this CPU limit, in millicores, a JVM may start too slowly to pass its probes.
 const MIN_CPU_LIMIT: u64 = 250;
 
 /// The old and the new version of a container.
@@ -30,19 +30,19 @@ pub(super) struct Container<'a> {
     pub(super) server: Option<&'a DiscoveredComponent>,
 }
 
-/// Assesses a changed field of the container `name`. `list` is `containers` or `initContainers`.
+/// Assesses a changed field of the container `name`. `list_field` is `containers` or `initContainers`.
 pub(super) fn assess_change(
     context: &Context<'_>,
-    [list, name]: [&str; 2],
+    [list_field, name]: [&str; 2],
     path: &[&str],
     change: &Change<'_>,
 ) -> Verdict {
     let pair = context.pair;
     let server = pair.new.components().find(|component| {
-        list == "containers" && component.container.as_ref().is_some_and(|container| container.name == name)
+        list_field == "containers" && component.container.as_ref().is_some_and(|container| container.name == name)
     });
     let container =
-        Container { old: find_container(&pair.old, list, name), new: find_container(&pair.new, list, name), server };
+        Container { old: find_container(&pair.old, list_field, name), new: find_container(&pair.new, list_field, name), server };
     let is_rendered = pair.is_rendered_by_rmq();
     match path {
         ["image"] => image::assess_change(context, &container),
@@ -56,14 +56,14 @@ pub(super) fn assess_change(
         ["resources", bound @ ("requests" | "limits"), resource] => {
             assess_resources(context, &container, [bound, resource], change)
         }
-        ["args" | "command", "-n"] if server.is_some() => config::assess_name_server_list(pair.sides, &change.values()),
+        ["args" | "command", "-n"] if server.is_some() => config::assess_name_server_list(pair.comparison, &change.values()),
         ["args" | "command", "-c" | "-pc"]
             if change.values().iter().flatten().all(|path| !path.contains(char::is_whitespace)) =>
         {
             reported_elsewhere_if(
                 server.is_some()
                     && context.has_known_config
-                    && (!is_rendered || pair.sides.changed_acl_requirement().is_some()),
+                    && (!is_rendered || pair.comparison.changed_acl_requirement().is_some()),
             )
         }
         ["args" | "command", option] if server.is_some() => {
@@ -89,23 +89,24 @@ pub(super) fn assess_change(
         ["securityContext", rest @ ..] => pod::assess_security_context(context, rest, change),
         ["volumeMounts", "/run/tls"] if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(pair)),
         ["volumeMounts", "/run/rocketmq" | "/run/broker.conf"] if is_rendered => {
-            reported_elsewhere_if(pair.sides.changed_acl_requirement().is_some())
+            reported_elsewhere_if(pair.comparison.changed_acl_requirement().is_some())
         }
         ["volumeMounts", ..] => reported_elsewhere_if(matches!(context.store, StoreChange::Moved(_))),
         ["terminationMessagePath" | "terminationMessagePolicy"] => {
             Verdict::Harmless("it only affects the Pod's status")
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
-fn find_container<'a>(view: &'a ObjectVersion<'_>, list: &str, name: &str) -> &'a Value {
-    view.value.pod_spec().items(list).iter().find(|container| container.at("name") == name).unwrap_or(&ABSENT)
+fn find_container<'a>(resource: &'a ObjectVersion<'_>, list_field: &str, name: &str) -> &'a Value {
+    resource.value.pod_spec().items(list_field).iter().find(|container| container.at("name") == name).unwrap_or(&ABSENT)
 }
 
-/// Prometheus and the metrics Service find the port by its name, so it must match the server's configuration.
+/// Assesses a changed `metrics` container port. Prometheus finds it by name, so its number must match the server's
+/// config.
 fn assess_metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
-    let Some(component) = container.server.filter(|_| context.has_known_config) else { return UNKNOWN };
+    let Some(component) = container.server.filter(|_| context.has_known_config) else { return NOT_ASSESSED };
     let setting = |key| context.pair.new.side.inventory.setting(*component.likely_files().first()?, key);
     let configured =
         setting("metricsPromExporterPort").filter(|_| setting("metricsExporterType").as_deref() == Some("PROM"));
@@ -140,18 +141,18 @@ fn assess_resources(
     change: &Change<'_>,
 ) -> Verdict {
     let [old, new] = change.milli_quantities();
-    let known = context.pair.old.side.status.allocatable.get(resource).copied();
-    let largest = known.or_else(|| MAX_NODE_CAPACITY.iter().find(|(name, _)| *name == resource).map(|(_, max)| *max));
+    let node_allocatable = context.pair.old.side.status.max_allocatable.get(resource).copied();
+    let max_allocatable = node_allocatable.or_else(|| MAX_NODE_CAPACITY.iter().find(|(name, _)| *name == resource).map(|(_, max)| *max));
     // A request defaults to the limit.
     let is_request = bound == "requests" || container.new.at("resources.requests").field(resource).is_null();
-    if is_request && new.zip(largest).is_some_and(|(new, largest)| new > largest) {
+    if is_request && new.zip(max_allocatable).is_some_and(|(new, max_allocatable)| new > max_allocatable) {
         return harmful(
             Severity::Stop,
             msg!("The rollout stalls: no node can satisfy this request, so the first new Pod stays Pending"),
         );
     }
     let is_large = LARGE_REQUEST_THRESHOLDS.iter().any(|(name, max)| *name == resource && new > Some(*max));
-    if is_request && is_large && known.is_none() && new > old {
+    if is_request && is_large && node_allocatable.is_none() && new > old {
         return unknown(msg!("only large nodes can satisfy this request"));
     }
     let is_lowered = new.is_some_and(|new| old.is_none_or(|old| new < old));
@@ -160,7 +161,7 @@ fn assess_resources(
         .and_then(|component| component.container.as_ref())
         .is_some_and(|container| container.memory.jvm.is_some());
     match (bound, resource) {
-        _ if new.is_none() && !change.is_removal() => UNKNOWN,
+        _ if new.is_none() && !change.is_removal() => NOT_ASSESSED,
         ("requests", "cpu" | "memory" | "ephemeral-storage") => {
             Verdict::Harmless("it only affects scheduling, provided that the nodes have room")
         }
@@ -171,7 +172,7 @@ fn assess_resources(
         ),
         ("limits", "memory") if has_known_heap => Verdict::Harmless("lint compares the limit with the JVM's memory"),
         ("limits", "memory") => unknown(msg!("the memory that this container needs is unknown")),
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
@@ -179,7 +180,7 @@ fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) 
     let variables = [container.old, container.new]
         .map(|container| container.items("env").iter().rfind(|variable| variable.at("name") == name));
     if variables.iter().flatten().any(|variable| !variable.at("valueFrom").is_null()) {
-        return UNKNOWN;
+        return NOT_ASSESSED;
     }
     let values = variables.map(|variable| variable?.text("value").map(str::to_owned));
     let is_rendered = context.pair.is_rendered_by_rmq();
@@ -189,12 +190,12 @@ fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) 
             values.last().is_some_and(|new| new.as_deref().is_none_or(|directory| directory == "/tmp")),
             "RocksDB extracts its library into the same volume",
         ),
-        "NAMESRV_ADDR" => config::assess_name_server_list(context.pair.sides, &values),
+        "NAMESRV_ADDR" => config::assess_name_server_list(context.pair.comparison, &values),
         "JAVA_OPT" | "JAVA_OPTS" | "JAVA_OPT_EXT" | "JAVA_TOOL_OPTIONS" | "HEAP_OPTS" if container.server.is_some() => {
             jvm::assess_options_variable(context, container, &values)
         }
         "TLS" if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(context.pair)),
-        // These variables repeat keys of the proxy's config file, whose change reports the effect.
+        // These variables duplicate keys in the proxy's config file, so the effect is reported for those keys.
         "CLUSTER_NAME" | "REMOTING_PORT" if is_rendered => {
             let key = if name == "CLUSTER_NAME" { "rocketMQClusterName" } else { "remotingListenPort" };
             let configured = container
@@ -202,7 +203,7 @@ fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) 
                 .and_then(|component| context.pair.new.side.inventory.setting(*component.likely_files().first()?, key));
             reported_elsewhere_if(configured.is_some() && values.last() == Some(&configured))
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
@@ -223,11 +224,11 @@ fn assess_probe(
             harmless_if(listeners.iter().any(|(_, port)| change.new == *port), "the server listens on the probed port")
         }
         ["initialDelaySeconds" | "periodSeconds" | "timeoutSeconds" | "failureThreshold"] if exists_on_both => {
-            if change.is_raised() || (probe == "readinessProbe" && matches!(path, ["periodSeconds"])) {
+            if change.is_increased() || (probe == "readinessProbe" && matches!(path, ["periodSeconds"])) {
                 return Verdict::Harmless("the probe does not fail sooner");
             }
             unknown(msg!("a stricter probe can fail a server that is recovering or busy"))
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }

@@ -8,7 +8,7 @@ use crate::analysis::discovery::Image;
 use crate::analysis::plan::comparison::ObjectVersion;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::Lookup;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, reported_elsewhere_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
 use crate::diagnostic::msg;
@@ -18,13 +18,13 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
     let [Some(old), Some(new)] =
         [container.old, container.new].map(|spec| spec.text("image").map(Image::from_reference))
     else {
-        return UNKNOWN;
+        return NOT_ASSESSED;
     };
     let pair = context.pair;
     let Some(server) = container.server else {
         // If a sidecar or init container runs the server's image, the server's container reports the change.
-        let is_shared = |view: &ObjectVersion<'_>, image: &Image| {
-            view.components().any(|component| component.image() == Some(image))
+        let is_shared = |resource: &ObjectVersion<'_>, image: &Image| {
+            resource.components().any(|component| component.image() == Some(image))
         };
         return reported_elsewhere_if(is_shared(&pair.old, &old) && is_shared(&pair.new, &new));
     };
@@ -37,9 +37,9 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
     let (Some(before), Some(after)) = (old.version(), new.version()) else {
         return unknown(msg!("the image tag does not name a RocketMQ version"));
     };
-    let stores_messages = server.role == Role::Broker;
+    let is_broker = server.role == Role::Broker;
     match () {
-        () if stores_messages && before.is_v5() && !after.is_v5() => {
+        () if is_broker && before.is_v5() && !after.is_v5() => {
             let message = msg!(
                 "Brokers are downgraded from {} to {} on the same store: pending timer messages are never delivered",
                 before,
@@ -63,7 +63,7 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
         () if (after.major, after.minor) < (before.major, before.minor) => {
             unknown(msg!("this is a downgrade, and RocketMQ does not promise that older versions can read newer data"))
         }
-        () if after.major > before.major && stores_messages => {
+        () if after.major > before.major && is_broker => {
             unknown(msg!("an in-place upgrade to a new major version is not tested; see docs/guides/move.md"))
         }
         () => Verdict::Harmless("the versions are compatible, provided that the image can be pulled"),
@@ -93,7 +93,7 @@ fn install_directory(version: Version) -> String {
     format!("rocketmq-{version}")
 }
 
-/// Returns true if a value differs only in the versioned directory of the image.
+/// Returns true if a change only updates the version in the image's install path (`rocketmq-VERSION`).
 pub(super) fn is_versioned_path_change(
     context: &Context<'_>,
     path: &[&str],

@@ -7,7 +7,7 @@ use super::container::Container;
 use crate::analysis::discovery::java_size;
 use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::option_name;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmless_if, reported_elsewhere_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
@@ -57,8 +57,8 @@ pub(super) fn assess_option(
         "-Dtls.test.mode.enable" | "-Dtls.server.certPath" | "-Dtls.server.keyPath" => reported_elsewhere_if(
             context.pair.is_rendered_by_rmq() && is_added_or_removed && is_tls_switched(context.pair),
         ),
-        "-Drocketmq.acl.plain.file" => reported_elsewhere_if(context.pair.sides.changed_acl_requirement().is_some()),
-        _ => UNKNOWN,
+        "-Drocketmq.acl.plain.file" => reported_elsewhere_if(context.pair.comparison.changed_acl_requirement().is_some()),
+        _ => NOT_ASSESSED,
     }
 }
 
@@ -83,49 +83,49 @@ pub(super) fn assess_options_variable(
         Verdict::NotAssessed(_) => 1,
         Verdict::Harmful(_) => 2,
     };
-    verdicts.max_by_key(weight).unwrap_or(UNKNOWN)
+    verdicts.max_by_key(weight).unwrap_or(NOT_ASSESSED)
 }
 
 /// The TLS settings of a process. RocketMQ applies them to every port and every outgoing connection.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct Tls {
-    accepts_encrypted: bool,
+struct TlsSettings {
+    accepts_tls: bool,
     accepts_plaintext: bool,
-    dials_encrypted: bool,
+    connects_with_tls: bool,
 }
 
-impl Tls {
+impl TlsSettings {
     /// Reads the TLS settings from a workload's JVM options; `None` if `tls.server.mode` has an unknown value.
-    fn new(view: &ObjectVersion<'_>) -> Option<Self> {
+    fn new(resource: &ObjectVersion<'_>) -> Option<Self> {
         let value = |option: &str| {
-            view.object.json.rsplit_once(option).and_then(|(_, rest)| rest.split([' ', '"', '\\']).next())
+            resource.object.json.rsplit_once(option).and_then(|(_, rest)| rest.split([' ', '"', '\\']).next())
         };
-        let (accepts_encrypted, accepts_plaintext) = match value("-Dtls.server.mode=") {
+        let (accepts_tls, accepts_plaintext) = match value("-Dtls.server.mode=") {
             Some("disabled") => (false, true),
             Some("permissive") | None => (true, true),
             Some("enforcing") => (true, false),
             Some(_) => return None,
         };
-        Some(Self { accepts_encrypted, accepts_plaintext, dials_encrypted: value("-Dtls.enable=") == Some("true") })
+        Some(Self { accepts_tls, accepts_plaintext, connects_with_tls: value("-Dtls.enable=") == Some("true") })
     }
 
     fn can_connect_to(self, server: Self) -> bool {
-        if self.dials_encrypted { server.accepts_encrypted } else { server.accepts_plaintext }
+        if self.connects_with_tls { server.accepts_tls } else { server.accepts_plaintext }
     }
 }
 
 pub(in crate::analysis::plan) fn is_tls_switched(pair: &ObjectPair<'_>) -> bool {
-    Tls::new(&pair.old) != Tls::new(&pair.new)
+    TlsSettings::new(&pair.old) != TlsSettings::new(&pair.new)
 }
 
 fn assess_tls_change(pair: &ObjectPair<'_>) -> Verdict {
-    let (Some(old), Some(new)) = (Tls::new(&pair.old), Tls::new(&pair.new)) else { return UNKNOWN };
+    let (Some(old), Some(new)) = (TlsSettings::new(&pair.old), TlsSettings::new(&pair.new)) else { return NOT_ASSESSED };
     let is_step_skipped = !old.can_connect_to(new) || !new.can_connect_to(old);
     let message = match () {
         () if old.accepts_plaintext && !new.accepts_plaintext => {
             msg!("Clients without TLS can no longer send or receive")
         }
-        () if old.accepts_encrypted && !new.accepts_encrypted => msg!("Clients with TLS can no longer send or receive"),
+        () if old.accepts_tls && !new.accepts_tls => msg!("Clients with TLS can no longer send or receive"),
         () if is_step_skipped => msg!(
             "Old and new Pods cannot connect to each other until the rollout ends: a step of the TLS switch is skipped"
         ),

@@ -10,11 +10,11 @@ mod storage;
 
 use super::comparison::{Comparison, ObjectPair};
 use super::diff::Change;
-use super::ledger::{EffectCollector, Rank};
+use super::collector::{EffectCollector, Rank};
 use super::objects::{assess_auxiliary_change, auxiliary_restart_effect, metadata};
 use super::rollout::{Rollout, Strategy};
 use super::transition::Transition;
-use super::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
+use super::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
 use super::{Effect, Severity, config, rejection};
 use crate::analysis::discovery::Workload;
 use crate::diagnostic::msg;
@@ -34,97 +34,98 @@ pub(super) struct Context<'a> {
 /// The verdicts on the changes of one workload.
 type Verdicts = Vec<(String, Verdict)>;
 
-pub(super) fn assess<'a>(sides: &'a Comparison<'a>, ledger: &mut EffectCollector) -> Transition<'a> {
+pub(super) fn assess<'a>(comparison: &'a Comparison<'a>, collector: &mut EffectCollector) -> Transition<'a> {
     let mut transition = Transition::default();
-    for (old, new) in sides.objects_to_apply() {
-        let Some(old) = old.filter(|old| sides.old.workload(old).is_some() && sides.new.workload(new).is_some()) else {
+    for (old, new) in comparison.objects_to_apply() {
+        let Some(old) = old.filter(|old| comparison.old.workload(old).is_some() && comparison.new.workload(new).is_some()) else {
             continue;
         };
-        assess_workload(&ObjectPair::new(sides, old, new), &mut transition, ledger);
+        assess_workload(&ObjectPair::new(comparison, old, new), &mut transition, collector);
     }
     transition
 }
 
-fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, ledger: &mut EffectCollector) {
+fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, collector: &mut EffectCollector) {
     let Some([old, new]) = pair.workloads() else { return };
     let label = pair.new.object.label();
     let (rejected, changes): (Vec<Change<'_>>, _) =
-        pair.changes().into_iter().partition(|change| rejection::is_rejected(pair, change));
+        pair.changes().into_iter().partition(|change| rejection::changes_immutable_field(pair, change));
     if rejected.is_empty() && changes.is_empty() {
-        ledger.result.plan.same += 1;
+        collector.result.plan.same += 1;
     } else {
-        ledger.changed.push(label.clone());
+        collector.changed.push(label.clone());
     }
     let files = config::file_pairs(pair, transition);
     let context = Context { pair, old, new, store: storage::compare(pair), has_known_config: files.is_some() };
     let settings = files.map_or_else(Vec::new, |files| config::assess_settings(&context, &files));
-    let (template, others): (Vec<&Change<'_>>, Vec<_>) =
+    let (template_changes, others): (Vec<&Change<'_>>, Vec<_>) =
         changes.iter().partition(|change| path_in_pod_template(pair, &change.path()).is_some());
     let mut verdicts: Verdicts = others.iter().map(|change| (change.text(), assess_field(&context, change))).collect();
     if !pair.new.is_auxiliary() {
-        verdicts.extend(template.iter().map(|change| (change.text(), pod::assess_change(&context, change))));
+        verdicts.extend(template_changes.iter().map(|change| (change.text(), pod::assess_change(&context, change))));
     }
     if let storage::StoreChange::Moved(effect) = &context.store {
         verdicts.push((String::new(), effect.clone().into()));
     }
     let rejection = (!rejected.is_empty()).then(|| rejection::describe_rejection(pair, &rejected));
     if let Some(effect) = rejection.or_else(|| rejection::find_schema_violation(Some(&pair.old), &pair.new)) {
-        transition.rejected.insert(new.place.document);
+        transition.rejected_workloads.insert(new.place.document);
         // A ConfigMap that keeps its name is still applied, and the old Pods read it when they next start.
         if config::is_updated_in_place(pair) {
-            record_verdicts(&label, mark_as_deferred(settings), ledger);
+            record_verdicts(&label, mark_as_deferred(settings), collector);
         } else {
             verdicts.extend(settings);
         }
-        return ledger.add(Rank::Direct, &label, add_workaround_warning(effect, &verdicts));
+        return collector.add(Rank::Direct, &label, add_workaround_warning(effect, &verdicts));
     }
-    record_verdicts(&label, verdicts, ledger);
-    transition.rollouts.extend(assess_restart(pair, &context, &template, settings, ledger));
+    record_verdicts(&label, verdicts, collector);
+    transition.rollouts.extend(assess_restart(pair, &context, &template_changes, settings, collector));
 }
 
-/// Decides whether changes of the template and of config keys restart the Pods now, and returns the rollout of servers.
+/// Records whether Pod template and config changes restart the Pods now. Returns the rollout if RocketMQ servers
+/// restart.
 fn assess_restart<'a>(
     pair: &ObjectPair<'a>,
     context: &Context<'_>,
-    template: &[&Change<'_>],
+    template_changes: &[&Change<'_>],
     settings: Verdicts,
-    ledger: &mut EffectCollector,
+    collector: &mut EffectCollector,
 ) -> Option<Rollout<'a>> {
     let label = pair.new.object.label();
     // If config keys changed, list them as the reason for the restart instead of the checksum annotation.
     let is_checksum = |change: &Change<'_>| change.path().last().is_some_and(|key| metadata::is_checksum(key));
-    let listed = template.iter().filter(|change| settings.is_empty() || !is_checksum(change));
+    let listed = template_changes.iter().filter(|change| settings.is_empty() || !is_checksum(change));
     let reasons: Vec<String> =
         listed.map(|change| change.text()).chain(settings.iter().map(|(text, _)| text.clone())).collect();
-    let is_replaced = !template.is_empty() || (context.new.is_reloaded && !settings.is_empty());
+    let is_replaced = !template_changes.is_empty() || (context.new.is_reloaded && !settings.is_empty());
     let strategy = Strategy::new(&pair.new.value, context.new.count());
     let is_restarted = is_replaced && strategy != Strategy::Manual;
-    record_verdicts(&label, if is_restarted { settings } else { mark_as_deferred(settings) }, ledger);
+    record_verdicts(&label, if is_restarted { settings } else { mark_as_deferred(settings) }, collector);
     if !reasons.is_empty() && (!is_restarted || strategy.is_partial()) {
         let message = msg!(
             "Some or all of these Pods are not restarted now, so the change takes effect only at their next restart"
         );
-        ledger.add(Rank::Routine, &label, Effect::new(Severity::Behind, message).with_changes(reasons.clone()));
+        collector.add(Rank::Routine, &label, Effect::new(Severity::Behind, message).with_changes(reasons.clone()));
     }
     if !is_restarted {
         return None;
     }
-    ledger.result.restarts.push(label.clone());
+    collector.result.restarts.push(label.clone());
     if pair.new.is_auxiliary() {
-        ledger.add(Rank::Routine, &label, auxiliary_restart_effect().with_changes(reasons));
+        collector.add(Rank::Routine, &label, auxiliary_restart_effect().with_changes(reasons));
         return None;
     }
     for verdict in
         storage::assess_restart_data_loss(context).into_iter().chain(placement::assess_cordoned_nodes(context))
     {
-        ledger.record(&label, String::new(), verdict);
+        collector.record(&label, String::new(), verdict);
     }
-    Some(Rollout::new(pair, pair.workloads()?, strategy, template, reasons))
+    Some(Rollout::new(pair, pair.workloads()?, strategy, template_changes, reasons))
 }
 
-fn record_verdicts(label: &str, verdicts: Verdicts, ledger: &mut EffectCollector) {
+fn record_verdicts(label: &str, verdicts: Verdicts, collector: &mut EffectCollector) {
     for (text, verdict) in verdicts {
-        ledger.record(label, text, verdict);
+        collector.record(label, text, verdict);
     }
 }
 
@@ -181,7 +182,7 @@ fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         ["spec", "revisionHistoryLimit" | "progressDeadlineSeconds"] => {
             Verdict::Harmless("it does not affect the Pods")
         }
-        ["spec", "minReadySeconds"] => harmless_if(change.is_raised(), "rollouts only become slower"),
+        ["spec", "minReadySeconds"] => harmless_if(change.is_increased(), "rollouts only become slower"),
         ["spec", "persistentVolumeClaimRetentionPolicy", _] if change.new == "Delete" => harmful(
             Severity::Behind,
             msg!("From now on, scaling down or deleting this StatefulSet deletes PVCs and their data"),
@@ -195,17 +196,17 @@ fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
                 if context.new.identity.kind == "Deployment" { "Recreate" } else { "OnDelete" },
             ]) =>
         {
-            UNKNOWN
+            NOT_ASSESSED
         }
         ["spec", "updateStrategy" | "strategy" | "paused", ..] => assess_update_strategy(context),
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
 /// Assesses what a changed update strategy means for later rollouts. The `rollout` module assesses the current one.
 fn assess_update_strategy(context: &Context<'_>) -> Verdict {
     let pair = context.pair;
-    let [old, new] = [&pair.old, &pair.new].map(|view| Strategy::new(&view.value, context.new.count()));
+    let [old, new] = [&pair.old, &pair.new].map(|resource| Strategy::new(&resource.value, context.new.count()));
     match new {
         _ if old == new => Verdict::Harmless("rollouts replace the Pods in the same way"),
         _ if new == Strategy::Manual || new.is_partial() && !old.is_partial() => harmful(

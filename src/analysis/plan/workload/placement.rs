@@ -38,18 +38,18 @@ fn unknown_scheduling_verdict() -> Verdict {
 fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let (old, new) = (context.old, context.new);
     let inventory = &context.pair.old.side.inventory;
-    let is_on_node = context.pair.old.components().any(|component| {
+    let has_local_store = context.pair.old.components().any(|component| {
         inventory.needs_persistent_store(component)
             && matches!(inventory.store_of(component), Ok((PersistenceType::Local, Some(_))))
     });
-    if is_on_node && old.node.is_some() && old.node != new.node {
+    if has_local_store && old.node.is_some() && old.node != new.node {
         return harmful(
             Severity::Unread,
             msg!("The store stays on the old node, so a Pod that starts on another node has none of its data"),
         );
     }
     let Some(node) = &new.node else {
-        return if change.is_removal() && !is_on_node && new.nodes == NodeConstraint::Any {
+        return if change.is_removal() && !has_local_store && new.nodes == NodeConstraint::Any {
             Verdict::Harmless("the Pods can run on more nodes")
         } else {
             unknown_scheduling_verdict()
@@ -70,21 +70,21 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
 /// Returns the effect of cordoned nodes on a restart.
 pub(super) fn assess_cordoned_nodes(context: &Context<'_>) -> Option<Verdict> {
     let (status, new) = (&context.pair.old.side.status, context.new);
-    if status.cordoned.is_empty() {
+    if status.cordoned_nodes.is_empty() {
         return None;
     }
     let inventory = &context.pair.new.side.inventory;
-    let is_pinned_there = (0..new.pods())
-        .any(|ordinal| inventory.node_of(new, ordinal).is_some_and(|node| status.cordoned.contains(node)));
+    let is_pinned_to_cordoned = (0..new.pods())
+        .any(|ordinal| inventory.node_of(new, ordinal).is_some_and(|node| status.cordoned_nodes.contains(node)));
     let needed = if new.has_anti_affinity(new) { new.count() } else { 1 };
-    if is_pinned_there || status.schedulable < needed {
+    if is_pinned_to_cordoned || status.schedulable_nodes < needed {
         return Some(harmful(
             Severity::Stop,
             msg!("The rollout stalls with a Pending Pod: the node that it needs is cordoned"),
         ));
     }
-    let runs_there = (0..new.pods())
-        .any(|ordinal| status.placement.get(&new.pod_name(ordinal)).is_some_and(|node| status.cordoned.contains(node)));
-    (runs_there && context.store != StoreChange::None)
+    let runs_on_cordoned = (0..new.pods())
+        .any(|ordinal| status.node_by_pod.get(&new.pod_name(ordinal)).is_some_and(|node| status.cordoned_nodes.contains(node)));
+    (runs_on_cordoned && context.store != StoreChange::None)
         .then(|| unknown(msg!("a Pod runs on a cordoned node, and stays Pending if its volume is bound to that node")))
 }

@@ -9,11 +9,12 @@ use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::objects::metadata;
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Effect, Severity, agent};
 use crate::diagnostic::msg;
 
-/// The container names of `rmq`'s coordinator sidecar. The second is used if a user's container has the first.
+/// The container names of `rmq`'s coordinator sidecar. The second is the fallback if a user's container is named
+/// `coordinator`.
 const COORDINATOR_NAMES: [&str; 2] = ["coordinator", "rmq-coordinator"];
 
 pub(super) fn assess_change(context: &Context<'_>, change: &Change<'_>) -> Verdict {
@@ -22,7 +23,7 @@ pub(super) fn assess_change(context: &Context<'_>, change: &Change<'_>) -> Verdi
         Some(["metadata", rest @ ..]) => metadata::pod_verdict(context.pair, rest),
         Some(["spec", rest @ ..]) => agent::assess_pod_field(context.pair, rest, change)
             .unwrap_or_else(|| assess_spec_field(context, rest, change)),
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
@@ -38,9 +39,10 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
             assess_coordinator(context, change)
         }
         ["initContainers", "credentials"] if is_rendered => {
-            reported_elsewhere_if(context.pair.sides.changed_acl_requirement().is_some())
+            reported_elsewhere_if(context.pair.comparison.changed_acl_requirement().is_some())
         }
-        // The init container `join` only blocks a broker whose name is in use. `namesrvAddr` reports the effect.
+        // The `join` init container only blocks a broker whose name is already in use. The effect is reported for
+        // `namesrvAddr`.
         ["initContainers", "join"] | ["initContainers", "join", "env", "JOINED", "value"] if is_rendered => {
             Verdict::Covered
         }
@@ -52,7 +54,7 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
             placement::assess_change(context, path, change)
         }
         ["securityContext", rest @ ..] => assess_security_context(context, rest, change),
-        ["terminationGracePeriodSeconds"] => harmless_if(change.is_raised(), "servers get more time to stop"),
+        ["terminationGracePeriodSeconds"] => harmless_if(change.is_increased(), "servers get more time to stop"),
         ["imagePullSecrets", _] => harmless_if(change.is_addition(), "the existing pull secrets still apply"),
         ["automountServiceAccountToken" | "enableServiceLinks"] => {
             harmless_if(is_rendered, "RocketMQ does not use the Kubernetes API")
@@ -70,14 +72,14 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
         ["priorityClassName" | "runtimeClassName" | "serviceAccountName" | "serviceAccount"] => {
             unknown(msg!("the new Pods are not created unless the named object exists"))
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
 /// Returns true if `rmq` adds or removes the coordinator sidecar, which also changes the broker's probes.
 pub(super) fn is_coordinator_switched(pair: &ObjectPair<'_>) -> bool {
-    let has_coordinator = |view: &ObjectVersion<'_>| {
-        view.value
+    let has_coordinator = |resource: &ObjectVersion<'_>| {
+        resource.value
             .pod_spec()
             .items("containers")
             .iter()
@@ -115,13 +117,13 @@ fn assess_volume(context: &Context<'_>, name: &str, path: &[&str], change: &Chan
     let has_secret = |volume: &Value| !volume.at("secret").is_null() || !volume.at("projected").is_null();
     match (name, path) {
         ("certificate", []) if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(pair)),
-        ("secrets" | "credentials", []) if is_rendered && pair.sides.changed_acl_requirement().is_some() => {
+        ("secrets" | "credentials", []) if is_rendered && pair.comparison.changed_acl_requirement().is_some() => {
             Verdict::Covered
         }
         ("secrets", ["projected", "sources", file, rest @ ..]) if is_rendered => assess_credentials(pair, file, rest),
         // The `objects` module compares the files of a renamed ConfigMap with those of the old ConfigMap.
         (_, ["configMap", "name"]) => {
-            let [Some(old), Some(new)] = change.values() else { return UNKNOWN };
+            let [Some(old), Some(new)] = change.values() else { return NOT_ASSESSED };
             let (before, after) = (pair.old.side, pair.new.side);
             reported_elsewhere_if(
                 context.has_known_config
@@ -132,7 +134,7 @@ fn assess_volume(context: &Context<'_>, name: &str, path: &[&str], change: &Chan
         }
         // `rmq` derives the log rotation limits from the size of the `logs` volume, so that volume may also shrink.
         (_, ["emptyDir", "sizeLimit"]) => harmless_if(
-            change.is_raised()
+            change.is_increased()
                 || change.is_removal()
                 || (is_rendered && name == "logs" && !change.milli_quantities().contains(&None)),
             "the volume stays large enough",
@@ -142,7 +144,7 @@ fn assess_volume(context: &Context<'_>, name: &str, path: &[&str], change: &Chan
         (_, ["persistentVolumeClaim" | "hostPath" | "nfs" | "emptyDir", ..]) => {
             reported_elsewhere_if(matches!(context.store, StoreChange::Moved(_)))
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }
 
@@ -152,7 +154,7 @@ fn unknown_secret_verdict() -> Verdict {
 
 /// Assesses a Secret that `rmq` projects into the file `USER/password`, or into `admin/username` and its password.
 fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdict {
-    let [old, new] = [&pair.old, &pair.new].map(|view| view.value.at("spec.template.metadata.annotations"));
+    let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.at("spec.template.metadata.annotations"));
     let (severity, message) = match path {
         ["secret", "name"] if file == "admin/username" => (
             Severity::Stop,
@@ -164,7 +166,8 @@ fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdi
             Severity::Behind,
             msg!("The password in the new Secret does not take effect: brokers never change an existing ACL user"),
         ),
-        // A user is added or removed. The ACL file, whose checksum annotation changes too, reports the effect.
+        // An ACL user is added or removed. The checksum annotation changed too, so the ACL file's assessment reports
+        // the effect.
         [] if file.ends_with("/password") && old != new => return Verdict::Covered,
         _ => return unknown_secret_verdict(),
     };
@@ -203,6 +206,6 @@ pub(super) fn assess_security_context(context: &Context<'_>, path: &[&str], chan
         ["seccompProfile", "type"] => {
             harmless_if(change.new == "RuntimeDefault", "RocketMQ runs under the default seccomp profile")
         }
-        _ => UNKNOWN,
+        _ => NOT_ASSESSED,
     }
 }

@@ -9,7 +9,7 @@ use crate::analysis::discovery::volume::VolumeSource;
 use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::side::{Side, label};
-use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
@@ -17,15 +17,15 @@ use crate::diagnostic::{Message, msg};
 pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
     let (pair, old, new) = (context.pair, context.old, context.new);
     if new.count() > old.count() {
-        return assess_added_pods(pair.sides, &pair.new, new, old.pods()..new.pods());
+        return assess_added_pods(pair.comparison, &pair.new, new, old.pods()..new.pods());
     }
-    let deletes_claims = pair.new.value.at("spec.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete";
+    let deletes_pvcs = pair.new.value.at("spec.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete";
     let removed = RemovedPods {
-        sides: pair.sides,
-        view: &pair.old,
+        comparison: pair.comparison,
+        resource: &pair.old,
         workload: old,
         ordinals: new.pods()..old.pods(),
-        deletes_claims,
+        deletes_pvcs,
     };
     match removed.assess() {
         Some(Verdict::Harmful(effect)) if new.count() == 0 && effect.severity == Severity::Unread => harmful(
@@ -39,51 +39,51 @@ pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
     }
 }
 
-pub(in crate::analysis::plan) fn assess_added(sides: &Comparison<'_>, view: &ObjectVersion<'_>) -> Verdict {
-    view.workload().map_or(UNKNOWN, |workload| assess_added_pods(sides, view, workload, 0..workload.pods()))
+pub(in crate::analysis::plan) fn assess_added(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Verdict {
+    resource.workload().map_or(NOT_ASSESSED, |workload| assess_added_pods(comparison, resource, workload, 0..workload.pods()))
 }
 
-/// Assesses a removed workload. Returns `None` if the remaining servers serve its clients.
-pub(in crate::analysis::plan) fn assess_removed(sides: &Comparison<'_>, view: &ObjectVersion<'_>) -> Option<Verdict> {
-    let workload = view.workload()?;
-    let deletes_claims = view.value.at("spec.persistentVolumeClaimRetentionPolicy.whenDeleted") == "Delete";
-    RemovedPods { sides, view, workload, ordinals: 0..workload.pods(), deletes_claims }.assess()
+/// Assesses a removed workload. Returns `None` if its clients can use the remaining servers.
+pub(in crate::analysis::plan) fn assess_removed(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Option<Verdict> {
+    let workload = resource.workload()?;
+    let deletes_pvcs = resource.value.at("spec.persistentVolumeClaimRetentionPolicy.whenDeleted") == "Delete";
+    RemovedPods { comparison, resource, workload, ordinals: 0..workload.pods(), deletes_pvcs }.assess()
 }
 
 /// Returns true if a RocketMQ Pod in these manifests mounts the PVC.
-pub(in crate::analysis::plan) fn mounts_pvc(side: &Side<'_>, claim: &str) -> bool {
+pub(in crate::analysis::plan) fn mounts_pvc(side: &Side<'_>, pvc_name: &str) -> bool {
     let has_pod = |(start, _): (usize, &str)| {
-        let (name, ordinal) = claim.get(start + 1..)?.rsplit_once('-')?;
+        let (name, ordinal) = pvc_name.get(start + 1..)?.rsplit_once('-')?;
         let workload = side.workload(side.objects_named("StatefulSet", name).next()?)?;
         Some(ordinal.parse::<u32>().ok()? < workload.count())
     };
     let references = side.references();
-    references.objects.contains(&label("PersistentVolumeClaim", claim))
-        || references.is_pvc_mounted(claim) && claim.match_indices('-').filter_map(has_pod).any(|has_pod| has_pod)
+    references.objects.contains(&label("PersistentVolumeClaim", pvc_name))
+        || references.is_pvc_mounted(pvc_name) && pvc_name.match_indices('-').filter_map(has_pod).any(|has_pod| has_pod)
 }
 
-/// Returns one line for each Pod of a StatefulSet, prefixed with `sign`. `with_claims` adds the PVCs of the Pod.
-fn format_pod_lines(workload: &Workload, ordinals: Range<u32>, sign: char, with_claims: bool) -> Vec<String> {
-    let templates = workload.volumes.iter().filter(|volume| with_claims && volume.source == VolumeSource::Claim(None));
+/// Returns one line for each Pod of a StatefulSet, prefixed with `prefix`. `with_pvcs` adds the PVCs of the Pod.
+fn format_pod_lines(workload: &Workload, ordinals: Range<u32>, prefix: char, with_pvcs: bool) -> Vec<String> {
+    let templates = workload.volumes.iter().filter(|volume| with_pvcs && volume.source == VolumeSource::Claim(None));
     let line = |ordinal| {
         let pod = workload.pod_name(ordinal);
-        let claims = templates.clone().map(|volume| format!(", PersistentVolumeClaim {}-{pod}", volume.name));
-        [format!("{sign} Pod {pod}")].into_iter().chain(claims).collect()
+        let pvcs = templates.clone().map(|volume| format!(", PersistentVolumeClaim {}-{pod}", volume.name));
+        [format!("{prefix} Pod {pod}")].into_iter().chain(pvcs).collect()
     };
     ordinals.filter(|_| workload.is_stateful()).map(line).collect()
 }
 
 fn assess_added_pods(
-    sides: &Comparison<'_>,
-    view: &ObjectVersion<'_>,
+    comparison: &Comparison<'_>,
+    resource: &ObjectVersion<'_>,
     workload: &Workload,
     ordinals: Range<u32>,
 ) -> Verdict {
-    let small = |message| {
+    let minor_effect = |message| {
         let effect =
             Effect::new(Severity::Small, message).with_changes(format_pod_lines(workload, ordinals.clone(), '+', true));
         let needs_nodes =
-            sides.old.status.schedulable == 0 && workload.count() > 1 && workload.has_anti_affinity(workload);
+            comparison.old.status.schedulable_nodes == 0 && workload.count() > 1 && workload.has_anti_affinity(workload);
         if needs_nodes {
             effect.help(msg!("Pods with required anti-affinity stay Pending unless each gets its own node"))
         } else {
@@ -93,7 +93,7 @@ fn assess_added_pods(
     if workload.operated.is_some() {
         return unknown(msg!("an operator decides what happens to the Pods"));
     }
-    let nodes = sides.old.status.schedulable;
+    let nodes = comparison.old.status.schedulable_nodes;
     if nodes > 0 && nodes < workload.count() && workload.has_anti_affinity(workload) {
         return harmful(
             Severity::Stop,
@@ -104,38 +104,38 @@ fn assess_added_pods(
             ),
         );
     }
-    if view.component(Role::Broker).is_none() {
-        return small(msg!("Pods are added")).into();
+    if resource.component(Role::Broker).is_none() {
+        return minor_effect(msg!("Pods are added")).into();
     }
     let groups: Option<Vec<_>> = ordinals
         .clone()
-        .map(|ordinal| view.side.analysis.group_of_pod(workload, &workload.pod_name(ordinal)))
+        .map(|ordinal| resource.side.analysis.group_of_pod(workload, &workload.pod_name(ordinal)))
         .collect();
     let Some(groups) = groups else {
         return unknown(msg!("the manifests do not show which broker group these Pods belong to"));
     };
     let mut seen = BTreeSet::new();
-    let existed = |pod: &String| sides.old.analysis.find_matching_group(workload, pod).is_some();
+    let existed = |pod: &String| comparison.old.analysis.find_matching_group(workload, pod).is_some();
     if groups.into_iter().filter(|(index, _)| seen.insert(*index)).all(|(_, group)| group.pods.iter().any(existed)) {
-        return small(msg!("Broker replicas are added, and replicate from their master")).into();
+        return minor_effect(msg!("Broker replicas are added, and replicate from their master")).into();
     }
-    small(msg!("A broker group is added. It serves the topics in your values; create any other topics on it yourself"))
+    minor_effect(msg!("A broker group is added. It serves the topics in your values; create any other topics on it yourself"))
         .with_guide("groups.md")
         .into()
 }
 
 /// The Pods of a workload that a change removes.
 struct RemovedPods<'a> {
-    sides: &'a Comparison<'a>,
-    view: &'a ObjectVersion<'a>,
+    comparison: &'a Comparison<'a>,
+    resource: &'a ObjectVersion<'a>,
     workload: &'a Workload,
     ordinals: Range<u32>,
-    deletes_claims: bool,
+    deletes_pvcs: bool,
 }
 
 impl RemovedPods<'_> {
     fn change_lines(&self) -> Vec<String> {
-        format_pod_lines(self.workload, self.ordinals.clone(), '-', self.deletes_claims)
+        format_pod_lines(self.workload, self.ordinals.clone(), '-', self.deletes_pvcs)
     }
 
     fn effect(&self, severity: Severity, message: Message) -> Effect {
@@ -144,12 +144,12 @@ impl RemovedPods<'_> {
 
     fn assess(&self) -> Option<Verdict> {
         let is_last = |role| {
-            self.view.component(role).is_some()
-                && self.sides.new.workloads_with_role(role).all(|(workload, _)| workload.count() == 0)
+            self.resource.component(role).is_some()
+                && self.comparison.new.workloads_with_role(role).all(|(workload, _)| workload.count() == 0)
         };
         let effect = match () {
             () if self.ordinals.is_empty() => return None,
-            () if self.view.component(Role::Broker).is_some() => return Some(self.assess_broker_removal()),
+            () if self.resource.component(Role::Broker).is_some() => return Some(self.assess_broker_removal()),
             () if is_last(Role::NameServer) => {
                 self.effect(Severity::Stop, msg!("No name server remains: clients cannot look up any broker"))
             }
@@ -158,9 +158,9 @@ impl RemovedPods<'_> {
                 msg!("No proxy remains: gRPC clients and other clients of the proxies can no longer send or receive"),
             ),
             () if self
-                .view
+                .resource
                 .components()
-                .any(|component| self.view.side.inventory.needs_persistent_store(component)) =>
+                .any(|component| self.resource.side.inventory.needs_persistent_store(component)) =>
             {
                 return Some(self.assess_controller_removal());
             }
@@ -170,13 +170,13 @@ impl RemovedPods<'_> {
     }
 
     fn assess_controller_removal(&self) -> Verdict {
-        if self.view.component(Role::Proxy).is_some() {
+        if self.resource.component(Role::Proxy).is_some() {
             return unknown(msg!("these proxies run a broker in the same process"));
         }
         // If the list of Raft peers shrinks too, the `config` module reports the effect during the rollout.
-        let new = self.sides.new;
+        let new = self.comparison.new;
         let mut components = self
-            .sides
+            .comparison
             .new_version_of(self.workload)
             .into_iter()
             .flat_map(|workload| new.inventory.components_of(workload));
@@ -195,7 +195,7 @@ impl RemovedPods<'_> {
     }
 
     fn assess_broker_removal(&self) -> Verdict {
-        let (old, new) = (&self.sides.old.analysis, &self.sides.new.analysis);
+        let (old, new) = (&self.comparison.old.analysis, &self.comparison.new.analysis);
         let (mut worst, mut remaining): (Option<Effect>, _) = (None, BTreeMap::new());
         for pod in self.ordinals.clone().map(|ordinal| self.workload.pod_name(ordinal)) {
             let (survivors, is_master, quorum) = match old.group_of_pod(self.workload, &pod) {
@@ -220,16 +220,17 @@ impl RemovedPods<'_> {
                 worst = Some(self.effect(severity, message));
             }
         }
-        worst.map_or(UNKNOWN, |effect| {
+        worst.map_or(NOT_ASSESSED, |effect| {
             let help = msg!("Make the group read-only and let consumers catch up first");
             if effect.severity > Severity::Stop { effect.help(help).with_guide("groups.md") } else { effect }.into()
         })
     }
 
-    /// Returns the effect of removing a broker. `survivors` brokers remain in its group, of which `quorum` must run.
+    /// Returns the effect of removing a broker from a group that keeps `survivors` brokers and needs `quorum` to accept
+    /// writes.
     fn broker_removal_effect(&self, survivors: usize, is_master: bool, quorum: u32) -> (Severity, Message) {
         match survivors {
-            0 if self.deletes_claims => (
+            0 if self.deletes_pvcs => (
                 Severity::Loss,
                 msg!("Messages are lost: the retention policy deletes the PVCs together with these brokers"),
             ),
@@ -249,7 +250,7 @@ impl RemovedPods<'_> {
             _ if u32::try_from(survivors).is_ok_and(|survivors| survivors < quorum) => {
                 (Severity::Stop, msg!("Too few brokers remain in the group to acknowledge a message"))
             }
-            _ if self.deletes_claims => {
+            _ if self.deletes_pvcs => {
                 (Severity::Restart, msg!("Broker replicas are removed, and the retention policy deletes their PVCs"))
             }
             _ => (Severity::Restart, msg!("Broker replicas are removed; sending pauses if the master is among them")),

@@ -1,4 +1,4 @@
-//! Whether brokers and controllers find their data again after a restart.
+//! Checks whether brokers and controllers still have their data after a restart.
 
 use super::Context;
 use crate::analysis::discovery::{ELECTION_KEYS, config_entries};
@@ -18,6 +18,7 @@ pub(in crate::analysis::plan) enum StoreChange {
     Same,
     /// The old or the new manifests do not show where the data is stored.
     Unknown,
+    /// The brokers lose access to their existing store, with this effect.
     Moved(Effect),
 }
 
@@ -49,35 +50,35 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
             );
         }
         (Ok(_), Ok(_)) | (Err(_), Err(_)) => {}
-        // Only one of the old and new config files is known, and the other may name the same store directory.
+        // Only one of the two config files is known, so the store directories cannot be compared.
         _ => return StoreChange::Unknown,
     }
     let mut store = StoreChange::Unknown;
     for pod in 0..before.pods().min(after.pods()) {
-        let (kept, used) = (
+        let (old_directories, new_directories) = (
             old.inventory.persistent_directories(old_component, pod),
             new.inventory.persistent_directories(new_component, pod),
         );
-        if kept.iter().any(|directory| !used.contains(directory)) {
-            let message = if after.loss.is_some() && (before.loss.is_none() || used.is_empty()) {
+        if old_directories.iter().any(|directory| !new_directories.contains(directory)) {
+            let message = if after.loss.is_some() && (before.loss.is_none() || new_directories.is_empty()) {
                 msg!("Messages are lost: the store is no longer on a persistent volume")
             } else {
                 msg!("Messages are lost: these brokers start with an empty store, and the old one stays where it was")
             };
             return StoreChange::Moved(lost(message, msg!("Keep the path and the volume of the store")));
         }
-        if !kept.is_empty() {
+        if !old_directories.is_empty() {
             store = StoreChange::Same;
         }
     }
     store
 }
 
-/// Returns what a restart does to a store that is not persistent.
+/// Assesses the data loss from restarting Pods whose store is not on a persistent volume.
 pub(super) fn assess_restart_data_loss(context: &Context<'_>) -> Option<Verdict> {
     let reason = context.old.loss.clone().filter(|_| !matches!(context.store, StoreChange::Moved(_)))?;
-    let (view, inventory) = (&context.pair.old, &context.pair.old.side.inventory);
-    let component = view.components().find(|component| inventory.needs_persistent_store(component))?;
+    let (resource, inventory) = (&context.pair.old, &context.pair.old.side.inventory);
+    let component = resource.components().find(|component| inventory.needs_persistent_store(component))?;
     let is_broker = !matches!(component.role, Role::Controller | Role::NameServer);
     let effect = match inventory.store_of(component) {
         Err(_) => return Some(unknown(reason)),

@@ -7,12 +7,12 @@ use super::verdict::Verdict;
 use super::{Assessment, ChangeNote, Effect, Severity};
 use crate::diagnostic::{Message, msg};
 
-/// Orders effects of equal severity.
+/// The tie-breaker for sorting effects of equal severity. Earlier variants are printed first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
     /// The direct consequence of one change.
     Direct,
-    /// A regression in the results of `lint`, `survives` or `addresses`; usually a symptom of a direct consequence.
+    /// A regression found by `rmq lint`, `rmq survives` or `rmq addresses`; usually a symptom of a `Direct` effect.
     Regression,
     /// A rolling update of brokers.
     BrokerRollout,
@@ -20,7 +20,7 @@ pub(super) enum Rank {
     Routine,
 }
 
-/// An effect, with the objects and changes that it already lists.
+/// An effect with its sort rank. `listed` holds the objects and changes already added to it, to avoid duplicates.
 struct RankedEffect {
     effect: Effect,
     rank: Rank,
@@ -29,7 +29,7 @@ struct RankedEffect {
 
 #[derive(Default)]
 pub(super) struct EffectCollector {
-    /// The assessment so far. Its effects are added at the end, after they are sorted.
+    /// The assessment being built. Its `effects` stay empty until [`Self::into_assessment`] sorts and adds them.
     pub(super) result: Assessment,
     /// The changed objects, as `KIND NAME`.
     pub(super) changed: Vec<String>,
@@ -62,11 +62,11 @@ impl EffectCollector {
     pub(super) fn add(&mut self, rank: Rank, object: &str, mut effect: Effect) {
         let changes = std::mem::take(&mut effect.changes);
         let key = (effect.severity, effect.message.clone(), effect.guide);
-        let number = *self.index.entry(key).or_insert(self.entries.len());
-        if number == self.entries.len() {
+        let entry_index = *self.index.entry(key).or_insert(self.entries.len());
+        if entry_index == self.entries.len() {
             self.entries.push(RankedEffect { effect, rank, listed: BTreeSet::new() });
         }
-        let Some(RankedEffect { effect, listed, .. }) = self.entries.get_mut(number) else { return };
+        let Some(RankedEffect { effect, listed, .. }) = self.entries.get_mut(entry_index) else { return };
         let mut is_new = |text: &String| !text.is_empty() && listed.insert(text.clone());
         effect.objects.extend(Some(object.to_owned()).filter(&mut is_new));
         effect.changes.extend(changes.into_iter().filter(is_new));
@@ -84,8 +84,8 @@ impl EffectCollector {
             let is_notable = |entry: &RankedEffect| !is_routine(entry) && entry.effect.severity > Severity::Small;
             self.result.notable = self.entries.iter().position(is_notable);
         }
-        let named: BTreeSet<&String> = self.entries.iter().flat_map(|entry| &entry.effect.objects).collect();
-        self.result.plan.changed = self.changed.iter().filter(|object| !named.contains(object)).count();
+        let listed_objects: BTreeSet<&String> = self.entries.iter().flat_map(|entry| &entry.effect.objects).collect();
+        self.result.plan.changed = self.changed.iter().filter(|object| !listed_objects.contains(object)).count();
         self.result.plan.unknown = self.result.not_assessed.iter().map(ChangeNote::message).collect();
         self.result.plan.effects = self.entries.into_iter().map(|entry| entry.effect).collect();
         self.result
