@@ -77,7 +77,7 @@ impl FindingCollector {
         self.reported.push((code, location, message.map(|message| Finding { code, is_error, message, object: None })));
     }
 
-    /// Returns the findings that are root causes, without duplicates. `object_offsets` holds each object's offset in its file.
+    /// Returns the distinct root-cause findings. `object_offsets` holds each object's offset in its file.
     pub(super) fn finish(self, object_offsets: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
         let mut objects = BTreeMap::new();
         objects.extend(object_offsets.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));

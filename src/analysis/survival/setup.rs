@@ -120,7 +120,7 @@ impl Setup {
         self
     }
 
-    /// Records the lint findings to report with an outcome: those whose code is in `message_loss_codes`, and other errors.
+    /// Records the lint findings to report with an outcome: those in `message_loss_codes`, and other errors.
     pub(crate) fn add_findings(&mut self, findings: &Diagnostics, message_loss_codes: &[Code]) {
         let mut errors = Vec::new();
         for finding in findings.iter() {
