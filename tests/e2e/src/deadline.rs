@@ -2,9 +2,9 @@
 
 use std::time::{Duration, Instant};
 
-/// A timeout that is measured in available CPU time.
+/// A timeout that lasts longer when the machine is overloaded.
 ///
-/// When there are more runnable processes than CPUs, only one process's share of the elapsed time counts.
+/// When there are more runnable processes than CPUs, elapsed time is scaled by `CPUs / runnable processes`.
 #[derive(Debug)]
 pub struct Deadline {
     remaining: Duration,
@@ -12,16 +12,16 @@ pub struct Deadline {
 }
 
 impl Deadline {
-    /// Starts a timeout that expires after `limit` on an idle machine.
-    pub fn new(limit: Duration) -> Self {
-        Self { remaining: limit, last_sample: Instant::now() }
+    /// Creates a deadline that expires after `timeout` on an idle machine.
+    pub fn new(timeout: Duration) -> Self {
+        Self { remaining: timeout, last_sample: Instant::now() }
     }
 
     /// Returns true if the timeout has expired. Each call samples the load, so call it often.
     pub fn has_expired(&mut self) -> bool {
         let now = Instant::now();
-        let passed = now.duration_since(self.last_sample).mul_f64(cpu_share(&read_loadavg(), cpu_count()));
-        (self.remaining, self.last_sample) = (self.remaining.saturating_sub(passed), now);
+        let elapsed = now.duration_since(self.last_sample).mul_f64(cpu_share(&read_loadavg(), cpu_count()));
+        (self.remaining, self.last_sample) = (self.remaining.saturating_sub(elapsed), now);
         self.remaining.is_zero()
     }
 }
@@ -35,10 +35,10 @@ fn read_loadavg() -> String {
 }
 
 /// Returns the fraction of a CPU that one runnable process gets.
-/// `load` is the content of /proc/loadavg: `0.00 0.01 0.05 RUNNING/ALL PID`.
-fn cpu_share(load: &str, processors: f64) -> f64 {
-    let running = load.split(' ').nth(3).and_then(|counts| counts.split('/').next()?.parse().ok());
-    processors / processors.max(running.unwrap_or(0.0))
+/// `loadavg` is the content of /proc/loadavg: `0.00 0.01 0.05 RUNNING/ALL PID`.
+fn cpu_share(loadavg: &str, cpus: f64) -> f64 {
+    let running = loadavg.split(' ').nth(3).and_then(|counts| counts.split('/').next()?.parse().ok());
+    cpus / cpus.max(running.unwrap_or(0.0))
 }
 
 #[cfg(test)]
@@ -47,13 +47,13 @@ mod tests {
 
     #[test]
     fn elapsed_time_scales_with_cpu_share() {
-        for (load, want) in [
+        for (loadavg, expected) in [
             ("0.20 0.18 0.12 1/80 11206\n", 1.0),
             ("9.20 5.18 3.12 2/80 11206\n", 1.0),
             ("9.20 5.18 3.12 8/80 11206\n", 0.25),
             ("", 1.0),
         ] {
-            assert!((cpu_share(load, 2.0) - want).abs() < 1e-9, "{load}");
+            assert!((cpu_share(loadavg, 2.0) - expected).abs() < 1e-9, "{loadavg}");
         }
         assert!(Deadline::new(Duration::ZERO).has_expired());
         assert!(!Deadline::new(Duration::from_mins(1)).has_expired());

@@ -41,19 +41,19 @@ pub struct GoProducer {
 
 impl GoProducer {
     /// Starts the Go producer named by `program`: `remoting` or `grpc`. Its stderr is saved with the container logs.
-    pub fn start(release: &Release, program: &str, topic: &str, servers: &[String]) -> Result<Self> {
+    pub fn start(release: &Release, program: &str, topic: &str, endpoints: &[String]) -> Result<Self> {
         let (testbed, name) = (&release.testbed, format!("go-{program}"));
         let host = testbed.network.add_pod(&name)?;
         let config = ClientConfig {
-            namespace: host.netns_path().into(),
+            netns_path: host.netns_path().into(),
             hosts: String::new(),
             resolv_conf: Some(resolv_conf(&release.namespace)),
             mounts: vec![build_directory(&testbed.tools)],
             variables: vec![("HOME".to_owned(), "/tmp".to_owned())],
         };
-        let line = [&[build_directory(&testbed.tools).join(program).display().to_string(), topic.to_owned()], servers]
+        let command_line = [&[build_directory(&testbed.tools).join(program).display().to_string(), topic.to_owned()], endpoints]
             .concat();
-        let mut command = client_container::program_command(&testbed.tools, &testbed.scratch, &name, &config, &line)?;
+        let mut command = client_container::program_command(&testbed.tools, &testbed.scratch, &name, &config, &command_line)?;
         let journal = testbed.scratch.path(&format!("{name}.tsv"));
         let log = File::create(testbed.kubelet.log_dir().join(format!("{name}.log")))?;
         command.stdin(Stdio::null()).stdout(File::create(&journal)?).stderr(log);

@@ -28,7 +28,7 @@ pub struct Helm {
 
 /// The output of a failed Helm command.
 #[derive(Debug)]
-pub struct Failure {
+pub struct HelmFailure {
     pub stderr: String,
     /// The content of the post-renderer's report file.
     pub report: String,
@@ -86,16 +86,16 @@ impl Helm {
     }
 
     /// Runs a Helm command that must fail.
-    pub fn expect_failure(&self, args: &[&str]) -> Result<Failure> {
+    pub fn expect_failure(&self, args: &[&str]) -> Result<HelmFailure> {
         let report = self.report_path();
         let _ = std::fs::remove_file(&report);
         let output = self.run_unchecked(args)?;
         ensure!(!output.status.success(), "{} {} was not refused", self.name, args.join(" "));
-        Ok(Failure { stderr: stderr_text(&output), report: std::fs::read_to_string(report).unwrap_or_default() })
+        Ok(HelmFailure { stderr: stderr_text(&output), report: std::fs::read_to_string(report).unwrap_or_default() })
     }
 
     /// Like [`Self::expect_failure`], with the post-renderer.
-    pub fn expect_failure_with_post_renderer(&self, args: &[&str]) -> Result<Failure> {
+    pub fn expect_failure_with_post_renderer(&self, args: &[&str]) -> Result<HelmFailure> {
         self.expect_failure(&self.with_post_renderer(args))
     }
 
@@ -120,9 +120,9 @@ impl Helm {
 }
 
 /// Parses multi-document YAML into objects, using a client-side dry run of `kubectl create`.
-pub fn parse_objects(testbed: &Testbed, name: &str, stream: &str) -> Result<Vec<serde_json::Value>> {
+pub fn parse_objects(testbed: &Testbed, name: &str, yaml: &str) -> Result<Vec<serde_json::Value>> {
     let file = testbed.scratch.path(&format!("{name}.yaml"));
-    std::fs::write(&file, stream)?;
+    std::fs::write(&file, yaml)?;
     let mut kubectl = testbed.kubectl();
     kubectl.args(["create", "--dry-run=client", "--validate=false", "-o", "json", "-f"]).arg(file);
     let printed = process::capture_stdout(&mut kubectl)?;

@@ -40,9 +40,9 @@ use tools::Tool;
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let result = match args.split_first() {
-        Some((first, rest)) if first == sandbox::INSIDE_SUBCOMMAND => run_in_sandbox(rest),
-        Some((first, [file, more @ ..])) if first == kubelet::runtime::CONTAINER_SUBCOMMAND => {
-            kubelet::runtime::exec_container(file.as_ref(), more).map(|()| ExitCode::SUCCESS)
+        Some((first, rest)) if first == sandbox::SANDBOX_SUBCOMMAND => run_in_sandbox(rest),
+        Some((first, [file, extra_args @ ..])) if first == kubelet::runtime::CONTAINER_SUBCOMMAND => {
+            kubelet::runtime::exec_container(file.as_ref(), extra_args).map(|()| ExitCode::SUCCESS)
         }
         Some((first, [file])) if first == node::init::SUBCOMMAND => {
             node::init::run(file.as_ref()).map(|()| ExitCode::SUCCESS)
@@ -69,7 +69,7 @@ fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
         }
         Some(ListMode::Scenarios) => {
             for scenario in if options.scenarios.is_empty() { scenario::ALL } else { &scenarios } {
-                println!("{:20} {:?}\t{}", scenario.name, scenario.tier, scenario.about);
+                println!("{:20} {:?}\t{}", scenario.name, scenario.tier, scenario.description);
             }
         }
         Some(ListMode::Tools) => {
@@ -108,7 +108,7 @@ fn run_in_sandbox(args: &[String]) -> Result<ExitCode> {
 fn keep_cluster_running(harness: &Harness) {
     let kubectl = harness.testbed.tools.kubernetes.join("kubectl");
     progress::log_progress("kept; Ctrl-C ends it. From another shell, as root:");
-    eprintln!("  in=$(pgrep -f 'e2e {}' | tail -1)", sandbox::INSIDE_SUBCOMMAND);
+    eprintln!("  in=$(pgrep -f 'e2e {}' | tail -1)", sandbox::SANDBOX_SUBCOMMAND);
     eprintln!(
         "  nsenter -t $in --mount --net --pid {} --kubeconfig {} get pods -A",
         kubectl.display(),

@@ -15,7 +15,7 @@ or:    e2e change OLD NEW [--orphan]";
 pub struct Options {
     /// The names of the scenarios to run. If empty, the default scenarios run.
     pub scenarios: Vec<String>,
-    /// `--all`: also run the scenarios that are skipped by default (`Extent::All`).
+    /// `--all`: also run the scenarios that are skipped by default (`RunTier::All`).
     pub all: bool,
     /// Whether to use real or simulated nodes. Naming a scenario that needs real nodes also selects real nodes.
     pub nodes: NodeMode,
@@ -48,7 +48,7 @@ pub struct ScenarioInputs {
     /// The old and new values files for the scenario `change`.
     pub change: Option<[PathBuf; 2]>,
     /// How the `change` scenario handles a StatefulSet whose update the API server rejects.
-    pub rejected: OnRejection,
+    pub on_rejection: OnRejection,
 }
 
 /// What to do with a StatefulSet whose update the API server rejects.
@@ -71,7 +71,7 @@ impl Options {
                 "--all" => options.all = true,
                 "--real" => options.nodes = NodeMode::Real,
                 "--keep" => options.keep = true,
-                "--orphan" => options.inputs.rejected = OnRejection::Orphan,
+                "--orphan" => options.inputs.on_rejection = OnRejection::Orphan,
                 "--list" => options.list = Some(ListMode::Scenarios),
                 "--tools" => options.list = Some(ListMode::Tools),
                 "--logs" => options.logs = Some(path()?),
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn names_and_flags_mix() {
+    fn scenario_names_and_flags_can_be_interleaved() {
         let options = parse(&["boot", "--logs", "out", "outside", "--all"]).unwrap();
         assert_eq!(options.scenarios, ["boot", "outside"]);
         assert!(options.all && !options.keep);
@@ -110,12 +110,12 @@ mod tests {
     }
 
     #[test]
-    fn change_takes_two_files() {
+    fn change_scenario_requires_two_paths() {
         let options = parse(&["change", "old.yaml", "new.yaml", "boot"]).unwrap();
         assert_eq!(options.scenarios, ["change", "boot"]);
         assert_eq!(options.inputs.change, Some(["old.yaml", "new.yaml"].map(PathBuf::from)));
-        assert_eq!(options.inputs.rejected, OnRejection::Keep);
-        assert_eq!(parse(&["change", "a", "b", "--orphan"]).unwrap().inputs.rejected, OnRejection::Orphan);
+        assert_eq!(options.inputs.on_rejection, OnRejection::Keep);
+        assert_eq!(parse(&["change", "a", "b", "--orphan"]).unwrap().inputs.on_rejection, OnRejection::Orphan);
         assert!(parse(&["change", "old.yaml"]).unwrap_err().to_string().contains("change takes a path"));
     }
 

@@ -45,11 +45,11 @@ impl Drop for Daemon {
 }
 
 /// Returns the last lines of a text file, or an empty string if it is unreadable.
-pub fn tail(path: &Path, lines: usize) -> String {
+pub fn tail(path: &Path, line_count: usize) -> String {
     let text = std::fs::read(path).unwrap_or_default();
     let text = String::from_utf8_lossy(&text);
     let all_lines: Vec<&str> = text.lines().collect();
-    all_lines[all_lines.len().saturating_sub(lines)..].join("\n")
+    all_lines[all_lines.len().saturating_sub(line_count)..].join("\n")
 }
 
 /// Returns the exit code as a container runtime reports it: 128 plus the signal number for a killed process.
@@ -81,15 +81,15 @@ pub fn output_with_stdin(command: &mut Command, stdin: &str) -> Result<Vec<u8>> 
     Ok(output.stdout)
 }
 
-/// Calls `poll` until it returns a value. `what` describes the awaited event for the timeout error.
-pub fn wait_for<T>(what: &str, limit: Duration, mut poll: impl FnMut() -> Result<Option<T>>) -> Result<T> {
-    let mut deadline = Deadline::new(limit);
+/// Calls `poll` until it returns a value. `description` names the awaited event for the timeout error.
+pub fn wait_for<T>(description: &str, timeout: Duration, mut poll: impl FnMut() -> Result<Option<T>>) -> Result<T> {
+    let mut deadline = Deadline::new(timeout);
     loop {
         if let Some(value) = poll()? {
             return Ok(value);
         }
         if deadline.has_expired() {
-            bail!("no {what} within {} s", limit.as_secs());
+            bail!("no {description} within {} s", timeout.as_secs());
         }
         std::thread::sleep(Duration::from_millis(100));
     }
@@ -101,10 +101,10 @@ mod tests {
 
     #[test]
     fn wait_for_returns_a_value_or_times_out() {
-        let mut left = 2;
+        let mut remaining = 2;
         let value = wait_for("third try", Duration::from_secs(5), || {
-            left -= 1;
-            Ok((left == 0).then_some("here"))
+            remaining -= 1;
+            Ok((remaining == 0).then_some("here"))
         });
         assert_eq!(value.unwrap(), "here");
         let never = wait_for::<()>("answer", Duration::ZERO, || Ok(None));

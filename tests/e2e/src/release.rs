@@ -39,14 +39,14 @@ impl Release {
         Self::install_modified(testbed, namespace, arguments, |_| Ok(()))
     }
 
-    /// Like [`Self::install`], but `change` edits the objects before they are applied.
+    /// Like [`Self::install`], but `edit` modifies the objects before they are applied.
     pub fn install_modified(
         testbed: &Arc<Testbed>,
         namespace: &str,
         arguments: &[&str],
-        change: impl FnOnce(&mut Vec<Value>) -> Result<()>,
+        edit: impl FnOnce(&mut Vec<Value>) -> Result<()>,
     ) -> Result<Self> {
-        let mut release = Self::prepare(testbed, namespace, arguments, change)?;
+        let mut release = Self::prepare(testbed, namespace, arguments, edit)?;
         release.apply(&release.objects)?;
         release.applied = Instant::now();
         Ok(release)
@@ -57,7 +57,7 @@ impl Release {
         testbed: &Arc<Testbed>,
         namespace: &str,
         arguments: &[&str],
-        change: impl FnOnce(&mut Vec<Value>) -> Result<()>,
+        edit: impl FnOnce(&mut Vec<Value>) -> Result<()>,
     ) -> Result<Self> {
         let small = manifest::small_values_path(&testbed.tools).display().to_string();
         let mut arguments: Vec<String> = arguments.iter().map(|argument| (*argument).to_owned()).collect();
@@ -71,7 +71,7 @@ impl Release {
             arguments,
         };
         release.objects = release.render(&[])?;
-        change(&mut release.objects)?;
+        edit(&mut release.objects)?;
         testbed.create_namespace_for(&release.objects, namespace)?;
         release.create_volume_directories()?;
         Ok(release)
@@ -99,15 +99,15 @@ impl Release {
     }
 
     /// Renders the same values with additional arguments.
-    pub fn render(&self, more: &[&str]) -> Result<Vec<Value>> {
-        let arguments: Vec<&str> = self.arguments.iter().map(String::as_str).chain(more.iter().copied()).collect();
+    pub fn render(&self, extra_args: &[&str]) -> Result<Vec<Value>> {
+        let arguments: Vec<&str> = self.arguments.iter().map(String::as_str).chain(extra_args.iter().copied()).collect();
         manifest::render(&self.testbed.tools, Self::DEFAULT_NAME, &self.namespace, &arguments)
     }
 
     /// Renders with additional arguments, applies the result, and returns the updated release.
-    pub fn upgrade(&self, more: &[&str]) -> Result<Self> {
-        let arguments = self.arguments.iter().map(String::as_str).chain(more.iter().copied()).map(str::to_owned);
-        let (arguments, objects) = (arguments.collect(), self.render(more)?);
+    pub fn upgrade(&self, extra_args: &[&str]) -> Result<Self> {
+        let arguments = self.arguments.iter().map(String::as_str).chain(extra_args.iter().copied()).map(str::to_owned);
+        let (arguments, objects) = (arguments.collect(), self.render(extra_args)?);
         let testbed = Arc::clone(&self.testbed);
         let namespace = self.namespace.clone();
         let upgraded = Self { testbed, namespace, name: self.name, objects, applied: Instant::now(), arguments };
@@ -195,9 +195,9 @@ impl Release {
     }
 
     /// Runs the smoke test Job and returns whether it succeeded, with its log.
-    pub fn run_smoke_test(&self, more: &[&str]) -> Result<(bool, String)> {
+    pub fn run_smoke_test(&self, extra_args: &[&str]) -> Result<(bool, String)> {
         let mut arguments = vec!["--only", "smoke-test"];
-        arguments.extend(more);
+        arguments.extend(extra_args);
         let job = self.render(&arguments)?;
         let job = job.iter().find(|object| object["kind"] == "Job").context("no Job among the smoke test")?;
         self.testbed.client().delete(job, &json!({"propagationPolicy": "Background"}))?;

@@ -15,7 +15,7 @@ use nix::mount::{MsFlags, mount};
 use crate::node::cgroup;
 
 /// The subcommand of the process inside the namespaces.
-pub const INSIDE_SUBCOMMAND: &str = "inside";
+pub const SANDBOX_SUBCOMMAND: &str = "inside";
 
 /// A copy of this executable, so that a rebuild does not affect a run in progress.
 const EXECUTABLE_COPY: &str = "/run/e2e/program";
@@ -28,7 +28,7 @@ pub fn enter(args: &[String]) -> Result<ExitCode> {
     let mut command = Command::new("setpriv");
     command.args(["--pdeathsig", "KILL", "unshare", "--mount", "--uts", "--ipc", "--net", "--pid", "--fork"]);
     command.args(["--kill-child=KILL", "--propagation", "private", "--mount-proc"]);
-    command.arg(this).arg(INSIDE_SUBCOMMAND).args(args).env(cgroup::RUN_PID_ENV_VAR, std::process::id().to_string());
+    command.arg(this).arg(SANDBOX_SUBCOMMAND).args(args).env(cgroup::RUN_PID_ENV_VAR, std::process::id().to_string());
     let status = command.status().context("cannot run setpriv and unshare of util-linux")?;
     cgroup::clean_up();
     let signalled = status.signal().map(|signal| u8::try_from(signal).unwrap_or(u8::MAX).saturating_add(128));
@@ -43,7 +43,7 @@ pub struct ScratchDir(PathBuf);
 impl ScratchDir {
     /// Creates the directory. This process must be PID 1 of the sandbox.
     pub fn new() -> Result<Self> {
-        ensure!(std::process::id() == 1, "`e2e {INSIDE_SUBCOMMAND}` is not for the shell: run `cargo xtask e2e`");
+        ensure!(std::process::id() == 1, "`e2e {SANDBOX_SUBCOMMAND}` is not for the shell: run `cargo xtask e2e`");
         // `ip netns` stores its names in /run/netns. A private tmpfs hides them from other runs.
         mount_tmpfs(Path::new("/run"), "mode=755")?;
         let scratch = Self(PathBuf::from("/run/e2e"));

@@ -11,10 +11,10 @@ use serde_json::{Value, json};
 use crate::control_plane::client::Client;
 use crate::control_plane::nodes::{Heartbeats, Node};
 use crate::control_plane::storage::Provisioner;
-use crate::control_plane::{ControlPlane, Settings};
+use crate::control_plane::{ControlPlane, ControlPlaneSettings};
 use crate::kubelet::Kubelet;
 use crate::network::dns::{ClusterDns, CorefileAdditions};
-use crate::network::{GATEWAY, LoadBalancerController, Network, ProxyHandle, ServiceProxy};
+use crate::network::{GATEWAY_IP, LoadBalancerController, Network, ProxyHandle, ServiceProxy};
 use crate::node::{NodeLauncher, NodeMode, RealNodes};
 use crate::process::wait_for;
 use crate::sandbox::ScratchDir;
@@ -28,10 +28,10 @@ pub const NODES: [(&str, &str); 3] =
 pub const SPARE_NODE: (&str, &str) = ("node4", "192.168.1.179");
 
 /// The label on the namespaces that scenarios create.
-const TEST_LABEL: &str = "rmq.dev/e2e";
+const TEST_NAMESPACE_LABEL: &str = "rmq.dev/e2e";
 
 /// The API server's node port range. It covers every example, including the ports below 30000 in three-nodes.yaml.
-pub const NODE_PORTS: &str = "28000-32767";
+pub const NODE_PORT_RANGE: &str = "28000-32767";
 
 /// A running Kubernetes cluster. Dropping it stops all components.
 #[derive(Debug)]
@@ -61,7 +61,7 @@ impl Testbed {
         let simulated =
             if tools.node_mode() == NodeMode::Real { Vec::new() } else { [NODES.as_slice(), &[SPARE_NODE]].concat() };
         let network = Arc::new(Network::new(&simulated)?);
-        let settings = Settings { name: "plane", port: 6443, node_ports: NODE_PORTS };
+        let settings = ControlPlaneSettings { name: "plane", port: 6443, node_port_range: NODE_PORT_RANGE };
         let mut control_plane = ControlPlane::start(&tools.kubernetes, scratch, settings)?;
         control_plane.start_controllers(&tools.kubernetes, tools.node_mode())?;
         control_plane.install_crds(&tools.kubernetes, &tools.types)?;
@@ -69,7 +69,7 @@ impl Testbed {
         let mut additions = CorefileAdditions::default();
         let node_backend = if let Some(tools) = &tools.nodes {
             // Also listen on the gateway address, which is the endpoint of the `kube-dns` Service.
-            additions.server_lines = format!("    bind {GATEWAY}\n");
+            additions.server_lines = format!("    bind {GATEWAY_IP}\n");
             NodeBackend::Real(RealNodes::start(
                 &NodeLauncher { tools, scratch, control_plane: &control_plane, logs: &kubelet.log_dir() },
                 &NODES,
@@ -78,10 +78,10 @@ impl Testbed {
             for (name, address) in &simulated {
                 kubelet.add_node(name, address);
             }
-            NODES.into_iter().try_for_each(|machine| Node::from(machine).create(&control_plane.client))?;
-            let (nodes, power) = (simulated.into_iter().map(Node::from).collect(), Arc::clone(&kubelet));
+            NODES.into_iter().try_for_each(|node_entry| Node::from(node_entry).create(&control_plane.client))?;
+            let (nodes, heartbeat_kubelet) = (simulated.into_iter().map(Node::from).collect(), Arc::clone(&kubelet));
             NodeBackend::Simulated {
-                _heartbeats: Heartbeats::start(&control_plane.client, nodes, move |node| power.is_unreachable(node)),
+                _heartbeats: Heartbeats::start(&control_plane.client, nodes, move |node| heartbeat_kubelet.is_unreachable(node)),
                 proxy: ServiceProxy::default().start(&control_plane.client),
                 _balancers: LoadBalancerController::start(&control_plane.client, &network),
             }
@@ -124,7 +124,7 @@ impl Testbed {
         self.create_labelled_namespace(
             name,
             &json!({
-                TEST_LABEL: "true",
+                TEST_NAMESPACE_LABEL: "true",
                 "pod-security.kubernetes.io/enforce": "restricted",
                 "pod-security.kubernetes.io/warn": "restricted",
             }),
@@ -141,7 +141,7 @@ impl Testbed {
 
     /// Creates a namespace without Pod Security labels, which admits every Pod.
     pub fn create_privileged_namespace(&self, name: &str) -> Result<()> {
-        self.create_labelled_namespace(name, &json!({TEST_LABEL: "true"}))
+        self.create_labelled_namespace(name, &json!({TEST_NAMESPACE_LABEL: "true"}))
     }
 
     fn create_labelled_namespace(&self, name: &str, labels: &Value) -> Result<()> {
@@ -153,7 +153,7 @@ impl Testbed {
     pub fn delete_namespaces(&self) -> Result<()> {
         for namespace in self.client().list("v1", "Namespace", None)? {
             let (metadata, name) = (&namespace["metadata"], namespace["metadata"]["name"].as_str().unwrap_or_default());
-            if metadata["labels"][TEST_LABEL] == "true" && metadata["deletionTimestamp"].is_null() {
+            if metadata["labels"][TEST_NAMESPACE_LABEL] == "true" && metadata["deletionTimestamp"].is_null() {
                 self.delete_namespace(name)?;
             }
         }
@@ -258,9 +258,9 @@ impl Testbed {
     }
 
     /// Registers a machine as a node, unless it already is one.
-    pub fn join_node(&self, machine: (&str, &str)) -> Result<()> {
-        let is_node = self.client().find(&format!("/api/v1/nodes/{}", machine.0))?.is_some();
-        if is_node { Ok(()) } else { Node::from(machine).create(self.client()) }
+    pub fn join_node(&self, node_entry: (&str, &str)) -> Result<()> {
+        let is_node = self.client().find(&format!("/api/v1/nodes/{}", node_entry.0))?.is_some();
+        if is_node { Ok(()) } else { Node::from(node_entry).create(self.client()) }
     }
 
     /// Resets the cluster to its three initial nodes, all powered on, connected and uncordoned.

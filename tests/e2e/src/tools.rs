@@ -87,7 +87,9 @@ pub struct NodeTools {
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct HelmTools {
+    /// The Helm 3 executable.
     pub three: PathBuf,
+    /// The Helm 4 executable.
     pub four: PathBuf,
     /// The directory of the unpacked `rmq-post-renderer` package.
     pub post_renderer: PathBuf,

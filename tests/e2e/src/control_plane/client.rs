@@ -20,7 +20,7 @@ const FIELD_MANAGER: &str = "kubectl";
 #[derive(Clone, Debug)]
 pub struct Client {
     agent: Agent,
-    base: String,
+    base_url: String,
     authorization: String,
     warnings: Arc<Mutex<Vec<String>>>,
 }
@@ -52,13 +52,13 @@ pub struct WatchEvent {
 
 impl Client {
     /// Creates a client that authenticates with this bearer token.
-    pub fn new(base: &str, token: &str) -> Self {
+    pub fn new(base_url: &str, token: &str) -> Self {
         // Skip verification: the certificate is self-signed, and client and server share a private network namespace.
         let tls = TlsConfig::builder().disable_verification(true).build();
         let config = Agent::config_builder().tls_config(tls).http_status_as_error(false).build();
         Self {
             agent: config.into(),
-            base: base.to_owned(),
+            base_url: base_url.to_owned(),
             authorization: format!("Bearer {token}"),
             warnings: Arc::default(),
         }
@@ -169,7 +169,7 @@ impl Client {
     }
 
     fn send_request(&self, method: &Method, path: &str, body: Option<(&str, &Value)>) -> Result<Response<Body>> {
-        let request = Request::builder().method(method).uri(format!("{}{path}", self.base));
+        let request = Request::builder().method(method).uri(format!("{}{path}", self.base_url));
         let request = request.header("Authorization", &self.authorization).header("Accept", "application/json");
         let with_body = |bytes: Vec<u8>| request.body(bytes).context("a request that cannot be built");
         let request = match body {

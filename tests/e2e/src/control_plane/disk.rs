@@ -19,14 +19,14 @@ const IMAGE_SIZE_BYTES: u64 = 1 << 30;
 #[derive(Debug)]
 pub struct Disk {
     image: PathBuf,
-    recovered: PathBuf,
+    recovery_mount: PathBuf,
 }
 
 impl Disk {
     /// Creates an ext4 file system and mounts it on a directory.
     pub fn mount_at(dir: &Path, scratch: &ScratchDir) -> Result<Self> {
         std::fs::create_dir_all(dir)?;
-        let disk = Self { image: scratch.path("disk.img"), recovered: scratch.dir("disk-found")? };
+        let disk = Self { image: scratch.path("disk.img"), recovery_mount: scratch.dir("disk-found")? };
         File::create(&disk.image)?.set_len(IMAGE_SIZE_BYTES)?;
         capture_stdout(Command::new("mkfs.ext4").args(["-q", "-E", "nodiscard"]).arg(&disk.image))?;
         mount_image(&disk.image, dir)?;
@@ -37,21 +37,21 @@ impl Disk {
     pub fn lose_power(&self, dir: &Path) -> Result<()> {
         let image = self.image.with_extension("found");
         self.copy_image(&image)?;
-        mount_image(&image, &self.recovered)?;
+        mount_image(&image, &self.recovery_mount)?;
         let name = dir.file_name().context("a folder without a name")?;
         capture_stdout(Command::new("rm").arg("-rf").arg(dir))?;
-        capture_stdout(Command::new("cp").arg("-a").arg(self.recovered.join(name)).arg(dir))?;
-        capture_stdout(Command::new("umount").arg(&self.recovered))?;
+        capture_stdout(Command::new("cp").arg("-a").arg(self.recovery_mount.join(name)).arg(dir))?;
+        capture_stdout(Command::new("umount").arg(&self.recovery_mount))?;
         std::fs::remove_file(&image).context("cannot remove the copy of the disk")
     }
 
-    /// Copies the disk image to `to`. For a consistent copy, retries if the kernel modified the image meanwhile.
-    fn copy_image(&self, to: &Path) -> Result<()> {
-        let written = || std::fs::metadata(&self.image).and_then(|image| image.modified());
+    /// Copies the disk image to `target`. For a consistent copy, retries if the kernel modified the image meanwhile.
+    fn copy_image(&self, target: &Path) -> Result<()> {
+        let modified_at = || std::fs::metadata(&self.image).and_then(|image| image.modified());
         for _ in 0..20 {
-            let before = written()?;
-            capture_stdout(Command::new("cp").arg("--sparse=always").arg(&self.image).arg(to))?;
-            if written()? == before {
+            let before = modified_at()?;
+            capture_stdout(Command::new("cp").arg("--sparse=always").arg(&self.image).arg(target))?;
+            if modified_at()? == before {
                 return Ok(());
             }
         }

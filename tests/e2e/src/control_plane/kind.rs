@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_follow_group_and_namespace() {
+    fn object_path_includes_api_group_and_namespace() {
         let path = |api_version: &str, kind: &str| {
             let metadata = serde_json::json!({"name": "a", "namespace": "mq"});
             object_path(&serde_json::json!({"apiVersion": api_version, "kind": kind, "metadata": metadata}))

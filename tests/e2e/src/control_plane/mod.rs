@@ -13,14 +13,14 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use crate::network::GATEWAY;
+use crate::network::GATEWAY_IP;
 use crate::node::NodeMode;
 use crate::process::{self, Daemon, wait_for};
 use crate::sandbox::ScratchDir;
 use client::Client;
 
 /// The Service CIDR.
-pub const SERVICE_RANGE: &str = "10.96.0.0/16";
+pub const SERVICE_CIDR: &str = "10.96.0.0/16";
 
 /// The bearer token of the cluster administrator.
 pub const ADMIN_TOKEN: &str = "e2e";
@@ -50,16 +50,16 @@ const ENABLED_CONTROLLERS: [&str; 17] = [
 
 /// The settings that differ between control planes, when a test run starts more than one.
 #[derive(Clone, Copy, Debug)]
-pub struct Settings {
+pub struct ControlPlaneSettings {
     /// The name of the control plane's subdirectory in the scratch directory.
     pub name: &'static str,
     /// The API server's port. etcd listens on `port + 1` and `port + 2`.
     pub port: u16,
     /// The node ports that the API server allows.
-    pub node_ports: &'static str,
+    pub node_port_range: &'static str,
 }
 
-impl Settings {
+impl ControlPlaneSettings {
     /// The API server's default node port range.
     pub const DEFAULT_NODE_PORTS: &str = "30000-32767";
 }
@@ -69,7 +69,7 @@ impl Settings {
 pub enum RolloutBehaviour {
     /// The behaviour of the current Kubernetes version.
     Current,
-    /// The behaviour before Kubernetes 1.37: an unavailable Pod does not prevent the controller from deleting the next.
+    /// The behaviour before Kubernetes 1.37: the controller deletes the next Pod even while another is unavailable.
     Legacy,
 }
 
@@ -80,17 +80,17 @@ pub struct ControlPlane {
     /// The path of the administrator's kubeconfig, which `kubectl`, CoreDNS and Helm use.
     pub kubeconfig: PathBuf,
     port: u16,
-    nodes: NodeMode,
+    node_mode: NodeMode,
     daemons: Mutex<Vec<Daemon>>,
 }
 
 impl ControlPlane {
     /// Starts etcd and the API server, and waits until the API server is ready.
-    pub fn start(kubernetes: &Path, scratch: &ScratchDir, settings: Settings) -> Result<Self> {
+    pub fn start(bin_dir: &Path, scratch: &ScratchDir, settings: ControlPlaneSettings) -> Result<Self> {
         let dir = scratch.dir(settings.name)?;
         write_credentials(&dir, settings.port)?;
-        let etcd = Daemon::start("etcd", &mut etcd_command(kubernetes, &dir, settings.port), &dir.join("etcd.log"))?;
-        let mut api_server = api_server_command(kubernetes, &dir, settings);
+        let etcd = Daemon::start("etcd", &mut etcd_command(bin_dir, &dir, settings.port), &dir.join("etcd.log"))?;
+        let mut api_server = api_server_command(bin_dir, &dir, settings);
         let api_server = Daemon::start("kube-apiserver", &mut api_server, &dir.join("apiserver.log"))?;
         let client = Client::new(&format!("https://127.0.0.1:{}", settings.port), ADMIN_TOKEN);
         let mut daemons = vec![etcd, api_server];
@@ -102,43 +102,43 @@ impl ControlPlane {
             client,
             kubeconfig: dir.join("kubeconfig"),
             port: settings.port,
-            nodes: NodeMode::Simulated,
+            node_mode: NodeMode::Simulated,
             daemons: Mutex::new(daemons),
         })
     }
 
     /// Starts the scheduler and the controllers.
-    pub fn start_controllers(&mut self, kubernetes: &Path, nodes: NodeMode) -> Result<()> {
-        self.nodes = nodes;
+    pub fn start_controllers(&mut self, bin_dir: &Path, node_mode: NodeMode) -> Result<()> {
+        self.node_mode = node_mode;
         let dir = self.kubeconfig.parent().context("a kubeconfig without a folder")?;
-        let scheduler = start_scheduler(kubernetes, dir, &self.kubeconfig)?;
-        let controllers = start_controllers(kubernetes, dir, &self.kubeconfig, RolloutBehaviour::Current, nodes)?;
+        let scheduler = start_scheduler(bin_dir, dir, &self.kubeconfig)?;
+        let controllers = start_controllers(bin_dir, dir, &self.kubeconfig, RolloutBehaviour::Current, node_mode)?;
         self.daemons.lock().unwrap_or_else(PoisonError::into_inner).extend([scheduler, controllers]);
         Ok(())
     }
 
     /// Restarts the controller manager with this StatefulSet rollout behaviour.
-    pub fn set_rollout_behaviour(&self, kubernetes: &Path, behaviour: RolloutBehaviour) -> Result<()> {
+    pub fn set_rollout_behaviour(&self, bin_dir: &Path, behaviour: RolloutBehaviour) -> Result<()> {
         let dir = self.kubeconfig.parent().context("a kubeconfig without a folder")?;
         let mut daemons = self.daemons.lock().unwrap_or_else(PoisonError::into_inner);
         // The controller manager was started last. Stop it first, because two instances would conflict.
         drop(daemons.pop());
-        daemons.push(start_controllers(kubernetes, dir, &self.kubeconfig, behaviour, self.nodes)?);
+        daemons.push(start_controllers(bin_dir, dir, &self.kubeconfig, behaviour, self.node_mode)?);
         Ok(())
     }
 
     /// Installs the CRDs from a directory, and waits until they are established.
-    pub fn install_crds(&self, kubernetes: &Path, crds: &Path) -> Result<()> {
-        let mut apply = self.kubectl(kubernetes);
-        process::capture_stdout(apply.args(["apply", "--server-side", "-f"]).arg(crds))?;
-        let mut wait = self.kubectl(kubernetes);
+    pub fn install_crds(&self, bin_dir: &Path, crd_dir: &Path) -> Result<()> {
+        let mut apply = self.kubectl(bin_dir);
+        process::capture_stdout(apply.args(["apply", "--server-side", "-f"]).arg(crd_dir))?;
+        let mut wait = self.kubectl(bin_dir);
         wait.args(["wait", "--for=condition=Established", "--timeout=30s", "-f"]);
-        process::capture_stdout(wait.arg(crds)).map(drop)
+        process::capture_stdout(wait.arg(crd_dir)).map(drop)
     }
 
     /// Returns the host and port at which Pods reach the API server.
     pub fn address(&self) -> (String, u16) {
-        (GATEWAY.to_string(), self.port)
+        (GATEWAY_IP.to_string(), self.port)
     }
 
     /// Returns the kubeconfig for real kubelets, which reach the API server at the gateway address, not at localhost.
@@ -157,8 +157,8 @@ impl ControlPlane {
     }
 
     /// Returns a `kubectl` command for this control plane.
-    pub fn kubectl(&self, kubernetes: &Path) -> Command {
-        let mut command = Command::new(kubernetes.join("kubectl"));
+    pub fn kubectl(&self, bin_dir: &Path) -> Command {
+        let mut command = Command::new(bin_dir.join("kubectl"));
         command.env("KUBECONFIG", &self.kubeconfig);
         command
     }
@@ -184,13 +184,13 @@ fn write_credentials(dir: &Path, port: u16) -> Result<()> {
         "users": [{"name": "admin", "user": {"token": ADMIN_TOKEN}}],
         "contexts": [{"name": "e2e", "context": {"cluster": "e2e", "user": "admin"}}],
     });
-    std::fs::write(dir.join(NODE_KUBECONFIG), kubeconfig.to_string().replace("127.0.0.1", &GATEWAY.to_string()))?;
+    std::fs::write(dir.join(NODE_KUBECONFIG), kubeconfig.to_string().replace("127.0.0.1", &GATEWAY_IP.to_string()))?;
     std::fs::write(dir.join("kubeconfig"), kubeconfig.to_string()).context("cannot write the kubeconfig")
 }
 
-fn etcd_command(kubernetes: &Path, dir: &Path, port: u16) -> Command {
+fn etcd_command(bin_dir: &Path, dir: &Path, port: u16) -> Command {
     let (clients, peers) = (etcd_address(port), format!("http://127.0.0.1:{}", port + 2));
-    let mut command = Command::new(kubernetes.join("etcd"));
+    let mut command = Command::new(bin_dir.join("etcd"));
     command.arg("--data-dir").arg(dir.join("etcd"));
     command.arg(format!("--listen-client-urls={clients}")).arg(format!("--advertise-client-urls={clients}"));
     command.arg(format!("--listen-peer-urls={peers}")).arg(format!("--initial-advertise-peer-urls={peers}"));
@@ -202,8 +202,8 @@ fn etcd_address(port: u16) -> String {
     format!("http://127.0.0.1:{}", port + 1)
 }
 
-fn api_server_command(kubernetes: &Path, dir: &Path, settings: Settings) -> Command {
-    let mut command = Command::new(kubernetes.join("kube-apiserver"));
+fn api_server_command(bin_dir: &Path, dir: &Path, settings: ControlPlaneSettings) -> Command {
+    let mut command = Command::new(bin_dir.join("kube-apiserver"));
     let in_dir = |flag: &str, name: &str| format!("{flag}={}", dir.join(name).display());
     command.args([
         // Listen on all addresses: Pods connect to the gateway address, for which the certificate is issued.
@@ -215,11 +215,11 @@ fn api_server_command(kubernetes: &Path, dir: &Path, settings: Settings) -> Comm
         // Kubernetes installers set this flag too. Without it, the API server rejects all privileged containers.
         "--allow-privileged=true",
     ]);
-    command.arg(format!("--advertise-address={GATEWAY}"));
+    command.arg(format!("--advertise-address={GATEWAY_IP}"));
     command.arg(format!("--etcd-servers={}", etcd_address(settings.port)));
     command.arg(format!("--secure-port={}", settings.port));
-    command.arg(format!("--service-cluster-ip-range={SERVICE_RANGE}"));
-    command.arg(format!("--service-node-port-range={}", settings.node_ports));
+    command.arg(format!("--service-cluster-ip-range={SERVICE_CIDR}"));
+    command.arg(format!("--service-node-port-range={}", settings.node_port_range));
     command.arg(in_dir("--cert-dir", "certificates"));
     command.arg(in_dir("--token-auth-file", "users.csv"));
     command.arg(in_dir("--service-account-key-file", "tokens.pub"));
@@ -227,25 +227,25 @@ fn api_server_command(kubernetes: &Path, dir: &Path, settings: Settings) -> Comm
     command
 }
 
-fn start_scheduler(kubernetes: &Path, dir: &Path, kubeconfig: &Path) -> Result<Daemon> {
-    let mut command = Command::new(kubernetes.join("kube-scheduler"));
+fn start_scheduler(bin_dir: &Path, dir: &Path, kubeconfig: &Path) -> Result<Daemon> {
+    let mut command = Command::new(bin_dir.join("kube-scheduler"));
     command.arg("--kubeconfig").arg(kubeconfig).args(["--leader-elect=false", "--secure-port=0"]);
     Daemon::start("kube-scheduler", &mut command, &dir.join("scheduler.log"))
 }
 
 fn start_controllers(
-    kubernetes: &Path,
+    bin_dir: &Path,
     dir: &Path,
     kubeconfig: &Path,
     behaviour: RolloutBehaviour,
-    nodes: NodeMode,
+    node_mode: NodeMode,
 ) -> Result<Daemon> {
-    let mut command = Command::new(kubernetes.join("kube-controller-manager"));
+    let mut command = Command::new(bin_dir.join("kube-controller-manager"));
     command.arg("--kubeconfig").arg(kubeconfig).args(["--leader-elect=false", "--secure-port=0"]);
     command.arg(format!("--controllers={}", ENABLED_CONTROLLERS.join(",")));
     // Only simulated nodes get overrides. With real nodes, the controller manager keeps its default settings.
-    if nodes == NodeMode::Simulated {
-        // The time until a node counts as unreachable is 50 s by default, and shorter here to save time.
+    if node_mode == NodeMode::Simulated {
+        // Mark a node unreachable after 12 s instead of the default 50 s, so that the tests run faster.
         command.args(["--node-monitor-period=1s", "--node-monitor-grace-period=12s"]);
         command.arg(format!("--feature-gates=MaxUnavailableStatefulSet={}", behaviour == RolloutBehaviour::Current));
     }

@@ -77,6 +77,7 @@ impl Node {
 
 impl Heartbeats {
     /// Sends a heartbeat every 2 s for each node that is not down.
+    ///
     /// A heartbeat has no effect until the node's Node object exists.
     pub fn start(client: &Client, nodes: Vec<Node>, is_down: impl Fn(&str) -> bool + Send + 'static) -> Self {
         let shutdown = Arc::new(AtomicBool::default());

@@ -18,7 +18,7 @@ pub const CLIENT_UID: u32 = 3000;
 #[derive(Debug)]
 pub struct ClientConfig {
     /// The path of the network namespace.
-    pub namespace: PathBuf,
+    pub netns_path: PathBuf,
     /// Additional lines for /etc/hosts.
     pub hosts: String,
     /// The content of /etc/resolv.conf. With `None`, the file is empty.
@@ -67,5 +67,5 @@ pub fn program_command(
         working_dir: "/".into(),
         image,
     };
-    container::start_command(&config.namespace, &container_config)
+    container::start_command(&config.netns_path, &container_config)
 }

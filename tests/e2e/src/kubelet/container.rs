@@ -31,20 +31,20 @@ pub struct Container {
 /// A handle for running commands in a container, like `kubectl exec`. It is valid until the container exits.
 #[derive(Clone, Debug)]
 pub struct ExecHandle {
-    parent: u32,
+    parent_pid: u32,
     identity: Identity,
     variables: Vec<(String, String)>,
 }
 
 impl Container {
     /// Starts a container in its Pod's network namespace, and appends its output to `log`.
-    pub fn start(namespace: &Path, config: &ContainerConfig, log: &Path) -> Result<Self> {
+    pub fn start(netns_path: &Path, config: &ContainerConfig, log: &Path) -> Result<Self> {
         let log = File::options().append(true).create(true).open(log)?;
-        let mut command = start_command(namespace, config)?;
+        let mut command = start_command(netns_path, config)?;
         command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
         let child = command.spawn().context("cannot start a container")?;
         let (identity, variables) = (config.identity.clone(), config.variables.clone());
-        let exec_handle = ExecHandle { parent: child.id(), identity, variables };
+        let exec_handle = ExecHandle { parent_pid: child.id(), identity, variables };
         Ok(Self { child, exec_handle, started: Instant::now(), is_killed: AtomicBool::default() })
     }
 
@@ -66,10 +66,10 @@ impl Container {
 
     /// Sends a signal to the container's main process.
     pub fn signal(&self, signal: Signal) {
-        if let Some(process) = self.exec_handle.main_pid() {
+        if let Some(pid) = self.exec_handle.main_pid() {
             self.is_killed.fetch_or(signal == Signal::SIGKILL, Ordering::Relaxed);
             // Ignore errors: the process may have exited already.
-            let _ = kill(process, signal);
+            let _ = kill(pid, signal);
         }
     }
 
@@ -87,7 +87,7 @@ impl Container {
 impl ExecHandle {
     /// Returns the main process's PID outside the container, or `None` if it is not running.
     pub fn main_pid(&self) -> Option<Pid> {
-        first_child_pid(self.parent)
+        first_child_pid(self.parent_pid)
     }
 
     /// Returns a command that runs in the container, like `kubectl exec`.
@@ -110,8 +110,8 @@ impl Drop for Container {
 }
 
 /// Returns the peak RSS of a process in KiB.
-pub fn peak_memory(process: Pid) -> Option<u64> {
-    let status = std::fs::read_to_string(format!("/proc/{process}/status")).ok()?;
+pub fn peak_memory(pid: Pid) -> Option<u64> {
+    let status = std::fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
     line.split_whitespace().next()?.parse().ok()
 }
@@ -123,14 +123,14 @@ pub fn first_child_pid(parent: u32) -> Option<Pid> {
 }
 
 /// Returns a command that starts a container. Appended arguments go to the container's command.
-pub fn start_command(namespace: &Path, config: &ContainerConfig) -> Result<Command> {
+pub fn start_command(netns_path: &Path, config: &ContainerConfig) -> Result<Command> {
     std::fs::create_dir_all(&config.folder)?;
-    let description = config.folder.with_extension("json");
-    std::fs::write(&description, serde_json::to_string(config)?)?;
+    let config_file = config.folder.with_extension("json");
+    std::fs::write(&config_file, serde_json::to_string(config)?)?;
     let mut command = Command::new("nsenter");
-    command.arg(format!("--net={}", namespace.display())).args(["unshare", "--mount", "--uts", "--ipc", "--pid"]);
+    command.arg(format!("--net={}", netns_path.display())).args(["unshare", "--mount", "--uts", "--ipc", "--pid"]);
     command.args(["--fork", "--kill-child=KILL", "--propagation", "private"]);
-    command.args(self_command_line(CONTAINER_SUBCOMMAND)).arg(&description);
+    command.args(self_command_line(CONTAINER_SUBCOMMAND)).arg(&config_file);
     Ok(command)
 }
 

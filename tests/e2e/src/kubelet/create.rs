@@ -26,16 +26,16 @@ pub fn container_config(
     pod: &Pod,
     sandbox: &PodSandbox,
     volumes: &BTreeMap<String, PathBuf>,
-    keys: &dyn KeySource,
+    key_source: &dyn KeySource,
     tools: &Tools,
     name: &str,
 ) -> Result<ContainerConfig> {
     let Image::RocketMq(image) = Image::find(&container.image, tools)? else {
         bail!("no artifact can be had for {}", container.image);
     };
-    let running =
+    let runtime_fields =
         RuntimeFields { pod_address: sandbox.address().to_string(), node_address: sandbox.node_address().to_owned() };
-    let variables = environment::resolve_variables(image.environment(), container, pod, &running, keys)?;
+    let variables = environment::resolve_variables(image.environment(), container, pod, &runtime_fields, key_source)?;
     let variables_by_name = variables.iter().cloned().collect();
     let mounts = container.volume_mounts.iter().map(|mount| resolve_mount(mount, volumes, &variables_by_name));
     let mounts = mounts.chain([mount_termination_log(container, sandbox)]).collect::<Result<_>>()?;
@@ -98,7 +98,7 @@ fn resolve_identity(pod: &PodSecurityContext, container: &spec::SecurityContext)
 /// Returns the network namespace, address and exec handle that a container's probes use.
 pub fn probe_target(container: &Container, sandbox: &PodSandbox) -> ProbeTarget {
     ProbeTarget {
-        namespace: sandbox.netns_path(),
+        netns_path: sandbox.netns_path(),
         address: sandbox.address().into(),
         exec_handle: container.exec_handle().clone(),
     }

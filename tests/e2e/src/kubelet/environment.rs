@@ -16,20 +16,20 @@ pub struct RuntimeFields {
 
 /// Returns a container's environment variables. A variable in the manifest overrides the image's variable.
 pub fn resolve_variables(
-    image: Vec<(String, String)>,
+    image_variables: Vec<(String, String)>,
     container: &Container,
     pod: &Pod,
-    runtime: &RuntimeFields,
-    keys: &dyn KeySource,
+    runtime_fields: &RuntimeFields,
+    key_source: &dyn KeySource,
 ) -> Result<Vec<(String, String)>> {
-    let mut variables: BTreeMap<String, String> = image.into_iter().collect();
+    let mut variables: BTreeMap<String, String> = image_variables.into_iter().collect();
     variables.insert("HOSTNAME".into(), pod.spec.hostname.clone().unwrap_or_else(|| pod.metadata.name.clone()));
     for variable in &container.env {
         let value = match &variable.value_from {
             None => Some(expand_variables(&variable.value, &variables)),
-            Some(EnvSource::Field { field_path, .. }) => Some(resolve_field_ref(field_path, pod, runtime)?),
-            Some(EnvSource::ConfigMapKey(key)) => resolve_key_ref(keys.config_map(&key.name)?, key)?,
-            Some(EnvSource::SecretKey(key)) => resolve_key_ref(keys.secret(&key.name)?, key)?,
+            Some(EnvSource::Field { field_path, .. }) => Some(resolve_field_ref(field_path, pod, runtime_fields)?),
+            Some(EnvSource::ConfigMapKey(key)) => resolve_key_ref(key_source.config_map(&key.name)?, key)?,
+            Some(EnvSource::SecretKey(key)) => resolve_key_ref(key_source.secret(&key.name)?, key)?,
         };
         if let Some(value) = value {
             variables.insert(variable.name.clone(), value);
@@ -43,8 +43,8 @@ pub fn command_line(container: &Container, variables: &[(String, String)]) -> Re
     if container.command.is_empty() {
         bail!("container {} relies on the image's entrypoint, which no judge knows", container.name);
     }
-    let defined: BTreeMap<String, String> = variables.iter().cloned().collect();
-    Ok(container.command.iter().chain(&container.args).map(|arg| expand_variables(arg, &defined)).collect())
+    let defined_variables: BTreeMap<String, String> = variables.iter().cloned().collect();
+    Ok(container.command.iter().chain(&container.args).map(|arg| expand_variables(arg, &defined_variables)).collect())
 }
 
 fn resolve_key_ref(data: Option<DataByKey>, key: &KeyRef) -> Result<Option<String>> {
@@ -54,14 +54,14 @@ fn resolve_key_ref(data: Option<DataByKey>, key: &KeyRef) -> Result<Option<Strin
     }
 }
 
-fn resolve_field_ref(path: &str, pod: &Pod, runtime: &RuntimeFields) -> Result<String> {
+fn resolve_field_ref(path: &str, pod: &Pod, runtime_fields: &RuntimeFields) -> Result<String> {
     let metadata = &pod.metadata;
     let in_map = |prefix: &str, map: &BTreeMap<String, String>| {
         let key = path.strip_prefix(prefix)?.strip_prefix("['")?.strip_suffix("']")?;
         Some(map.get(key).cloned().unwrap_or_default())
     };
-    let labelled = in_map("metadata.labels", &metadata.labels);
-    if let Some(value) = labelled.or_else(|| in_map("metadata.annotations", &metadata.annotations)) {
+    let label_value = in_map("metadata.labels", &metadata.labels);
+    if let Some(value) = label_value.or_else(|| in_map("metadata.annotations", &metadata.annotations)) {
         return Ok(value);
     }
     Ok(match path {
@@ -70,23 +70,23 @@ fn resolve_field_ref(path: &str, pod: &Pod, runtime: &RuntimeFields) -> Result<S
         "metadata.uid" => metadata.uid.clone(),
         "spec.nodeName" => pod.spec.node_name.clone().unwrap_or_default(),
         "spec.serviceAccountName" => pod.spec.service_account_name.clone().unwrap_or_default(),
-        "status.podIP" => runtime.pod_address.clone(),
-        "status.hostIP" => runtime.node_address.clone(),
+        "status.podIP" => runtime_fields.pod_address.clone(),
+        "status.hostIP" => runtime_fields.node_address.clone(),
         _ => bail!("the kubelet of these tests has no field {path} for an environment variable"),
     })
 }
 
 /// Expands variables as Kubernetes does: `$(NAME)` if it is defined, and `$$` as `$`. Other text is unchanged.
-pub fn expand_variables(text: &str, defined: &BTreeMap<String, String>) -> String {
+pub fn expand_variables(text: &str, defined_variables: &BTreeMap<String, String>) -> String {
     let mut out = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('$') {
         out.push_str(before);
-        let named = after.strip_prefix('(').and_then(|rest_of_reference| rest_of_reference.split_once(')'));
+        let reference = after.strip_prefix('(').and_then(|rest_of_reference| rest_of_reference.split_once(')'));
         rest = if let Some(after) = after.strip_prefix('$') {
             out.push('$');
             after
-        } else if let Some((value, after)) = named.and_then(|(name, after)| Some((defined.get(name)?, after))) {
+        } else if let Some((value, after)) = reference.and_then(|(name, after)| Some((defined_variables.get(name)?, after))) {
             out.push_str(value);
             after
         } else {
@@ -102,9 +102,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn expands_as_kubernetes_does() {
-        let defined = BTreeMap::from([("POD".to_owned(), "b-0".to_owned())]);
-        for (text, want) in [
+    fn variable_references_expand_as_in_kubernetes() {
+        let defined_variables = BTreeMap::from([("POD".to_owned(), "b-0".to_owned())]);
+        for (text, expected) in [
             ("/etc/$(POD).conf", "/etc/b-0.conf"),
             ("$(NONE)/$(POD)", "$(NONE)/b-0"),
             ("$$(POD)", "$(POD)"),
@@ -112,7 +112,7 @@ mod tests {
             ("$(POD", "$(POD"),
             ("$(POD)$(POD)", "b-0b-0"),
         ] {
-            assert_eq!(expand_variables(text, &defined), want, "{text}");
+            assert_eq!(expand_variables(text, &defined_variables), expected, "{text}");
         }
     }
 }

@@ -53,8 +53,8 @@ impl Image {
 impl ImageContent {
     /// Returns the environment variables of the image.
     ///
-    /// `JDK_JAVA_OPTIONS` holds options that only the tests need, and that no manifest should set. RocketMQ 4.9 targets
-    /// JDK 8, whose options differ, and many JVMs share two cores here.
+    /// `JDK_JAVA_OPTIONS` holds test-only options that no manifest should set. They let RocketMQ 4.9, which targets
+    /// JDK 8, run on a newer JDK, and let many JVMs share two cores.
     pub fn environment(&self) -> Vec<(String, String)> {
         let path =
             format!("{}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", self.java_home.display());

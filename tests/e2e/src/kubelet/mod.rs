@@ -67,15 +67,15 @@ pub struct SharedState {
 #[derive(Debug, Default)]
 struct State {
     pods: BTreeMap<String, Arc<PodHandle>>,
-    /// The address of each node.
-    nodes: BTreeMap<String, String>,
-    down: BTreeSet<String>,
+    /// The IP address of each node, by node name.
+    node_addresses: BTreeMap<String, String>,
+    powered_off_nodes: BTreeSet<String>,
     /// Nodes whose kubelet cannot reach the API server.
-    unreachable: BTreeSet<String>,
+    unreachable_nodes: BTreeSet<String>,
     failures: Vec<String>,
-    notes: Vec<String>,
-    history: Vec<Termination>,
-    not_runnable: BTreeSet<String>,
+    events: Vec<String>,
+    terminations: Vec<Termination>,
+    unrunnable_images: BTreeSet<String>,
 }
 
 impl Kubelet {
@@ -97,33 +97,33 @@ impl Kubelet {
             state: Mutex::default(),
             shutdown: AtomicBool::default(),
         });
-        let watching = Arc::clone(&shared);
-        thread::spawn(move || watching.watch_pods());
+        let watcher = Arc::clone(&shared);
+        thread::spawn(move || watcher.watch_pods());
         Ok(Self { shared })
     }
 
     /// Registers a node and its address.
     pub fn add_node(&self, name: &str, address: &str) {
-        self.shared.state().nodes.insert(name.to_owned(), address.to_owned());
+        self.shared.state().node_addresses.insert(name.to_owned(), address.to_owned());
     }
 
     /// Powers a node off: its processes are killed, and its status is no longer reported.
     pub fn power_off(&self, node: &str) {
-        self.shared.state().down.insert(node.to_owned());
+        self.shared.state().powered_off_nodes.insert(node.to_owned());
     }
 
     /// Powers a node on: its Pods restart with new addresses.
     pub fn power_on(&self, node: &str) {
-        self.shared.state().down.remove(node);
+        self.shared.state().powered_off_nodes.remove(node);
     }
 
     /// Disconnects a node's kubelet from the API server, or reconnects it. Its Pods keep running.
     pub fn set_unreachable(&self, node: &str, unreachable: bool) {
         let mut state = self.shared.state();
         if unreachable {
-            state.unreachable.insert(node.to_owned())
+            state.unreachable_nodes.insert(node.to_owned())
         } else {
-            state.unreachable.remove(node)
+            state.unreachable_nodes.remove(node)
         };
     }
 
@@ -135,42 +135,42 @@ impl Kubelet {
     /// Returns the Pod of this name, if one is bound to a node.
     pub fn pod(&self, namespace: &str, name: &str) -> Option<Arc<PodHandle>> {
         let state = self.shared.state();
-        let mut pods = state.pods.values().filter(|pod| !pod.gone.load(Ordering::Relaxed));
+        let mut pods = state.pods.values().filter(|pod| !pod.is_removed.load(Ordering::Relaxed));
         pods.find(|pod| pod.namespace == namespace && pod.name == name).cloned()
     }
 
     /// Returns the Pods of a namespace.
     pub fn pods(&self, namespace: &str) -> Vec<Arc<PodHandle>> {
         let state = self.shared.state();
-        let pods = state.pods.values().filter(|pod| !pod.gone.load(Ordering::Relaxed));
+        let pods = state.pods.values().filter(|pod| !pod.is_removed.load(Ordering::Relaxed));
         pods.filter(|pod| pod.namespace == namespace).cloned().collect()
     }
 
     /// Returns the Pods of a node.
     pub fn pods_on(&self, node: &str) -> Vec<Arc<PodHandle>> {
         let state = self.shared.state();
-        let pods = state.pods.values().filter(|pod| !pod.gone.load(Ordering::Relaxed));
+        let pods = state.pods.values().filter(|pod| !pod.is_removed.load(Ordering::Relaxed));
         pods.filter(|pod| pod.node == node).cloned().collect()
     }
 
     /// Returns and clears the history of terminated containers.
     pub fn take_terminations(&self) -> Vec<Termination> {
-        std::mem::take(&mut self.shared.state().history)
+        std::mem::take(&mut self.shared.state().terminations)
     }
 
     /// Returns the latest container termination of a Pod since the last call of [`Self::take_terminations`].
     pub fn last_termination(&self, uid: &str) -> Option<Termination> {
-        self.shared.state().history.iter().rfind(|termination| termination.uid == uid).cloned()
+        self.shared.state().terminations.iter().rfind(|termination| termination.uid == uid).cloned()
     }
 
-    /// Returns and clears the kubelet's messages about non-fatal events, such as failed probes.
-    pub fn take_notes(&self) -> Vec<String> {
-        std::mem::take(&mut self.shared.state().notes)
+    /// Returns and clears the kubelet's non-fatal event messages, such as failed probes.
+    pub fn take_events(&self) -> Vec<String> {
+        std::mem::take(&mut self.shared.state().events)
     }
 
     /// Returns the images that Pods requested and that the tests cannot run.
     pub fn unrunnable_images(&self) -> Vec<String> {
-        self.shared.state().not_runnable.iter().cloned().collect()
+        self.shared.state().unrunnable_images.iter().cloned().collect()
     }
 
     /// Returns the directory of the container logs.
@@ -199,34 +199,34 @@ impl SharedState {
     }
 
     fn is_powered_off(&self, node: &str) -> bool {
-        self.state().down.contains(node)
+        self.state().powered_off_nodes.contains(node)
     }
 
     fn is_unreachable(&self, node: &str) -> bool {
         let state = self.state();
-        state.unreachable.contains(node) || state.down.contains(node)
+        state.unreachable_nodes.contains(node) || state.powered_off_nodes.contains(node)
     }
 
     fn has_terminated(&self, uid: &str) -> bool {
-        self.state().history.iter().any(|termination| termination.uid == uid)
+        self.state().terminations.iter().any(|termination| termination.uid == uid)
     }
 
     fn node_address(&self, node: &str) -> Result<String> {
-        self.state().nodes.get(node).cloned().with_context(|| format!("no node {node}"))
+        self.state().node_addresses.get(node).cloned().with_context(|| format!("no node {node}"))
     }
 
     fn record_failure(&self, failure: String) {
         self.state().failures.push(failure);
     }
 
-    fn record_note(&self, note: &str) {
-        self.state().notes.push(note.to_owned());
+    fn record_event(&self, message: &str) {
+        self.state().events.push(message.to_owned());
     }
 
     /// Records a container termination, except for the coordinator sidecar.
     fn record_termination(&self, termination: Termination) {
         if termination.container != COORDINATOR_CONTAINER {
-            self.state().history.push(termination);
+            self.state().terminations.push(termination);
         }
     }
 
@@ -250,7 +250,7 @@ impl SharedState {
                 !self.shutdown.load(Ordering::Relaxed)
             });
             if let Err(error) = result {
-                self.record_note(&format!("the watch of Pods: {error:#}"));
+                self.record_event(&format!("the watch of Pods: {error:#}"));
             }
             thread::sleep(Duration::from_millis(200));
         }
@@ -261,21 +261,21 @@ impl SharedState {
         let Ok(pods) = self.client.list("v1", "Pod", None) else { return };
         let exists = |uid: &String| pods.iter().any(|pod| pod["metadata"]["uid"] == **uid);
         self.state().pods.retain(|uid, handle| {
-            handle.gone.fetch_or(!exists(uid), Ordering::Relaxed);
+            handle.is_removed.fetch_or(!exists(uid), Ordering::Relaxed);
             exists(uid)
         });
     }
 
     fn handle_pod_event(self: &Arc<Self>, event: &WatchEvent) {
-        let Some(fresh) = PodHandle::from_object(&event.object) else { return };
-        let existing = self.state().pods.get(&fresh.uid).cloned();
-        let handle = existing.clone().unwrap_or_else(|| Arc::new(fresh));
+        let Some(new_handle) = PodHandle::from_object(&event.object) else { return };
+        let existing = self.state().pods.get(&new_handle.uid).cloned();
+        let handle = existing.clone().unwrap_or_else(|| Arc::new(new_handle));
         handle.update_from_object(&event.object);
         if self.tools.node_mode() == NodeMode::Real {
             observer::update_from_status(self, &handle, &event.object);
         }
         if event.kind == "DELETED" {
-            handle.gone.store(true, Ordering::Relaxed);
+            handle.is_removed.store(true, Ordering::Relaxed);
             self.state().pods.remove(&handle.uid);
         } else if existing.is_none() {
             self.state().pods.insert(handle.uid.clone(), Arc::clone(&handle));
@@ -308,13 +308,13 @@ impl SharedState {
 
     /// Keeps a Pod with an unavailable image in `ErrImagePull`, as on a node that cannot reach the registry.
     fn keep_pending(&self, handle: &PodHandle, object: &Value, image: &str) -> Result<()> {
-        self.state().not_runnable.insert(image.to_owned());
+        self.state().unrunnable_images.insert(image.to_owned());
         let name = &object["spec"]["containers"][0]["name"];
         let waiting = json!({"reason": "ErrImagePull", "message": "no artifact can be had for this image"});
         let status = json!({"name": name, "image": image, "imageID": "", "ready": false, "restartCount": 0,
             "state": {"waiting": waiting}});
         self.report_status(handle, &json!({"phase": "Pending", "containerStatuses": [status]}))?;
-        while !handle.gone.load(Ordering::Relaxed) && !self.shutdown.load(Ordering::Relaxed) {
+        while !handle.is_removed.load(Ordering::Relaxed) && !self.shutdown.load(Ordering::Relaxed) {
             if handle.is_deleted() {
                 let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": handle.uid}});
                 return self.client.delete(&handle.object_reference(), &options);

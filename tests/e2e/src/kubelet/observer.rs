@@ -65,15 +65,15 @@ fn volume_directories(shared: &SharedState, handle: &PodHandle, pod: &Value) -> 
 
 /// Until the Pod is deleted, sends its containers the signals that a scenario requests, and copies their logs.
 pub(super) fn relay_signals_and_logs(shared: &SharedState, handle: &PodHandle) -> Result<()> {
-    let mut copied = BTreeMap::new();
-    while !handle.gone.load(Ordering::Relaxed) && !shared.shutdown.load(Ordering::Relaxed) {
+    let mut copied_offsets = BTreeMap::new();
+    while !handle.is_removed.load(Ordering::Relaxed) && !shared.shutdown.load(Ordering::Relaxed) {
         ensure!(
             !handle.restart_blocked.load(Ordering::Relaxed),
             "a real kubelet cannot hold a container down: leave out `--real`"
         );
         ensure!(!shared.is_unreachable(&handle.node), "a real node cannot be disconnected: leave out `--real`");
         for signal in
-            handle.take_kill_request().then_some(Signal::SIGKILL).into_iter().chain(handle.take_pause_request())
+            handle.take_kill_request().then_some(Signal::SIGKILL).into_iter().chain(handle.take_pending_signal())
         {
             let processes = container_pids(&handle.container_ids());
             ensure!(!processes.is_empty(), "no process to send {signal} to");
@@ -82,30 +82,30 @@ pub(super) fn relay_signals_and_logs(shared: &SharedState, handle: &PodHandle) -
                 let _ = kill(process, signal);
             }
         }
-        copy_logs(shared, handle, &mut copied)?;
+        copy_logs(shared, handle, &mut copied_offsets)?;
         thread::sleep(POLL_INTERVAL);
     }
     Ok(())
 }
 
 /// Returns the PIDs in the containers with these IDs. `/proc` lists only this test run's PID namespace.
-pub fn container_pids(containers: &[String]) -> Vec<Pid> {
+pub fn container_pids(container_ids: &[String]) -> Vec<Pid> {
     let process = |entry: fs::DirEntry| {
         let pid = entry.file_name().to_str()?.parse().ok()?;
         let cgroups = fs::read_to_string(entry.path().join("cgroup")).ok()?;
-        containers.iter().any(|id| cgroups.contains(id)).then(|| Pid::from_raw(pid))
+        container_ids.iter().any(|id| cgroups.contains(id)).then(|| Pid::from_raw(pid))
     };
     fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(process).collect()
 }
 
 /// Appends new lines of a Pod's CRI logs to the test's log directory, because the kubelet deletes them with the Pod.
-fn copy_logs(shared: &SharedState, handle: &PodHandle, copied: &mut BTreeMap<PathBuf, u64>) -> Result<()> {
+fn copy_logs(shared: &SharedState, handle: &PodHandle, copied_offsets: &mut BTreeMap<PathBuf, u64>) -> Result<()> {
     let PodHandle { namespace, name, uid, node, .. } = handle;
     let list = |directory: PathBuf| fs::read_dir(directory).into_iter().flatten().flatten();
     for container in list(node_disk_path(&shared.scratch, node, &format!("/var/log/pods/{namespace}_{name}_{uid}"))) {
         for path in list(container.path()).map(|file| file.path()) {
             let Ok(mut file) = File::open(&path) else { continue };
-            let (offset, mut bytes) = (copied.entry(path).or_default(), Vec::new());
+            let (offset, mut bytes) = (copied_offsets.entry(path).or_default(), Vec::new());
             file.seek(SeekFrom::Start(*offset))?;
             file.read_to_end(&mut bytes)?;
             let Some(end) = bytes.iter().rposition(|byte| *byte == b'\n') else { continue };
@@ -127,7 +127,7 @@ fn strip_cri_prefixes(log: &str) -> String {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_cri_log_gives_the_lines_that_were_printed() {
+    fn cri_prefixes_are_stripped_and_partial_lines_joined() {
         assert_eq!(super::strip_cri_prefixes("t stdout P SEND_\nt stdout F OK 1\nt stderr F "), "SEND_OK 1\n\n");
     }
 }

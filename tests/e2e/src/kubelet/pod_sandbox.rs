@@ -11,7 +11,7 @@ use super::SharedState;
 use super::pods::PodHandle;
 use super::spec::Pod;
 use crate::network::Host;
-use crate::network::dns::{DOMAIN, resolv_conf};
+use crate::network::dns::{CLUSTER_DOMAIN, resolv_conf};
 
 /// The sandbox of a running Pod. Dropping it removes the Pod's network.
 #[derive(Debug)]
@@ -73,7 +73,7 @@ fn unique_netns_name(uid: &str) -> String {
 /// Returns the /etc/hosts that a kubelet writes.
 fn hosts_file(pod: &Pod, hostname: &str, address: Ipv4Addr) -> String {
     let namespace = &pod.metadata.namespace;
-    let full = |subdomain: &String| format!("{hostname}.{subdomain}.{namespace}.svc.{DOMAIN}\t");
+    let full = |subdomain: &String| format!("{hostname}.{subdomain}.{namespace}.svc.{CLUSTER_DOMAIN}\t");
     let full = pod.spec.subdomain.as_ref().map(full).unwrap_or_default();
     let mut lines = vec![
         "127.0.0.1\tlocalhost".to_owned(),

@@ -23,15 +23,15 @@ pub struct PodHandle {
     pub uid: String,
     pub node: String,
     /// The Pod object no longer exists.
-    pub gone: AtomicBool,
-    /// The test prevents the Pod's containers from starting.
+    pub is_removed: AtomicBool,
+    /// Whether a scenario has blocked the Pod's containers from starting.
     pub(super) restart_blocked: AtomicBool,
     kill_requested: AtomicBool,
     /// The number of the signal (SIGSTOP or SIGCONT) to send to all containers next, or 0 for none.
     pending_signal: AtomicI32,
     /// The Pod's `Ready` condition on the API server is false.
     marked_unready: AtomicBool,
-    deletion: Mutex<Option<u64>>,
+    deletion_grace_seconds: Mutex<Option<u64>>,
     snapshot: Mutex<PodSnapshot>,
     peak_memory: AtomicU64,
     host: Mutex<Weak<Host>>,
@@ -67,7 +67,7 @@ pub struct Termination {
     /// The container's exit code: 143 after SIGTERM, 137 after SIGKILL.
     pub exit_code: i32,
     /// The RocketMQ store still had its `abort` file, so the next start runs crash recovery.
-    pub left_abort: bool,
+    pub has_abort_file: bool,
     /// The peak RSS in KiB.
     pub peak_memory: u64,
 }
@@ -81,12 +81,12 @@ impl PodHandle {
             namespace: text("/metadata/namespace")?,
             name: text("/metadata/name")?,
             uid: text("/metadata/uid")?,
-            gone: AtomicBool::default(),
+            is_removed: AtomicBool::default(),
             restart_blocked: AtomicBool::default(),
             kill_requested: AtomicBool::default(),
             pending_signal: AtomicI32::default(),
             marked_unready: AtomicBool::default(),
-            deletion: Mutex::default(),
+            deletion_grace_seconds: Mutex::default(),
             snapshot: Mutex::default(),
             peak_memory: AtomicU64::default(),
             host: Mutex::default(),
@@ -99,7 +99,7 @@ impl PodHandle {
         self.marked_unready.store(is_unready(&object["status"]), Ordering::Relaxed);
         if object["metadata"]["deletionTimestamp"].is_string() {
             let grace = object["metadata"]["deletionGracePeriodSeconds"].as_u64().unwrap_or_default();
-            *self.deletion.lock().unwrap_or_else(PoisonError::into_inner) = Some(grace);
+            *self.deletion_grace_seconds.lock().unwrap_or_else(PoisonError::into_inner) = Some(grace);
         }
     }
 
@@ -115,7 +115,7 @@ impl PodHandle {
 
     /// Returns the deletion grace period in seconds, if the Pod is being deleted.
     pub fn deletion_grace_seconds(&self) -> Option<u64> {
-        *self.deletion.lock().unwrap_or_else(PoisonError::into_inner)
+        *self.deletion_grace_seconds.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Prevents the Pod's containers from restarting.
@@ -138,7 +138,7 @@ impl PodHandle {
         self.pending_signal.store(if is_frozen { Signal::SIGSTOP } else { Signal::SIGCONT } as i32, Ordering::Relaxed);
     }
 
-    pub(super) fn take_pause_request(&self) -> Option<Signal> {
+    pub(super) fn take_pending_signal(&self) -> Option<Signal> {
         Signal::try_from(self.pending_signal.swap(0, Ordering::Relaxed)).ok()
     }
 
@@ -165,8 +165,8 @@ impl PodHandle {
         self.peak_memory.load(Ordering::Relaxed)
     }
 
-    pub(super) fn record_peak_memory(&self, peak: u64) {
-        self.peak_memory.fetch_max(peak, Ordering::Relaxed);
+    pub(super) fn record_peak_memory(&self, peak_kib: u64) {
+        self.peak_memory.fetch_max(peak_kib, Ordering::Relaxed);
     }
 
     pub(super) fn record_container_states(&self, address: Option<Ipv4Addr>, containers: &[ContainerState]) {
@@ -176,7 +176,7 @@ impl PodHandle {
         snapshot.is_ready = containers.iter().all(ContainerState::is_ready);
         snapshot.restarts = containers.iter().map(|state| state.restarts).sum();
         snapshot.waiting =
-            containers.iter().find_map(|state| state.waiting.as_ref().map(|(why, text)| format!("{why}: {text}")));
+            containers.iter().find_map(|state| state.waiting.as_ref().map(|(reason, text)| format!("{reason}: {text}")));
     }
 
     pub(super) fn set_snapshot(&self, snapshot: PodSnapshot, container_ids: Vec<String>) {
@@ -209,7 +209,7 @@ impl Termination {
             uid: handle.uid.clone(),
             container: container.to_owned(),
             exit_code,
-            left_abort: volumes.get("store").is_some_and(|store| store.join("abort").exists()),
+            has_abort_file: volumes.get("store").is_some_and(|store| store.join("abort").exists()),
             peak_memory: handle.peak_memory(),
         }
     }

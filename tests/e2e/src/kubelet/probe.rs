@@ -20,7 +20,7 @@ use super::container::{ExecHandle, first_child_pid};
 use super::spec;
 
 /// The factor by which initial delays and TCP probe periods are shortened.
-pub const PROBE_SPEEDUP: u32 = 10;
+pub const PROBE_SPEEDUP_FACTOR: u32 = 10;
 
 /// The probe results of one container, shared with the probing thread.
 #[derive(Debug, Default)]
@@ -43,7 +43,7 @@ pub struct Prober(Arc<ProbeResults>);
 pub struct ProbeTarget {
     /// The Pod's network namespace. Probes run inside it, so that a network partition does not fail them: a real
     /// kubelet is on the same node.
-    pub namespace: PathBuf,
+    pub netns_path: PathBuf,
     /// The address of the Pod.
     pub address: IpAddr,
     /// The handle that runs the commands of exec probes in the container.
@@ -87,7 +87,7 @@ struct Probes {
 struct ProbeRunner {
     probe: spec::Probe,
     port: Option<u16>,
-    next: Instant,
+    next_run_at: Instant,
     successes: u32,
     failures: u32,
 }
@@ -104,24 +104,24 @@ impl ProbeRunner {
         if port.is_none() && probe.exec.is_none() {
             bail!("container {} has a probe that is neither tcpSocket nor exec", container.name);
         }
-        let next = Instant::now() + shortened_delay(probe.initial_delay_seconds);
-        Ok(Some(Self { probe, port, next, successes: 0, failures: 0 }))
+        let next_run_at = Instant::now() + shortened_delay(probe.initial_delay_seconds);
+        Ok(Some(Self { probe, port, next_run_at, successes: 0, failures: 0 }))
     }
 
     fn with_unscaled_timeout(mut self) -> Self {
-        self.probe.failure_threshold = self.probe.failure_threshold.saturating_mul(PROBE_SPEEDUP);
+        self.probe.failure_threshold = self.probe.failure_threshold.saturating_mul(PROBE_SPEEDUP_FACTOR);
         self
     }
 
     /// Runs the probe if it is due. Returns whether it passed, once its success or failure threshold is reached.
     fn run_if_due(&mut self, target: &ProbeTarget) -> Option<bool> {
-        if Instant::now() < self.next {
+        if Instant::now() < self.next_run_at {
             return None;
         }
         let healthy = self.is_healthy(target);
         // Exec probes keep the manifest's period, because their commands may have side effects.
         let period = Duration::from_secs(self.probe.period_seconds.into());
-        self.next = Instant::now() + if self.port.is_some() { period / PROBE_SPEEDUP } else { period };
+        self.next_run_at = Instant::now() + if self.port.is_some() { period / PROBE_SPEEDUP_FACTOR } else { period };
         (self.successes, self.failures) = if healthy { (self.successes + 1, 0) } else { (0, self.failures + 1) };
         if healthy {
             (self.successes >= self.probe.success_threshold).then_some(true)
@@ -163,7 +163,7 @@ fn succeeds_within(command: &mut Command, timeout: Duration) -> bool {
 
 impl Probes {
     fn run_until_shutdown(mut self, target: &ProbeTarget, results: &ProbeResults) {
-        let entered = File::open(&target.namespace).is_ok_and(|file| setns(file, CloneFlags::CLONE_NEWNET).is_ok());
+        let entered = File::open(&target.netns_path).is_ok_and(|file| setns(file, CloneFlags::CLONE_NEWNET).is_ok());
         results.failed.store(!entered, Ordering::Relaxed);
         while entered && !results.shutdown.load(Ordering::Relaxed) {
             self.run_once(target, results);
@@ -175,7 +175,7 @@ impl Probes {
         if !results.started.load(Ordering::Relaxed) {
             match self.startup.as_mut().map_or(Some(true), |startup| startup.run_if_due(target)) {
                 None => return,
-                Some(verdict) => record_startup_result(&results.started, &results.failed, verdict),
+                Some(passed) => record_startup_result(&results.started, &results.failed, passed),
             }
             if !results.started.load(Ordering::Relaxed) {
                 return;
@@ -190,11 +190,11 @@ impl Probes {
     }
 }
 
-fn record_startup_result(started: &AtomicBool, failed: &AtomicBool, verdict: bool) {
-    let reached = if verdict { started } else { failed };
+fn record_startup_result(started: &AtomicBool, failed: &AtomicBool, passed: bool) {
+    let reached = if passed { started } else { failed };
     reached.store(true, Ordering::Relaxed);
 }
 
 fn shortened_delay(seconds: u32) -> Duration {
-    Duration::from_secs(seconds.into()) / PROBE_SPEEDUP
+    Duration::from_secs(seconds.into()) / PROBE_SPEEDUP_FACTOR
 }

@@ -91,10 +91,10 @@ impl Identity {
 }
 
 /// Reads a [`ContainerConfig`], builds the container, and execs its command with additional arguments.
-pub fn exec_container(file: &Path, more: &[String]) -> Result<()> {
+pub fn exec_container(file: &Path, extra_args: &[String]) -> Result<()> {
     let text = fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
     let mut config: ContainerConfig = serde_json::from_str(&text).context("no description of a container")?;
-    config.command_line.extend_from_slice(more);
+    config.command_line.extend_from_slice(extra_args);
     sethostname(&config.hostname)?;
     build_root_filesystem(&config)?;
     pivot_to_root(&config)?;
@@ -105,44 +105,44 @@ pub fn exec_container(file: &Path, more: &[String]) -> Result<()> {
 }
 
 fn build_root_filesystem(config: &ContainerConfig) -> Result<()> {
-    let dir = &config.folder;
-    mount_tmpfs(dir, "mode=755")?;
+    let root = &config.folder;
+    mount_tmpfs(root, "mode=755")?;
     for name in ["bin", "lib", "lib64", "sbin"] {
-        share_system_directory(dir, name)?;
+        share_system_directory(root, name)?;
     }
-    bind_mount(Path::new("/usr"), &dir.join("usr"), true)?;
+    bind_mount(Path::new("/usr"), &root.join("usr"), true)?;
     if !config.image.java_home.starts_with("/usr") {
-        bind_mount(&config.image.java_home, &host_path(dir, &config.image.java_home), true)?;
+        bind_mount(&config.image.java_home, &host_path(root, &config.image.java_home), true)?;
     }
-    build_etc(dir, &config.network_files)?;
-    build_dev(&dir.join("dev"))?;
-    let proc = create_directory(&dir.join("proc"))?;
+    build_etc(root, &config.network_files)?;
+    build_dev(&root.join("dev"))?;
+    let proc = create_directory(&root.join("proc"))?;
     mount(Some("proc"), &proc, Some("proc"), MsFlags::empty(), None::<&str>).context("cannot mount /proc")?;
-    let tmp = create_directory(&dir.join("tmp"))?;
+    let tmp = create_directory(&root.join("tmp"))?;
     fs::set_permissions(&tmp, fs::Permissions::from_mode(0o1777))?;
-    install_image_content(dir, &config.image)?;
+    install_image_content(root, &config.image)?;
     for volume in &config.mounts {
-        bind_mount(&volume.source, &host_path(dir, &volume.target), volume.read_only)?;
+        bind_mount(&volume.source, &host_path(root, &volume.target), volume.read_only)?;
     }
     Ok(())
 }
 
 /// Maps an absolute path in the container to its host path while the root is being built.
-fn host_path(dir: &Path, path: &Path) -> PathBuf {
-    dir.join(path.strip_prefix("/").unwrap_or(path))
+fn host_path(root: &Path, path: &Path) -> PathBuf {
+    root.join(path.strip_prefix("/").unwrap_or(path))
 }
 
 /// Shares `/bin`, `/lib` or a similar host directory. On most systems it is a symlink into `/usr`.
-fn share_system_directory(dir: &Path, name: &str) -> Result<()> {
+fn share_system_directory(root: &Path, name: &str) -> Result<()> {
     let host_directory = Path::new("/").join(name);
     if let Ok(target) = fs::read_link(&host_directory) {
-        return symlink(target, dir.join(name)).context("cannot link");
+        return symlink(target, root.join(name)).context("cannot link");
     }
-    if host_directory.is_dir() { bind_mount(&host_directory, &dir.join(name), true) } else { Ok(()) }
+    if host_directory.is_dir() { bind_mount(&host_directory, &root.join(name), true) } else { Ok(()) }
 }
 
-fn build_etc(dir: &Path, network_files: &Path) -> Result<()> {
-    let etc = create_directory(&dir.join("etc"))?;
+fn build_etc(root: &Path, network_files: &Path) -> Result<()> {
+    let etc = create_directory(&root.join("etc"))?;
     fs::write(etc.join("passwd"), "root:x:0:0:root:/root:/bin/sh\nrocketmq:x:3000:3000::/home/rocketmq:/bin/sh\n")?;
     fs::write(etc.join("group"), "root:x:0:\nrocketmq:x:3000:\n")?;
     fs::write(etc.join("nsswitch.conf"), "passwd: files\ngroup: files\nhosts: files dns\n")?;
@@ -174,11 +174,11 @@ fn build_dev(dev: &Path) -> Result<()> {
 }
 
 /// Adds the image's content: the RocketMQ jars, the start scripts and the logging configuration.
-fn install_image_content(dir: &Path, image: &ImageContent) -> Result<()> {
-    let home = host_path(dir, &image.home);
+fn install_image_content(root: &Path, image: &ImageContent) -> Result<()> {
+    let home = host_path(root, &image.home);
     bind_mount(&image.jars, &home.join("lib"), true)?;
     image_files::write(&home)?;
-    let user_home = dir.join("home/rocketmq");
+    let user_home = root.join("home/rocketmq");
     chown(&user_home, Some(IMAGE_UID), Some(IMAGE_UID)).context("cannot give /home/rocketmq to its user")
 }
 

@@ -131,7 +131,7 @@ pub struct Container {
     #[serde(default)]
     pub env: Vec<EnvVar>,
     #[serde(default)]
-    pub ports: Vec<Port>,
+    pub ports: Vec<ContainerPort>,
     #[serde(default)]
     pub resources: Resources,
     #[serde(default)]
@@ -185,13 +185,13 @@ pub struct KeyRef {
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-pub struct Port {
+pub struct ContainerPort {
     pub name: Option<String>,
     #[serde(rename = "containerPort")]
     pub number: u16,
     /// Ignored: only the scheduler reads `hostPort`, to avoid port conflicts.
     #[serde(rename = "hostPort")]
-    _on_host: Option<IgnoredAny>,
+    _host_port: Option<IgnoredAny>,
     #[serde(rename = "protocol")]
     _protocol: Option<IgnoredAny>,
 }
@@ -221,8 +221,8 @@ pub struct VolumeMount {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Probe {
-    pub tcp_socket: Option<TcpSocket>,
-    pub exec: Option<Exec>,
+    pub tcp_socket: Option<TcpSocketAction>,
+    pub exec: Option<ExecAction>,
     #[serde(default)]
     pub initial_delay_seconds: u32,
     pub period_seconds: u32,
@@ -234,7 +234,7 @@ pub struct Probe {
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct TcpSocket {
+pub struct TcpSocketAction {
     pub port: PortReference,
 }
 
@@ -247,7 +247,7 @@ pub enum PortReference {
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Exec {
+pub struct ExecAction {
     pub command: Vec<String>,
 }
 
@@ -260,7 +260,7 @@ pub struct Lifecycle {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PreStop {
-    pub exec: Exec,
+    pub exec: ExecAction,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -298,7 +298,7 @@ pub enum VolumeSource {
     ConfigMap(ConfigMapVolume),
     Secret(SecretVolume),
     EmptyDir(EmptyDir),
-    PersistentVolumeClaim(ClaimVolume),
+    PersistentVolumeClaim(PvcVolumeSource),
     HostPath(HostPath),
     Projected(ProjectedVolume),
 }
@@ -321,7 +321,7 @@ pub struct Projection {
 pub struct ProjectedSecret {
     pub name: String,
     #[serde(default)]
-    pub items: Vec<Item>,
+    pub items: Vec<KeyToPath>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -329,7 +329,7 @@ pub struct ProjectedSecret {
 pub struct ConfigMapVolume {
     pub name: String,
     #[serde(default)]
-    pub items: Vec<Item>,
+    pub items: Vec<KeyToPath>,
     pub default_mode: u32,
 }
 
@@ -338,13 +338,13 @@ pub struct ConfigMapVolume {
 pub struct SecretVolume {
     pub secret_name: String,
     #[serde(default)]
-    pub items: Vec<Item>,
+    pub items: Vec<KeyToPath>,
     pub default_mode: u32,
 }
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Item {
+pub struct KeyToPath {
     pub key: String,
     pub path: String,
     pub mode: Option<u32>,
@@ -361,7 +361,7 @@ pub struct EmptyDir {
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-pub struct ClaimVolume {
+pub struct PvcVolumeSource {
     pub claim_name: String,
 }
 

@@ -105,11 +105,11 @@ pub struct StatusInputs<'a> {
     pub started_at: &'a str,
     pub init: &'a [ContainerState],
     pub containers: &'a [ContainerState],
-    /// The previously reported status, or initially the conditions that other components wrote.
+    /// The last reported Pod status. Before the first report, it holds only the scheduler's conditions.
     pub previous: &'a Value,
     pub now: &'a str,
     /// The Pod is terminating, so no container restarts.
-    pub stopped: bool,
+    pub is_terminating: bool,
 }
 
 /// Returns true if the `Ready` condition of a status is false.
@@ -122,7 +122,7 @@ impl StatusInputs<'_> {
     /// Returns the Pod's phase.
     pub fn phase(&self) -> Phase {
         let is_finished =
-            |state: &ContainerState| state.is_done(self.policy) || (self.stopped && state.terminated.is_some());
+            |state: &ContainerState| state.is_done(self.policy) || (self.is_terminating && state.terminated.is_some());
         if self.containers.iter().all(is_finished) {
             let clean =
                 self.containers.iter().all(|state| state.terminated.as_ref().is_some_and(|(code, _)| *code == 0));
@@ -135,9 +135,9 @@ impl StatusInputs<'_> {
     pub fn pod_status_json(&self) -> Value {
         let phase = self.phase();
         let initialized = self.init.iter().all(|state| state.is_done(RestartPolicy::OnFailure));
-        let ready = phase == Phase::Running && !self.stopped && self.containers.iter().all(ContainerState::is_ready);
+        let ready = phase == Phase::Running && !self.is_terminating && self.containers.iter().all(ContainerState::is_ready);
         let statuses = |states: &[ContainerState]| -> Vec<Value> {
-            let is_finished = |state: &ContainerState| state.is_done(self.policy) || self.stopped;
+            let is_finished = |state: &ContainerState| state.is_done(self.policy) || self.is_terminating;
             states.iter().map(|state| state.status_json(is_finished(state))).collect()
         };
         let conditions =

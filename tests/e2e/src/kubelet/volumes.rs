@@ -9,7 +9,7 @@ use anyhow::{Context, Result, bail};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use serde_json::Value;
 
-use super::spec::{ConfigMapVolume, EmptyDir, Item, Pod, ProjectedVolume, Volume, VolumeSource};
+use super::spec::{ConfigMapVolume, EmptyDir, KeyToPath, Pod, ProjectedVolume, Volume, VolumeSource};
 use crate::control_plane::client::Client;
 use crate::sandbox::{ScratchDir, mount_tmpfs};
 
@@ -45,13 +45,13 @@ pub fn shared_storage_path(scratch: &ScratchDir, path: &str) -> PathBuf {
 
 impl KeySource for VolumeBuilder {
     fn config_map(&self, name: &str) -> Result<Option<DataByKey>> {
-        let config_object = self.client.find(&format!("/api/v1/namespaces/{}/configmaps/{name}", self.namespace))?;
-        config_object.as_ref().map(config_map_data).transpose()
+        let object = self.client.find(&format!("/api/v1/namespaces/{}/configmaps/{name}", self.namespace))?;
+        object.as_ref().map(config_map_data).transpose()
     }
 
     fn secret(&self, name: &str) -> Result<Option<DataByKey>> {
-        let config_object = self.client.find(&format!("/api/v1/namespaces/{}/secrets/{name}", self.namespace))?;
-        config_object.map(|object| decode_base64_values(&object["data"])).transpose()
+        let object = self.client.find(&format!("/api/v1/namespaces/{}/secrets/{name}", self.namespace))?;
+        object.map(|object| decode_base64_values(&object["data"])).transpose()
     }
 }
 
@@ -86,15 +86,15 @@ impl VolumeBuilder {
         Ok(Ok(dirs))
     }
 
-    fn prepare_volume(&self, volume: &Volume, dir: &Path, group: Option<u32>) -> Result<Result<PathBuf, String>> {
+    fn prepare_volume(&self, volume: &Volume, dir: &Path, fs_group: Option<u32>) -> Result<Result<PathBuf, String>> {
         let written = match &volume.source {
-            VolumeSource::EmptyDir(source) => create_empty_dir(dir, source, group).map(Ok),
+            VolumeSource::EmptyDir(source) => create_empty_dir(dir, source, fs_group).map(Ok),
             VolumeSource::Projected(source) => self.write_projected(source, dir),
             VolumeSource::ConfigMap(source) => self.write_config_map(source, dir),
             VolumeSource::Secret(source) => {
                 self.write_secret(&source.secret_name, (&source.items, source.default_mode), dir)
             }
-            VolumeSource::PersistentVolumeClaim(source) => return self.pvc_directory(&source.claim_name, group),
+            VolumeSource::PersistentVolumeClaim(source) => return self.pvc_directory(&source.claim_name, fs_group),
             VolumeSource::HostPath(source) => {
                 let path = node_disk_path(&self.scratch, &self.node, &source.path);
                 return match source.kind.as_str() {
@@ -115,7 +115,7 @@ impl VolumeBuilder {
         write_keys_as_files(dir, &data, &source.items, source.default_mode)
     }
 
-    fn write_secret(&self, name: &str, (items, mode): (&[Item], u32), dir: &Path) -> Result<Result<(), String>> {
+    fn write_secret(&self, name: &str, (items, mode): (&[KeyToPath], u32), dir: &Path) -> Result<Result<(), String>> {
         let Some(data) = self.secret(name)? else { return Ok(Err(format!("secret \"{name}\" not found"))) };
         write_keys_as_files(dir, &data, items, mode)
     }
@@ -130,7 +130,7 @@ impl VolumeBuilder {
         Ok(Ok(()))
     }
 
-    fn pvc_directory(&self, pvc: &str, group: Option<u32>) -> Result<Result<PathBuf, String>> {
+    fn pvc_directory(&self, pvc: &str, fs_group: Option<u32>) -> Result<Result<PathBuf, String>> {
         let path = format!("/api/v1/namespaces/{}/persistentvolumeclaims/{pvc}", self.namespace);
         let pvc = self.client.find(&path)?.with_context(|| format!("a scheduled Pod without its claim {pvc}"))?;
         let name = pvc["spec"]["volumeName"].as_str().context("a scheduled Pod whose claim is not bound")?;
@@ -144,8 +144,8 @@ impl VolumeBuilder {
         if let Err(reason) = require_directory(path.clone()) {
             return Ok(Err(reason));
         }
-        if let Some(group) = group {
-            apply_fs_group(&path, group)?;
+        if let Some(fs_group) = fs_group {
+            apply_fs_group(&path, fs_group)?;
         }
         Ok(Ok(path))
     }
@@ -162,7 +162,7 @@ fn require_directory(path: PathBuf) -> Result<PathBuf, String> {
 
 /// Creates an `emptyDir`. A size limit becomes the size of a tmpfs, so excess writes fail instead of causing an
 /// eviction.
-fn create_empty_dir(dir: &Path, source: &EmptyDir, group: Option<u32>) -> Result<()> {
+fn create_empty_dir(dir: &Path, source: &EmptyDir, fs_group: Option<u32>) -> Result<()> {
     if dir.is_dir() {
         return Ok(());
     }
@@ -171,7 +171,7 @@ fn create_empty_dir(dir: &Path, source: &EmptyDir, group: Option<u32>) -> Result
         mount_tmpfs(dir, &format!("size={}", parse_quantity(limit)?))?;
     }
     fs::set_permissions(dir, fs::Permissions::from_mode(0o777))?;
-    group.map_or(Ok(()), |group| apply_fs_group(dir, group))
+    fs_group.map_or(Ok(()), |fs_group| apply_fs_group(dir, fs_group))
 }
 
 /// Parses a quantity such as `64Mi` into bytes.
@@ -189,7 +189,7 @@ pub fn parse_quantity(quantity: &str) -> Result<u64> {
     Ok(digits.parse::<u64>().with_context(|| format!("{quantity} is no whole number"))? * unit)
 }
 
-fn write_keys_as_files(dir: &Path, data: &DataByKey, items: &[Item], default_mode: u32) -> Result<Result<(), String>> {
+fn write_keys_as_files(dir: &Path, data: &DataByKey, items: &[KeyToPath], default_mode: u32) -> Result<Result<(), String>> {
     create_directory(dir)?;
     let files: Vec<(&str, &str, u32)> = match items {
         [] => data.keys().map(|key| (key.as_str(), key.as_str(), default_mode)).collect(),
@@ -212,17 +212,17 @@ fn write_keys_as_files(dir: &Path, data: &DataByKey, items: &[Item], default_mod
 }
 
 /// Applies `fsGroup` recursively: group ownership, group write permission, and the setgid bit on directories.
-fn apply_fs_group(path: &Path, group: u32) -> Result<()> {
+fn apply_fs_group(path: &Path, fs_group: u32) -> Result<()> {
     let metadata = fs::symlink_metadata(path)?;
     if metadata.is_symlink() {
         return Ok(());
     }
-    chown(path, None, Some(group))?;
+    chown(path, None, Some(fs_group))?;
     let bits = if metadata.is_dir() { 0o2070 } else { 0o060 };
     fs::set_permissions(path, fs::Permissions::from_mode(metadata.permissions().mode() | bits))?;
     if metadata.is_dir() {
         for entry in fs::read_dir(path)? {
-            apply_fs_group(&entry?.path(), group)?;
+            apply_fs_group(&entry?.path(), fs_group)?;
         }
     }
     Ok(())
@@ -233,7 +233,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_quantities() {
+    fn parses_quantities_into_bytes() {
         assert_eq!(parse_quantity("64Mi").unwrap(), 64 << 20);
         assert_eq!(parse_quantity("2Gi").unwrap(), 2 << 30);
         assert!(parse_quantity("2Ti").is_err());

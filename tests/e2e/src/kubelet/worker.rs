@@ -35,11 +35,11 @@ pub(super) struct PodWorker {
     sandbox: Option<PodSandbox>,
     init: Vec<ContainerState>,
     containers: Vec<ContainerState>,
-    not_before: Instant,
+    next_start_at: Instant,
     back_off: Duration,
     started_at: String,
-    reported: Value,
-    stopped: bool,
+    reported_status: Value,
+    is_terminating: bool,
 }
 
 impl PodWorker {
@@ -58,12 +58,12 @@ impl PodWorker {
             dir: shared.scratch.dir(&format!("pods/{}", handle.uid))?,
             init: states(&pod.spec.init_containers),
             containers: states(&pod.spec.containers),
-            not_before: Instant::now(),
+            next_start_at: Instant::now(),
             back_off: INITIAL_BACK_OFF,
             started_at: now_rfc3339(),
-            reported: json!({"conditions": pod.status.conditions}),
+            reported_status: json!({"conditions": pod.status.conditions}),
             sandbox: None,
-            stopped: false,
+            is_terminating: false,
             shared,
             handle,
             pod,
@@ -74,7 +74,7 @@ impl PodWorker {
     /// Runs the Pod until it is deleted.
     pub(super) fn run(mut self) -> Result<()> {
         loop {
-            if self.handle.gone.load(Ordering::Relaxed) {
+            if self.handle.is_removed.load(Ordering::Relaxed) {
                 return Ok(());
             }
             if self.shared.is_powered_off(&self.handle.node) {
@@ -96,16 +96,16 @@ impl PodWorker {
                 container.signal(Signal::SIGKILL);
             }
         }
-        if let Some(signal) = self.handle.take_pause_request() {
+        if let Some(signal) = self.handle.take_pending_signal() {
             self.signal_containers(signal, |_| true);
         }
-        if !self.handle.restart_blocked.load(Ordering::Relaxed) && Instant::now() >= self.not_before {
+        if !self.handle.restart_blocked.load(Ordering::Relaxed) && Instant::now() >= self.next_start_at {
             self.start_due_containers()?;
         }
         self.update_handle();
         if self.shared.is_unreachable(&self.handle.node) {
             // Other components may change the Pod status while the node is unreachable, so resend it afterwards.
-            self.reported = Value::Null;
+            self.reported_status = Value::Null;
             return Ok(());
         }
         self.report_status()
@@ -121,7 +121,7 @@ impl PodWorker {
             }
         }
         self.sandbox = None;
-        self.reported = Value::Null;
+        self.reported_status = Value::Null;
         self.update_handle();
     }
 
@@ -130,7 +130,7 @@ impl PodWorker {
         for state in self.init.iter_mut().chain(&mut self.containers) {
             let Some((container, prober)) = &mut state.running else { continue };
             if prober.results().failed.swap(false, Ordering::Relaxed) {
-                self.shared.record_note(&format!("{}: a probe of {} has failed", self.handle.name, state.spec.name));
+                self.shared.record_event(&format!("{}: a probe of {} has failed", self.handle.name, state.spec.name));
                 container.signal(Signal::SIGTERM);
                 let grace = state.spec.liveness_probe.as_ref().and_then(|probe| probe.termination_grace_period_seconds);
                 let grace = Duration::from_secs(grace.unwrap_or(self.pod.spec.termination_grace_period_seconds));
@@ -146,7 +146,7 @@ impl PodWorker {
             let Some(code) = container.exit_code_if_exited()? else { continue };
             self.shared.record_termination(Termination::new(&self.handle, &state.spec.name, code));
             self.back_off = if container.age() > BACK_OFF_RESET { INITIAL_BACK_OFF } else { self.back_off };
-            self.not_before = Instant::now() + self.back_off;
+            self.next_start_at = Instant::now() + self.back_off;
             self.back_off = (self.back_off * 2).min(MAX_BACK_OFF);
             state.running = None;
             state.terminated = Some((code, now_rfc3339()));
@@ -178,16 +178,16 @@ impl PodWorker {
         Ok(())
     }
 
-    fn start_container(&mut self, index: usize, init: bool) -> Result<()> {
+    fn start_container(&mut self, index: usize, is_init: bool) -> Result<()> {
         let dirs = self.volumes.prepare(&self.pod, &self.dir.join("volumes"))?;
         let sandbox = self.sandbox.as_ref().context("a container without its Pod")?;
-        let states = if init { &mut self.init } else { &mut self.containers };
+        let states = if is_init { &mut self.init } else { &mut self.containers };
         let state = &mut states[index];
         let dirs = match dirs {
             Ok(dirs) => dirs,
             Err(reason) => {
                 state.waiting = Some(("ContainerCreating", reason));
-                self.not_before = Instant::now() + Duration::from_millis(500);
+                self.next_start_at = Instant::now() + Duration::from_millis(500);
                 return Ok(());
             }
         };
@@ -198,7 +198,7 @@ impl PodWorker {
             Ok(config) => config,
             Err(reason) => {
                 state.waiting = Some(("CreateContainerConfigError", format!("{reason:#}")));
-                self.not_before = Instant::now() + Duration::from_millis(500);
+                self.next_start_at = Instant::now() + Duration::from_millis(500);
                 return Ok(());
             }
         };
@@ -227,9 +227,9 @@ impl PodWorker {
         self.signal_containers(Signal::SIGTERM, |state| !has_hook(state));
         self.run_pre_stop();
         self.signal_containers(Signal::SIGTERM, has_hook);
-        while Instant::now() < deadline && self.is_running() && !self.handle.gone.load(Ordering::Relaxed) {
+        while Instant::now() < deadline && self.is_running() && !self.handle.is_removed.load(Ordering::Relaxed) {
             self.reap_containers()?;
-            self.stopped = true;
+            self.is_terminating = true;
             self.report_status()?;
             thread::sleep(Duration::from_millis(50));
         }
@@ -238,7 +238,7 @@ impl PodWorker {
             self.reap_containers()?;
             thread::sleep(Duration::from_millis(20));
         }
-        self.stopped = true;
+        self.is_terminating = true;
         self.report_status()?;
         let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": self.handle.uid}});
         match self.shared.client.delete(&self.handle.object_reference(), &options) {
@@ -252,7 +252,7 @@ impl PodWorker {
             let (Some(hook), Some((container, _))) = (&state.spec.lifecycle.pre_stop, &state.running) else { continue };
             // A failed hook does not prevent termination.
             if let Err(error) = container.run_hook(&hook.exec.command) {
-                self.shared.record_note(&format!("{}: preStop: {error:#}", self.handle.name));
+                self.shared.record_event(&format!("{}: preStop: {error:#}", self.handle.name));
             }
         }
     }
@@ -281,21 +281,21 @@ impl PodWorker {
             started_at: &self.started_at,
             init: &self.init,
             containers: &self.containers,
-            previous: &self.reported,
+            previous: &self.reported_status,
             now: &now,
-            stopped: self.stopped,
+            is_terminating: self.is_terminating,
         };
         let status = report.pod_status_json();
         // If a node lease is renewed late, the node controller marks the node's Pods unready. They are removed from
         // Service endpoints until the kubelet reports their status again.
         let is_wrongly_unready = self.handle.is_marked_unready() && !is_unready(&status);
-        if status != self.reported || is_wrongly_unready {
+        if status != self.reported_status || is_wrongly_unready {
             match self.shared.report_status(&self.handle, &status) {
                 // Retry later if the API server is unavailable, as a real kubelet does.
                 Err(error) if is_unavailable(&error) => {}
                 result => {
                     result?;
-                    self.reported = status;
+                    self.reported_status = status;
                 }
             }
         }
@@ -304,11 +304,11 @@ impl PodWorker {
 }
 
 /// Fails if a container has exceeded its memory limit. On a real node it would be `OOMKilled`.
-fn check_memory_limit(container: &super::spec::Container, peak: u64) -> Result<()> {
+fn check_memory_limit(container: &super::spec::Container, peak_kib: u64) -> Result<()> {
     let Some(limit) = container.resources.limits.get("memory") else { return Ok(()) };
     ensure!(
-        peak * 1024 <= parse_quantity(limit)?,
-        "{} has used {peak} KiB of memory, its limit is {limit}",
+        peak_kib * 1024 <= parse_quantity(limit)?,
+        "{} has used {peak_kib} KiB of memory, its limit is {limit}",
         container.name
     );
     Ok(())

@@ -17,12 +17,12 @@ pub struct ServicePort {
     pub port: u16,
     pub node_port: Option<u16>,
     /// `externalTrafficPolicy: Local`: node port connections use only endpoints on the receiving node.
-    pub is_local_policy: bool,
+    pub has_local_traffic_policy: bool,
     /// The ingress addresses of the load balancer.
-    pub balancers: Vec<Ipv4Addr>,
+    pub load_balancer_ips: Vec<Ipv4Addr>,
     pub source_ranges: Vec<String>,
     /// The session affinity timeout in seconds.
-    pub affinity: Option<u32>,
+    pub affinity_timeout: Option<u32>,
     endpoints: BTreeSet<Endpoint>,
 }
 
@@ -63,8 +63,8 @@ impl ServicePort {
 
     /// Returns the usable endpoints on one node.
     pub fn node_endpoints(&self, node: &str) -> Vec<&Endpoint> {
-        let is_here = |endpoint: &&Endpoint| endpoint.node.as_deref() == Some(node);
-        usable_endpoints(&self.endpoints.iter().filter(is_here).collect::<Vec<_>>())
+        let is_on_node = |endpoint: &&Endpoint| endpoint.node.as_deref() == Some(node);
+        usable_endpoints(&self.endpoints.iter().filter(is_on_node).collect::<Vec<_>>())
     }
 }
 
@@ -95,7 +95,7 @@ pub fn service_ports(services: &[Value], slices: &[Value]) -> Result<Vec<Service
 }
 
 fn ports_with_endpoints(service: Service, slices: &[EndpointSlice]) -> impl Iterator<Item = ServicePort> {
-    let Service { key, address, is_local_policy, affinity, ports, balancers, source_ranges } = service;
+    let Service { key, address, has_local_traffic_policy, affinity_timeout, ports, load_balancer_ips, source_ranges } = service;
     ports.into_iter().map(move |port| {
         let endpoints = slices.iter().flat_map(|slice| slice.endpoints(&port.name));
         let endpoints = endpoints.map(|(endpoint, address, port)| Endpoint {
@@ -110,10 +110,10 @@ fn ports_with_endpoints(service: Service, slices: &[EndpointSlice]) -> impl Iter
             address,
             port: port.port,
             node_port: port.node_port,
-            is_local_policy,
-            balancers: balancers.clone(),
+            has_local_traffic_policy,
+            load_balancer_ips: load_balancer_ips.clone(),
             source_ranges: source_ranges.clone(),
-            affinity,
+            affinity_timeout,
             endpoints: endpoints.collect(),
         }
     })
@@ -136,10 +136,10 @@ mod tests {
     ];
 
     #[test]
-    fn conditions_are_read_as_kube_proxy_does() {
-        for (text, want) in CONDITION_CASES {
+    fn endpoint_conditions_default_as_in_kube_proxy() {
+        for (text, expected) in CONDITION_CASES {
             let conditions: Conditions = serde_json::from_str(text).unwrap();
-            assert_eq!(EndpointState::from(conditions), want, "{text}");
+            assert_eq!(EndpointState::from(conditions), expected, "{text}");
         }
     }
 
@@ -177,7 +177,7 @@ mod tests {
     const UNUSABLE: &str = CONDITION_CASES[3].0;
 
     #[test]
-    fn all_slices_count_and_only_the_named_port() {
+    fn endpoints_of_all_slices_are_merged_by_port_name() {
         let slices = [endpoint_slice(&[("10.244.1.1", "n1", READY)]), endpoint_slice(&[("10.244.1.2", "n2", READY)])];
         assert_eq!(addresses(&first_service_port(&slices).cluster_endpoints()), ["10.244.1.1:80", "10.244.1.2:80"]);
     }
@@ -197,9 +197,9 @@ mod tests {
 
     #[test]
     fn a_service_without_slices_has_no_endpoints() {
-        let mut foreign = endpoint_slice(&[("10.244.1.1", "n1", READY)]);
-        foreign["metadata"]["labels"]["kubernetes.io/service-name"] = json!("b");
-        assert_eq!(addresses(&first_service_port(&[foreign]).cluster_endpoints()), [""; 0]);
+        let mut other_slice = endpoint_slice(&[("10.244.1.1", "n1", READY)]);
+        other_slice["metadata"]["labels"]["kubernetes.io/service-name"] = json!("b");
+        assert_eq!(addresses(&first_service_port(&[other_slice]).cluster_endpoints()), [""; 0]);
     }
 
     #[test]
@@ -213,12 +213,12 @@ mod tests {
             (json!({"clusterIP": "fd00::1"}), "spec.clusterIP is no IPv4 address"),
             (json!({"ports": [{"port": 53, "protocol": "UDP"}]}), "spec.ports[].protocol `UDP`"),
         ];
-        for (change, want) in cases {
+        for (change, expected) in cases {
             let mut spec = json!({"type": "ClusterIP", "clusterIP": "10.96.1.1", "ports": []});
             spec.as_object_mut().unwrap().extend(change.as_object().unwrap().clone());
             let service = json!({"metadata": {"namespace": "mq", "name": "a"}, "spec": spec});
             let error = format!("{:#}", ports_of_service(&service, &[]).unwrap_err());
-            assert!(error.contains(want), "{change}: {error}");
+            assert!(error.contains(expected), "{change}: {error}");
         }
     }
 

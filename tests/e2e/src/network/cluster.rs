@@ -11,8 +11,8 @@ use super::{ClusterRouter, Host, PodIpPool};
 /// The simulated network of the test cluster: its router, its node addresses and its Pod IP allocator.
 #[derive(Debug)]
 pub struct Network {
-    fabric: ClusterRouter,
-    pool: PodIpPool,
+    router: ClusterRouter,
+    pod_ips: PodIpPool,
     nodes: BTreeMap<String, Ipv4Addr>,
     /// For each node, the network namespace that its `hostNetwork` Pods share.
     host_networks: Mutex<BTreeMap<String, Arc<Host>>>,
@@ -23,14 +23,14 @@ impl Network {
     pub fn new(nodes: &[(&str, &str)]) -> Result<Self> {
         let address = |(name, address): &(&str, &str)| Ok(((*name).to_owned(), address.parse()?));
         let nodes: BTreeMap<String, Ipv4Addr> = nodes.iter().map(address).collect::<Result<_>>()?;
-        let fabric = ClusterRouter::new()?;
-        nodes.values().try_for_each(|address| fabric.add_node_address(*address))?;
-        Ok(Self { fabric, pool: PodIpPool::new(), nodes, host_networks: Mutex::default() })
+        let router = ClusterRouter::new()?;
+        nodes.values().try_for_each(|address| router.add_node_address(*address))?;
+        Ok(Self { router, pod_ips: PodIpPool::new(), nodes, host_networks: Mutex::default() })
     }
 
     /// Creates a Pod's network namespace with a new Pod IP. `name` must not have been used before.
     pub fn add_pod(&self, name: &str) -> Result<Host> {
-        self.fabric.attach_pod(name, self.pool.allocate()?)
+        self.router.attach_pod(name, self.pod_ips.allocate()?)
     }
 
     /// Returns the network namespace of a node's `hostNetwork` Pods.
@@ -47,22 +47,22 @@ impl Network {
 
     /// Adds the address of a load balancer.
     pub fn add_load_balancer_address(&self, address: Ipv4Addr) -> Result<()> {
-        self.fabric.add_node_address(address)
+        self.router.add_node_address(address)
     }
 
     /// Returns the network namespace of the client outside the cluster.
     pub fn external_client(&self) -> &Host {
-        self.fabric.external_client()
+        self.router.external_client()
     }
 
     /// Removes a node's address from the network.
     pub fn remove_node_address(&self, node: &str) -> Result<()> {
-        self.fabric.remove_node_address(self.node_address(node)?)
+        self.router.remove_node_address(self.node_address(node)?)
     }
 
     /// Restores a node's address.
     pub fn restore_node_address(&self, node: &str) -> Result<()> {
-        self.fabric.add_node_address(self.node_address(node)?)
+        self.router.add_node_address(self.node_address(node)?)
     }
 
     fn node_address(&self, name: &str) -> Result<Ipv4Addr> {

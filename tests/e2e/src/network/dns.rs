@@ -12,7 +12,7 @@ use super::kernel::run_ip;
 use crate::process::{self, Daemon, wait_for};
 
 /// The cluster domain.
-pub const DOMAIN: &str = "cluster.local";
+pub const CLUSTER_DOMAIN: &str = "cluster.local";
 
 /// Additions to the default Corefile.
 #[derive(Clone, Debug, Default)]
@@ -36,17 +36,17 @@ pub struct ClusterDns {
 
 impl ClusterDns {
     /// Starts CoreDNS for the API server of a kubeconfig, and waits until it responds.
-    pub fn start(kubernetes: &Path, dir: &Path, kubeconfig: &Path, additions: &CorefileAdditions) -> Result<Self> {
+    pub fn start(bin_dir: &Path, dir: &Path, kubeconfig: &Path, additions: &CorefileAdditions) -> Result<Self> {
         run_ip(None, &[format!("addr replace {CLUSTER_DNS_IP}/32 dev lo")])?;
         let (corefile_path, log) = (dir.join("Corefile"), dir.join("coredns.log"));
         write_corefile(&corefile_path, &render_corefile(kubeconfig, additions))?;
-        let mut command = Command::new(kubernetes.join("coredns"));
+        let mut command = Command::new(bin_dir.join("coredns"));
         let daemon = Daemon::start("coredns", command.arg("-conf").arg(&corefile_path), &log)?;
         let mut server = Self { daemon, corefile: corefile_path, kubeconfig: kubeconfig.to_owned(), log };
         wait_for("answer of CoreDNS", Duration::from_secs(30), || {
             server.daemon.ensure_running()?;
             // The `kubernetes` Service always exists, so its record shows that CoreDNS has synced with the API server.
-            let records = query(&format!("kubernetes.default.svc.{DOMAIN}"), "A").unwrap_or_default();
+            let records = query(&format!("kubernetes.default.svc.{CLUSTER_DOMAIN}"), "A").unwrap_or_default();
             Ok((!records.is_empty()).then_some(()))
         })?;
         Ok(server)
@@ -86,17 +86,17 @@ impl ClusterDns {
     }
 }
 
-/// Queries the cluster DNS with `dig`, and returns the records of type `kind`. The result may be empty.
-pub fn query(name: &str, kind: &str) -> Result<Vec<String>> {
+/// Queries the cluster DNS with `dig`, and returns the records of type `record_type`. The result may be empty.
+pub fn query(name: &str, record_type: &str) -> Result<Vec<String>> {
     let mut dig = Command::new("dig");
-    dig.arg(format!("@{CLUSTER_DNS_IP}")).args(["+short", "+time=1", "+tries=1", "-t", kind, name]);
+    dig.arg(format!("@{CLUSTER_DNS_IP}")).args(["+short", "+time=1", "+tries=1", "-t", record_type, name]);
     let records = process::capture_stdout(&mut dig).context("dig of bind9-dnsutils")?;
     Ok(String::from_utf8_lossy(&records).lines().map(str::to_owned).collect())
 }
 
 /// Returns the resolv.conf that the kubelet writes for a Pod.
 pub fn resolv_conf(namespace: &str) -> String {
-    format!("search {namespace}.svc.{DOMAIN} svc.{DOMAIN} {DOMAIN}\nnameserver {CLUSTER_DNS_IP}\noptions ndots:5\n")
+    format!("search {namespace}.svc.{CLUSTER_DOMAIN} svc.{CLUSTER_DOMAIN} {CLUSTER_DOMAIN}\nnameserver {CLUSTER_DNS_IP}\noptions ndots:5\n")
 }
 
 /// Writes the Corefile atomically, because CoreDNS may read it at any time.
@@ -122,7 +122,7 @@ fn render_corefile(kubeconfig: &Path, additions: &CorefileAdditions) -> String {
 .:53 {{
     bind {CLUSTER_DNS_IP}
     errors
-    kubernetes {DOMAIN} in-addr.arpa ip6.arpa {{
+    kubernetes {CLUSTER_DOMAIN} in-addr.arpa ip6.arpa {{
         kubeconfig {} e2e
         pods insecure
         fallthrough in-addr.arpa ip6.arpa

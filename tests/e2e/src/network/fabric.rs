@@ -7,8 +7,8 @@ use anyhow::Result;
 
 use super::host::Host;
 use super::kernel::{run_ip, run_nft, set_sysctl};
-use super::{EXTERNAL_CLIENT_IP, GATEWAY, NODE_CIDR, POD_RANGE};
-use crate::control_plane::SERVICE_RANGE;
+use super::{EXTERNAL_CLIENT_IP, GATEWAY_IP, NODE_CIDR, POD_CIDR};
+use crate::control_plane::SERVICE_CIDR;
 
 /// The router's end of the veth pair to the external client. This interface holds the node addresses.
 const LAN_INTERFACE: &str = "lan";
@@ -31,8 +31,8 @@ const SYSCTLS: [(&str, &str); 8] = [
 /// This process's network namespace, configured as the cluster's router.
 #[derive(Debug)]
 pub struct ClusterRouter {
-    outside: Host,
-    links: AtomicU32,
+    external_client: Host,
+    veth_count: AtomicU32,
 }
 
 impl ClusterRouter {
@@ -41,36 +41,36 @@ impl ClusterRouter {
         for (name, value) in SYSCTLS {
             set_sysctl(name, value)?;
         }
-        let outside = Host::new_external_client(LAN_INTERFACE.to_owned())?;
+        let external_client = Host::new_external_client(LAN_INTERFACE.to_owned())?;
         run_ip(
             None,
             &[
                 "link set lo up".into(),
-                format!("addr add {GATEWAY}/32 dev lo"),
-                // No packet uses this route: nftables translates, rejects or drops it first. But without a route the
-                // kernel skips the nftables rules, and with a route over `lo` rejected packets would be dropped.
-                format!("route add {SERVICE_RANGE} dev {LAN_INTERFACE} src {GATEWAY}"),
+                format!("addr add {GATEWAY_IP}/32 dev lo"),
+                // A dummy route for the Service CIDR: without a route, the kernel skips the nftables rules. It must
+                // not use `lo`, or packets that nftables rejects would be dropped silently.
+                format!("route add {SERVICE_CIDR} dev {LAN_INTERFACE} src {GATEWAY_IP}"),
             ],
         )?;
         run_nft(&router_nft_rules())?;
-        Ok(Self { outside, links: AtomicU32::new(0) })
+        Ok(Self { external_client, veth_count: AtomicU32::new(0) })
     }
 
     /// Returns the network namespace of the client outside the cluster, which can reach only node addresses.
     pub fn external_client(&self) -> &Host {
-        &self.outside
+        &self.external_client
     }
 
     /// Creates a Pod's network namespace and connects it to the router. `name` must not have been used before.
     pub fn attach_pod(&self, name: &str, address: Ipv4Addr) -> Result<Host> {
         // Number the interface: its name is limited to 15 characters, but a Pod name can have 63.
-        Host::new_pod(name, address, format!("pod{}", self.links.fetch_add(1, Ordering::Relaxed)))
+        Host::new_pod(name, address, format!("pod{}", self.veth_count.fetch_add(1, Ordering::Relaxed)))
     }
 
     /// Attaches a real node, which has its own network namespace, and routes its Pod range to it.
     pub fn attach_real_node(name: &str, address: Ipv4Addr, pod_range: &str) -> Result<Host> {
         let host = Host::new_pod(name, address, name.to_owned())?;
-        run_ip(None, &[format!("route add {pod_range} via {address} dev {name} src {GATEWAY}")])?;
+        run_ip(None, &[format!("route add {pod_range} via {address} dev {name} src {GATEWAY_IP}")])?;
         run_nft(&format!(
             "add element ip fabric nodes {{ {address} }}\nadd element ip fabric machines {{ \"{name}\" }}"
         ))?;
@@ -81,13 +81,13 @@ impl ClusterRouter {
     pub fn route_services_via(node: &Host) -> Result<()> {
         run_ip(
             None,
-            &[format!("route replace {SERVICE_RANGE} via {} dev {} src {GATEWAY}", node.address(), node.veth_name())],
+            &[format!("route replace {SERVICE_CIDR} via {} dev {} src {GATEWAY_IP}", node.address(), node.veth_name())],
         )
     }
 
     /// Adds or restores a node's address.
     pub fn add_node_address(&self, address: Ipv4Addr) -> Result<()> {
-        run_ip(None, &[format!("addr replace {address}/32 dev {}", self.outside.veth_name())])?;
+        run_ip(None, &[format!("addr replace {address}/32 dev {}", self.external_client.veth_name())])?;
         run_nft(&format!("add element ip fabric nodes {{ {address} }}"))
     }
 
@@ -103,7 +103,7 @@ impl ClusterRouter {
     /// Removes a node's address, as a power failure does. New and established connections to it get no response.
     pub fn remove_node_address(&self, address: Ipv4Addr) -> Result<()> {
         run_nft(&format!("delete element ip fabric nodes {{ {address} }}"))?;
-        run_ip(None, &[format!("addr del {address}/32 dev {}", self.outside.veth_name())])
+        run_ip(None, &[format!("addr del {address}/32 dev {}", self.external_client.veth_name())])
     }
 }
 
@@ -148,7 +148,7 @@ fn router_nft_rules() -> String {
         iifname @machines accept
         oifname @machines accept
         ct state established,related accept
-        ip saddr {POD_RANGE} ip daddr {POD_RANGE} accept
+        ip saddr {POD_CIDR} ip daddr {POD_CIDR} accept
         counter
     }}
     chain leaving {{

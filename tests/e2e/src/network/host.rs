@@ -9,7 +9,7 @@ use anyhow::{Context, Result, anyhow};
 use nix::sched::{CloneFlags, setns};
 
 use super::kernel::{run_ip, run_nft};
-use super::{EXTERNAL_CLIENT_IP, GATEWAY};
+use super::{EXTERNAL_CLIENT_IP, GATEWAY_IP};
 
 /// A network namespace with an address. Dropping it deletes the namespace.
 #[derive(Debug)]
@@ -17,20 +17,20 @@ pub struct Host {
     name: String,
     address: Ipv4Addr,
     /// The name of the router's end of this host's veth pair.
-    link: String,
+    veth_name: String,
 }
 
 impl Host {
     /// Creates a Pod's network namespace. Its only link leads to the `ClusterRouter`, which is its default gateway.
-    pub(super) fn new_pod(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
-        let host = Self::create(name, address, link)?;
-        let link = &host.link;
+    pub(super) fn new_pod(name: &str, address: Ipv4Addr, veth_name: String) -> Result<Self> {
+        let host = Self::create(name, address, veth_name)?;
+        let veth_name = &host.veth_name;
         run_ip(
             None,
             &[
-                format!("addr add {GATEWAY}/32 dev {link}"),
-                format!("link set {link} up"),
-                format!("route add {address}/32 dev {link} src {GATEWAY}"),
+                format!("addr add {GATEWAY_IP}/32 dev {veth_name}"),
+                format!("link set {veth_name} up"),
+                format!("route add {address}/32 dev {veth_name} src {GATEWAY_IP}"),
             ],
         )?;
         run_ip(
@@ -38,29 +38,29 @@ impl Host {
             &[
                 format!("addr add {address}/32 dev eth0"),
                 "link set eth0 up".into(),
-                format!("route add {GATEWAY}/32 dev eth0 scope link"),
-                format!("route add default via {GATEWAY}"),
+                format!("route add {GATEWAY_IP}/32 dev eth0 scope link"),
+                format!("route add default via {GATEWAY_IP}"),
             ],
         )?;
         Ok(host)
     }
 
     /// Creates the external client's network namespace. It is on the node network and has no other route.
-    pub(super) fn new_external_client(link: String) -> Result<Self> {
-        let host = Self::create("outside", EXTERNAL_CLIENT_IP, link)?;
+    pub(super) fn new_external_client(veth_name: String) -> Result<Self> {
+        let host = Self::create("outside", EXTERNAL_CLIENT_IP, veth_name)?;
         run_ip(
             None,
-            &[format!("link set {0} up", host.link), format!("route add {EXTERNAL_CLIENT_IP}/32 dev {}", host.link)],
+            &[format!("link set {0} up", host.veth_name), format!("route add {EXTERNAL_CLIENT_IP}/32 dev {}", host.veth_name)],
         )?;
         run_ip(Some("outside"), &[format!("addr add {EXTERNAL_CLIENT_IP}/24 dev eth0"), "link set eth0 up".into()])?;
         Ok(host)
     }
 
     /// Creates the network namespace and the veth pair.
-    fn create(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
+    fn create(name: &str, address: Ipv4Addr, veth_name: String) -> Result<Self> {
         run_ip(None, &[format!("netns add {name}")])?;
-        let host = Self { name: name.to_owned(), address, link };
-        run_ip(None, &[format!("link add {} type veth peer name eth0 netns {name}", host.link)])?;
+        let host = Self { name: name.to_owned(), address, veth_name };
+        run_ip(None, &[format!("link add {} type veth peer name eth0 netns {name}", host.veth_name)])?;
         run_ip(Some(name), &["link set lo up".into()])?;
         Ok(host)
     }
@@ -76,7 +76,7 @@ impl Host {
 
     /// Returns the name of the router's end of this host's veth pair.
     pub(super) fn veth_name(&self) -> &str {
-        &self.link
+        &self.veth_name
     }
 
     /// Returns a command that runs in this network namespace. Other namespaces are inherited.
@@ -87,13 +87,13 @@ impl Host {
     }
 
     /// Runs a closure in this network namespace. Sockets that it opens stay in the namespace after it returns.
-    pub fn in_namespace<T: Send>(&self, work: impl FnOnce() -> T + Send) -> Result<T> {
+    pub fn in_namespace<T: Send>(&self, action: impl FnOnce() -> T + Send) -> Result<T> {
         // `setns` affects one thread, so a new thread leaves the caller's namespace unchanged.
         let enter = || -> Result<T> {
             let path = self.netns_path();
             let file = std::fs::File::open(&path).with_context(|| format!("host {} is removed", self.name))?;
             setns(file, CloneFlags::CLONE_NEWNET).with_context(|| format!("cannot enter {path}"))?;
-            Ok(work())
+            Ok(action())
         };
         thread::scope(|scope| scope.spawn(enter).join()).map_err(|_| anyhow!("a thread in {} panicked", self.name))?
     }
@@ -102,28 +102,28 @@ impl Host {
     ///
     /// Setting the link down would instead make connection attempts fail immediately.
     pub fn disconnect(&self) -> Result<()> {
-        run_nft(&format!("add element ip fabric cut {{ \"{}\" }}", self.link))
+        run_nft(&format!("add element ip fabric cut {{ \"{}\" }}", self.veth_name))
     }
 
     /// Undoes [`Self::disconnect`]. It has no effect on a connected host.
     pub fn reconnect(&self) -> Result<()> {
-        let Self { link, .. } = self;
-        run_nft(&format!("add element ip fabric cut {{ \"{link}\" }}\ndelete element ip fabric cut {{ \"{link}\" }}"))
+        let Self { veth_name, .. } = self;
+        run_nft(&format!("add element ip fabric cut {{ \"{veth_name}\" }}\ndelete element ip fabric cut {{ \"{veth_name}\" }}"))
     }
 
-    /// Silently drops all packets between this host and `others`. Other traffic is unaffected.
-    pub fn partition_from(&self, others: &[Arc<Self>]) -> Result<()> {
-        self.update_partition("add", others)
+    /// Silently drops all packets between this host and `peers`. Other traffic is unaffected.
+    pub fn partition_from(&self, peers: &[Arc<Self>]) -> Result<()> {
+        self.update_partition("add", peers)
     }
 
     /// Undoes [`Self::partition_from`].
-    pub fn heal_partition(&self, others: &[Arc<Self>]) -> Result<()> {
-        self.update_partition("delete", others)
+    pub fn heal_partition(&self, peers: &[Arc<Self>]) -> Result<()> {
+        self.update_partition("delete", peers)
     }
 
-    fn update_partition(&self, verb: &str, others: &[Arc<Self>]) -> Result<()> {
+    fn update_partition(&self, verb: &str, peers: &[Arc<Self>]) -> Result<()> {
         let address = self.address;
-        let pairs = others.iter().map(|other| format!("{address} . {0}, {0} . {address}", other.address));
+        let pairs = peers.iter().map(|other| format!("{address} . {0}, {0} . {address}", other.address));
         run_nft(&format!("{verb} element ip fabric apart {{ {} }}", pairs.collect::<Vec<_>>().join(", ")))
     }
 
@@ -136,7 +136,7 @@ impl Host {
 impl Drop for Host {
     fn drop(&mut self) {
         // Delete the veth pair first: a surviving process keeps the namespace alive, and must become unreachable.
-        let _ = run_ip(None, &[format!("link del {}", self.link)]);
+        let _ = run_ip(None, &[format!("link del {}", self.veth_name)]);
         let _ = run_ip(None, &[format!("netns del {}", self.name)]);
     }
 }

@@ -10,12 +10,12 @@ use anyhow::{Context, Result, bail};
 static NFT_LOCK: Mutex<()> = Mutex::new(());
 
 /// Runs a batch of `ip` commands in the named network namespace, or else in the current one. Stops at a failure.
-pub fn run_ip(namespace: Option<&str>, lines: &[String]) -> Result<()> {
+pub fn run_ip(netns: Option<&str>, commands: &[String]) -> Result<()> {
     let mut command = Command::new("ip");
-    if let Some(namespace) = namespace {
-        command.args(["-n", namespace]);
+    if let Some(netns) = netns {
+        command.args(["-n", netns]);
     }
-    run_with_stdin(command.args(["-batch", "-"]), &lines.join("\n"))
+    run_with_stdin(command.args(["-batch", "-"]), &commands.join("\n"))
 }
 
 /// Applies an `nft` script as one atomic transaction.
@@ -30,17 +30,17 @@ pub fn set_sysctl(name: &str, value: &str) -> Result<()> {
     std::fs::write(&path, value).with_context(|| format!("cannot set {name}: is this root in an own namespace?"))
 }
 
-fn run_with_stdin(command: &mut Command, text: &str) -> Result<()> {
+fn run_with_stdin(command: &mut Command, input: &str) -> Result<()> {
     let name = command.get_program().to_string_lossy().into_owned();
     let child = command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn();
     let mut child = child.with_context(|| format!("cannot start {name}: install iproute2 and nftables"))?;
     if let Some(mut stdin) = child.stdin.take() {
         // If the program exits early, its stderr is more useful than the broken pipe error.
-        let _ = stdin.write_all(format!("{text}\n").as_bytes());
+        let _ = stdin.write_all(format!("{input}\n").as_bytes());
     }
     let output = child.wait_with_output()?;
     if !output.status.success() {
-        bail!("{name} refuses:\n{}\nof\n{text}", String::from_utf8_lossy(&output.stderr).trim_end());
+        bail!("{name} refuses:\n{}\nof\n{input}", String::from_utf8_lossy(&output.stderr).trim_end());
     }
     Ok(())
 }

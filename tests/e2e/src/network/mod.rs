@@ -3,7 +3,7 @@
 //! The test's own network namespace acts as a router, called the *fabric*. It holds all node addresses, routes between
 //! Pods, and has no route out of the sandbox. Each Pod and the external client has its own network namespace.
 //!
-//! **Invariant:** the fabric routes packets between namespaces; it never bridges them. Otherwise a Pod's reply would
+//! **Invariant:** this router routes packets between namespaces; it never bridges them. Otherwise a Pod's reply would
 //! bypass NAT, and connections through a Service would hang.
 
 mod backends;
@@ -29,13 +29,13 @@ pub use proxy::{ProxyHandle, ServiceProxy};
 use std::net::Ipv4Addr;
 
 /// The Pod CIDR.
-pub const POD_RANGE: &str = "10.244.0.0/16";
+pub const POD_CIDR: &str = "10.244.0.0/16";
 
 /// The CIDR of the nodes and the external client.
 pub const NODE_CIDR: &str = "192.168.1.0/24";
 
 /// The router's address in the Pod CIDR: the Pods' default gateway, and the source of probes and masqueraded traffic.
-pub const GATEWAY: Ipv4Addr = Ipv4Addr::new(10, 244, 0, 1);
+pub const GATEWAY_IP: Ipv4Addr = Ipv4Addr::new(10, 244, 0, 1);
 
 /// The address of the external client.
 pub const EXTERNAL_CLIENT_IP: Ipv4Addr = Ipv4Addr::new(192, 168, 1, 10);

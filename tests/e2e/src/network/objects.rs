@@ -22,12 +22,12 @@ pub struct Service {
     pub key: String,
     pub address: Ipv4Addr,
     /// `externalTrafficPolicy: Local`: node port connections use only endpoints on the receiving node.
-    pub is_local_policy: bool,
+    pub has_local_traffic_policy: bool,
     /// The session affinity timeout in seconds.
-    pub affinity: Option<u32>,
+    pub affinity_timeout: Option<u32>,
     pub ports: Vec<PortSpec>,
     /// The ingress addresses of the load balancer.
-    pub balancers: Vec<Ipv4Addr>,
+    pub load_balancer_ips: Vec<Ipv4Addr>,
     /// `loadBalancerSourceRanges`. If empty, all sources are allowed.
     pub source_ranges: Vec<String>,
 }
@@ -82,13 +82,13 @@ impl Service {
     /// Parses a Service. Returns `None` for a headless Service and for the DNS Service, which need no nftables rules.
     pub fn parse(object: &Value) -> Result<Option<Self>> {
         let key = namespaced_name(object);
-        let balancers = object["status"]["loadBalancer"]["ingress"].as_array().into_iter().flatten();
-        let balancers = balancers.filter_map(|ingress| ingress["ip"].as_str()?.parse().ok()).collect();
-        let checked = || Self::from_spec(&key, deserialize_object(&object["spec"])?, balancers);
+        let load_balancer_ips = object["status"]["loadBalancer"]["ingress"].as_array().into_iter().flatten();
+        let load_balancer_ips = load_balancer_ips.filter_map(|ingress| ingress["ip"].as_str()?.parse().ok()).collect();
+        let checked = || Self::from_spec(&key, deserialize_object(&object["spec"])?, load_balancer_ips);
         checked().with_context(|| format!("the network of e2e: Service {key}"))
     }
 
-    fn from_spec(key: &str, spec: ServiceSpec, balancers: Vec<Ipv4Addr>) -> Result<Option<Self>> {
+    fn from_spec(key: &str, spec: ServiceSpec, load_balancer_ips: Vec<Ipv4Addr>) -> Result<Option<Self>> {
         ensure_supported("spec.type", Some(&spec.r#type), &["ClusterIP", "NodePort", "LoadBalancer"])?;
         ensure_supported("spec.internalTrafficPolicy", spec.internal_traffic_policy.as_ref(), &["Cluster"])?;
         ensure_supported("spec.externalTrafficPolicy", spec.external_traffic_policy.as_ref(), &["Cluster", "Local"])?;
@@ -111,10 +111,10 @@ impl Service {
         Ok(Some(Self {
             key: key.to_owned(),
             address,
-            is_local_policy: spec.external_traffic_policy.as_deref() == Some("Local"),
-            affinity: (spec.session_affinity.as_deref() == Some("ClientIP")).then_some(timeout),
+            has_local_traffic_policy: spec.external_traffic_policy.as_deref() == Some("Local"),
+            affinity_timeout: (spec.session_affinity.as_deref() == Some("ClientIP")).then_some(timeout),
             ports: spec.ports,
-            balancers,
+            load_balancer_ips,
             source_ranges: spec.load_balancer_source_ranges,
         }))
     }

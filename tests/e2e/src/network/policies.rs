@@ -8,11 +8,12 @@ use std::net::Ipv4Addr;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
 
-use super::{GATEWAY, POD_RANGE, objects};
+use super::{GATEWAY_IP, POD_CIDR, objects};
 
-/// Returns the nftables rule that allows kubelet probes. Masqueraded traffic has the same source, but has a mark.
+/// Returns the nftables rule that allows kubelet probes. It excludes masqueraded traffic by its packet mark,
+/// because both come from the gateway address.
 fn allow_probes_rule() -> String {
-    format!("ip saddr {GATEWAY} meta mark and 0x4000 == 0 accept")
+    format!("ip saddr {GATEWAY_IP} meta mark and 0x4000 == 0 accept")
 }
 
 /// Returns the nftables chains for NetworkPolicies: an entry chain, and one chain for each Pod that a policy selects.
@@ -31,9 +32,9 @@ pub fn nft_chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String,
         let name = format!("policy/{}", objects::namespaced_name(pod));
         let mut rules = Vec::new();
         for policy in applicable {
-            let checked = policy_nft_rules(policy, pods);
+            let policy_rules = policy_nft_rules(policy, pods);
             rules.extend(
-                checked.with_context(|| {
+                policy_rules.with_context(|| {
                     format!("the network of e2e: NetworkPolicy {}", objects::namespaced_name(policy))
                 })?,
             );
@@ -68,7 +69,7 @@ fn policy_nft_rules(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
 /// Returns the source addresses of a policy peer, or `None` if it selects no Pod.
 fn peer_addresses(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option<String>> {
     if peer["namespaceSelector"] == serde_json::json!({}) {
-        return Ok(Some(POD_RANGE.to_owned()));
+        return Ok(Some(POD_CIDR.to_owned()));
     }
     if peer["podSelector"].is_null() || peer.as_object().is_some_and(|fields| fields.len() != 1) {
         bail!("the peer {peer} is not supported");

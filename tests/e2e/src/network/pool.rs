@@ -38,9 +38,9 @@ mod tests {
     #[test]
     fn addresses_are_unique_and_skip_0_and_255() {
         let pool = PodIpPool::new();
-        let taken: Vec<Ipv4Addr> = (0..255).map(|_| pool.allocate().unwrap()).collect();
-        assert_eq!(taken[0], Ipv4Addr::new(10, 244, 1, 1));
-        assert_eq!(taken[253], Ipv4Addr::new(10, 244, 1, 254));
-        assert_eq!(taken[254], Ipv4Addr::new(10, 244, 2, 1));
+        let allocated: Vec<Ipv4Addr> = (0..255).map(|_| pool.allocate().unwrap()).collect();
+        assert_eq!(allocated[0], Ipv4Addr::new(10, 244, 1, 1));
+        assert_eq!(allocated[253], Ipv4Addr::new(10, 244, 1, 254));
+        assert_eq!(allocated[254], Ipv4Addr::new(10, 244, 2, 1));
     }
 }

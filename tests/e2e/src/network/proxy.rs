@@ -78,20 +78,20 @@ type KindUpdate = (&'static str, Update);
 
 enum Update {
     /// The complete list of objects.
-    All(Vec<Value>),
+    Relist(Vec<Value>),
     /// A watch event for one object.
-    One(WatchEvent),
+    Event(WatchEvent),
 }
 
 fn apply_update(objects: &mut BTreeMap<String, Value>, update: Update) {
     match update {
-        Update::All(list) => {
+        Update::Relist(list) => {
             *objects = list.into_iter().map(|object| (objects::namespaced_name(&object), object)).collect();
         }
-        Update::One(WatchEvent { kind, object }) if kind == "DELETED" => {
+        Update::Event(WatchEvent { kind, object }) if kind == "DELETED" => {
             objects.remove(&objects::namespaced_name(&object));
         }
-        Update::One(WatchEvent { object, .. }) => {
+        Update::Event(WatchEvent { object, .. }) => {
             objects.insert(objects::namespaced_name(&object), object);
         }
     }
@@ -103,11 +103,11 @@ fn watch(client: &Client, (api_version, kind): (&str, &'static str), updates: &S
         // List all objects before each watch, because deletions between two watches produce no event.
         let list = client.list(api_version, kind, None);
         let list = list.with_context(|| format!("the rules for Services are old: no list of {kind}"))?;
-        if updates.send((kind, Update::All(list))).is_err() {
+        if updates.send((kind, Update::Relist(list))).is_err() {
             return Ok(());
         }
         // Ignore watch errors: if the problem persists, the next list request reports it.
-        let _ = client.watch(api_version, kind, &mut |event| updates.send((kind, Update::One(event))).is_ok());
+        let _ = client.watch(api_version, kind, &mut |event| updates.send((kind, Update::Event(event))).is_ok());
     }
 }
 

@@ -6,15 +6,15 @@ use std::net::Ipv4Addr;
 
 use super::backends::{Endpoint, ServicePort};
 use super::objects::Node;
-use super::{CLUSTER_DNS_IP, POD_RANGE};
-use crate::control_plane::SERVICE_RANGE;
+use super::{CLUSTER_DNS_IP, POD_CIDR};
+use crate::control_plane::SERVICE_CIDR;
 
 /// The nftables statement that marks a connection for SNAT to the router's address.
 const MASQUERADE_MARK: &str = "meta mark set meta mark or 0x4000";
 
 /// The nftables base chains, each as (name, hook, rule).
 ///
-/// Service traffic that got no DNAT is rejected here, just before the rules in fabric.rs would drop it.
+/// Service traffic that got no DNAT is rejected here, before the router's rules (fabric.rs) would drop it.
 const BASE_CHAINS: [(&str, &str, &str); 7] = [
     ("prerouting", "nat hook prerouting priority dstnat", "jump services"),
     ("output", "nat hook output priority -100", "jump services"),
@@ -30,7 +30,7 @@ const BASE_CHAINS: [(&str, &str, &str); 7] = [
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ruleset {
     /// The session affinity set of each endpoint, with its timeout in seconds.
-    affinities: BTreeMap<String, u32>,
+    affinity_sets: BTreeMap<String, u32>,
     chains: BTreeMap<String, Vec<String>>,
 }
 
@@ -49,13 +49,13 @@ impl Ruleset {
             rules.push_rule("refused", format!("ip daddr {} counter reject", nft_set(addresses)));
         }
         // As in a real cluster, packets to an unassigned cluster IP are dropped.
-        rules.push_rule("refused", format!("ip daddr {SERVICE_RANGE} ip daddr != {CLUSTER_DNS_IP} counter drop"));
+        rules.push_rule("refused", format!("ip daddr {SERVICE_CIDR} ip daddr != {CLUSTER_DNS_IP} counter drop"));
         rules
     }
 
     /// Adds more nftables chains, such as the chains for NetworkPolicies.
-    pub fn with_chains(mut self, more: BTreeMap<String, Vec<String>>) -> Self {
-        self.chains.extend(more);
+    pub fn with_chains(mut self, extra_chains: BTreeMap<String, Vec<String>>) -> Self {
+        self.chains.extend(extra_chains);
         self
     }
 
@@ -64,32 +64,32 @@ impl Ruleset {
         let endpoints = port.cluster_endpoints();
         if !endpoints.is_empty() {
             let chain = self.add_balancing_chain(&format!("service/{}", port.name), port, &endpoints);
-            self.push_rule("services", format!("{cluster_ip} ip saddr != {POD_RANGE} {MASQUERADE_MARK}"));
+            self.push_rule("services", format!("{cluster_ip} ip saddr != {POD_CIDR} {MASQUERADE_MARK}"));
             self.push_rule("services", format!("{cluster_ip} goto {chain}"));
         }
         self.add_load_balancer_rules(port, endpoints.is_empty());
-        let Some(number) = port.node_port.filter(|_| !nodes.is_empty()) else { return };
-        let all_nodes = format!("ip daddr {} tcp dport {number}", nft_set(nodes.iter().map(|node| node.address)));
+        let Some(node_port) = port.node_port.filter(|_| !nodes.is_empty()) else { return };
+        let all_nodes = format!("ip daddr {} tcp dport {node_port}", nft_set(nodes.iter().map(|node| node.address)));
         if endpoints.is_empty() {
             self.push_rule("refused", format!("{all_nodes} counter reject"));
-        } else if !port.is_local_policy {
+        } else if !port.has_local_traffic_policy {
             self.push_rule("services", format!("{all_nodes} {MASQUERADE_MARK} goto service/{}", port.name));
         } else {
             // Traffic from Pods and nodes is internal, and is routed like traffic to the cluster IP.
-            self.push_rule("services", format!("{all_nodes} ip saddr {POD_RANGE} goto service/{}", port.name));
+            self.push_rule("services", format!("{all_nodes} ip saddr {POD_CIDR} goto service/{}", port.name));
             self.push_rule(
                 "services",
                 format!("{all_nodes} fib saddr type local {MASQUERADE_MARK} goto service/{}", port.name),
             );
             for node in nodes {
-                self.add_local_node_port(port, number, node);
+                self.add_local_node_port(port, node_port, node);
             }
         }
     }
 
     /// Adds the rules for load balancer addresses. As with kube-proxy, they also apply to traffic from Pods.
-    fn add_load_balancer_rules(&mut self, port: &ServicePort, is_refused: bool) {
-        for address in &port.balancers {
+    fn add_load_balancer_rules(&mut self, port: &ServicePort, has_no_endpoints: bool) {
+        for address in &port.load_balancer_ips {
             let destination = format!("ip daddr {address} tcp dport {}", port.port);
             if !port.source_ranges.is_empty() {
                 self.push_rule(
@@ -97,18 +97,18 @@ impl Ruleset {
                     format!("{destination} ip saddr != {} counter drop", nft_set(&port.source_ranges)),
                 );
             }
-            if is_refused {
+            if has_no_endpoints {
                 self.push_rule("refused", format!("{destination} counter reject"));
             } else {
-                let masquerade = if port.is_local_policy { "" } else { MASQUERADE_MARK };
+                let masquerade = if port.has_local_traffic_policy { "" } else { MASQUERADE_MARK };
                 self.push_rule("services", format!("{destination} {masquerade} goto service/{}", port.name));
             }
         }
     }
 
     /// Adds the rules for external connections to one node under `externalTrafficPolicy: Local`.
-    fn add_local_node_port(&mut self, port: &ServicePort, number: u16, node: &Node) {
-        let destination = format!("ip daddr {} tcp dport {number}", node.address);
+    fn add_local_node_port(&mut self, port: &ServicePort, node_port: u16, node: &Node) {
+        let destination = format!("ip daddr {} tcp dport {node_port}", node.address);
         let endpoints = port.node_endpoints(&node.name);
         if endpoints.is_empty() {
             self.push_rule("refused", format!("{destination} counter drop"));
@@ -121,7 +121,7 @@ impl Ruleset {
     /// Adds an nftables chain that load-balances across `endpoints`, and returns the chain's name.
     fn add_balancing_chain(&mut self, name: &str, port: &ServicePort, endpoints: &[&Endpoint]) -> String {
         let chains: Vec<String> = endpoints.iter().map(|endpoint| self.add_endpoint_chain(port, endpoint)).collect();
-        if let Some(seconds) = port.affinity {
+        if let Some(seconds) = port.affinity_timeout {
             for chain in &chains {
                 self.push_rule(name, format!("ip saddr @{} goto {chain}", affinity_set_name(chain, seconds)));
             }
@@ -144,10 +144,10 @@ impl Ruleset {
         }
         // Masquerade hairpin traffic, so that a Pod does not see its own address as the peer.
         self.push_rule(&chain, format!("ip saddr {address} {MASQUERADE_MARK}"));
-        if let Some(seconds) = port.affinity {
+        if let Some(seconds) = port.affinity_timeout {
             let name = affinity_set_name(&chain, seconds);
             self.push_rule(&chain, format!("update @{name} {{ ip saddr }}"));
-            self.affinities.insert(name, seconds);
+            self.affinity_sets.insert(name, seconds);
         }
         self.push_rule(&chain, format!("meta l4proto tcp dnat to {address}:{number}"));
         chain
@@ -167,7 +167,7 @@ impl Ruleset {
         let mut line = |args: std::fmt::Arguments| {
             let _ = writeln!(text, "{args}");
         };
-        for (name, seconds) in &self.affinities {
+        for (name, seconds) in &self.affinity_sets {
             line(format_args!(
                 "add set ip services {name} {{ type ipv4_addr; flags dynamic,timeout; timeout {seconds}s; }}"
             ));
@@ -188,7 +188,7 @@ impl Ruleset {
         for name in previous.chains.keys().filter(|name| !self.chains.contains_key(*name)) {
             line(format_args!("delete chain ip services {name}"));
         }
-        for name in previous.affinities.keys().filter(|name| !self.affinities.contains_key(*name)) {
+        for name in previous.affinity_sets.keys().filter(|name| !self.affinity_sets.contains_key(*name)) {
             line(format_args!("delete set ip services {name}"));
         }
         text
@@ -234,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn a_connection_gets_one_of_the_endpoints() {
+    fn connections_are_balanced_across_endpoints() {
         let rules = sample_ruleset(&json!({}), &["10.244.1.1", "10.244.1.2"]);
         let masquerade = "meta mark set meta mark or 0x4000";
         assert_eq!(

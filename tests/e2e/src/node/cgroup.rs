@@ -36,11 +36,11 @@ pub struct Cgroup {
     path: PathBuf,
 }
 
-/// Returns the parent cgroup for a test run in each hierarchy under `mounts`. `membership` is /proc/self/cgroup.
-fn parent_cgroups(membership: &str, mounts: &Path) -> Result<Vec<Cgroup>> {
-    let entries = membership.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
-    let below = |hierarchy: &Path, path: &str| hierarchy.join(path.trim_start_matches('/'));
-    if mounts.join("cgroup.controllers").is_file() {
+/// Returns the parent cgroup for a test run in each hierarchy under `cgroup_root`.
+fn parent_cgroups(proc_self_cgroup: &str, cgroup_root: &Path) -> Result<Vec<Cgroup>> {
+    let entries = proc_self_cgroup.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
+    let join_relative = |hierarchy: &Path, path: &str| hierarchy.join(path.trim_start_matches('/'));
+    if cgroup_root.join("cgroup.controllers").is_file() {
         let (_, path) = entries.clone().find(|(controllers, _)| controllers.is_empty()).context("no v2 cgroup")?;
         let delegates = |group: &&Path| {
             let enabled = fs::read_to_string(group.join("cgroup.subtree_control")).unwrap_or_default();
@@ -48,19 +48,19 @@ fn parent_cgroups(membership: &str, mounts: &Path) -> Result<Vec<Cgroup>> {
                 .iter()
                 .all(|required| enabled.split_whitespace().any(|controller| controller == *required))
         };
-        let membership = below(mounts, path);
-        let parent = membership.ancestors().take_while(|group| group.starts_with(mounts)).find(delegates);
+        let proc_self_cgroup = join_relative(cgroup_root, path);
+        let parent = proc_self_cgroup.ancestors().take_while(|group| group.starts_with(cgroup_root)).find(delegates);
         let parent = parent
             .with_context(|| format!("no cgroup above this process delegates {}", REQUIRED_CONTROLLERS.join(", ")))?;
         return Ok(vec![Cgroup { controllers: String::new(), path: parent.to_owned() }]);
     }
-    let groups = entries.filter(|(controllers, _)| !controllers.is_empty()).map(|(controllers, path)| Cgroup {
+    let cgroups = entries.filter(|(controllers, _)| !controllers.is_empty()).map(|(controllers, path)| Cgroup {
         controllers: controllers.to_owned(),
-        path: below(&mounts.join(controllers.trim_start_matches("name=")), path),
+        path: join_relative(&cgroup_root.join(controllers.trim_start_matches("name=")), path),
     });
-    let groups: Vec<Cgroup> = groups.filter(|group| group.path.is_dir()).collect();
-    ensure!(!groups.is_empty(), "no cgroup hierarchy is mounted at {}", mounts.display());
-    Ok(groups)
+    let cgroups: Vec<Cgroup> = cgroups.filter(|group| group.path.is_dir()).collect();
+    ensure!(!cgroups.is_empty(), "no cgroup hierarchy is mounted at {}", cgroup_root.display());
+    Ok(cgroups)
 }
 
 fn current_parent_cgroups() -> Result<Vec<Cgroup>> {
@@ -107,29 +107,29 @@ impl Cgroup {
 
 /// Moves this process into the cgroups of a node, and mounts them as the roots of their hierarchies in a read-only
 /// `/sys`.
-pub fn enter(groups: &[Cgroup]) -> Result<()> {
-    groups.iter().try_for_each(Cgroup::join)?;
+pub fn enter(cgroups: &[Cgroup]) -> Result<()> {
+    cgroups.iter().try_for_each(Cgroup::join)?;
     unshare(CloneFlags::CLONE_NEWCGROUP).context("cannot create a cgroup namespace")?;
     let mounted = |kind: &str, target: &Path, flags: MsFlags, options: &str| {
         mount(Some(kind), target, Some(kind), flags, Some(options))
             .with_context(|| format!("cannot mount {kind} at {}", target.display()))
     };
     mounted("sysfs", Path::new("/sys"), MsFlags::MS_RDONLY, "")?;
-    let mounts = Path::new(CGROUP_ROOT);
-    if groups.iter().all(|group| group.controllers.is_empty()) {
-        mounted("cgroup2", mounts, MsFlags::empty(), "")?;
-        let root = Cgroup { controllers: String::new(), path: mounts.to_owned() };
+    let cgroup_root = Path::new(CGROUP_ROOT);
+    if cgroups.iter().all(|group| group.controllers.is_empty()) {
+        mounted("cgroup2", cgroup_root, MsFlags::empty(), "")?;
+        let root = Cgroup { controllers: String::new(), path: cgroup_root.to_owned() };
         root.create_child("init")?.join()?;
         return root.delegate_controllers().map(drop);
     }
-    mount_tmpfs(mounts, "mode=755")?;
-    for Cgroup { controllers, .. } in groups {
+    mount_tmpfs(cgroup_root, "mode=755")?;
+    for Cgroup { controllers, .. } in cgroups {
         let name = controllers.trim_start_matches("name=");
-        fs::create_dir(mounts.join(name))?;
+        fs::create_dir(cgroup_root.join(name))?;
         let options = if name == controllers { name.to_owned() } else { format!("none,{controllers}") };
-        mounted("cgroup", &mounts.join(name), MsFlags::empty(), &options)?;
+        mounted("cgroup", &cgroup_root.join(name), MsFlags::empty(), &options)?;
         for alias in name.split(',').filter(|alias| *alias != name) {
-            std::os::unix::fs::symlink(name, mounts.join(alias))?;
+            std::os::unix::fs::symlink(name, cgroup_root.join(alias))?;
         }
     }
     Ok(())
@@ -141,8 +141,8 @@ pub struct CpuCgroup(PathBuf);
 impl CpuCgroup {
     /// Returns the CPU cgroup of a process. Fails unless the process runs on a real node of a test run.
     pub fn from_process(process: Pid) -> Result<Self> {
-        let groups = fs::read_to_string(format!("/proc/{process}/cgroup"))?;
-        let mut entries = groups.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
+        let cgroups = fs::read_to_string(format!("/proc/{process}/cgroup"))?;
+        let mut entries = cgroups.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
         let v1 = entries.clone().find(|(controllers, _)| controllers.split(',').any(|controller| controller == "cpu"));
         let (hierarchy, path) =
             v1.or_else(|| entries.find(|(controllers, _)| controllers.is_empty())).context("no cgroup")?;
@@ -194,25 +194,25 @@ mod tests {
     use super::*;
 
     /// Returns the parent cgroups found in a mock /sys/fs/cgroup with these files, each as `controllers:path`.
-    fn parents_in_mock_root(name: &str, membership: &str, files: &[(&str, &str)]) -> Result<Vec<String>> {
-        let mounts = std::env::temp_dir().join(format!("rmq-cgroup-{}-{name}", std::process::id()));
+    fn parents_in_mock_root(name: &str, proc_self_cgroup: &str, files: &[(&str, &str)]) -> Result<Vec<String>> {
+        let cgroup_root = std::env::temp_dir().join(format!("rmq-cgroup-{}-{name}", std::process::id()));
         for (file, text) in files {
-            fs::create_dir_all(mounts.join(file).parent().unwrap()).unwrap();
-            fs::write(mounts.join(file), text).unwrap();
+            fs::create_dir_all(cgroup_root.join(file).parent().unwrap()).unwrap();
+            fs::write(cgroup_root.join(file), text).unwrap();
         }
-        let groups = parent_cgroups(membership, &mounts);
-        fs::remove_dir_all(&mounts).unwrap();
+        let cgroups = parent_cgroups(proc_self_cgroup, &cgroup_root);
+        fs::remove_dir_all(&cgroup_root).unwrap();
         let text =
-            |group: &Cgroup| format!("{}:{}", group.controllers, group.path.strip_prefix(&mounts).unwrap().display());
-        Ok(groups?.iter().map(text).collect())
+            |group: &Cgroup| format!("{}:{}", group.controllers, group.path.strip_prefix(&cgroup_root).unwrap().display());
+        Ok(cgroups?.iter().map(text).collect())
     }
 
     #[test]
     fn v1_uses_the_own_cgroup_of_each_mounted_hierarchy() {
-        let own = "4:name=systemd:/\n3:rdma:/\n2:cpu,cpuacct:/a\n0::/\n";
+        let proc_self_cgroup = "4:name=systemd:/\n3:rdma:/\n2:cpu,cpuacct:/a\n0::/\n";
         let files = [("systemd/tasks", ""), ("cpu,cpuacct/a/tasks", "")];
         assert_eq!(
-            parents_in_mock_root("v1", own, &files).unwrap(),
+            parents_in_mock_root("v1", proc_self_cgroup, &files).unwrap(),
             ["name=systemd:systemd", "cpu,cpuacct:cpu,cpuacct/a"]
         );
     }

@@ -6,19 +6,19 @@ use anyhow::Result;
 use nix::sys::resource::{Resource, getrlimit};
 use serde_json::json;
 
-use super::init::Spec;
+use super::init::NodeSpec;
 use crate::network::CLUSTER_DNS_IP;
-use crate::network::dns::DOMAIN;
+use crate::network::dns::CLUSTER_DOMAIN;
 
 /// The Pod CIDR of all real nodes. Test clients are outside it, so kube-proxy masquerades their connections.
 const CLUSTER_CIDR: &str = "10.244.128.0/17";
 
-pub(super) fn pod_range(node: u8) -> String {
-    format!("10.244.{}.0/24", 128 + node)
+pub(super) fn pod_range(node_index: u8) -> String {
+    format!("10.244.{}.0/24", 128 + node_index)
 }
 
 /// Writes the configuration of containerd and of its network plugin, and returns the command that starts it.
-pub(super) fn configure_containerd(spec: &Spec) -> Result<Command> {
+pub(super) fn configure_containerd(spec: &NodeSpec) -> Result<Command> {
     let (networks, file) = (spec.root.join("cni"), spec.root.join("containerd.toml"));
     let ipam = json!({"type": "host-local", "subnet": spec.pod_range});
     let bridge =
@@ -51,13 +51,13 @@ conf_dir = "{}"
 }
 
 /// Writes the configuration of the kubelet, and returns the command that starts it.
-pub(super) fn configure_kubelet(spec: &Spec) -> Result<Command> {
+pub(super) fn configure_kubelet(spec: &NodeSpec) -> Result<Command> {
     let signals =
         ["memory.available", "nodefs.available", "nodefs.inodesFree", "imagefs.available", "imagefs.inodesFree"];
     let config = json!({
         "apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration",
         "containerRuntimeEndpoint": "unix:///run/containerd/containerd.sock",
-        "clusterDNS": [CLUSTER_DNS_IP], "clusterDomain": DOMAIN, "resolvConf": "",
+        "clusterDNS": [CLUSTER_DNS_IP], "clusterDomain": CLUSTER_DOMAIN, "resolvConf": "",
         // Anonymous access is safe here: the kubelet's port is reachable only from within the sandbox.
         "authentication": {"anonymous": {"enabled": true}, "webhook": {"enabled": false}},
         "authorization": {"mode": "AlwaysAllow"},
@@ -80,7 +80,7 @@ pub(super) fn configure_kubelet(spec: &Spec) -> Result<Command> {
     Ok(command)
 }
 
-pub(super) fn kube_proxy_command(spec: &Spec) -> Command {
+pub(super) fn kube_proxy_command(spec: &NodeSpec) -> Command {
     let mut command = Command::new("kube-proxy");
     command.arg("--kubeconfig").arg(&spec.kubeconfig).arg("--proxy-mode=nftables");
     command.arg(format!("--cluster-cidr={CLUSTER_CIDR}")).arg("--oom-score-adj=0");

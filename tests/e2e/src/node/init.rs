@@ -32,7 +32,7 @@ const KUBELET_SYSCTLS: [(&str, &str); 6] = [
 
 /// The configuration of one node.
 #[derive(Debug, Deserialize, Serialize)]
-pub struct Spec {
+pub struct NodeSpec {
     pub(super) name: String,
     pub(super) address: Ipv4Addr,
     pub(super) pod_range: String,
@@ -44,10 +44,10 @@ pub struct Spec {
     pub(super) tools: NodeTools,
 }
 
-/// Runs the node whose `Spec` is in the JSON `file`, until containerd, the kubelet or kube-proxy exits.
+/// Runs the node whose `NodeSpec` is in the JSON `file`, until containerd, the kubelet or kube-proxy exits.
 pub fn run(file: &Path) -> Result<()> {
     ensure!(std::process::id() == 1, "`e2e {SUBCOMMAND}` is not for the shell: run `cargo xtask e2e --real`");
-    let spec: Spec = serde_json::from_slice(&fs::read(file)?)?;
+    let spec: NodeSpec = serde_json::from_slice(&fs::read(file)?)?;
     isolate_from_host(&spec)?;
     let path = spec.tools.programs.iter().cloned().chain(["/usr/sbin", "/usr/bin", "/sbin", "/bin"].map(PathBuf::from));
     let path = std::env::join_paths(path)?;
@@ -83,7 +83,7 @@ pub fn run(file: &Path) -> Result<()> {
     }
 }
 
-fn isolate_from_host(spec: &Spec) -> Result<()> {
+fn isolate_from_host(spec: &NodeSpec) -> Result<()> {
     sethostname(&spec.name)?;
     cgroup::enter(&spec.cgroups)?;
     for (name, value) in [("ip_forward", "1"), ("conf/all/send_redirects", "0"), ("conf/eth0/send_redirects", "0")] {

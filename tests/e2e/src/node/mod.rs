@@ -19,11 +19,11 @@ use serde_json::{Value, json};
 use crate::control_plane::ControlPlane;
 use crate::control_plane::client::Client;
 use crate::kubelet::volumes::node_disk_path;
-use crate::network::{CLUSTER_DNS_IP, ClusterRouter, GATEWAY, Host};
+use crate::network::{CLUSTER_DNS_IP, ClusterRouter, GATEWAY_IP, Host};
 use crate::process::{Daemon, wait_for};
 use crate::sandbox::{ScratchDir, self_command_line};
 use crate::tools::NodeTools;
-use init::Spec;
+use init::NodeSpec;
 
 /// Whether the nodes of a run are real or simulated.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -54,14 +54,14 @@ pub struct NodeLauncher<'a> {
 
 impl RealNodes {
     /// Starts the nodes and waits until the scheduler can use all of them.
-    pub fn start(launch: &NodeLauncher<'_>, machines: &[(&str, &str)]) -> Result<Self> {
-        let client = &launch.control_plane.client;
+    pub fn start(launcher: &NodeLauncher<'_>, node_addresses: &[(&str, &str)]) -> Result<Self> {
+        let client = &launcher.control_plane.client;
         create_dns_service(client)?;
         let (mut daemons, mut hosts) = (Vec::new(), Vec::new());
-        for (index, (name, address)) in (0..).zip(machines) {
+        for (index, (name, address)) in (0..).zip(node_addresses) {
             let pod_range = config::pod_range(index);
             let host = ClusterRouter::attach_real_node(name, address.parse()?, &pod_range)?;
-            daemons.push(launch.start_node(&host, pod_range)?);
+            daemons.push(launcher.start_node(&host, pod_range)?);
             hosts.push(host);
         }
         ClusterRouter::route_services_via(hosts.last().context("no nodes")?)?;
@@ -69,7 +69,7 @@ impl RealNodes {
         wait_for("ready nodes", Duration::from_mins(2), || {
             nodes.ensure_running()?;
             let schedulable = client.list("v1", "Node", None)?.iter().filter(|node| is_schedulable(node)).count();
-            Ok((schedulable == machines.len()).then_some(()))
+            Ok((schedulable == node_addresses.len()).then_some(()))
         })?;
         Ok(nodes)
     }
@@ -83,7 +83,7 @@ impl RealNodes {
 impl NodeLauncher<'_> {
     fn start_node(&self, host: &Host, pod_range: String) -> Result<Daemon> {
         let name = host.name();
-        let spec = Spec {
+        let spec = NodeSpec {
             name: name.to_owned(),
             address: host.address(),
             pod_range,
@@ -119,7 +119,7 @@ fn create_dns_service(client: &Client) -> Result<()> {
     client.create(&json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}))?;
     let slice = json!({
         "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": metadata, "addressType": "IPv4",
-        "endpoints": [{"addresses": [GATEWAY], "conditions": {"ready": true}}], "ports": ports,
+        "endpoints": [{"addresses": [GATEWAY_IP], "conditions": {"ready": true}}], "ports": ports,
     });
     client.create(&slice).map(drop)
 }

@@ -21,7 +21,7 @@ use server::Server;
 const LISTEN_ADDRESS: &str = "127.0.0.1:9090";
 
 /// The factor by which the `for` duration of every alert is shortened.
-pub const ALERT_SPEEDUP: u32 = 10;
+pub const ALERT_SPEEDUP_FACTOR: u32 = 10;
 
 /// A running Prometheus. Dropping it kills the process.
 pub struct Prometheus {
@@ -43,11 +43,11 @@ impl Prometheus {
     /// Starts Prometheus for one release. The rules are as rendered, except for shorter `for` durations.
     pub fn start(release: &Release) -> Result<Self> {
         let testbed = &release.testbed;
-        let programs =
+        let bin_dir =
             testbed.tools.prometheus.as_ref().context("the scenario does not say that it needs Prometheus")?;
         let dir = testbed.scratch.dir("prometheus")?;
         let rules = extract_rule_file(&release.objects)?;
-        validate_rules(programs, &dir, &rules)?;
+        validate_rules(bin_dir, &dir, &rules)?;
         let rules = shorten_durations(rules)?;
         std::fs::write(dir.join("rules.json"), rules.to_string())?;
         let (client, scratch) = (testbed.client().clone(), testbed.scratch.clone());
@@ -64,7 +64,7 @@ impl Prometheus {
             "scrape_configs": jobs,
         });
         std::fs::write(dir.join("prometheus.json"), config.to_string())?;
-        let mut command = Command::new(programs.join("prometheus"));
+        let mut command = Command::new(bin_dir.join("prometheus"));
         command.current_dir(&dir).args(["--config.file=prometheus.json", "--log.level=warn"]);
         command.arg("--storage.tsdb.path=data").arg(format!("--web.listen-address={LISTEN_ADDRESS}"));
         let mut daemon = Daemon::start("prometheus", &mut command, &dir.join("log"))?;
@@ -115,10 +115,10 @@ pub fn extract_rule_file(objects: &[Value]) -> Result<Value> {
 }
 
 /// Validates the rules with `promtool`.
-fn validate_rules(programs: &Path, dir: &Path, rules: &Value) -> Result<()> {
+fn validate_rules(bin_dir: &Path, dir: &Path, rules: &Value) -> Result<()> {
     let file: PathBuf = dir.join("rendered.json");
     std::fs::write(&file, rules.to_string())?;
-    process::capture_stdout(Command::new(programs.join("promtool")).args(["check", "rules"]).arg(&file)).map(drop)
+    process::capture_stdout(Command::new(bin_dir.join("promtool")).args(["check", "rules"]).arg(&file)).map(drop)
 }
 
 fn shorten_durations(mut rules: Value) -> Result<Value> {
@@ -127,7 +127,7 @@ fn shorten_durations(mut rules: Value) -> Result<Value> {
             let duration = rule["for"].as_str().context("a rule without patience")?;
             let (number, unit) = duration.split_at(duration.len() - 1);
             let seconds = number.parse::<u32>()? * if unit == "m" { 60 } else { 1 };
-            rule["for"] = json!(format!("{}s", seconds / ALERT_SPEEDUP));
+            rule["for"] = json!(format!("{}s", seconds / ALERT_SPEEDUP_FACTOR));
         }
     }
     Ok(rules)

@@ -44,19 +44,19 @@ struct Relabeling {
     regex: Option<String>,
 }
 
-/// Returns the scrape configs of every `PodMonitor` in `objects`. `server` is the HTTP service discovery endpoint.
-pub fn scrape_configs(objects: &[Value], server: SocketAddr) -> Result<Vec<Value>> {
+/// Returns the scrape configs of every `PodMonitor` in `objects`, with HTTP service discovery at `discovery_address`.
+pub fn scrape_configs(objects: &[Value], discovery_address: SocketAddr) -> Result<Vec<Value>> {
     let mut jobs = Vec::new();
     for object in objects.iter().filter(|object| object["kind"] == "PodMonitor") {
         let monitor = PodMonitor::deserialize(&object["spec"]).context("a PodMonitor that nobody translates")?;
         let text =
             |name: &str| object["metadata"][name].as_str().with_context(|| format!("a PodMonitor without {name}"));
         let (namespace, name) = (text("namespace")?, text("name")?);
-        for (number, endpoint) in monitor.pod_metrics_endpoints.iter().enumerate() {
+        for (index, endpoint) in monitor.pod_metrics_endpoints.iter().enumerate() {
             let relabelings = relabel_configs(&monitor.selector, endpoint, &format!("{namespace}/{name}"));
             jobs.push(json!({
-                "job_name": format!("podMonitor/{namespace}/{name}/{number}"),
-                "http_sd_configs": [{"url": format!("http://{server}/pods/{namespace}"), "refresh_interval": "1s"}],
+                "job_name": format!("podMonitor/{namespace}/{name}/{index}"),
+                "http_sd_configs": [{"url": format!("http://{discovery_address}/pods/{namespace}"), "refresh_interval": "1s"}],
                 "scrape_interval": endpoint.interval,
                 "relabel_configs": relabelings,
                 "metric_relabel_configs": endpoint.metric_relabelings.iter().map(to_relabel_config).collect::<Vec<_>>(),

@@ -15,8 +15,8 @@ pub struct Server {
 }
 
 impl Server {
-    /// Starts the server. `page` returns the content type and body for a path.
-    pub fn start(page: impl Fn(&str) -> Result<(&'static str, String)> + Send + 'static) -> Result<Self> {
+    /// Starts the server. `handler` returns the content type and body for a path.
+    pub fn start(handler: impl Fn(&str) -> Result<(&'static str, String)> + Send + 'static) -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").context("no port for a web server")?;
         let address = listener.local_addr()?;
         let shutdown = Arc::new(AtomicBool::default());
@@ -27,7 +27,7 @@ impl Server {
                     return;
                 }
                 // Ignore errors: Prometheus reports a failed request and retries it.
-                let _ = respond(stream, &page);
+                let _ = respond(stream, &handler);
             }
         });
         Ok(Self { address, shutdown })
@@ -41,7 +41,7 @@ impl Drop for Server {
     }
 }
 
-fn respond(mut stream: TcpStream, page: &impl Fn(&str) -> Result<(&'static str, String)>) -> Result<()> {
+fn respond(mut stream: TcpStream, handler: &impl Fn(&str) -> Result<(&'static str, String)>) -> Result<()> {
     let mut request = BufReader::new(stream.try_clone()?);
     let (mut first, mut line) = (String::new(), String::new());
     request.read_line(&mut first)?;
@@ -49,9 +49,9 @@ fn respond(mut stream: TcpStream, page: &impl Fn(&str) -> Result<(&'static str, 
         line.clear();
     }
     let path = first.split(' ').nth(1).context("a request without a path")?;
-    let (kind, text) = page(path)?;
+    let (content_type, text) = handler(path)?;
     let head =
-        format!("HTTP/1.1 200 OK\r\nContent-Type: {kind}\r\nConnection: close\r\nContent-Length: {}", text.len());
+        format!("HTTP/1.1 200 OK\r\nContent-Type: {content_type}\r\nConnection: close\r\nContent-Length: {}", text.len());
     write!(stream, "{head}\r\n\r\n{text}")?;
     Ok(())
 }

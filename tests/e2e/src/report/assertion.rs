@@ -107,9 +107,9 @@ assertions! {
 }
 
 impl Assertion {
-    /// Fails with this assertion unless `holds` is true.
-    pub fn check(self, holds: bool, detail: impl FnOnce() -> String) -> Result<()> {
-        if holds { Ok(()) } else { Err(AssertionFailure { assertion: self, detail: detail() }.into()) }
+    /// Fails with this assertion unless `condition` is true.
+    pub fn check(self, condition: bool, detail: impl FnOnce() -> String) -> Result<()> {
+        if condition { Ok(()) } else { Err(AssertionFailure { assertion: self, detail: detail() }.into()) }
     }
 
     /// Converts an error into a failure of this assertion, unless it is already the failure of an assertion.

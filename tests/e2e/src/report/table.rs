@@ -105,8 +105,8 @@ fn format_details(scenario: &ScenarioResult) -> String {
     if text.is_empty() { text } else { format!("\n{}\n{text}", scenario.name) }
 }
 
-fn push_detail_line(text: &mut String, what: &str, detail: &str) {
+fn push_detail_line(text: &mut String, label: &str, detail: &str) {
     let detail = detail.trim_end().replace('\n', "\n             ");
     // Writing to a `String` cannot fail.
-    let _ = writeln!(text, "  {what:<8}   {detail}");
+    let _ = writeln!(text, "  {label:<8}   {detail}");
 }

@@ -17,7 +17,7 @@ fn assertion_names_round_trip() {
 }
 
 #[test]
-fn a_failure_keeps_its_name_under_any_context() {
+fn added_context_preserves_the_failed_assertion() {
     let lost = Assertion::NothingLost.check(false, || "3 of 5".to_owned());
     let error = lost.context("after the second kill").unwrap_err();
     assert_eq!(AssertionFailure::assertion_of(&error), Some(Assertion::NothingLost));
@@ -65,7 +65,7 @@ fn sample_report() -> Report {
 
 #[test]
 fn text_report_has_a_table_and_details() {
-    let want = "\
+    let expected = "\
 scenario  outcome              boot  leader  msg/s  acked  read  lost  twice  gap    took
 failover  passed             12.3 s       -      -   1000     -     0      -    -  90.0 s
 stop      FAILED clean-stop       -       -      -      -     -     -      -    -  90.0 s
@@ -83,7 +83,7 @@ stop
 broken
   failed     no such file
 ";
-    assert_eq!(sample_report().to_string(), want);
+    assert_eq!(sample_report().to_string(), expected);
     assert!(!sample_report().all_passed());
 }
 

@@ -1,4 +1,4 @@
-//! Reads a whole topic and compares it with the acknowledged messages. Missing messages are retried before they count.
+//! Reads a whole topic and compares it with the acknowledged messages. The read is retried while any is missing.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -27,13 +27,13 @@ pub struct DeliveryAudit {
 ///
 /// A new master may still be rebuilding its consume queues, and a restarted name server has no routes yet. So the topic
 /// is read again while messages are missing, until `timeout`.
-pub fn audit_topic(reader: &Driver, topic: &str, journals: &[PathBuf], timeout: Duration) -> Result<DeliveryAudit> {
+pub fn audit_topic(driver: &Driver, topic: &str, journals: &[PathBuf], timeout: Duration) -> Result<DeliveryAudit> {
     let acknowledged: Vec<Vec<AckedMessage>> =
         journals.iter().map(|journal| ledger::parse_acked_messages(journal)).collect::<Result<_>>()?;
     let acknowledged = acknowledged.concat();
     let mut deadline = Deadline::new(timeout);
     loop {
-        let audit = audit_once(reader, topic, &acknowledged, DRAIN_TIMEOUT.min(timeout));
+        let audit = audit_once(driver, topic, &acknowledged, DRAIN_TIMEOUT.min(timeout));
         let is_complete = audit.as_ref().is_ok_and(|audit| audit.reconciliation.lost.is_empty());
         if is_complete || deadline.has_expired() {
             return audit;
@@ -42,20 +42,20 @@ pub fn audit_topic(reader: &Driver, topic: &str, journals: &[PathBuf], timeout: 
     }
 }
 
-fn audit_once(reader: &Driver, topic: &str, acknowledged: &[AckedMessage], timeout: Duration) -> Result<DeliveryAudit> {
-    let drained = reader.read_whole_topic(topic, timeout).with_context(|| format!("draining {topic}"))?;
+fn audit_once(driver: &Driver, topic: &str, acknowledged: &[AckedMessage], timeout: Duration) -> Result<DeliveryAudit> {
+    let contents = driver.read_whole_topic(topic, timeout).with_context(|| format!("draining {topic}"))?;
     Ok(DeliveryAudit {
-        reconciliation: compare_with_acknowledged(acknowledged, &drained, &drained.file)?,
-        damaged: drained.damaged,
+        reconciliation: compare_with_acknowledged(acknowledged, &contents, &contents.file)?,
+        damaged: contents.damaged,
     })
 }
 
 fn compare_with_acknowledged(
     acknowledged: &[AckedMessage],
-    drained: &TopicContents,
+    contents: &TopicContents,
     file: &Path,
 ) -> Result<Reconciliation> {
     let min_offsets: BTreeMap<(String, u32), u64> =
-        drained.queues.iter().map(|queue| ((queue.broker.clone(), queue.number), queue.min)).collect();
+        contents.queues.iter().map(|queue| ((queue.broker.clone(), queue.number), queue.min)).collect();
     Ok(Reconciliation::new(acknowledged, &ledger::parse_read_messages(file)?, &min_offsets))
 }

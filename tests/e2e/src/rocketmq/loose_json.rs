@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bare_numbers_become_keys_and_nothing_else_changes() {
+    fn only_numeric_keys_are_quoted() {
         let cases = [
             (r#"{"a":{0:"h:1",2:"h:2"}}"#, r#"{"a":{"0":"h:1","2":"h:2"}}"#),
             ("{-1 : true}", r#"{"-1" : true}"#),
@@ -68,8 +68,8 @@ mod tests {
             (r#"{"open"#, r#"{"open"#),
             ("", ""),
         ];
-        for (text, want) in cases {
-            assert_eq!(quote_numeric_keys(text), want);
+        for (text, expected) in cases {
+            assert_eq!(quote_numeric_keys(text), expected);
         }
     }
 

@@ -11,7 +11,7 @@
 //!   audit       drains a topic and compares, until nothing is missing or the timeout expires
 //! ```
 //!
-//! In these tests, "leader" means the master of a broker group in any mode, and "member" means any of its brokers.
+//! In printed messages, "leader" means the master of a broker group in any mode, and "member" any of its brokers.
 //!
 //! **Invariant:** this module does not depend on Kubernetes, Pods or network namespaces. The caller must be able to
 //! reach the addresses, and must resolve host names.

@@ -28,7 +28,8 @@ const READ_WRITE_PERMISSION: u32 = 6;
 pub struct MetadataEntry {
     name: String,
     request: Request,
-    list: RequestCode,
+    /// The request code that lists all entries of this kind on a broker.
+    list_code: RequestCode,
 }
 
 impl MetadataEntry {
@@ -43,7 +44,7 @@ impl MetadataEntry {
             .with_field("topicFilterType", "SINGLE_TAG")
             .with_field("topicSysFlag", 0)
             .with_field("order", false);
-        Self { name: name.to_owned(), request, list: RequestCode::AllTopics }
+        Self { name: name.to_owned(), request, list_code: RequestCode::AllTopics }
     }
 
     /// Describes a consumer group to create.
@@ -60,17 +61,17 @@ impl MetadataEntry {
             "notifyConsumerIdsChangedEnable": true,
         });
         let request = Request::new(RequestCode::UpdateConsumerGroup).with_body(config.to_string().into_bytes());
-        Self { name: name.to_owned(), request, list: RequestCode::AllConsumerGroups }
+        Self { name: name.to_owned(), request, list_code: RequestCode::AllConsumerGroups }
     }
 
     /// Describes a consumer offset in the first queue of a topic. The topic and the consumer group must exist.
-    pub fn consumer_offset(topic: &str, consumers: &str) -> Self {
+    pub fn consumer_offset(topic: &str, consumer_group: &str) -> Self {
         let request = Request::new(RequestCode::UpdateConsumerOffset)
             .with_field("topic", topic)
-            .with_field("consumerGroup", consumers)
+            .with_field("consumerGroup", consumer_group)
             .with_field("queueId", 0)
             .with_field("commitOffset", 1);
-        Self { name: format!("{topic}@{consumers}"), request, list: RequestCode::AllConsumerOffsets }
+        Self { name: format!("{topic}@{consumer_group}"), request, list_code: RequestCode::AllConsumerOffsets }
     }
 
     /// Writes this topic, consumer group or offset to one broker, without waiting for replication.
@@ -80,8 +81,8 @@ impl MetadataEntry {
 
     /// Returns true if the master of a broker group has this topic, consumer group or offset.
     pub fn exists(&self, cluster: &Cluster, group: &str) -> Result<bool> {
-        let (_, leader) = group_and_leader(cluster, group)?;
-        Ok(self.fetch_table(cluster, &leader)?.names.contains_key(&self.name))
+        let (_, master) = group_and_master(cluster, group)?;
+        Ok(self.fetch_table(cluster, &master)?.names.contains_key(&self.name))
     }
 }
 
@@ -103,8 +104,8 @@ pub fn create_and_await_sync(
         let Err(error) = results.into_iter().collect::<Result<()>>() else { return Ok(()) };
         if begin.elapsed() > timeout {
             let names: Vec<&str> = entries.iter().map(|entries| entries.name.as_str()).collect();
-            let what = format!("{} not known to all of {group} after {timeout:?}", names.join(", "));
-            return Err(error).context(what);
+            let description = format!("{} not known to all of {group} after {timeout:?}", names.join(", "));
+            return Err(error).context(description);
         }
         thread::sleep(POLL_INTERVAL);
     }
@@ -112,12 +113,12 @@ pub fn create_and_await_sync(
 
 /// Returns a topic's number of write queues on each broker of a group.
 pub fn write_queue_counts(cluster: &Cluster, group: &str, topic: &str) -> Result<Vec<u64>> {
-    let (members, _) = group_and_leader(cluster, group)?;
+    let (brokers, _) = group_and_master(cluster, group)?;
     let write_queues = |address: &String| {
         let table: MetadataTable = cluster.request(address, &Request::new(RequestCode::AllTopics))?.body()?;
         table.names.get(topic).and_then(|topic| topic["writeQueueNums"].as_u64()).context("a broker without the topic")
     };
-    members.members.values().map(write_queues).collect()
+    brokers.brokers.values().map(write_queues).collect()
 }
 
 impl MetadataEntry {
@@ -125,20 +126,20 @@ impl MetadataEntry {
     ///
     /// Writes the entry to the master if it is missing there, which can also happen after a failover.
     fn ensure_replicated(&self, cluster: &Cluster, group: &str) -> Result<()> {
-        let (members, leader) = group_and_leader(cluster, group)?;
-        let mut table = self.fetch_table(cluster, &leader)?;
+        let (brokers, master) = group_and_master(cluster, group)?;
+        let mut table = self.fetch_table(cluster, &master)?;
         if !table.names.contains_key(&self.name) {
-            cluster.request(&leader, &self.request)?;
-            table = self.fetch_table(cluster, &leader)?;
+            cluster.request(&master, &self.request)?;
+            table = self.fetch_table(cluster, &master)?;
         }
-        for address in members.members.values() {
+        for address in brokers.brokers.values() {
             let replica = self.fetch_table(cluster, address)?;
             // Do not compare versions for consumer offsets: their data version changes with every consumed message.
-            let is_latest = self.list == RequestCode::AllConsumerOffsets || replica.version == table.version;
+            let is_latest = self.list_code == RequestCode::AllConsumerOffsets || replica.version == table.version;
             let is_replicated = replica.names.contains_key(&self.name) && is_latest;
             ensure!(is_replicated, "{address} has version {} of the leader's {}", replica.version, table.version);
         }
-        if self.list == RequestCode::AllTopics { self.ensure_routed(cluster, group) } else { Ok(()) }
+        if self.list_code == RequestCode::AllTopics { self.ensure_routed(cluster, group) } else { Ok(()) }
     }
 
     fn ensure_routed(&self, cluster: &Cluster, group: &str) -> Result<()> {
@@ -150,16 +151,16 @@ impl MetadataEntry {
     }
 
     fn fetch_table(&self, cluster: &Cluster, address: &str) -> Result<MetadataTable> {
-        cluster.request(address, &Request::new(self.list))?.body()
+        cluster.request(address, &Request::new(self.list_code))?.body()
     }
 }
 
 /// Returns a group and its master's address, according to the first name server.
-fn group_and_leader(cluster: &Cluster, group: &str) -> Result<(BrokerGroup, String)> {
+fn group_and_master(cluster: &Cluster, group: &str) -> Result<(BrokerGroup, String)> {
     let server = *cluster.name_servers().first().context("there is no name server")?;
-    let members = Cluster::query_name_server(server)?.group(group);
-    let leader = members.leader().with_context(|| format!("{group} has no leader"))?.to_owned();
-    Ok((members, leader))
+    let brokers = Cluster::query_name_server(server)?.group(group);
+    let master = brokers.master().with_context(|| format!("{group} has no leader"))?.to_owned();
+    Ok((brokers, master))
 }
 
 /// A broker's table of topics, consumer groups or consumer offsets.

@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 
 use super::authority::{self, CertificateAuthority};
 use super::clients::{Location, SampleClientRun};
-use super::harness::{GROUP, Harness, await_cluster_ready, check_smoke_test};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready, check_smoke_test};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, store_emptied, topics};
 use crate::kubelet::pods::PodSnapshot;
 use crate::parallel;
@@ -23,7 +23,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "accounts",
-    about: "ACL over TLS: a valid user produces and consumes; a wrong password, a topic without a rule, anonymous \
+    description: "ACL over TLS: a valid user produces and consumes; a wrong password, a topic without a rule, anonymous \
             access and plaintext are rejected; a certificate is renewed",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
@@ -35,7 +35,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const ACL_CHANGED: Scenario = Scenario {
     name: "accounts-changed",
-    about: "`accounts`, then on a master whose store was emptied, and after the ACL changes of docs/accounts.md",
+    description: "`accounts`, then on a master whose store was emptied, and after the ACL changes of docs/accounts.md",
     tier: RunTier::All,
     run: |harness, measured| {
         let (release, authority) = install_and_check_access(harness, measured)?;
@@ -64,12 +64,12 @@ pub(super) fn install(
     harness.delete_shared_cluster()?;
     let release = Release::prepare(&harness.testbed, "mq", arguments, |_| Ok(()))?;
     let authority = CertificateAuthority::new(&harness.testbed.scratch, "company")?;
-    for (name, data) in [
+    for (name, secret_data) in [
         ("rocketmq-admin", json!({"username": ADMIN_CREDENTIALS[0], "password": ADMIN_CREDENTIALS[1]})),
         ("orders-account", json!({"password": "0rders"})),
         (TLS_SECRET_NAME, authority.sign(&render_certificate(&release)?)?),
     ] {
-        release.add_secret(name, &data)?;
+        release.add_secret(name, &secret_data)?;
     }
     Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
     await_cluster_ready(&release, measured)?;
@@ -83,10 +83,10 @@ pub(super) fn install_and_check_access(
 ) -> Result<(Release, CertificateAuthority)> {
     let (release, authority) = install(harness, &["-f", "examples/accounts.yaml"], measured)?;
     let certificate = render_certificate(&release)?;
-    topics::await_created(&release)?;
+    topics::await_topics_created(&release)?;
     run_clients(&release, &authority, "orders-first", "0rders")?;
     let samples =
-        |secret_key| SampleClientRun { run: "orders-refused", ..new_sample_run(&release, &authority, "", secret_key) };
+        |secret_key| SampleClientRun { run_name: "orders-refused", ..new_sample_run(&release, &authority, "", secret_key) };
     let rejected = samples("0rder")
         .expect_rejection("java", TOPIC)
         .and_then(|()| samples("0rders").expect_rejection("java", "payments"));
@@ -95,7 +95,7 @@ pub(super) fn install_and_check_access(
     Assertion::Accounts.attribute_error(check_anonymous_rejected(&release))?;
     Assertion::NetworkPolicy.attribute_error(check_exposed_ports(&release))?;
     let other_ca = CertificateAuthority::new(&harness.testbed.scratch, "foreign")?;
-    let wrong_ca = SampleClientRun { run: "fooled", authority: Some(&other_ca), ..samples("0rders") };
+    let wrong_ca = SampleClientRun { run_name: "fooled", authority: Some(&other_ca), ..samples("0rders") };
     let rejected = parallel::try_map(["java", "python"], |language| wrong_ca.expect_rejection(language, TOPIC));
     Assertion::Tls.attribute_error(rejected.map(drop))?;
     Assertion::Tls.attribute_error(check_certificate_renewal(&release, &authority.sign(&certificate)?))?;
@@ -133,21 +133,21 @@ pub(super) fn render_certificate(release: &Release) -> Result<Value> {
 pub(super) fn new_sample_run<'a>(
     release: &'a Release,
     authority: &'a CertificateAuthority,
-    run: &'static str,
+    run_name: &'static str,
     secret_key: &'static str,
 ) -> SampleClientRun<'a> {
-    let account = Some(("orders", secret_key));
-    SampleClientRun { release, example: "accounts", hosts: String::new(), run, account, authority: Some(authority) }
+    let credentials = Some(("orders", secret_key));
+    SampleClientRun { release, example: "accounts", hosts: String::new(), run_name, credentials, authority: Some(authority) }
 }
 
 fn run_clients(
     release: &Release,
     authority: &CertificateAuthority,
-    run: &'static str,
+    run_name: &'static str,
     secret_key: &'static str,
 ) -> Result<()> {
     let languages = ["java", "java-grpc", "python"];
-    let samples = new_sample_run(release, authority, run, secret_key);
+    let samples = new_sample_run(release, authority, run_name, secret_key);
     let results =
         parallel::try_map(languages, |language| samples.expect_success(language, Location::OtherNamespace, TOPIC));
     Assertion::InsideSends.attribute_error(results.map(drop))
@@ -155,22 +155,22 @@ fn run_clients(
 
 /// Checks that the master rejects the harness's own unauthenticated request.
 fn check_anonymous_rejected(release: &Release) -> Result<()> {
-    let (leader, _) = faults::await_master(release, GROUP)?;
-    match release.with_admin_client(|cluster| cluster.broker_runtime_stats(&leader)) {
-        Ok(_) => bail!("{leader} answers who has no account"),
+    let (master_address, _) = faults::await_master(release, BROKER_GROUP)?;
+    match release.with_admin_client(|cluster| cluster.broker_runtime_stats(&master_address)) {
+        Ok(_) => bail!("{master_address} answers who has no account"),
         Err(_) => Ok(()),
     }
 }
 
 /// Checks that NetworkPolicies expose only client ports. Name servers, controllers and replication have no ACL.
 fn check_exposed_ports(release: &Release) -> Result<()> {
-    let outsider = release.testbed.network.add_pod("stranger")?;
+    let unrelated_pod = release.testbed.network.add_pod("stranger")?;
     for (component, port, is_open) in
         [("broker", 10911, true), ("broker", 10912, false), ("controller", 9878, false), ("namesrv", 9876, true)]
     {
         let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
         let address = SocketAddr::new(pod.snapshot().address.context("a Pod without an address")?.into(), port);
-        let response = outsider.in_namespace(|| TcpStream::connect_timeout(&address, Duration::from_secs(2)))?;
+        let response = unrelated_pod.in_namespace(|| TcpStream::connect_timeout(&address, Duration::from_secs(2)))?;
         ensure!(response.is_ok() == is_open, "a stranger who dials {port} of {}: {response:?}", pod.name);
     }
     Ok(())
@@ -180,18 +180,18 @@ fn check_exposed_ports(release: &Release) -> Result<()> {
 const TLS_SERVER_PORTS: [(&str, u16); 4] = [("broker", 10911), ("namesrv", 9876), ("proxy", 8081), ("proxy", 30080)];
 
 /// Writes a new certificate into the Secret volumes, as the kubelet would.
-pub(super) fn install_certificate(release: &Release, data: &Value) -> Result<()> {
+pub(super) fn install_certificate(release: &Release, secret_data: &Value) -> Result<()> {
     for pod in ["broker", "namesrv", "proxy"].iter().flat_map(|component| release.pods(component)) {
         let dir = pod.snapshot().volumes.get("certificate").cloned().context("a server without a certificate")?;
         for name in ["tls.crt", "tls.key"] {
-            std::fs::write(dir.join(name), data[name].as_str().unwrap_or_default())?;
+            std::fs::write(dir.join(name), secret_data[name].as_str().unwrap_or_default())?;
         }
     }
     Ok(())
 }
 
 /// Checks that plaintext is rejected, installs a new certificate, and waits until every server presents it.
-fn check_certificate_renewal(release: &Release, data: &Value) -> Result<()> {
+fn check_certificate_renewal(release: &Release, secret_data: &Value) -> Result<()> {
     let client = release.testbed.network.add_pod("renewal")?;
     let addresses = TLS_SERVER_PORTS.map(|(component, port)| {
         let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
@@ -203,8 +203,8 @@ fn check_certificate_renewal(release: &Release, data: &Value) -> Result<()> {
             .in_namespace(|| Request::new(RequestCode::ClusterInfo).send_plaintext(*address, Duration::from_secs(3)))?;
         ensure!(matches!(response, Ok(None)), "{address} does not hang up on who comes without TLS: {response:?}");
     }
-    install_certificate(release, data)?;
-    let expected = data["tls.crt"].as_str().unwrap_or_default();
+    install_certificate(release, secret_data)?;
+    let expected = secret_data["tls.crt"].as_str().unwrap_or_default();
     for address in addresses {
         wait_for(&format!("renewed certificate at {address}"), WAIT_TIMEOUT, || {
             let presented = client.in_namespace(|| authority::presented_certificate(address))?;
@@ -225,29 +225,29 @@ fn run_in_toolbox(release: &Release, command: &str) -> Result<String> {
     })
 }
 
-/// ACL users are not replicated, so a broker with an empty store must create them itself.
+/// Checks that a broker with an emptied store recreates its ACL users, which RocketMQ does not replicate.
 fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> Result<()> {
-    let pod = faults::kill_leader(release, GROUP)?;
+    let pod = faults::kill_master(release, BROKER_GROUP)?;
     let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
     store_emptied::empty_directory(&store)?;
     log_progress(&format!("the store of {} is empty", pod.name));
     pod.allow_restart();
-    faults::await_healthy(release, GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     // Replicas sync topics every ten seconds, separately from messages. A broker elected before that has no topics.
     std::thread::sleep(Duration::from_secs(25));
     let mut others = Vec::new();
-    while faults::await_master(release, GROUP)?.1.name != pod.name {
+    while faults::await_master(release, BROKER_GROUP)?.1.name != pod.name {
         ensure!(others.len() < 2, "{} is not elected", pod.name);
-        others.push(faults::kill_leader(release, GROUP)?);
+        others.push(faults::kill_master(release, BROKER_GROUP)?);
         if others.len() == 1 {
             // Only an in-sync replica can be elected.
-            faults::await_healthy(release, GROUP, 2)?;
+            faults::await_healthy(release, BROKER_GROUP, 2)?;
         }
     }
     for other in &others {
         other.allow_restart();
     }
-    faults::await_healthy(release, GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     run_clients(release, authority, "orders-second", "0rders")
 }
 
@@ -260,7 +260,7 @@ fn check_acl_changes(release: &Release, authority: &CertificateAuthority) -> Res
     for line in block.lines() {
         run_in_toolbox(release, line.split_once(" -- ").with_context(|| format!("not for the toolbox: {line}"))?.1)?;
     }
-    let rejected = SampleClientRun { run: "orders-old", ..new_sample_run(release, authority, "", "0rders") }
+    let rejected = SampleClientRun { run_name: "orders-old", ..new_sample_run(release, authority, "", "0rders") }
         .expect_rejection("java", TOPIC);
     Assertion::Accounts.attribute_error(rejected)?;
     run_clients(release, authority, "orders-third", "NEW-PASSWORD")

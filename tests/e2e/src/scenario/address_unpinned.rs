@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use super::harness::{GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario, faults, outside};
 use crate::control_plane::storage;
@@ -17,7 +17,7 @@ use crate::testbed::NODES;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "address-unpinned",
-    about: "the node that a healthy master advertises fails: external clients cannot send, in-cluster clients can \
+    description: "the node that a healthy master advertises fails: external clients cannot send, in-cluster clients can \
             (RMQ501)",
     tier: RunTier::All,
     tools: &[],
@@ -30,18 +30,18 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let release = install_misplaced_brokers(harness)?;
     await_cluster_ready(&release, measured)?;
-    let outside = Traffic::start(&release, GROUP, &outside::client_with_hosts_file())?;
-    let inside = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    outside.await_progress()?;
+    let outside = Traffic::start(&release, BROKER_GROUP, &outside::client_with_hosts_file())?;
+    let in_cluster = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    outside.await_acknowledgements()?;
     let advertised = elect_misplaced_master(&release)?;
     release.testbed.power_off_node(advertised)?;
-    inside.await_progress()?;
+    in_cluster.await_acknowledgements()?;
     let sent = outside.acknowledged_during(OUTAGE_TIME)?;
     Assertion::OutsideSends.check(sent == 0, || format!("{sent} messages came through: RMQ501 warns of nothing"))?;
     release.testbed.power_on_node(advertised)?;
-    faults::await_healthy(&release, GROUP, 3)?;
-    outside.await_progress()?;
-    inside.verify(measured)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    outside.await_acknowledgements()?;
+    in_cluster.verify(measured)?;
     harness.delete_release(&release)
 }
 
@@ -64,18 +64,18 @@ fn install_misplaced_brokers(harness: &Harness) -> Result<Release> {
 /// Kills masters until the master runs on a node other than the one it advertises. Returns the advertised node.
 fn elect_misplaced_master(release: &Release) -> Result<&'static str> {
     for _ in 0..4 {
-        let (address, pod) = faults::await_master(release, GROUP)?;
-        let member: usize = pod.name.rsplit('-').next().and_then(|number| number.parse().ok()).context("no ordinal")?;
-        let (node, _) = NODES[member];
+        let (address, pod) = faults::await_master(release, BROKER_GROUP)?;
+        let ordinal: usize = pod.name.rsplit('-').next().and_then(|number| number.parse().ok()).context("no ordinal")?;
+        let (node, _) = NODES[ordinal];
         if node != pod.node {
             log_progress(&format!("{} leads on {} and is advertised at {node}", pod.name, pod.node));
             return Ok(node);
         }
         pod.block_restart();
         pod.kill();
-        faults::await_failover(release, GROUP, &address)?;
+        faults::await_failover(release, BROKER_GROUP, &address)?;
         pod.allow_restart();
-        faults::await_healthy(release, GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, 3)?;
     }
     bail!("every broker runs where it is advertised")
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::faults;
-use super::harness::{GROUP, Harness, check_smoke_test};
+use super::harness::{BROKER_GROUP, Harness, check_smoke_test};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::progress::log_progress;
@@ -15,13 +15,13 @@ use crate::report::measured::Measurements;
 /// The wait for a committed consumer offset to reach the disk. Brokers persist consumer offsets every 5 s.
 const OFFSET_FLUSH_TIME: Duration = Duration::from_secs(6);
 
-/// How often all servers are killed. A partially written message must not block later messages, and not every kill
-/// interrupts a write.
+/// How many times all servers are killed. Several rounds make it likelier that a kill interrupts a write: the
+/// partially written message must not block later messages.
 const ROUNDS: usize = 2;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "all-killed",
-    about: "kill -9 of all brokers and name servers at once: they recover without losing a message",
+    description: "kill -9 of all brokers and name servers at once: they recover without losing a message",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -32,11 +32,11 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "controller mode on 5.5.0: kill -9 of all brokers, name servers and controllers at once",
 );
 
-/// Kills all servers of a newly installed cluster. Such a cluster is in its first master epoch, so no earlier epoch
-/// gives the master and its replicas a common offset to which they can truncate their logs.
+/// Kills all servers of a newly installed cluster. This is a special case: in the first master epoch, the master
+/// and its replicas have no earlier epoch from which to derive a common log truncation point.
 pub const NEW_CLUSTER: Scenario = Scenario {
     name: "new-killed",
-    about: "controller mode on 5.5.0: kill -9 of all servers of a new cluster; the master returns and replication \
+    description: "controller mode on 5.5.0: kill -9 of all servers of a new cluster; the master returns and replication \
             resumes",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -47,7 +47,7 @@ fn run_on_new_cluster(harness: &mut Harness, measured: &mut Measurements) -> Res
     let release = harness.install_dedicated_cluster("new", &[], measured)?;
     check_smoke_test(&release)?;
     kill_all_servers(&release);
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     check_smoke_test(&release)?;
     harness.delete_release(&release)
 }
@@ -61,15 +61,15 @@ fn kill_all_servers(release: &Release) {
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     std::thread::sleep(OFFSET_FLUSH_TIME);
     for _ in 0..ROUNDS {
         traffic.record_fault("kill -9 of everything")?;
         kill_all_servers(release);
-        traffic.await_progress()?;
-        faults::await_healthy(release, GROUP, 3)?;
+        traffic.await_acknowledgements()?;
+        faults::await_healthy(release, BROKER_GROUP, 3)?;
     }
     traffic.verify(measured)
 }

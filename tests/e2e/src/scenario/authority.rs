@@ -45,10 +45,10 @@ impl CertificateAuthority {
         Ok(json!({"tls.crt": read("server.crt")?, "tls.key": read("server.key")?}))
     }
 
-    fn generate_certificate(&self, name: &str, more: &[&str]) -> Result<()> {
+    fn generate_certificate(&self, name: &str, extra_args: &[&str]) -> Result<()> {
         let mut openssl = Command::new("openssl");
         openssl.current_dir(&self.0).args(["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2"]);
-        openssl.args(["-keyout", &format!("{name}.key"), "-out", &format!("{name}.crt")]).args(more);
+        openssl.args(["-keyout", &format!("{name}.key"), "-out", &format!("{name}.crt")]).args(extra_args);
         capture_stdout(&mut openssl).map(drop)
     }
 }

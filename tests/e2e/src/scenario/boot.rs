@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::harness::{GROUP, Harness, check_smoke_test};
+use super::harness::{BROKER_GROUP, Harness, check_smoke_test};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario, placement, topics};
 use crate::report::assertion::Assertion;
@@ -15,7 +15,7 @@ const MESSAGE_COUNT: u32 = 1_000;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "boot",
-    about: "three-nodes.yaml starts, elects one master, accepts 1,000 messages, creates its topics and passes the \
+    description: "three-nodes.yaml starts, elects one master, accepts 1,000 messages, creates its topics and passes the \
             smoke test",
     tier: RunTier::Always,
     tools: &[],
@@ -27,7 +27,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     placement::check_broker_node_pinning(release)?;
     // RocketMQ 4 brokers do not support topic types. The declared topics replicate while the messages are sent.
     let with_topics = release.upgrade(&["--set-json", r#"topics=[{"name":"orders"}],groups=[{"name":"workers"}]"#])?;
-    let traffic = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
+    let traffic = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
     Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || {
@@ -36,6 +36,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let audit = audit_topic(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(30))?;
     measured.record_reconciliation(&audit.reconciliation);
     Assertion::NothingLost.check(audit.reconciliation.lost.is_empty(), || audit.reconciliation.describe_lost())?;
-    topics::await_created(&with_topics)?;
+    topics::await_topics_created(&with_topics)?;
     check_smoke_test(release)
 }

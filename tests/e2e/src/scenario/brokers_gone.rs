@@ -3,14 +3,14 @@
 use anyhow::Result;
 
 use super::faults;
-use super::harness::{GROUP, Harness, check_smoke_test};
+use super::harness::{BROKER_GROUP, Harness, check_smoke_test};
 use super::{RunTier, Scenario};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "brokers-gone",
-    about: "the smoke test fails while no broker runs, and succeeds after the brokers restart",
+    description: "the smoke test fails while no broker runs, and succeeds after the brokers restart",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -30,6 +30,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::SmokeTest.check(!succeeded, || format!("it succeeded without a broker: {log}"))?;
     Assertion::SmokeTest
         .check(log.contains("FAILED: no message was taken"), || format!("it does not say why: {log}"))?;
-    faults::await_healthy(release, GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     check_smoke_test(release)
 }

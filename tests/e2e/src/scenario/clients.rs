@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::authority::CertificateAuthority;
 use super::faults;
-use super::harness::{GROUP, Harness, THREE_NODES_ARGS, await_groups, check_smoke_test};
+use super::harness::{BROKER_GROUP, Harness, THREE_NODES_ARGS, await_groups, check_smoke_test};
 use super::traffic::create_topic;
 use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::kubelet::client_container::{self, ClientConfig};
@@ -25,7 +25,7 @@ use crate::tools::{SampleClient, Tool};
 
 pub const BY_NAME: Scenario = Scenario {
     name: "clients",
-    about: "the Java, Spring and Go sample clients work externally with hosts entries, and in another namespace with a \
+    description: "the Java, Spring and Go sample clients work externally with hosts entries, and in another namespace with a \
             merged Corefile",
     tier: RunTier::All,
     tools: &[Tool::Clients],
@@ -34,7 +34,7 @@ pub const BY_NAME: Scenario = Scenario {
 
 pub const BY_ADDRESS: Scenario = Scenario {
     name: "clients-by-address",
-    about: "the sample clients work with node addresses, without hosts entries or CoreDNS changes",
+    description: "the sample clients work with node addresses, without hosts entries or CoreDNS changes",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
     run: run_with_node_addresses,
@@ -42,7 +42,7 @@ pub const BY_ADDRESS: Scenario = Scenario {
 
 pub const EACH_MODE: Scenario = Scenario {
     name: "tour",
-    about: "each mode on 5.5.0: the smoke test, the toolbox, and the sample clients with hosts entries and a merged \
+    description: "each mode on 5.5.0: the smoke test, the toolbox, and the sample clients with hosts entries and a merged \
             Corefile",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
@@ -53,9 +53,9 @@ pub const EACH_MODE: Scenario = Scenario {
 const BROKERS_PER_MODE: [(&str, usize); 3] = [("controller", 3), ("replicated", 3), ("standalone", 1)];
 
 const LANGUAGES: [&str; 3] = ["java", "spring", "go"];
-pub(super) const CLIENT_LOCATIONS: [Location; 2] = [Location::OtherNamespace, Location::Outside];
+pub(super) const CLIENT_LOCATIONS: [Location; 2] = [Location::OtherNamespace, Location::External];
 pub(super) const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
-/// The time limit of a sample client in seconds. A client that is expected to fail has a shorter limit.
+/// The time limit, in seconds, of a sample client that is expected to succeed.
 const TIME_LIMIT_SECONDS: u32 = 90;
 const EXPECTED_FAILURE_TIMEOUT_SECONDS: u32 = 8;
 /// The number of attempts for a client that must succeed. On a busy machine, a first request can exceed the 3 s timeout
@@ -68,14 +68,15 @@ pub(super) enum Location {
     /// In a Pod of an unrelated namespace.
     OtherNamespace,
     /// On the external network.
-    Outside,
+    External,
 }
 
 impl Location {
+    /// Returns the value for `rmq client --from`.
     fn as_str(self) -> &'static str {
         match self {
             Self::OtherNamespace => "other-namespace",
-            Self::Outside => "outside",
+            Self::External => "outside",
         }
     }
 }
@@ -87,40 +88,40 @@ pub(super) struct SampleClientRun<'a> {
     /// The /etc/hosts lines of external clients.
     pub(super) hosts: String,
     /// A unique name for the run.
-    pub(super) run: &'static str,
+    pub(super) run_name: &'static str,
     /// The ACL user name and password.
-    pub(super) account: Option<(&'static str, &'static str)>,
+    pub(super) credentials: Option<(&'static str, &'static str)>,
     /// The CA that the clients trust, if TLS is enabled.
     pub(super) authority: Option<&'a CertificateAuthority>,
 }
 
 fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let samples = |hosts: &str, run| SampleClientRun {
+    let clients = |hosts: &str, run_name| SampleClientRun {
         release,
         example: "three-nodes",
         hosts: hosts.to_owned(),
-        run,
-        account: None,
+        run_name,
+        credentials: None,
         authority: None,
     };
     Assertion::OutsideSends.attribute_error(check_address_diagram(release, "works once 3 names resolve"))?;
-    let bare = samples("", "bare");
-    let failed = parallel::try_map(CLIENT_LOCATIONS, |location| bare.expect_failure("go", location));
+    let unconfigured = clients("", "bare");
+    let failed = parallel::try_map(CLIENT_LOCATIONS, |location| unconfigured.expect_failure("go", location));
     Assertion::DnsName.attribute_error(failed)?;
     let hosts = run_rmq(release, "hosts", &[], "")?;
     let before = release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).corefile()?;
     merge_and_load_corefile(release, &before, &["--strategy", "hosts"])?;
-    run_all_clients(&samples(&hosts, "first"))?;
-    let (leader, pod) = faults::await_master(release, GROUP)?;
+    run_all_clients(&clients(&hosts, "first"))?;
+    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     log_progress(&format!("kill -9 {}", pod.name));
     pod.block_restart();
     pod.kill();
-    faults::await_failover(release, GROUP, &leader)?;
-    run_all_clients(&samples(&hosts, "second"))?;
+    faults::await_failover(release, BROKER_GROUP, &master_address)?;
+    run_all_clients(&clients(&hosts, "second"))?;
     pod.allow_restart();
-    faults::await_healthy(release, GROUP, 3)?;
-    check_wrong_port_fails(&samples(&hosts, "wrong-port"))?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    check_wrong_port_fails(&clients(&hosts, "wrong-port"))?;
     let merged = release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).corefile()?;
     let after = merge_and_load_corefile(release, &merged, &["--remove"])?;
     Assertion::Unchanged.check(after == before, || "the Corefile is not what it was".to_owned())
@@ -129,29 +130,29 @@ fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Re
 fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // This example uses the same node ports as the shared cluster.
     let release = harness.install_dedicated_cluster("mq", &["-f", "examples/by-address.yaml"], measured)?;
-    let samples = |run| SampleClientRun {
+    let clients = |run_name| SampleClientRun {
         release: &release,
         example: "by-address",
         hosts: String::new(),
-        run,
-        account: None,
+        run_name,
+        credentials: None,
         authority: None,
     };
     Assertion::OutsideSends.attribute_error(check_address_diagram(&release, "works;"))?;
-    run_all_clients(&samples("first"))?;
-    let pod = faults::kill_leader(&release, GROUP)?;
-    run_all_clients(&samples("second"))?;
+    run_all_clients(&clients("first"))?;
+    let pod = faults::kill_master(&release, BROKER_GROUP)?;
+    run_all_clients(&clients("second"))?;
     pod.allow_restart();
     harness.delete_release(&release)
 }
 
 fn run_in_each_mode(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    for (mode, members) in BROKERS_PER_MODE {
+    for (mode, broker_count) in BROKERS_PER_MODE {
         let setting = format!("mode={mode},version=5.5.0,metrics.exporter=null");
         let arguments = [THREE_NODES_ARGS, &["--set", &setting]].concat();
         let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "mq", &arguments))?;
-        await_groups(&release, &[GROUP], members, measured)?;
+        await_groups(&release, &[BROKER_GROUP], broker_count, measured)?;
         check_smoke_test(&release)?;
         let toolbox = release.pods("toolbox");
         Assertion::Ready
@@ -163,8 +164,8 @@ fn run_in_each_mode(harness: &mut Harness, measured: &mut Measurements) -> Resul
             release: &release,
             example: &format!("three-nodes-{mode}"),
             hosts,
-            run: mode,
-            account: None,
+            run_name: mode,
+            credentials: None,
             authority: None,
         })?;
         merge_and_load_corefile(&release, &merged, &["--remove"])?;
@@ -174,29 +175,29 @@ fn run_in_each_mode(harness: &mut Harness, measured: &mut Measurements) -> Resul
     Ok(())
 }
 
-/// Fails unless the SVG diagram of `rmq addresses` shows `verdict` for external clients and for other namespaces.
-fn check_address_diagram(release: &Release, verdict: &str) -> Result<()> {
-    let map = run_rmq(release, "addresses", &["-o", "svg"], "")?;
+/// Fails unless the diagram of `rmq addresses` shows `expected_status` for external clients and other namespaces.
+fn check_address_diagram(release: &Release, expected_status: &str) -> Result<()> {
+    let svg = run_rmq(release, "addresses", &["-o", "svg"], "")?;
     for location in ["Outside Kubernetes", "In other namespaces"] {
         // The SVG's description separates the verdicts with semicolons, but the last verdict ends at `</desc>`.
-        let is_shown = map.replace("</desc>", ";").contains(&format!("{location}: {verdict}"));
-        ensure!(is_shown, "the map does not say \"{location}: {verdict}\"");
+        let is_shown = svg.replace("</desc>", ";").contains(&format!("{location}: {expected_status}"));
+        ensure!(is_shown, "the map does not say \"{location}: {expected_status}\"");
     }
     Ok(())
 }
 
 /// Runs an `rmq` command with the release's values, and returns its stdout.
-fn run_rmq(release: &Release, command: &str, more: &[&str], stdin: &str) -> Result<String> {
+fn run_rmq(release: &Release, command: &str, extra_args: &[&str], stdin: &str) -> Result<String> {
     let args = command.split(' ').chain(["-n", &release.namespace]);
     let values = release.render_arguments().iter().map(String::as_str);
-    let args: Vec<&str> = args.chain(values).chain(more.iter().copied()).collect();
+    let args: Vec<&str> = args.chain(values).chain(extra_args.iter().copied()).collect();
     manifest::run_rmq(&release.testbed.tools, &args, stdin)
 }
 
 /// Runs `rmq coredns merge` on a Corefile, loads the result into the running CoreDNS, and returns it.
-fn merge_and_load_corefile(release: &Release, corefile: &str, more: &[&str]) -> Result<String> {
-    let more: Vec<&str> = more.iter().copied().chain(["-"]).collect();
-    let merged = run_rmq(release, "coredns merge", &more, corefile)?;
+fn merge_and_load_corefile(release: &Release, corefile: &str, extra_args: &[&str]) -> Result<String> {
+    let extra_args: Vec<&str> = extra_args.iter().copied().chain(["-"]).collect();
+    let merged = run_rmq(release, "coredns merge", &extra_args, corefile)?;
     Assertion::DnsName.attribute_error(
         release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).replace_corefile(&merged),
     )?;
@@ -204,22 +205,22 @@ fn merge_and_load_corefile(release: &Release, corefile: &str, more: &[&str]) -> 
 }
 
 /// Runs every sample client, externally and in another namespace. Each client must consume the messages it produced.
-fn run_all_clients(samples: &SampleClientRun) -> Result<()> {
-    let topic = create_topic(samples.release, GROUP, TOPIC_TIMEOUT)?;
+fn run_all_clients(clients: &SampleClientRun) -> Result<()> {
+    let topic = create_topic(clients.release, BROKER_GROUP, TOPIC_TIMEOUT)?;
     let runs = CLIENT_LOCATIONS.into_iter().flat_map(|location| LANGUAGES.map(|language| (language, location)));
     let results = parallel::try_map(runs, |(language, location)| {
-        let sends = if location == Location::Outside { Assertion::OutsideSends } else { Assertion::InsideSends };
-        sends.attribute_error(samples.expect_success(language, location, &topic))
+        let sends = if location == Location::External { Assertion::OutsideSends } else { Assertion::InsideSends };
+        sends.attribute_error(clients.expect_success(language, location, &topic))
     });
     results.map(drop)
 }
 
 /// Checks that external clients fail if the master's node port differs from the port that it advertises.
-fn check_wrong_port_fails(samples: &SampleClientRun) -> Result<()> {
-    let release = samples.release;
-    let (_, leader) = faults::await_master(release, GROUP)?;
+fn check_wrong_port_fails(clients: &SampleClientRun) -> Result<()> {
+    let release = clients.release;
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let client = release.testbed.client();
-    let service = client.get("v1", "Service", Some(&release.namespace), &leader.name)?;
+    let service = client.get("v1", "Service", Some(&release.namespace), &master.name)?;
     let ports = |offset: i64| -> Result<serde_json::Value> {
         let ports = service["spec"]["ports"].as_array().context("a Service without ports")?;
         let moved = ports.iter().map(|port| {
@@ -230,7 +231,7 @@ fn check_wrong_port_fails(samples: &SampleClientRun) -> Result<()> {
         Ok(json!({"spec": {"ports": moved.collect::<Vec<_>>()}}))
     };
     client.patch(&service, "", &ports(1000)?)?;
-    let failed = samples.expect_failure("go", Location::Outside);
+    let failed = clients.expect_failure("go", Location::External);
     client.patch(&service, "", &ports(0)?)?;
     Assertion::OutsideSends.attribute_error(failed)
 }
@@ -245,7 +246,7 @@ impl SampleClientRun<'_> {
     pub(super) fn expect_success(&self, language: &str, location: Location, topic: &str) -> Result<()> {
         let mut number = 1;
         let printed = loop {
-            match self.run(&format!("{}{number}", self.run), language, location, topic, TIME_LIMIT_SECONDS) {
+            match self.run(&format!("{}{number}", self.run_name), language, location, topic, TIME_LIMIT_SECONDS) {
                 Err(error) if number < MAX_ATTEMPTS && is_client_error(&error) => {
                     log_progress(&format!("{language} {}: once more, after {error}", location.as_str()));
                 }
@@ -254,13 +255,13 @@ impl SampleClientRun<'_> {
             number += 1;
         };
         ensure!(printed.contains("received 100"), "the {language} client {} printed:\n{printed}", location.as_str());
-        log_progress(&format!("{language} {}: 100 of 100 ({})", location.as_str(), self.run));
+        log_progress(&format!("{language} {}: 100 of 100 ({})", location.as_str(), self.run_name));
         Ok(())
     }
 
     /// Runs a sample client on a new topic. It must exit with an error.
     fn expect_failure(&self, language: &str, location: Location) -> Result<()> {
-        let topic = create_topic(self.release, GROUP, TOPIC_TIMEOUT)?;
+        let topic = create_topic(self.release, BROKER_GROUP, TOPIC_TIMEOUT)?;
         self.expect_rejection_from(language, location, &topic)
     }
 
@@ -270,7 +271,7 @@ impl SampleClientRun<'_> {
     }
 
     pub(super) fn expect_rejection_from(&self, language: &str, location: Location, topic: &str) -> Result<()> {
-        match self.run(self.run, language, location, topic, EXPECTED_FAILURE_TIMEOUT_SECONDS) {
+        match self.run(self.run_name, language, location, topic, EXPECTED_FAILURE_TIMEOUT_SECONDS) {
             Ok(printed) => bail!("the {language} client {} must fail, and printed:\n{printed}", location.as_str()),
             Err(error) if is_client_error(&error) => Ok(()),
             Err(error) => Err(error.context("the client must fail by itself")),
@@ -294,20 +295,20 @@ impl SampleClientRun<'_> {
         Ok(())
     }
 
-    fn run(&self, run: &str, language: &str, location: Location, topic: &str, limit: u32) -> Result<String> {
+    fn run(&self, run_name: &str, language: &str, location: Location, topic: &str, timeout_seconds: u32) -> Result<String> {
         let testbed = &self.release.testbed;
         let key = format!("{}/{}/{language}", self.example, location.as_str());
         let program = testbed.tools.clients.get(&key).with_context(|| format!("no client {key}"))?;
         self.check_source_matches_rmq(language, location, program)?;
-        let name = format!("{run}-{language}-{}", if location == Location::Outside { "out" } else { "in" });
+        let name = format!("{run_name}-{language}-{}", if location == Location::External { "out" } else { "in" });
         let home = testbed.scratch.dir(&format!("clients/{name}"))?;
         chown(&home, Some(client_container::CLIENT_UID), Some(client_container::CLIENT_UID))?;
         let authority = home.join("authority.crt").display().to_string();
         if let Some(ca) = self.authority {
             std::fs::write(&authority, ca.certificate_pem()?)?;
         }
-        let (namespace, host) = match location {
-            Location::Outside => (testbed.network.external_client().netns_path(), None),
+        let (netns_path, host) = match location {
+            Location::External => (testbed.network.external_client().netns_path(), None),
             Location::OtherNamespace => {
                 let host = testbed.network.add_pod(&name)?;
                 (host.netns_path(), Some(host))
@@ -315,16 +316,16 @@ impl SampleClientRun<'_> {
         };
         let variable = |name: &str, value: &str| (name.to_owned(), value.to_owned());
         let config = ClientConfig {
-            namespace: namespace.into(),
-            hosts: if location == Location::Outside { self.hosts.clone() } else { String::new() },
+            netns_path: netns_path.into(),
+            hosts: if location == Location::External { self.hosts.clone() } else { String::new() },
             resolv_conf: host.as_ref().map(|_| resolv_conf("elsewhere")),
             mounts: program.folders.iter().cloned().chain([home.clone()]).collect(),
             variables: vec![
                 variable("RMQ_TOPIC", topic),
                 variable("RMQ_GROUP", &name),
-                variable("RMQ_LIMIT", &limit.to_string()),
-                variable("RMQ_ACCESS_KEY", self.account.map_or("", |(name, _)| name)),
-                variable("RMQ_SECRET_KEY", self.account.map_or("", |(_, password)| password)),
+                variable("RMQ_LIMIT", &timeout_seconds.to_string()),
+                variable("RMQ_ACCESS_KEY", self.credentials.map_or("", |(name, _)| name)),
+                variable("RMQ_SECRET_KEY", self.credentials.map_or("", |(_, password)| password)),
                 variable("RMQ_CA", &authority),
                 variable("GRPC_DEFAULT_SSL_ROOTS_FILE_PATH", if self.authority.is_some() { &authority } else { "" }),
                 variable("HOME", &home.display().to_string()),

@@ -19,7 +19,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "commands",
-    about: "the commands of the web UI's Install tab create the cluster's objects, for kubectl, Helm 3, Helm 4 and \
+    description: "the commands of the web UI's Install tab create the cluster's objects, for kubectl, Helm 3, Helm 4 and \
             Argo CD",
     tier: RunTier::Named,
     tools: &[Tool::Helm],
@@ -38,11 +38,13 @@ const APPLICATION_CRD_FILE: &str = "application-crd.yaml";
 struct InstallInstructions {
     name: String,
     values: String,
+    /// The install methods.
     ways: Vec<InstallMethod>,
 }
 
 #[derive(Debug, Deserialize)]
 struct InstallMethod {
+    /// The method's ID: `kubectl`, `helm3`, `helm4` or `argocd`.
     word: String,
     namespace: String,
     steps: Vec<String>,
@@ -121,8 +123,8 @@ impl<'a> InstallTest<'a> {
         for step in &self.method.steps {
             if step == diffs[0] {
                 // `kubectl diff` exits with 1 if there are differences.
-                let shown = self.shell.run(step, 1)?;
-                ensure!(shown.contains("kind: StatefulSet"), "{step}\nshows no StatefulSet:\n{shown}");
+                let diff = self.shell.run(step, 1)?;
+                ensure!(diff.contains("kind: StatefulSet"), "{step}\nshows no StatefulSet:\n{diff}");
             } else {
                 self.shell.run(step, 0)?;
             }

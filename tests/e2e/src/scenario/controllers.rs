@@ -9,7 +9,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::store_emptied::empty_directory;
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario};
@@ -23,7 +23,7 @@ use crate::rocketmq::controllers::{ReplicaState, elect_master, replica_state};
 
 pub const STORE_EMPTIED: Scenario = Scenario {
     name: "controller-emptied",
-    about: "controller mode on 5.5.0: a controller restarts with an empty store, and is needed to elect the next \
+    description: "controller mode on 5.5.0: a controller restarts with an empty store, and is needed to elect the next \
             master",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -32,7 +32,7 @@ pub const STORE_EMPTIED: Scenario = Scenario {
 
 pub const EPOCH_BEHIND: Scenario = Scenario {
     name: "masters-miscounted",
-    about: "controller mode on 5.5.0: the controllers' epoch is behind the brokers', and the group recovers unaided",
+    description: "controller mode on 5.5.0: the controllers' epoch is behind the brokers', and the group recovers unaided",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run: run_with_stale_epoch,
@@ -46,8 +46,8 @@ const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
     let (_, emptied) = leader_controller(release)?;
     traffic.record_fault(&format!("{}, the leading controller, loses its disk", emptied.name))?;
     emptied.block_restart();
@@ -57,26 +57,26 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     emptied.allow_restart();
     let ready = wait_for("the emptied controller", ELECTION_TIMEOUT, || Ok(emptied.snapshot().is_ready.then_some(())));
     Assertion::Ready.attribute_error(ready)?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     // Kill the leader controller too, so that the controller with the emptied store is needed for the quorum.
     let (_, next) = leader_controller(release)?;
-    let (leader, master) = faults::await_master(release, GROUP)?;
+    let (master_address, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {} and {}", next.name, master.name))?;
     for pod in [&next, &master] {
         pod.block_restart();
         pod.kill();
     }
-    faults::await_failover(release, GROUP, &leader)?;
-    traffic.await_progress()?;
+    faults::await_failover(release, BROKER_GROUP, &master_address)?;
+    traffic.await_acknowledgements()?;
     next.allow_restart();
     master.allow_restart();
-    faults::await_healthy(release, GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     traffic.verify(measured)
 }
 
-/// How far the test advances the brokers' master epoch beyond the controllers' epoch. The timeout below is long,
-/// because each broker restart increases the kubelet's back-off.
+/// How far the test advances the brokers' master epoch beyond the controllers' epoch.
 const BROKER_EPOCH_LEAD: u32 = 8;
+/// The time for the controllers' epoch to catch up. Each broker restart increases the kubelet's back-off.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(6);
 
 /// Within this time, a failing liveness probe would have restarted the controller.
@@ -84,9 +84,9 @@ const LIVENESS_WINDOW: Duration = Duration::from_secs(12);
 
 fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.max_gap = Duration::from_mins(3);
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.max_send_gap = Duration::from_mins(3);
     traffic.record_fault("every broker has seen more masters than the controllers")?;
     let brokers = release.pods("broker");
     for pod in &brokers {
@@ -98,7 +98,7 @@ fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> R
         advance_epoch(&store.join("epochFileCheckpoint"))?;
         pod.allow_restart();
     }
-    wait_for("a master", CATCH_UP_TIMEOUT, || Ok(faults::await_master(release, GROUP).ok()))?;
+    wait_for("a master", CATCH_UP_TIMEOUT, || Ok(faults::await_master(release, BROKER_GROUP).ok()))?;
     let (_, controller) = leader_controller(release)?;
     let tmp = controller.snapshot().volumes.get("tmp").cloned().context("a controller without a tmp")?;
     let restarts = controller.snapshot().restarts;
@@ -109,11 +109,11 @@ fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> R
         .check(is_running, || "a controller ends because of a snapshot that is never there".to_owned())?;
     std::fs::write(tmp.join("miscounted"), "Apply task exception\n")?;
     wait_for("the controller that has counted wrong", ELECTION_TIMEOUT, || {
-        let view = controller.snapshot();
-        Ok((view.restarts > 0 && view.is_ready).then_some(()))
+        let snapshot = controller.snapshot();
+        Ok((snapshot.restarts > 0 && snapshot.is_ready).then_some(()))
     })?;
-    faults::await_healthy(release, GROUP, 3)?;
-    traffic.await_progress()?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    traffic.await_acknowledgements()?;
     traffic.verify(measured)
 }
 
@@ -135,13 +135,13 @@ fn advance_epoch(file: &Path) -> Result<()> {
 
 /// Returns the address and Pod of the leader controller.
 pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle>)> {
-    let outcome = wait_for("leading controller", ELECTION_TIMEOUT, || {
+    let result = wait_for("leading controller", ELECTION_TIMEOUT, || {
         let running = release.pods("controller").into_iter().filter(|pod| pod.snapshot().is_running);
         let addressed =
             running.filter_map(|pod| Some((SocketAddr::new(pod.snapshot().address?.into(), CONTROLLER_PORT), pod)));
-        Ok(addressed.into_iter().find(|(address, _)| replica_state(*address, GROUP).is_ok()))
+        Ok(addressed.into_iter().find(|(address, _)| replica_state(*address, BROKER_GROUP).is_ok()))
     });
-    Assertion::OneLeader.attribute_error(outcome)
+    Assertion::OneLeader.attribute_error(result)
 }
 
 /// Returns a broker group's replica state from the leader controller.
@@ -149,29 +149,29 @@ pub fn group_state(release: &Release, group: &str) -> Result<ReplicaState> {
     replica_state(leader_controller(release)?.0, group)
 }
 
-/// Fails if the master epoch differs from `epoch`, which means that an election was held. `when` ends the error text.
-pub fn ensure_no_election(release: &Release, epoch: u64, when: &str) -> Result<()> {
-    let now = group_state(release, GROUP)?.master_epoch;
-    Assertion::OneLeader.check(now == epoch, || format!("the master epoch went from {epoch} to {now} {when}"))
+/// Fails if an election has changed the master epoch from `epoch`. `context` is appended to the error message.
+pub fn ensure_no_election(release: &Release, epoch: u64, context: &str) -> Result<()> {
+    let now = group_state(release, BROKER_GROUP)?.master_epoch;
+    Assertion::OneLeader.check(now == epoch, || format!("the master epoch went from {epoch} to {now} {context}"))
 }
 
 /// Returns the addresses of the group's brokers by broker ID, according to the controllers.
 pub fn broker_ids(release: &Release) -> Result<BTreeMap<u64, String>> {
-    Ok(group_state(release, GROUP)?.addresses_by_id())
+    Ok(group_state(release, BROKER_GROUP)?.addresses_by_id())
 }
 
-/// Moves the master to the leader controller's node, which makes that node's failure the worst case.
+/// Elects the broker on the leader controller's node as master, so that one node failure takes down both.
 ///
 /// No producer may be running: the old master would acknowledge messages that the new master does not have.
 pub fn colocate_master_with_controller(release: &Release) -> Result<()> {
     let (address, controller) = leader_controller(release)?;
-    let (leader, master) = faults::await_master(release, GROUP)?;
+    let (master_address, master) = faults::await_master(release, BROKER_GROUP)?;
     if master.node != controller.node {
         let colocated = release.pods("broker").into_iter().find(|pod| pod.node == controller.node);
         let colocated = colocated.context("no broker beside the leading controller")?;
-        elect_master(address, CLUSTER_NAME, GROUP, &release.advertised_address(&colocated)?)?;
-        faults::await_failover(release, GROUP, &leader)?;
-        faults::await_healthy(release, GROUP, 3)?;
+        elect_master(address, CLUSTER_NAME, BROKER_GROUP, &release.advertised_address(&colocated)?)?;
+        faults::await_failover(release, BROKER_GROUP, &master_address)?;
+        faults::await_healthy(release, BROKER_GROUP, 3)?;
     }
     log_progress(&format!("{} has the master and the leading controller", controller.node));
     Ok(())

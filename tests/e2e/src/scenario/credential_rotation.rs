@@ -23,7 +23,7 @@ use crate::testbed::Testbed;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "renewed",
-    about: "docs/guides/renew.md under load: the certificate, the CA, an ACL user and the administrator are rotated \
+    description: "docs/guides/renew.md under load: the certificate, the CA, an ACL user and the administrator are rotated \
             without an outage",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -40,32 +40,32 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
     let guide = GuideSession::open(testbed, "docs/guides/renew.md")?;
     let [company, successor] = ["company", "successor"].map(|name| CertificateAuthority::new(&testbed.scratch, name));
-    let guide_user =
-        GuideRunner { testbed, guide, small: fs::read_to_string(manifest::small_values_path(&testbed.tools))? };
+    let runner =
+        GuideRunner { testbed, guide, small_values: fs::read_to_string(manifest::small_values_path(&testbed.tools))? };
     let (company, successor) = (company?, successor?);
-    guide_user.write_file("old-ca.crt", &company.certificate_pem()?)?;
-    guide_user.write_file("new-ca.crt", &successor.certificate_pem()?)?;
-    let release = guide_user.install(&company, measured)?;
-    guide_user.guide.run_steps(&["authorities"])?;
-    let authorities = fs::read_to_string(guide_user.guide.shell.dir.join("ca.crt"))?;
-    let client = |topic, account| {
-        Traffic::connect_to_topic(&release, topic, &ClientKind::Secured { account, authorities: authorities.clone() })
+    runner.write_file("old-ca.crt", &company.certificate_pem()?)?;
+    runner.write_file("new-ca.crt", &successor.certificate_pem()?)?;
+    let release = runner.install(&company, measured)?;
+    runner.guide.run_steps(&["authorities"])?;
+    let ca_bundle = fs::read_to_string(runner.guide.shell.dir.join("ca.crt"))?;
+    let client = |topic, credentials| {
+        Traffic::connect_to_topic(&release, topic, &ClientKind::Secured { credentials, ca_bundle: ca_bundle.clone() })
     };
 
     let mut old = start_traffic(client("orders", OLD_CREDENTIALS)?)?;
-    old.await_progress()?;
+    old.await_acknowledgements()?;
     old.record_fault("a certificate of another authority")?;
-    guide_user.renew_certificate(&release, &successor)?;
-    old.await_progress()?;
+    runner.renew_certificate(&release, &successor)?;
+    old.await_acknowledgements()?;
     old.record_fault("another account and another administrator beside the old ones")?;
-    guide_user.guide.run_steps(&["account"])?;
-    let printed = guide_user.guide.step_output("administrator")?;
+    runner.guide.run_steps(&["account"])?;
+    let printed = runner.guide.step_output("administrator")?;
     Assertion::Accounts.check(printed.matches("success").count() == 3, || printed)?;
-    guide_user.write_acl_values("rocketmq-admin-2", &["orders", "orders-2"])?;
-    guide_user.guide.run_steps(&["apply"])?;
+    runner.write_acl_values("rocketmq-admin-2", &["orders", "orders-2"])?;
+    runner.guide.run_steps(&["apply"])?;
     let mut new = start_traffic(client("payments", NEW_CREDENTIALS)?)?;
-    new.await_progress()?;
-    old.await_progress()?;
+    new.await_acknowledgements()?;
+    old.await_acknowledgements()?;
     let mut old_measurements = Measurements::default();
     old.verify(&mut old_measurements)?;
     measured
@@ -74,8 +74,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     measured.faults.append(&mut old_measurements.faults);
 
     new.record_fault("the old account and the old administrator go")?;
-    guide_user.guide.run_steps(&["old-account", "old-administrator"])?;
-    new.await_progress()?;
+    runner.guide.run_steps(&["old-account", "old-administrator"])?;
+    new.await_acknowledgements()?;
     let late_client = client("orders", OLD_CREDENTIALS)?;
     let rejected = wait_for("refusal of the old account", TIMEOUT, || {
         Ok(send_one(&late_client)?.summary().contains("User:orders is not found").then_some(()))
@@ -91,14 +91,14 @@ fn send_one(client: &Traffic) -> Result<ProducerStats> {
 
 fn start_traffic(client: Traffic) -> Result<Traffic> {
     client.await_first_message()?;
-    client.begin()
+    client.start_workload()
 }
 
 /// Performs the manual steps of the credential rotation guide, in a directory with values files and certificates.
 struct GuideRunner<'a> {
     testbed: &'a Arc<Testbed>,
     guide: GuideSession<'a>,
-    small: String,
+    small_values: String,
 }
 
 impl GuideRunner<'_> {
@@ -107,13 +107,13 @@ impl GuideRunner<'_> {
     }
 
     /// Writes a values file with these ACL users.
-    fn write_acl_values(&self, administrator: &str, users: &[&str]) -> Result<()> {
+    fn write_acl_values(&self, admin_secret: &str, users: &[&str]) -> Result<()> {
         let rules = json!([{"topic": "*"}, {"group": "*", "allow": "sub"}]);
         let user = |name: &&str| json!({"name": name, "secret": format!("{name}-account"), "rules": rules});
         let users: Vec<Value> = users.iter().map(user).collect();
-        let acl = json!({"enabled": true, "adminSecret": administrator, "users": users});
+        let acl = json!({"enabled": true, "adminSecret": admin_secret, "users": users});
         let rest = "topics: [{name: orders}, {name: payments}]\ntls: {enabled: true, secret: rocketmq-tls}\n";
-        self.write_file("values.yaml", &format!("{}\n{rest}acl: {acl}\n", self.small))
+        self.write_file("values.yaml", &format!("{}\n{rest}acl: {acl}\n", self.small_values))
     }
 
     fn issue_certificate(&self, release: &Release, authority: &CertificateAuthority) -> Result<Value> {
@@ -134,7 +134,7 @@ impl GuideRunner<'_> {
         release.add_secret("orders-account", &json!({"password": OLD_CREDENTIALS[1]}))?;
         Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
         await_cluster_ready(&release, measured)?;
-        topics::await_created(&release)?;
+        topics::await_topics_created(&release)?;
         Ok(release)
     }
 

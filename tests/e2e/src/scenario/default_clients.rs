@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use serde_json::json;
 
 use super::gaps::{DNS_CACHE_TTL, MASTER_FAULTS, MAX_UNTUNED_SEND_GAP, report_median_gap};
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic, unix_millis};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, proxies, topics};
 use crate::go_producer::GoProducer;
@@ -25,7 +25,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "gaps-default-clients",
-    about: "the faults of `gaps`, three times each, for Java and Go producers with default settings, directly and \
+    description: "the faults of `gaps`, three times each, for Java and Go producers with default settings, directly and \
             through proxies",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::GoProducers],
@@ -50,11 +50,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         &["--set", "proxy.enabled=true", "--set-json", &declared],
         measured,
     )?;
-    topics::await_created(&release)?;
+    topics::await_topics_created(&release)?;
     proxies::await_ready(&release)?;
 
     let direct = Traffic::connect_to_topic(&release, TOPICS[0], &ClientKind::with_defaults(&release))?;
-    let proxy = ClientKind::Existing { name_servers: "rocketmq-proxy:8080".to_owned(), account: ["", ""] };
+    let proxy = ClientKind::DefaultSettings { name_servers: "rocketmq-proxy:8080".to_owned(), credentials: ["", ""] };
     let proxied = Traffic::connect_to_topic(&release, TOPICS[1], &proxy)?;
     let produce =
         |client: &Traffic| client.driver().start_producing(client.topic(), SEND_INTERVAL, None).map(|sent| sent.file);
@@ -93,23 +93,23 @@ fn name_server_addresses(release: &Release) -> Vec<String> {
 
 fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measurements) -> Result<Vec<Fault>> {
     let (begin, mut injected) = (Instant::now(), Vec::new());
-    let all_send = || {
+    let await_all_producers = || {
         TOPICS
             .iter()
             .zip(journals)
             .try_for_each(|(topic, journal)| await_more_acknowledgements(journal).context(*topic))
     };
-    all_send()?;
+    await_all_producers()?;
     for (name, inject) in MASTER_FAULTS {
         for phase in FAULT_OFFSETS_SECONDS {
             let now = begin.elapsed().as_secs() % ROUTE_REFRESH_SECONDS;
             sleep(Duration::from_secs((ROUTE_REFRESH_SECONDS + phase - now) % ROUTE_REFRESH_SECONDS));
             log_progress(name);
-            injected.push(Fault { name: name.to_owned(), at: unix_millis(SystemTime::now())? });
+            injected.push(Fault { name: name.to_owned(), injected_at_ms: unix_millis(SystemTime::now())? });
             inject(release, measured)?;
-            faults::await_healthy(release, GROUP, 3)?;
+            faults::await_healthy(release, BROKER_GROUP, 3)?;
             sleep(DNS_CACHE_TTL);
-            all_send()?;
+            await_all_producers()?;
         }
     }
     Ok(injected)

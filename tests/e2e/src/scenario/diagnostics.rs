@@ -73,12 +73,12 @@ fn client_directories(testbed: &Testbed) -> Vec<PathBuf> {
 }
 
 /// Copies the files of a directory, and prefixes their names.
-fn copy_files(from: &Path, to: &Path, prefix: &str) -> Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
+fn copy_files(source_dir: &Path, target_dir: &Path, prefix: &str) -> Result<()> {
+    fs::create_dir_all(target_dir)?;
+    for entry in fs::read_dir(source_dir)? {
         let entry = entry?;
         if entry.path().is_file() {
-            fs::copy(entry.path(), to.join(format!("{prefix}{}", entry.file_name().to_string_lossy())))?;
+            fs::copy(entry.path(), target_dir.join(format!("{prefix}{}", entry.file_name().to_string_lossy())))?;
         }
     }
     Ok(())

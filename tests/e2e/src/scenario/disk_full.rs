@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use serde_json::json;
 
-use super::harness::{GROUP, Harness, await_groups};
+use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::Traffic;
 use super::{ROCKETMQ_5, RunTier, Scenario, message_kinds};
 use crate::process::{capture_stdout, wait_for};
@@ -18,7 +18,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-full",
-    about: "one broker on 5.5.0 with a disk at 93 %: it rejects new messages, and delivers every timer message \
+    description: "one broker on 5.5.0 with a disk at 93 %: it rejects new messages, and delivers every timer message \
             afterwards",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -43,13 +43,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let volume = json!({"name": "store", "emptyDir": {"medium": "Memory", "sizeLimit": "512Mi"}});
     let patch = json!({"spec": {"template": {"spec": {"volumes": [volume]}}}});
     let patches =
-        format!("patches={}", json!([{"target": {"kind": "StatefulSet", "name": GROUP}, "strategic": patch}]));
+        format!("patches={}", json!([{"target": {"kind": "StatefulSet", "name": BROKER_GROUP}, "strategic": patch}]));
     let release = Release::install(&harness.testbed, "disk-full", &["--set", VALUES, "--set-json", &patches])?;
-    await_groups(&release, &[GROUP], 1, measured)?;
+    await_groups(&release, &[BROKER_GROUP], 1, measured)?;
     let clients = message_kinds::start_mixed_traffic(&release, &["timer", "delayed"])?;
     thread::sleep(OUTAGE_TIME);
 
-    let volumes = release.pod(&format!("{GROUP}-0"))?.snapshot().volumes;
+    let volumes = release.pod(&format!("{BROKER_GROUP}-0"))?.snapshot().volumes;
     let store = volumes.get("store").context("a broker without a store")?;
     let filler = store.join("filler");
     log_progress(&format!("the disk is filled to {DISK_FULL_PERCENT} %"));
@@ -66,7 +66,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 fn is_writable(clients: &Traffic) -> Result<bool> {
     // Send to the topic named after the broker group, which every broker creates automatically.
-    let sent = clients.driver().send(GROUP, 1, Duration::ZERO, Duration::from_secs(30))?;
+    let sent = clients.driver().send(BROKER_GROUP, 1, Duration::ZERO, Duration::from_secs(30))?;
     Ok(sent.acknowledged > 0)
 }
 

@@ -5,7 +5,7 @@ use std::fs;
 use anyhow::{Context, Result};
 
 use super::guide::GuideSession;
-use super::harness::{GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest::small_values_path;
@@ -13,7 +13,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-lost",
-    about: "docs/guides/disk.md under load: a broker resyncs onto a new disk, and then takes over as master",
+    description: "docs/guides/disk.md under load: a broker resyncs onto a new disk, and then takes over as master",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
@@ -28,29 +28,29 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let guide = GuideSession::open(&harness.testbed, GUIDE_PATH)?;
     let release = guide.install_cluster(&fs::read_to_string(small_values_path(&harness.testbed.tools))?)?;
     await_cluster_ready(&release, measured)?;
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     let broker = release.pod(FAILED_BROKER)?;
     traffic.record_fault(&format!("{FAILED_BROKER} loses its disk"))?;
     broker.block_restart();
     broker.kill();
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     fs::remove_dir_all(broker.snapshot().volumes.get("store").context("a broker without a store")?)?;
     traffic.record_fault(&format!("{FAILED_BROKER} gets a new disk"))?;
     guide.run_steps(&["anew", "over"])?;
     traffic.record_fault("the two others end, one after the other")?;
-    let mut others = vec![faults::kill_leader(&release, GROUP)?];
-    if faults::await_master(&release, GROUP)?.1.name != FAILED_BROKER {
-        traffic.await_progress()?;
-        others.push(faults::kill_leader(&release, GROUP)?);
+    let mut others = vec![faults::kill_master(&release, BROKER_GROUP)?];
+    if faults::await_master(&release, BROKER_GROUP)?.1.name != FAILED_BROKER {
+        traffic.await_acknowledgements()?;
+        others.push(faults::kill_master(&release, BROKER_GROUP)?);
     }
     for broker in others {
         broker.allow_restart();
     }
     // All acknowledged messages are now read from the resynced broker.
-    faults::await_healthy(&release, GROUP, 3)?;
-    traffic.await_progress()?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }

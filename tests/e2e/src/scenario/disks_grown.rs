@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use anyhow::Result;
 
 use super::guide::GuideSession;
-use super::harness::{GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest::small_values_path;
@@ -17,7 +17,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disks-grown",
-    about: "docs/guides/grow-volume.md under load: PVCs expand without a broker restart; then each broker gets a new \
+    description: "docs/guides/grow-volume.md under load: PVCs expand without a broker restart; then each broker gets a new \
             PVC",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -32,22 +32,22 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let values = fs::read_to_string(small_values_path(&harness.testbed.tools))?;
     let release = guide.install_cluster(&values)?;
     await_cluster_ready(&release, measured)?;
-    let (instances, old) = (faults::pod_restart_counts(&release), broker_store_dirs(&release));
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
+    let (restart_counts, old) = (faults::pod_restart_counts(&release), broker_store_dirs(&release));
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     traffic.record_fault("the disks grow")?;
     guide.write_values(&values.replacen("broker:\n", &guide.shell.read_code_block(GUIDE_PATH, "step: size")?, 1))?;
     guide.run_steps(&["grow", "over"])?;
-    traffic.await_progress()?;
-    faults::ensure_no_restart(&release, &instances)?;
+    traffic.await_acknowledgements()?;
+    faults::ensure_no_restart(&release, &restart_counts)?;
     traffic.record_fault("each broker gets a new disk")?;
     guide.run_steps(&["anew", "over"])?;
     let new = broker_store_dirs(&release);
     let is_new = new.len() == 3 && new.is_disjoint(&old);
     Assertion::Commands.check(is_new, || format!("the disks were {old:?} and are {new:?}"))?;
-    traffic.await_progress()?;
-    faults::await_healthy(&release, GROUP, 3)?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }

@@ -18,7 +18,7 @@ use crate::tools::Tool;
 /// Runs the README's commands. This scenario is in the default run, because users try the README first.
 pub const README_SCENARIO: Scenario = Scenario {
     name: "readme",
-    about: "real nodes: the commands of the README and the GitOps guide send a message on one node and start a cluster \
+    description: "real nodes: the commands of the README and the GitOps guide send a message on one node and start a cluster \
             on three",
     tier: RunTier::Always,
     tools: &[ROCKETMQ_5, Tool::Helm, Tool::RealNodes],
@@ -30,7 +30,7 @@ pub const README_SCENARIO: Scenario = Scenario {
 
 pub const SCENARIO: Scenario = Scenario {
     name: "pages",
-    about: "the commands of the guides install a cluster, send a message, drain a node and remove the cluster",
+    description: "the commands of the guides install a cluster, send a message, drain a node and remove the cluster",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Helm],
     run: |harness, measured| {

@@ -23,40 +23,40 @@ const REJOIN_TIMEOUT: Duration = Duration::from_mins(3);
 
 /// Returns the advertised address and the Pod of the master.
 pub fn await_master(release: &Release, group: &str) -> Result<(String, Arc<PodHandle>)> {
-    let outcome = release.with_admin_client(|cluster| cluster.wait_for_leader(group, None, ELECTION_TIMEOUT));
-    let leader = Assertion::OneLeader.attribute_error(outcome)?;
-    let pod = release.pod_advertising(&leader)?;
-    Ok((leader, pod))
+    let result = release.with_admin_client(|cluster| cluster.wait_for_master(group, None, ELECTION_TIMEOUT));
+    let master_address = Assertion::OneLeader.attribute_error(result)?;
+    let pod = release.pod_advertising(&master_address)?;
+    Ok((master_address, pod))
 }
 
-/// Waits until a broker other than `former` is master.
-pub fn await_failover(release: &Release, group: &str, former: &str) -> Result<String> {
-    let outcome = release.with_admin_client(|cluster| cluster.wait_for_leader(group, Some(former), ELECTION_TIMEOUT));
-    let leader = Assertion::OneLeader.attribute_error(outcome)?;
-    log_progress(&format!("{leader} leads after {former}"));
-    Ok(leader)
+/// Waits until a broker other than `former_master` is master.
+pub fn await_failover(release: &Release, group: &str, former_master: &str) -> Result<String> {
+    let result = release.with_admin_client(|cluster| cluster.wait_for_master(group, Some(former_master), ELECTION_TIMEOUT));
+    let master_address = Assertion::OneLeader.attribute_error(result)?;
+    log_progress(&format!("{master_address} leads after {former_master}"));
+    Ok(master_address)
 }
 
 /// Kills the master and waits for the failover. The Pod stays down until [`PodHandle::allow_restart`].
-pub fn kill_leader(release: &Release, group: &str) -> Result<Arc<PodHandle>> {
-    let (leader, pod) = self::await_master(release, group)?;
+pub fn kill_master(release: &Release, group: &str) -> Result<Arc<PodHandle>> {
+    let (master_address, pod) = self::await_master(release, group)?;
     log_progress(&format!("kill -9 {}", pod.name));
     pod.block_restart();
     pod.kill();
-    await_failover(release, group, &leader)?;
+    await_failover(release, group, &master_address)?;
     Ok(pod)
 }
 
-/// Waits until `members` brokers are registered, one of them is master, and, in controller mode, all are in sync.
-pub fn await_healthy(release: &Release, group: &str, members: usize) -> Result<()> {
-    let outcome = release.with_admin_client(|cluster| cluster.wait_for_members(group, members, REJOIN_TIMEOUT));
+/// Waits until `broker_count` brokers are registered, one of them is master, and, in controller mode, all are in sync.
+pub fn await_healthy(release: &Release, group: &str, broker_count: usize) -> Result<()> {
+    let outcome = release.with_admin_client(|cluster| cluster.wait_for_brokers(group, broker_count, REJOIN_TIMEOUT));
     Assertion::OneLeader.attribute_error(outcome)?;
     if release.pods("controller").is_empty() {
         return Ok(());
     }
     let in_sync = wait_for("members in sync", REJOIN_TIMEOUT, || {
         let group = group_state(release, group).unwrap_or_default();
-        Ok((group.in_sync_replicas.len() >= members).then_some(()))
+        Ok((group.in_sync_replicas.len() >= broker_count).then_some(()))
     });
     Assertion::OneLeader.attribute_error(in_sync)
 }
@@ -64,16 +64,16 @@ pub fn await_healthy(release: &Release, group: &str, members: usize) -> Result<(
 /// Waits until every broker has reached the master's current commit log offset.
 pub fn await_catch_up(release: &Release, group: &str) -> Result<()> {
     let result = release.with_admin_client(|cluster| {
-        let members = cluster.wait_for_members(group, 3, REJOIN_TIMEOUT)?;
+        let brokers = cluster.wait_for_brokers(group, 3, REJOIN_TIMEOUT)?;
         let max_offset = |address: &str| -> Result<u64> {
             // A broker that has just started has no statistics yet.
             let table = cluster.broker_runtime_stats(address).unwrap_or_default();
             Ok(table.get("commitLogMaxOffset").and_then(|offset| offset.parse().ok()).unwrap_or_default())
         };
-        let leader = max_offset(members.leader().unwrap_or_default())?;
-        wait_for(&format!("members at {leader}"), REJOIN_TIMEOUT, || {
-            let offsets = members.members.values().map(|address| max_offset(address)).collect::<Result<Vec<_>>>()?;
-            Ok(offsets.iter().all(|max_offset| *max_offset >= leader).then_some(()))
+        let master_offset = max_offset(brokers.master().unwrap_or_default())?;
+        wait_for(&format!("members at {master_offset}"), REJOIN_TIMEOUT, || {
+            let offsets = brokers.brokers.values().map(|address| max_offset(address)).collect::<Result<Vec<_>>>()?;
+            Ok(offsets.iter().all(|max_offset| *max_offset >= master_offset).then_some(()))
         })
     });
     Assertion::OneLeader.attribute_error(result)
@@ -165,10 +165,10 @@ fn kubectl_rollout(release: &Release, component: &str, args: &[&str]) -> Result<
 }
 
 /// Waits until the replacement of a deleted Pod is running.
-pub fn await_replacement(release: &Release, stopped: &PodHandle) -> Result<Arc<PodHandle>> {
+pub fn await_replacement(release: &Release, deleted_pod: &PodHandle) -> Result<Arc<PodHandle>> {
     wait_for("successor of the stopped Pod", REJOIN_TIMEOUT, || {
-        let found = release.testbed.kubelet.pod(&release.namespace, &stopped.name);
-        Ok(found.filter(|found| found.uid != stopped.uid && found.snapshot().is_running))
+        let pod = release.testbed.kubelet.pod(&release.namespace, &deleted_pod.name);
+        Ok(pod.filter(|pod| pod.uid != deleted_pod.uid && pod.snapshot().is_running))
     })
 }
 
@@ -179,11 +179,11 @@ fn check_and_record_shutdown(termination: &Termination, took: Duration, measured
         signal: "SIGTERM".to_owned(),
         exit_code: termination.exit_code,
         took: Seconds::from(took),
-        has_abort_file: Some(termination.left_abort),
+        has_abort_file: Some(termination.has_abort_file),
     });
-    let is_clean = termination.exit_code == 143 && !termination.left_abort;
+    let is_clean = termination.exit_code == 143 && !termination.has_abort_file;
     Assertion::CleanStop.check(is_clean, || {
-        let abort = if termination.left_abort { "left" } else { "did not leave" };
+        let abort = if termination.has_abort_file { "left" } else { "did not leave" };
         format!("{} ended with {} after {took:.1?} and {abort} its abort file", termination.pod, termination.exit_code)
     })
 }

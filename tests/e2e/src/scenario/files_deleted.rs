@@ -6,7 +6,7 @@ use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, Result};
 
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario, faults};
 use crate::kubelet::pods::PodHandle;
@@ -17,7 +17,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "files-deleted",
-    about: "a broker restarts with an empty store after retention has deleted old files, and resyncs the remaining log",
+    description: "a broker restarts with an empty store after retention has deleted old files, and resyncs the remaining log",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -47,33 +47,33 @@ const FILE_AGE: Duration = Duration::from_hours(5);
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mode: &[_] = if harness.uses_controllers { &[] } else { &["--set", "mode=dledger"] };
     let release = harness.install_dedicated_cluster("deleted", &[&SHORT_RETENTION_ARGS, mode].concat(), measured)?;
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(3))?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     let brokers = release.pods("broker");
     for pod in &brokers {
         expire_oldest_files(&release, pod)?;
     }
-    let (_, leader) = faults::await_master(&release, GROUP)?;
-    let member = brokers.iter().find(|pod| pod.uid != leader.uid).context("a group of one")?;
-    traffic.record_fault(&format!("{} loses its disk", member.name))?;
-    member.block_restart();
-    member.kill();
-    wait_for("end of the member", Duration::from_secs(20), || Ok((!member.snapshot().is_running).then_some(())))?;
-    let store = member.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
+    let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
+    let replica = brokers.iter().find(|pod| pod.uid != master.uid).context("a group of one")?;
+    traffic.record_fault(&format!("{} loses its disk", replica.name))?;
+    replica.block_restart();
+    replica.kill();
+    wait_for("end of the member", Duration::from_secs(20), || Ok((!replica.snapshot().is_running).then_some(())))?;
+    let store = replica.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
     super::store_emptied::empty_directory(&store)?;
-    member.allow_restart();
-    faults::await_healthy(&release, GROUP, 3)?;
-    faults::await_catch_up(&release, GROUP)?;
-    traffic.await_topic_sync(GROUP)?;
-    let (address, leader) = faults::await_master(&release, GROUP)?;
-    traffic.record_fault(&format!("kill -9 {} with the refilled member left", leader.name))?;
-    leader.block_restart();
-    leader.kill();
-    faults::await_failover(&release, GROUP, &address)?;
-    traffic.await_progress()?;
-    leader.allow_restart();
-    faults::await_healthy(&release, GROUP, 3)?;
+    replica.allow_restart();
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_catch_up(&release, BROKER_GROUP)?;
+    traffic.await_topic_sync(BROKER_GROUP)?;
+    let (address, master) = faults::await_master(&release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("kill -9 {} with the refilled member left", master.name))?;
+    master.block_restart();
+    master.kill();
+    faults::await_failover(&release, BROKER_GROUP, &address)?;
+    traffic.await_acknowledgements()?;
+    master.allow_restart();
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }
@@ -86,9 +86,9 @@ fn expire_oldest_files(release: &Release, pod: &PodHandle) -> Result<()> {
     let dir = dirs.into_iter().find(|dir| dir.is_dir()).context("a store without a log")?;
     let files = data_files(&dir)?;
     let first = files.first().cloned().context("a broker without a log")?;
-    let then = SystemTime::now() - FILE_AGE;
+    let modified_at = SystemTime::now() - FILE_AGE;
     for file in files.iter().rev().skip(2) {
-        File::options().write(true).open(file)?.set_modified(then)?;
+        File::options().write(true).open(file)?.set_modified(modified_at)?;
     }
     wait_for(&format!("end of {}'s oldest file", pod.name), Duration::from_secs(90), || {
         release.testbed.kubelet.ensure_no_failures()?;

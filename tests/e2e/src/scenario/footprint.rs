@@ -13,7 +13,7 @@ use serde_json::json;
 use super::accounts::{self, ADMIN_CREDENTIALS};
 use super::controllers::{ensure_no_election, group_state};
 use super::gaps::log_note;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, topics};
 use crate::kubelet::container::peak_memory;
@@ -26,7 +26,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "coordinator-footprint",
-    about: "real nodes, TLS and ACL: the coordinator's memory and CPU, no zombies, and no election under full load \
+    description: "real nodes, TLS and ACL: the coordinator's memory and CPU, no zombies, and no election under full load \
             or CPU starvation",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::RealNodes],
@@ -54,17 +54,17 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let declared = format!("topics={}", names.iter().map(|name| json!({"name": name})).collect::<serde_json::Value>());
     let (release, authority) =
         accounts::install(harness, &["--set", ACL_TLS_VALUES, "--set-json", &declared], measured)?;
-    topics::await_created(&release)?;
-    faults::await_healthy(&release, GROUP, 3)?;
+    topics::await_topics_created(&release)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     let (steady, load) = names.split_first().context("no topics")?;
     let traffic = Traffic::connect_to_topic(
         &release,
         steady,
-        &ClientKind::Secured { account: ADMIN_CREDENTIALS, authorities: authority.certificate_pem()? },
+        &ClientKind::Secured { credentials: ADMIN_CREDENTIALS, ca_bundle: authority.certificate_pem()? },
     )?;
     traffic.await_first_message()?;
-    let traffic = traffic.begin()?;
-    let (epoch, instances) = (group_state(&release, GROUP)?.master_epoch, faults::pod_restart_counts(&release));
+    let traffic = traffic.start_workload()?;
+    let (epoch, restart_counts) = (group_state(&release, BROKER_GROUP)?.master_epoch, faults::pod_restart_counts(&release));
     let sidecars = container_processes(&release, "coordinator")?;
     sleep(PHASE_DURATION);
     let cpu = check_cpu_budget(&sidecars, measured);
@@ -75,7 +75,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     throttle_cpu(&sidecars)?;
     sleep(RECOVERY_TIME);
     ensure_no_election(&release, epoch, "with coordinators starved of CPU")?;
-    faults::ensure_no_restart(&release, &instances)?;
+    faults::ensure_no_restart(&release, &restart_counts)?;
     traffic.stop_and_verify_load(load)?;
     traffic.verify(measured)?;
     assertion::combine_checks([cpu, check_memory_budget(&sidecars, measured), check_no_zombies(&release)])?;
@@ -84,16 +84,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Returns, for each broker Pod, the process IDs of the container with this name.
 fn container_processes(release: &Release, name: &str) -> Result<Vec<Vec<Pid>>> {
-    let found = release.pods("broker").into_iter().map(|pod| {
+    let pids = release.pods("broker").into_iter().map(|pod| {
         let object = release.testbed.client().get_live(&pod.object_reference())?;
         let mut containers = object["status"]["containerStatuses"].as_array().into_iter().flatten();
-        let id = containers.find(|container| container["name"] == name).and_then(|found| found["containerID"].as_str());
+        let id = containers.find(|container| container["name"] == name).and_then(|pids| pids["containerID"].as_str());
         let id = id.and_then(|id| id.rsplit('/').next()).with_context(|| format!("{} has no {name}", pod.name))?;
-        let found = container_pids(&[id.to_owned()]);
-        ensure!(!found.is_empty(), "container {name} of {} has no process", pod.name);
-        Ok(found)
+        let pids = container_pids(&[id.to_owned()]);
+        ensure!(!pids.is_empty(), "container {name} of {} has no process", pod.name);
+        Ok(pids)
     });
-    found.collect()
+    pids.collect()
 }
 
 /// Returns the fields of /proc/PID/stat, starting at the third field (the process state).

@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 use nix::sys::signal::{Signal, kill};
 
 use super::controllers::{ensure_no_election, group_state};
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::{ROCKETMQ_5, RunTier, Scenario, accounts, faults};
 use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
@@ -20,7 +20,7 @@ use crate::rocketmq::remoting::{Request, RequestCode};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "broker-frozen",
-    about: "controller mode on 5.5.0 with TLS: a frozen broker is restarted, a stale switchover request is ignored, \
+    description: "controller mode on 5.5.0 with TLS: a frozen broker is restarted, a stale switchover request is ignored, \
             and brokerPermission is kept",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -38,18 +38,18 @@ const COORDINATOR_REACTION_TIME: Duration = Duration::from_secs(15);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (release, _) = accounts::install(harness, &RENDER_ARGS, measured)?;
-    faults::await_healthy(&release, GROUP, 3)?;
-    let (former, master) = faults::await_master(&release, GROUP)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    let (former_master, master) = faults::await_master(&release, BROKER_GROUP)?;
     let kept_at_start = check_brokers_read_only(&release).context("after the start");
     let replica = faults::stop_and_await_replacement(&release, &master, measured)?;
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     assertion::combine_checks([
         kept_at_start,
         check_brokers_read_only(&release).context("after a switchover"),
-        check_stale_switchover_ignored(&release, &former),
+        check_stale_switchover_ignored(&release, &former_master),
         Assertion::Restart.attribute_error(check_frozen_broker_restarts(&release, &replica, measured)),
     ])?;
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     harness.delete_release(&release)
 }
 
@@ -67,17 +67,17 @@ fn check_brokers_read_only(release: &Release) -> Result<()> {
 
 /// Checks that hour-old switchover requests cause no election. The requests are written to the key-value store of each
 /// name server, with different timestamps, for the former and the current master.
-fn check_stale_switchover_ignored(release: &Release, former: &str) -> Result<()> {
-    let epoch = group_state(release, GROUP)?.master_epoch;
-    let (current, _) = faults::await_master(release, GROUP)?;
+fn check_stale_switchover_ignored(release: &Release, former_master: &str) -> Result<()> {
+    let epoch = group_state(release, BROKER_GROUP)?.master_epoch;
+    let (current, _) = faults::await_master(release, BROKER_GROUP)?;
     let written = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.saturating_sub(Duration::from_hours(1));
     // The coordinator scripts of earlier `rmq` releases store their requests in the key-value namespace `unseen`.
-    for (namespace, master) in ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former), (name, &current)])
+    for (namespace, master) in ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former_master), (name, &current)])
     {
         release.with_admin_client(|cluster| {
             cluster.name_servers().iter().zip(written.as_secs()..).try_for_each(|(server, value)| {
                 let entry =
-                    Request::new(RequestCode::PutKeyValue).with_field("namespace", format!("{namespace} {GROUP}"));
+                    Request::new(RequestCode::PutKeyValue).with_field("namespace", format!("{namespace} {BROKER_GROUP}"));
                 entry
                     .with_field("key", master)
                     .with_field("value", value.to_string())

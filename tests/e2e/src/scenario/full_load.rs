@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::controllers::{ensure_no_election, group_state};
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::progress::log_progress;
@@ -18,7 +18,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "full-load",
-    about: "controller mode on 5.5.0: ten minutes of full load with half of the CPUs busy cause no election; then \
+    description: "controller mode on 5.5.0: ten minutes of full load with half of the CPUs busy cause no election; then \
             masters are stopped",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -31,10 +31,10 @@ const MASTER_STOP_COUNT: usize = 3;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    let before = group_state(release, GROUP)?.master_epoch;
-    let load = traffic.start_load(GROUP, PRODUCER_COUNT)?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    let before = group_state(release, BROKER_GROUP)?.master_epoch;
+    let load = traffic.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
     log_progress(&format!("{PRODUCER_COUNT} more senders without a pause"));
     let is_busy = AtomicBool::new(true);
     let result = thread::scope(|scope| {
@@ -56,19 +56,19 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let text = format!("{sent} messages beside the counted ones");
     log_progress(&text);
     measured.notes.push(text);
-    faults::await_healthy(release, GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     traffic.verify(measured)
 }
 
 /// Stops the master repeatedly. Under load, the old master takes longer to learn that it has been replaced.
 fn stop_masters(release: &Release, traffic: &mut Traffic) -> Result<()> {
     for _ in 0..MASTER_STOP_COUNT {
-        traffic.await_progress()?;
-        let (_, master) = faults::await_master(release, GROUP)?;
+        traffic.await_acknowledgements()?;
+        let (_, master) = faults::await_master(release, BROKER_GROUP)?;
         traffic.record_fault(&format!("SIGTERM {}", master.name))?;
         release.testbed.client().delete(&master.object_reference(), &json!({}))?;
         faults::await_replacement(release, &master)?;
-        faults::await_healthy(release, GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, 3)?;
     }
-    traffic.await_progress()
+    traffic.await_acknowledgements()
 }

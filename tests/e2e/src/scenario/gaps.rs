@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use super::controllers::leader_controller;
-use super::harness::{GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::mutants::manifests::{broker_pod_spec, remove_argument, remove_field, value_at};
 use super::traffic::{ClientKind, MAX_SEND_GAP, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, throughput};
@@ -17,7 +17,7 @@ use crate::report::measured::Measurements;
 
 pub const ACK_TWO_COPIES: Scenario = Scenario {
     name: "gaps",
-    about: "controller mode on 5.5.0: the median pause in sending when the master is killed, stopped, or disconnected \
+    description: "controller mode on 5.5.0: the median pause in sending when the master is killed, stopped, or disconnected \
             with or without the leader controller",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -26,19 +26,19 @@ pub const ACK_TWO_COPIES: Scenario = Scenario {
 
 pub const ACK_ONE_COPY: Scenario = Scenario {
     name: "gaps-one-copy",
-    about: "`gaps` with acknowledge: oneCopy",
+    description: "`gaps` with acknowledge: oneCopy",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run: |harness, measured| run(harness, &["--set", "broker.acknowledge=oneCopy"], measured),
 };
 
-pub const STOCK_CONFIG_BENCHMARK: Scenario = Scenario {
+pub const UNTUNED_BENCHMARK: Scenario = Scenario {
     name: "gaps-beside-stock",
-    about: "the benchmark of `cargo xtask bench --cluster`: throughput and gaps, compared with an equally durable \
+    description: "the benchmark of `cargo xtask bench --cluster`: throughput and gaps, compared with an equally durable \
             stock configuration",
     tier: RunTier::Named,
     tools: &[ROCKETMQ_5],
-    run: compare_with_stock,
+    run: compare_with_untuned,
 };
 
 /// The longest allowed pause in sending for untuned brokers and default clients, for which `rmq` promises no limit.
@@ -78,9 +78,10 @@ const SIGTERM_FAULT: (&str, MasterFault) = ("SIGTERM", stop_master);
 const MASTER_PARTITION_FAULT: (&str, MasterFault) = ("cut off", disconnect_master);
 const MASTER_CONTROLLER_PARTITION_FAULT: (&str, MasterFault) =
     ("cut off with the leading controller", disconnect_master_and_controller);
-const SIGKILL_FAULT: (&str, MasterFault) = ("kill -9", kill_master);
+const SIGKILL_FAULT: (&str, MasterFault) = ("kill -9", kill_and_restart_master);
 
-/// The master failures to measure. SIGKILL is last, or a later SIGTERM check would mistake it for an unclean shutdown.
+/// The master failures to measure. SIGKILL must come last: the clean shutdown check of a later SIGTERM fault
+/// would otherwise see the killed container's termination and fail.
 pub(super) const MASTER_FAULTS: [(&str, MasterFault); 4] =
     [SIGTERM_FAULT, MASTER_PARTITION_FAULT, MASTER_CONTROLLER_PARTITION_FAULT, SIGKILL_FAULT];
 
@@ -90,12 +91,12 @@ fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -
     harness.delete_release(&release)
 }
 
-fn compare_with_stock(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let tuned = harness.install_dedicated_cluster("rmq", &[], measured)?;
-    let stock = Release::install_modified(&harness.testbed, "stock", &[], |objects| remove_failover_tuning(objects))?;
-    await_cluster_ready(&stock, measured)?;
-    let ratio = throughput::measure_ratio(&tuned, &stock, measured)?;
-    for release in [&stock, &tuned] {
+    let untuned = Release::install_modified(&harness.testbed, "stock", &[], |objects| remove_failover_tuning(objects))?;
+    await_cluster_ready(&untuned, measured)?;
+    let ratio = throughput::measure_ratio(&tuned, &untuned, measured)?;
+    for release in [&untuned, &tuned] {
         log_note(measured, format!("{}:", release.namespace));
         measure_send_gaps(release, &[SIGTERM_FAULT, SIGKILL_FAULT], MAX_UNTUNED_SEND_GAP, measured)?;
         harness.delete_release(release)?;
@@ -130,20 +131,20 @@ fn remove_failover_tuning(objects: &mut [Value]) -> Result<()> {
 fn measure_send_gaps(
     release: &Release,
     master_faults: &[(&str, MasterFault)],
-    limit: Duration,
+    max_gap: Duration,
     measured: &mut Measurements,
 ) -> Result<()> {
     for (name, inject) in master_faults {
-        let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-        traffic.max_gap = limit;
+        let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+        traffic.max_send_gap = max_gap;
         for _ in 0..ROUNDS {
-            traffic.await_progress()?;
+            traffic.await_acknowledgements()?;
             traffic.record_fault(name)?;
             inject(release, measured)?;
-            faults::await_healthy(release, GROUP, 3)?;
+            faults::await_healthy(release, BROKER_GROUP, 3)?;
             std::thread::sleep(DNS_CACHE_TTL);
         }
-        traffic.await_progress()?;
+        traffic.await_acknowledgements()?;
         let before = measured.faults.len();
         traffic.verify(measured)?;
         let gaps = measured.faults.iter().skip(before).map(|fault| fault.gap.0).collect();
@@ -168,31 +169,31 @@ pub(super) fn log_note(measured: &mut Measurements, text: String) {
     measured.notes.push(text);
 }
 
-fn kill_master(release: &Release, _: &mut Measurements) -> Result<()> {
-    let (_, pod) = faults::await_master(release, GROUP)?;
+fn kill_and_restart_master(release: &Release, _: &mut Measurements) -> Result<()> {
+    let (_, pod) = faults::await_master(release, BROKER_GROUP)?;
     faults::kill_and_await_restart(release, &pod)
 }
 
 fn stop_master(release: &Release, measured: &mut Measurements) -> Result<()> {
-    let (_, pod) = faults::await_master(release, GROUP)?;
+    let (_, pod) = faults::await_master(release, BROKER_GROUP)?;
     faults::stop_and_await_replacement(release, &pod, measured).map(drop)
 }
 
 fn disconnect_master(release: &Release, _: &mut Measurements) -> Result<()> {
-    let (leader, pod) = faults::await_master(release, GROUP)?;
+    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     let host = pod.host()?;
     host.disconnect()?;
-    faults::await_failover(release, GROUP, &leader)?;
+    faults::await_failover(release, BROKER_GROUP, &master_address)?;
     std::thread::sleep(PARTITION_TIME);
     host.reconnect()
 }
 
 fn disconnect_master_and_controller(release: &Release, _: &mut Measurements) -> Result<()> {
-    let (leader, pod) = faults::await_master(release, GROUP)?;
+    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     let (_, controller) = leader_controller(release)?;
     let hosts = [pod.host()?, controller.host()?];
     hosts.iter().try_for_each(|host| host.disconnect())?;
-    faults::await_failover(release, GROUP, &leader)?;
+    faults::await_failover(release, BROKER_GROUP, &master_address)?;
     std::thread::sleep(PARTITION_TIME);
     hosts.iter().try_for_each(|host| host.reconnect())
 }

@@ -3,9 +3,9 @@
 use anyhow::{Context, Result};
 
 use super::guide::GuideSession;
-use super::harness::{GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
-use super::two_groups::GROUPS;
+use super::two_groups::BROKER_GROUPS;
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest;
 use crate::release::Release;
@@ -16,7 +16,7 @@ use crate::testbed::Testbed;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "groups",
-    about: "docs/guides/groups.md under load: a broker group is added, drained, removed, and added again with its \
+    description: "docs/guides/groups.md under load: a broker group is added, drained, removed, and added again with its \
             messages",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -33,27 +33,27 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_cluster_ready(&release, measured)?;
     let before = faults::pod_restart_counts(&release);
     // This client's topic is not declared in the values.
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
     traffic.record_fault("one more group")?;
     let grown = guide.write_values(&two_groups)?;
     guide.run_steps(&["add", "topics", "look"])?;
     check_declared_topic_exists(&grown)?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     faults::ensure_no_restart(&grown, &before)?;
     traffic.record_fault("the new group is closed")?;
     guide.run_steps(&["close"])?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     let acknowledged = count_new_group_acks(&traffic, 0)?;
     traffic.record_fault("it goes")?;
     guide.write_values(&one_group)?;
     guide.run_steps(&["remove"])?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     traffic.record_fault("it comes back")?;
     let restored = guide.write_values(&two_groups)?;
     guide.run_steps(&["add"])?;
-    faults::await_healthy(&restored, GROUPS[1], 3)?;
-    traffic.await_progress()?;
+    faults::await_healthy(&restored, BROKER_GROUPS[1], 3)?;
+    traffic.await_acknowledgements()?;
     count_new_group_acks(&traffic, acknowledged)?;
     traffic.verify(measured)?;
     measured.notes.push(format!("{acknowledged} messages were in the group that went"));
@@ -67,7 +67,7 @@ fn values_with_groups(testbed: &Testbed, groups: u32) -> Result<String> {
 }
 
 fn check_declared_topic_exists(release: &Release) -> Result<()> {
-    let queues = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, GROUPS[1], "orders"));
+    let queues = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, BROKER_GROUPS[1], "orders"));
     Assertion::TopicSynced.attribute_error(queues).map(drop)
 }
 
@@ -75,8 +75,8 @@ fn check_declared_topic_exists(release: &Release) -> Result<()> {
 fn count_new_group_acks(traffic: &Traffic, before: usize) -> Result<usize> {
     let sent = traffic.driver().status()?.producing.remove(traffic.topic()).context("nobody sends")?;
     let all = ledger::parse_acked_messages(&sent.file)?;
-    let acknowledged = all.iter().filter(|message| message.position.broker == GROUPS[1]).count();
+    let acknowledged = all.iter().filter(|message| message.position.broker == BROKER_GROUPS[1]).count();
     Assertion::InsideSends
-        .check(acknowledged > before, || format!("{} took {acknowledged} messages, as before", GROUPS[1]))?;
+        .check(acknowledged > before, || format!("{} took {acknowledged} messages, as before", BROKER_GROUPS[1]))?;
     Ok(acknowledged)
 }

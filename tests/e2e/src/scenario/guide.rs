@@ -23,6 +23,7 @@ pub const NAMESPACE: &str = "mq";
 const VALUES_FILE: &str = "values.yaml";
 const APPLY_COMMAND: &str = "rmq render -f values.yaml -n mq | kubectl apply --server-side -f -";
 
+/// A guide from docs/guides, with the shell in which its steps run.
 pub struct GuideSession<'a> {
     pub shell: Shell<'a>,
     testbed: &'a Arc<Testbed>,

@@ -24,7 +24,7 @@ pub const THREE_NODES_ARGS: &[&str] = &["-f", "examples/three-nodes.yaml", "--se
 pub const CONTROLLER_MODE_ARGS: [&str; 2] = ["--set", "mode=controller,version=5.5.0,metrics.exporter=null"];
 
 /// The name of the first broker group.
-pub const GROUP: &str = "rocketmq-broker";
+pub const BROKER_GROUP: &str = "rocketmq-broker";
 
 /// The time for a cluster to become writable. One cluster needs 20 s, but several may share two cores.
 const BOOT_TIMEOUT: Duration = Duration::from_mins(4);
@@ -61,8 +61,8 @@ impl Harness {
         }
         let is_new = self.shared.is_none();
         if is_new {
-            let more: &[&str] = if has_controllers { &CONTROLLER_MODE_ARGS } else { &[] };
-            let release = Release::install(&self.testbed, "mq", &[THREE_NODES_ARGS, more].concat());
+            let extra_args: &[&str] = if has_controllers { &CONTROLLER_MODE_ARGS } else { &[] };
+            let release = Release::install(&self.testbed, "mq", &[THREE_NODES_ARGS, extra_args].concat());
             self.shared =
                 Some(SharedCluster { release: Assertion::ApiServer.attribute_error(release)?, has_controllers });
         }
@@ -70,7 +70,7 @@ impl Harness {
         if is_new {
             await_cluster_ready(release, measured)?;
         } else {
-            faults::await_healthy(release, GROUP, 3)?;
+            faults::await_healthy(release, BROKER_GROUP, 3)?;
         }
         Ok(release)
     }
@@ -108,7 +108,7 @@ impl Harness {
 
     /// Records the kubelet's events and memory measurements for a scenario.
     pub fn record_kubelet_data(&self, measured: &mut Measurements) {
-        measured.notes.extend(self.testbed.kubelet.take_notes());
+        measured.notes.extend(self.testbed.kubelet.take_events());
         for termination in
             self.testbed.kubelet.take_terminations().into_iter().filter(|termination| termination.peak_memory > 0)
         {
@@ -140,12 +140,12 @@ impl Harness {
 
 /// Waits until a cluster with one group of three brokers is ready, and records the startup time.
 pub fn await_cluster_ready(release: &Release, measured: &mut Measurements) -> Result<()> {
-    await_groups(release, &[GROUP], 3, measured)
+    await_groups(release, &[BROKER_GROUP], 3, measured)
 }
 
-/// Waits until each group has `members` brokers including a master, and all Pods are ready.
-pub fn await_groups(release: &Release, groups: &[&str], members: usize, measured: &mut Measurements) -> Result<()> {
-    let brokers = groups.len() * members;
+/// Waits until each group has `broker_count` brokers including a master, and all Pods are ready.
+pub fn await_groups(release: &Release, groups: &[&str], broker_count: usize, measured: &mut Measurements) -> Result<()> {
+    let brokers = groups.len() * broker_count;
     let running = wait_for("running name servers and brokers", BOOT_TIMEOUT, || {
         release.testbed.kubelet.ensure_no_failures()?;
         let up = |component: &str| release.pods(component).iter().filter(|pod| pod.snapshot().is_running).count();
@@ -153,10 +153,10 @@ pub fn await_groups(release: &Release, groups: &[&str], members: usize, measured
     });
     Assertion::Boot.attribute_error(running)?;
     for group in groups {
-        let outcome = release.with_admin_client(|cluster| {
-            cluster.wait_for_members(group, members, remaining_boot_time(release.applied))
+        let result = release.with_admin_client(|cluster| {
+            cluster.wait_for_brokers(group, broker_count, remaining_boot_time(release.applied))
         });
-        Assertion::OneLeader.attribute_error(outcome)?;
+        Assertion::OneLeader.attribute_error(result)?;
     }
     measured.one_leader = Some(Seconds::from(release.applied.elapsed()));
     let ready = wait_for("ready Pods", remaining_boot_time(release.applied), || {

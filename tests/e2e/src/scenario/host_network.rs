@@ -3,7 +3,7 @@
 use anyhow::Result;
 
 use super::clients::{Location, SampleClientRun, TOPIC_TIMEOUT};
-use super::harness::{GROUP, Harness, await_groups};
+use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::create_topic;
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::parallel;
@@ -14,7 +14,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "host-network",
-    about: "two broker groups use the host network of three nodes; in-cluster and external clients work before and \
+    description: "two broker groups use the host network of three nodes; in-cluster and external clients work before and \
             after a failover",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
@@ -25,19 +25,19 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let values = ["-f", "examples/host-network.yaml", "--set", "broker.groups=2"];
     let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "mq", &values))?;
-    await_groups(&release, &[GROUP, "rocketmq-broker-g1"], 3, measured)?;
+    await_groups(&release, &[BROKER_GROUP, "rocketmq-broker-g1"], 3, measured)?;
     run_clients(&release, "first")?;
-    let master = faults::kill_leader(&release, GROUP)?;
+    let master = faults::kill_master(&release, BROKER_GROUP)?;
     run_clients(&release, "second")?;
     master.allow_restart();
     harness.delete_release(&release)
 }
 
-fn run_clients(release: &Release, run: &'static str) -> Result<()> {
-    let topic = create_topic(release, GROUP, TOPIC_TIMEOUT)?;
+fn run_clients(release: &Release, run_name: &'static str) -> Result<()> {
+    let topic = create_topic(release, BROKER_GROUP, TOPIC_TIMEOUT)?;
     let samples =
-        SampleClientRun { release, example: "host-network", hosts: String::new(), run, account: None, authority: None };
-    let runs = [("java", Location::Outside), ("java", Location::OtherNamespace)];
+        SampleClientRun { release, example: "host-network", hosts: String::new(), run_name, credentials: None, authority: None };
+    let runs = [("java", Location::External), ("java", Location::OtherNamespace)];
     let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, &topic));
     Assertion::OutsideSends.attribute_error(results.map(drop))
 }

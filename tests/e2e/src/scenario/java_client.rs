@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 use crate::kubelet::client_container;
 use crate::network::Host;
 use crate::release::Release;
-use crate::rocketmq::driver::{Driver, Options};
+use crate::rocketmq::driver::{Driver, DriverOptions};
 
 /// The route refresh interval of the sample clients. The library's default of 30 s delays recovery by up to 29 s.
 const ROUTE_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
@@ -20,23 +20,23 @@ const DEFAULT_ROUTE_REFRESH: Duration = Duration::from_secs(30);
 #[derive(Clone, Debug)]
 pub enum ClientKind {
     /// A Pod in the release's namespace.
-    Inside,
+    InCluster,
     /// An existing in-cluster application with the library's default settings.
-    Existing {
+    DefaultSettings {
         /// The name server addresses, as `host:port;host:port`.
         name_servers: String,
         /// The ACL user name and password. An empty name disables authentication.
-        account: [&'static str; 2],
+        credentials: [&'static str; 2],
     },
     /// A Pod in the release's namespace, with ACL and TLS.
     Secured {
         /// The ACL user name and password.
-        account: [&'static str; 2],
+        credentials: [&'static str; 2],
         /// The trusted CA certificates.
-        authorities: String,
+        ca_bundle: String,
     },
     /// A client on the external network.
-    Outside {
+    External {
         /// The name server addresses, as `host:port;host:port`.
         name_servers: String,
         /// Lines for /etc/hosts.
@@ -47,7 +47,7 @@ pub enum ClientKind {
 impl ClientKind {
     /// Returns a client Pod with the library's default settings that uses the cluster's name servers.
     pub fn with_defaults(release: &Release) -> Self {
-        Self::Existing { name_servers: internal_name_servers(release), account: ["", ""] }
+        Self::DefaultSettings { name_servers: internal_name_servers(release), credentials: ["", ""] }
     }
 }
 
@@ -60,44 +60,44 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
     );
     let dir = testbed.scratch.dir(&format!("clients/{name}"))?;
     chown(&dir, Some(client_container::CLIENT_UID), Some(client_container::CLIENT_UID))?;
-    let (namespace, host, name_servers, hosts) = match kind {
-        ClientKind::Inside | ClientKind::Existing { .. } | ClientKind::Secured { .. } => {
+    let (netns_path, host, name_servers, hosts) = match kind {
+        ClientKind::InCluster | ClientKind::DefaultSettings { .. } | ClientKind::Secured { .. } => {
             let host = Arc::new(testbed.network.add_pod(name)?);
             let addresses = match kind {
-                ClientKind::Existing { name_servers, .. } => name_servers.clone(),
+                ClientKind::DefaultSettings { name_servers, .. } => name_servers.clone(),
                 _ => internal_name_servers(release),
             };
             (host.netns_path(), Some(host), addresses, String::new())
         }
-        ClientKind::Outside { name_servers, hosts } => {
+        ClientKind::External { name_servers, hosts } => {
             (testbed.network.external_client().netns_path(), None, name_servers.clone(), hosts.clone())
         }
     };
     let config = client_container::ClientConfig {
-        namespace: namespace.into(),
+        netns_path: netns_path.into(),
         hosts,
         resolv_conf: host.as_ref().map(|_| crate::network::dns::resolv_conf(&release.namespace)),
         mounts: vec![jars.clone(), classes.clone(), dir.clone()],
         variables: match kind {
-            ClientKind::Secured { authorities, .. } => vec![java_tls_env_var(&dir, authorities)?],
+            ClientKind::Secured { ca_bundle, .. } => vec![java_tls_env_var(&dir, ca_bundle)?],
             _ => Vec::new(),
         },
     };
     let command = client_container::java_command(&testbed.tools, &testbed.scratch, name, &config)?;
-    let (poll, account) = match kind {
-        ClientKind::Existing { account, .. } => (DEFAULT_ROUTE_REFRESH, *account),
-        ClientKind::Secured { account, .. } => (ROUTE_REFRESH_INTERVAL, *account),
+    let (route_refresh, credentials) = match kind {
+        ClientKind::DefaultSettings { credentials, .. } => (DEFAULT_ROUTE_REFRESH, *credentials),
+        ClientKind::Secured { credentials, .. } => (ROUTE_REFRESH_INTERVAL, *credentials),
         _ => (ROUTE_REFRESH_INTERVAL, ["", ""]),
     };
     let name_servers = &name_servers;
-    let options = Options { classes: &classes, jars: &jars, name_servers, dir: &dir, name, poll, account };
+    let options = DriverOptions { classes: &classes, jars: &jars, name_servers, dir: &dir, name, route_refresh, credentials };
     Ok((Driver::start(command, &options)?, host))
 }
 
 /// Returns the environment variable that makes a Java client use TLS and trust only these CAs.
-fn java_tls_env_var(dir: &Path, authorities: &str) -> Result<(String, String)> {
+fn java_tls_env_var(dir: &Path, ca_bundle: &str) -> Result<(String, String)> {
     let file = dir.join("authorities.crt");
-    std::fs::write(&file, authorities)?;
+    std::fs::write(&file, ca_bundle)?;
     let options = ["enable=true", "test.mode.enable=false", "client.authServer=true", "client.trustCertPath="];
     let options = options.map(|option| format!("-Dtls.{option}")).join(" ");
     Ok(("JAVA_TOOL_OPTIONS".to_owned(), format!("{options}{}", file.display())))

@@ -10,7 +10,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario};
 use crate::progress::log_progress;
@@ -20,7 +20,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "known-defect",
-    about: "DLedger on 5.5.0, which rmq renders only with acceptKnownDataLoss, still loses acknowledged messages",
+    description: "DLedger on 5.5.0, which rmq renders only with acceptKnownDataLoss, still loses acknowledged messages",
     tier: RunTier::All,
     tools: &[Tool::RocketMq("5.5.0")],
     run,
@@ -44,26 +44,26 @@ const IDLE_TIME: Duration = Duration::from_secs(75);
 /// between the idle period and the kill, which is 500 messages of 500 bytes.
 const MESSAGE_COUNT: u32 = 8_000;
 
-/// The maximum number of master kills. In a group of three, some broker is master for the second time by the fourth.
+/// The maximum number of master kills. With three brokers, four rounds ensure that one broker is master twice.
 const ROUNDS: usize = 4;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("defect", &DLEDGER_ARGS, measured)?;
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(5))?;
     let mut restarted = BTreeSet::new();
     for _ in 0..ROUNDS {
         traffic.pause(IDLE_TIME)?;
-        traffic.await_progress()?;
-        let (_, pod) = faults::await_master(&release, GROUP)?;
+        traffic.await_acknowledgements()?;
+        let (_, pod) = faults::await_master(&release, BROKER_GROUP)?;
         traffic.record_fault(&format!("kill -9 {}", pod.name))?;
         faults::kill_and_await_restart(&release, &pod)?;
-        faults::await_healthy(&release, GROUP, 3)?;
+        faults::await_healthy(&release, BROKER_GROUP, 3)?;
         if !restarted.insert(pod.name.clone()) {
             break;
         }
     }
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     let result = traffic.verify(measured);
     harness.delete_release(&release)?;
     expect_message_loss(result)

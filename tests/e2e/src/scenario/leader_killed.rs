@@ -3,14 +3,14 @@
 use anyhow::Result;
 
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario};
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-killed",
-    about: "kill -9 of the master without a restart, and of its successor with one: no acknowledged message is lost",
+    description: "kill -9 of the master without a restart, and of its successor with one: no acknowledged message is lost",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -26,21 +26,21 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
-    let (leader, pod) = faults::await_master(release, GROUP)?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {}", pod.name))?;
     pod.block_restart();
     pod.kill();
-    faults::await_failover(release, GROUP, &leader)?;
-    traffic.await_progress()?;
+    faults::await_failover(release, BROKER_GROUP, &master_address)?;
+    traffic.await_acknowledgements()?;
     pod.allow_restart();
-    faults::await_healthy(release, GROUP, 3)?;
-    let (_, pod) = faults::await_master(release, GROUP)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    let (_, pod) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with restart", pod.name))?;
     faults::kill_and_await_restart(release, &pod)?;
-    traffic.await_progress()?;
-    faults::await_healthy(release, GROUP, 3)?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     traffic.verify(measured)
 }

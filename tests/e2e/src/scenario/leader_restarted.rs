@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use anyhow::{Result, bail};
 
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario};
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-restarted",
-    about: "masters are stopped or killed and restart, until a restarted broker is master again and is killed too",
+    description: "masters are stopped or killed and restart, until a restarted broker is master again and is killed too",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -24,18 +24,18 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
          killed too",
 );
 
-/// The maximum number of master failures. In a group of three, some broker is master for the second time by the fourth.
+/// The maximum number of master failures. With three brokers, four rounds ensure that one broker is master twice.
 const ROUNDS: usize = 4;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     let mut restarted = BTreeSet::new();
     for round in 0..ROUNDS {
-        traffic.await_progress()?;
-        let (_, pod) = faults::await_master(release, GROUP)?;
+        traffic.await_acknowledgements()?;
+        let (_, pod) = faults::await_master(release, BROKER_GROUP)?;
         let again = !restarted.insert(pod.name.clone());
         if round == 0 {
             traffic.record_fault(&format!("SIGTERM {}", pod.name))?;
@@ -48,8 +48,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             ))?;
             faults::kill_and_await_restart(release, &pod)?;
         }
-        traffic.await_progress()?;
-        faults::await_healthy(release, GROUP, 3)?;
+        traffic.await_acknowledgements()?;
+        faults::await_healthy(release, BROKER_GROUP, 3)?;
         if again {
             return traffic.verify(measured);
         }

@@ -15,7 +15,7 @@ use crate::testbed::{NODES, Testbed};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "linted",
-    about: "the API server rejects exactly the cases of tests/data/lint/kinds.txt for which rmq lint predicts a \
+    description: "the API server rejects exactly the cases of tests/data/lint/kinds.txt for which rmq lint predicts a \
             rejection",
     tier: RunTier::All,
     tools: &[],
@@ -36,7 +36,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
     NAMESPACES.iter().try_for_each(|name| testbed.create_privileged_namespace(name))?;
-    // Skip the cases that need an unserved API group, and those that `rmq lint` leaves for other tools to report.
+    // Skip the cases that need an unserved API group, and those whose fault `rmq lint` does not check.
     let mut faults = faults::read(&testbed.tools.project.join("tests/data/lint"))?;
     faults.retain(|fault| {
         !UNSERVED_API_GROUPS.iter().any(|group| fault.text.contains(group))

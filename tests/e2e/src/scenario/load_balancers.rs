@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 
 use super::clients::{Location, SampleClientRun, TOPIC_TIMEOUT};
-use super::harness::{GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::create_topic;
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::parallel;
@@ -19,7 +19,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "load-balancers",
-    about: "external clients connect through load balancers whose addresses the printed next step reads, before and \
+    description: "external clients connect through load balancers whose addresses the printed next step reads, before and \
             after a failover",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
@@ -43,7 +43,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = Assertion::ApiServer.attribute_error(first.upgrade(&["-f", &assigned]))?;
     await_cluster_ready(&release, measured)?;
     run_clients(&release, "first")?;
-    let master = faults::kill_leader(&release, GROUP)?;
+    let master = faults::kill_master(&release, BROKER_GROUP)?;
     run_clients(&release, "second")?;
     master.allow_restart();
     harness.delete_release(&release)
@@ -70,17 +70,17 @@ fn run_printed_address_command(release: &Release, dir: &Path) -> Result<()> {
     })
 }
 
-fn run_clients(release: &Release, run: &'static str) -> Result<()> {
-    let topic = create_topic(release, GROUP, TOPIC_TIMEOUT)?;
+fn run_clients(release: &Release, run_name: &'static str) -> Result<()> {
+    let topic = create_topic(release, BROKER_GROUP, TOPIC_TIMEOUT)?;
     let samples = SampleClientRun {
         release,
         example: "load-balancers",
         hosts: String::new(),
-        run,
-        account: None,
+        run_name,
+        credentials: None,
         authority: None,
     };
-    let runs = [("java", Location::Outside), ("java", Location::OtherNamespace), ("java-grpc", Location::Outside)];
+    let runs = [("java", Location::External), ("java", Location::OtherNamespace), ("java-grpc", Location::External)];
     let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, &topic));
     Assertion::OutsideSends.attribute_error(results.map(drop))
 }

@@ -4,15 +4,15 @@ use anyhow::{Context, Result, ensure};
 
 use super::harness::Harness;
 use super::{RunTier, Scenario};
-use crate::control_plane::{ControlPlane, Settings};
+use crate::control_plane::{ControlPlane, ControlPlaneSettings};
 use crate::process;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::testbed::NODE_PORTS;
+use crate::testbed::NODE_PORT_RANGE;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "manifests",
-    about: "an empty API server accepts each --manifests file, without unknown fields or warnings",
+    description: "an empty API server accepts each --manifests file, without unknown fields or warnings",
     tier: RunTier::Named,
     tools: &[],
     run,
@@ -21,7 +21,7 @@ pub const SCENARIO: Scenario = Scenario {
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     ensure!(!harness.inputs.manifests.is_empty(), "no file; give one by --manifests FILE");
     let (testbed, dir) = (&harness.testbed, &harness.testbed.tools.kubernetes);
-    let settings = Settings { name: "empty-plane", port: 7643, node_ports: NODE_PORTS };
+    let settings = ControlPlaneSettings { name: "empty-plane", port: 7643, node_port_range: NODE_PORT_RANGE };
     let control_plane = ControlPlane::start(dir, &testbed.scratch, settings)?;
     for file in &harness.inputs.manifests {
         let mut kubectl = control_plane.kubectl(dir);

@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::placement::drain_nodes;
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
@@ -11,7 +11,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "master-replaced",
-    about: "real nodes: the master's Pod is deleted, the next master is killed, and the node of the third is drained",
+    description: "real nodes: the master's Pod is deleted, the next master is killed, and the node of the third is drained",
     tier: RunTier::Always,
     tools: &[ROCKETMQ_5, Tool::RealNodes],
     run,
@@ -19,20 +19,20 @@ pub const SCENARIO: Scenario = Scenario {
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
 
-    let (_, master) = faults::await_master(release, GROUP)?;
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kubectl delete pod {}", master.name))?;
     faults::stop_and_await_replacement(release, &master, measured)?;
-    traffic.await_progress()?;
-    faults::await_healthy(release, GROUP, 3)?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
 
-    let (_, master) = faults::await_master(release, GROUP)?;
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {}", master.name))?;
     faults::kill_and_await_restart(release, &master)?;
-    traffic.await_progress()?;
-    faults::await_healthy(release, GROUP, 3)?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
 
     drain_nodes(release, &mut traffic)?;
     traffic.verify(measured)

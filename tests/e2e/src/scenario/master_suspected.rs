@@ -1,11 +1,11 @@
-//! The master is alive, but its replicas have reason to suspect that it has failed.
+//! The master is briefly frozen or partitioned from its replicas, so they wrongly consider it failed.
 
 use std::time::Duration;
 
 use anyhow::Result;
 
 use super::controllers::group_state;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::release::Release;
@@ -13,7 +13,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "master-doubted",
-    about: "controller mode on 5.5.0: the master is frozen, then partitioned from its replicas, three times each; no \
+    description: "controller mode on 5.5.0: the master is frozen, then partitioned from its replicas, three times each; no \
             message is lost",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -21,7 +21,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const ROUNDS: usize = 3;
-/// How long the master is frozen: longer than the replicas' timeout for a master, but shorter than the controllers'.
+/// How long the master is frozen: enough for the replicas to consider it failed, but not for the controllers.
 const FREEZE_TIME: Duration = Duration::from_secs(6);
 const PARTITION_TIME: Duration = Duration::from_secs(12);
 
@@ -30,11 +30,11 @@ const PRODUCER_COUNT: usize = 4;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("doubted", &[], measured)?;
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    let load = traffic.start_load(GROUP, PRODUCER_COUNT)?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    let load = traffic.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
     for _ in 0..ROUNDS {
-        traffic.await_progress()?;
-        let (_, pod) = faults::await_master(&release, GROUP)?;
+        traffic.await_acknowledgements()?;
+        let (_, pod) = faults::await_master(&release, BROKER_GROUP)?;
         traffic.record_fault(&format!("{} is frozen", pod.name))?;
         pod.set_frozen(true);
         std::thread::sleep(FREEZE_TIME);
@@ -42,8 +42,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         await_recovery(&release, measured, "frozen")?;
     }
     for _ in 0..ROUNDS {
-        traffic.await_progress()?;
-        let (_, pod) = faults::await_master(&release, GROUP)?;
+        traffic.await_acknowledgements()?;
+        let (_, pod) = faults::await_master(&release, BROKER_GROUP)?;
         traffic.record_fault(&format!("{} reaches no replica", pod.name))?;
         let others = release.pods("broker").into_iter().filter(|other| other.name != pod.name);
         let others = others.map(|other| other.host()).collect::<Result<Vec<_>>>()?;
@@ -53,16 +53,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         host.heal_partition(&others)?;
         await_recovery(&release, measured, "without replicas")?;
     }
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     let sent = traffic.stop_and_verify_load(&load)?;
     measured.notes.push(format!("{sent} messages beside the counted ones"));
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }
 
-fn await_recovery(release: &Release, measured: &mut Measurements, what: &str) -> Result<()> {
+fn await_recovery(release: &Release, measured: &mut Measurements, fault_name: &str) -> Result<()> {
     std::thread::sleep(Duration::from_secs(3));
-    faults::await_healthy(release, GROUP, 3)?;
-    measured.notes.push(format!("{what}: {} masters until now", group_state(release, GROUP)?.master_epoch));
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    measured.notes.push(format!("{fault_name}: {} masters until now", group_state(release, BROKER_GROUP)?.master_epoch));
     Ok(())
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Result, ensure};
 
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::progress::log_progress;
@@ -16,7 +16,7 @@ use crate::rocketmq::topics::{self, MetadataEntry};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "message-kinds",
-    about: "controller mode on 5.5.0: the master is killed, then deleted; no delayed or transactional message is lost, \
+    description: "controller mode on 5.5.0: the master is killed, then deleted; no delayed or transactional message is lost, \
             but a few retries can be",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -31,22 +31,22 @@ const STEADY_LOAD_TIME: Duration = Duration::from_secs(25);
 /// The time for all messages to be delivered. A broker checks open transactions only every 30 s.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
-/// A broker confirms a consumer's retry before it is replicated (`AbstractSendMessageProcessor.consumerSendMsgBack`).
-/// So each of the two failovers can lose the most recent retries. This limit allows half a second's worth of retries.
+/// The number of retry messages that the two failovers may lose: about half a second's worth. A broker acknowledges a
+/// retry message before replicating it (`AbstractSendMessageProcessor.consumerSendMsgBack`).
 const MAX_LOST_RETRIES: u64 = 20;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("message-kinds", &[], measured)?;
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     let clients = start_mixed_traffic(&release, &MESSAGE_KINDS)?;
     thread::sleep(STEADY_LOAD_TIME);
-    faults::kill_leader(&release, GROUP)?.allow_restart();
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::kill_master(&release, BROKER_GROUP)?.allow_restart();
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     thread::sleep(STEADY_LOAD_TIME);
-    let (_, master) = faults::await_master(&release, GROUP)?;
+    let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
     log_progress(&format!("{} is deleted", master.name));
     faults::stop_and_await_replacement(&release, &master, measured)?;
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     stop_and_verify_delivery(&clients, DELIVERY_TIMEOUT, measured)?;
     harness.delete_release(&release)
 }
@@ -55,9 +55,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 pub(super) fn start_mixed_traffic<'a>(release: &'a Release, kinds: &[&str]) -> Result<Traffic<'a>> {
     let new: Vec<MetadataEntry> = kinds.iter().map(|kind| MetadataEntry::topic(kind, 4)).collect();
     let created = release
-        .with_admin_client(|cluster| topics::create_and_await_sync(cluster, GROUP, &new, Duration::from_mins(1)));
+        .with_admin_client(|cluster| topics::create_and_await_sync(cluster, BROKER_GROUP, &new, Duration::from_mins(1)));
     Assertion::TopicSynced.attribute_error(created)?;
-    let clients = Traffic::connect_to_topic(release, kinds[0], &ClientKind::Inside)?;
+    let clients = Traffic::connect_to_topic(release, kinds[0], &ClientKind::InCluster)?;
     clients.driver().start_mixed_workload(kinds)?;
     Ok(clients)
 }

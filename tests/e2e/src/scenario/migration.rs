@@ -8,7 +8,7 @@ use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
 use super::guide::{GuideSession, NAMESPACE};
-use super::harness::{GROUP, Harness, await_groups};
+use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::helm::{Helm, parse_objects};
@@ -24,7 +24,7 @@ use crate::tools::Tool;
 
 pub const FROM_DLEDGER: Scenario = Scenario {
     name: "moved",
-    about: "docs/guides/move.md from another chart's DLedger cluster on 4.9.7, while existing clients send every kind \
+    description: "docs/guides/move.md from another chart's DLedger cluster on 4.9.7, while existing clients send every kind \
             of message",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Helm, Tool::RocketMq("4.9.7")],
@@ -33,7 +33,7 @@ pub const FROM_DLEDGER: Scenario = Scenario {
 
 pub const FROM_MASTER_SLAVE: Scenario = Scenario {
     name: "moved-back",
-    about: "docs/guides/move.md from two master-slave groups on 4.9.7; a new master is killed midway, and the \
+    description: "docs/guides/move.md from two master-slave groups on 4.9.7; a new master is killed midway, and the \
             migration is rolled back",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Helm, Tool::RocketMq("4.9.7")],
@@ -42,7 +42,7 @@ pub const FROM_MASTER_SLAVE: Scenario = Scenario {
 
 pub const FROM_ACL_CLUSTER: Scenario = Scenario {
     name: "moved-accounts",
-    about: "docs/guides/move.md from one broker on 5.3.3 whose clients use ACL",
+    description: "docs/guides/move.md from one broker on 5.3.3 whose clients use ACL",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::RocketMq("5.3.3")],
     run: migrate_from_acl_cluster,
@@ -61,11 +61,11 @@ const ROUTE_REFRESH_WAIT: Duration = Duration::from_secs(35);
 const READ_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Renders the third-party chart with these settings, and applies the `[old, new]` text replacements.
-fn render_old_chart(testbed: &Testbed, name: &str, set: &str, lines: &[[&str; 2]]) -> Result<Vec<Value>> {
+fn render_old_chart(testbed: &Testbed, name: &str, set_values: &str, replacements: &[[&str; 2]]) -> Result<Vec<Value>> {
     let args =
-        ["template", name, "tests/e2e/charts/raft", "-n", NAMESPACE, "--set", "namesrv.replicas=2", "--set", set];
+        ["template", name, "tests/e2e/charts/raft", "-n", NAMESPACE, "--set", "namesrv.replicas=2", "--set", set_values];
     // Make the brokers check open transactions every 5 s instead of once a minute.
-    let all = [["deleteWhen=04", "transactionCheckInterval=5000"]].iter().chain(lines);
+    let all = [["deleteWhen=04", "transactionCheckInterval=5000"]].iter().chain(replacements);
     let chart = Helm::v4(testbed)?.run(&args)?;
     parse_objects(testbed, name, &all.fold(chart, |text, [old, new]| text.replace(old, new)))
 }
@@ -103,12 +103,12 @@ fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements)
     migration.guide.run_steps(&["values", "join", "import", "topics"])?;
     thread::sleep(ROUTE_REFRESH_WAIT);
     let new = migration.guide.render_release(&["values.yaml", "old.yaml"])?;
-    let (_, master) = faults::await_master(&new, GROUP)?;
+    let (_, master) = faults::await_master(&new, BROKER_GROUP)?;
     log_progress("kill -9 of the new master");
     faults::kill_and_await_restart(&new, &master)?;
-    faults::await_healthy(&new, GROUP, 3)?;
+    faults::await_healthy(&new, BROKER_GROUP, 3)?;
     migration.guide.run_steps(&["close", "wait", "back"])?;
-    old.testbed.client().delete(manifest::find(&new.objects, "StatefulSet", GROUP)?, &json!({}))?;
+    old.testbed.client().delete(manifest::find(&new.objects, "StatefulSet", BROKER_GROUP)?, &json!({}))?;
     migration.stop_and_verify_delivery(measured, false)
 }
 
@@ -127,8 +127,8 @@ fn migrate_from_acl_cluster(harness: &mut Harness, measured: &mut Measurements) 
     }});
     let file = harness.testbed.scratch.path("accounts.yaml");
     fs::write(&file, values.to_string())?;
-    let set = "mode=standalone,version=5.3.3,broker.replicas=1,namesrv.replicas=2,console.enabled=false";
-    let mut objects = render_old_release(&harness.testbed, &["-f", &file.display().to_string(), "--set", set])?;
+    let set_values = "mode=standalone,version=5.3.3,broker.replicas=1,namesrv.replicas=2,console.enabled=false";
+    let mut objects = render_old_release(&harness.testbed, &["-f", &file.display().to_string(), "--set", set_values])?;
     let metadata = json!({"name": "accounts", "namespace": NAMESPACE});
     let data = json!({"plain_acl.yml": PLAIN_ACL_YAML});
     objects.insert(0, json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}));
@@ -151,13 +151,13 @@ fn install_old_cluster(
     harness: &mut Harness,
     measured: &mut Measurements,
     objects: Vec<Value>,
-    (groups, members): (&[&str], usize),
+    (groups, broker_count): (&[&str], usize),
 ) -> Result<Release> {
     harness.delete_shared_cluster()?;
     harness.testbed.create_privileged_namespace(NAMESPACE)?;
     let old = Release::from_named_objects(&harness.testbed, NAMESPACE, OLD_RELEASE_NAME, objects);
     old.apply(&old.objects)?;
-    await_groups(&old, groups, members, measured)?;
+    await_groups(&old, groups, broker_count, measured)?;
     Ok(old)
 }
 
@@ -178,9 +178,9 @@ struct Migration<'a> {
 }
 
 impl<'a> Migration<'a> {
-    fn start_clients(old: &'a Release, account: [&'static str; 2]) -> Result<Self> {
-        let from = ClientKind::Existing { name_servers: NAME_SERVERS.to_owned(), account };
-        let clients = Traffic::connect_to_topic(old, MESSAGE_KINDS[0], &from)?;
+    fn start_clients(old: &'a Release, credentials: [&'static str; 2]) -> Result<Self> {
+        let client_kind = ClientKind::DefaultSettings { name_servers: NAME_SERVERS.to_owned(), credentials };
+        let clients = Traffic::connect_to_topic(old, MESSAGE_KINDS[0], &client_kind)?;
         clients.driver().start_mixed_workload(&MESSAGE_KINDS)?;
         Ok(Self { guide: GuideSession::open(&old.testbed, GUIDE_PATH)?, clients })
     }

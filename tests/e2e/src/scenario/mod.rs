@@ -88,7 +88,7 @@ pub struct Scenario {
     /// The name on the command line.
     pub name: &'static str,
     /// A one-line description.
-    pub about: &'static str,
+    pub description: &'static str,
     /// Which test runs include the scenario if the command line names no scenarios.
     pub tier: RunTier,
     /// The prerequisites, in addition to the Kubernetes cluster.
@@ -101,11 +101,11 @@ pub const ROCKETMQ_5: Tool = Tool::RocketMq("5.5.0");
 
 impl Scenario {
     /// Returns the same scenario for RocketMQ 5 in controller mode.
-    const fn with_controllers(self, name: &'static str, about: &'static str) -> Self {
-        Self { name, about, tools: &[ROCKETMQ_5], ..self }
+    const fn with_controllers(self, name: &'static str, description: &'static str) -> Self {
+        Self { name, description, tools: &[ROCKETMQ_5], ..self }
     }
 
-    /// Returns the same scenario, but only with `--all`.
+    /// Returns the same scenario, restricted to runs with `--all`.
     const fn only_in_full_runs(self) -> Self {
         Self { tier: RunTier::All, ..self }
     }
@@ -183,7 +183,7 @@ pub const ALL: &[&Scenario] = &[
     &version_changed::VERSION_DOWNGRADE,
     &gaps::ACK_TWO_COPIES,
     &gaps::ACK_ONE_COPY,
-    &gaps::STOCK_CONFIG_BENCHMARK,
+    &gaps::UNTUNED_BENCHMARK,
     &default_clients::SCENARIO,
     &footprint::SCENARIO,
     &helm::boot::SCENARIO,
@@ -225,15 +225,15 @@ pub const ALL: &[&Scenario] = &[
     &doc_commands::SCENARIO,
 ];
 
-/// Returns the named scenarios. Without names, returns the default scenarios (or, with `all`, the full set) that run on
-/// the given kind of nodes, real or simulated.
-pub fn select(names: &[String], all: bool, nodes: NodeMode) -> Result<Vec<&'static Scenario>> {
+/// Returns the named scenarios. Without names, returns the default scenarios for the node mode, or all of that mode's
+/// scenarios if `include_all` is set.
+pub fn select(names: &[String], include_all: bool, nodes: NodeMode) -> Result<Vec<&'static Scenario>> {
     if let Some(unknown) = names.iter().find(|name| ALL.iter().all(|scenario| scenario.name != name.as_str())) {
         let valid_names: Vec<_> = ALL.iter().map(|scenario| scenario.name).collect();
         bail!("no scenario `{unknown}`; the scenarios are {}", valid_names.join(", "));
     }
     let is_named = |scenario: &Scenario| names.iter().any(|name| name == scenario.name);
-    let is_in_run = |extent| extent == RunTier::Always || (all && extent == RunTier::All);
+    let is_in_run = |tier| tier == RunTier::Always || (include_all && tier == RunTier::All);
     let is_default = |scenario: &Scenario| {
         names.is_empty()
             && is_in_run(scenario.tier)
@@ -245,8 +245,8 @@ pub fn select(names: &[String], all: bool, nodes: NodeMode) -> Result<Vec<&'stat
 /// Runs scenarios sequentially. After a failure, it prints diagnostics and resets the cluster.
 pub fn run_all(scenarios: &[&Scenario], harness: &mut Harness) -> Report {
     let mut report = Report::default();
-    for (number, scenario) in scenarios.iter().enumerate() {
-        log_progress(&format!("[{}/{}] {}: {}", number + 1, scenarios.len(), scenario.name, scenario.about));
+    for (index, scenario) in scenarios.iter().enumerate() {
+        log_progress(&format!("[{}/{}] {}: {}", index + 1, scenarios.len(), scenario.name, scenario.description));
         harness.uses_controllers = scenario.tools.contains(&ROCKETMQ_5);
         let passed = report.run_and_record(scenario.name, |measured| {
             let result = (scenario.run)(harness, measured);

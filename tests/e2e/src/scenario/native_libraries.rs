@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::process::wait_for;
 use crate::release::Release;
@@ -13,25 +13,25 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "native-libraries",
-    about: "kill -9 of a broker, a controller, a name server and a proxy on 5.5.0: native libraries do not accumulate \
+    description: "kill -9 of a broker, a controller, a name server and a proxy on 5.5.0: native libraries do not accumulate \
             in /tmp",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-const ROLES: [&str; 4] = ["namesrv", "controller", "broker", "proxy"];
+const COMPONENTS: [&str; 4] = ["namesrv", "controller", "broker", "proxy"];
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let values = ["-f", "examples/laptop.yaml", "--set", "proxy.enabled=true,proxy.replicas=1"];
     let release = harness.install_dedicated_cluster("native-libraries", &values, measured)?;
     let before = list_extracted_libraries(&release)?;
     ensure!(before.values().flatten().any(|name| name.contains("rocksdb")), "no server loads RocksDB: {before:?}");
-    for role in ROLES {
-        let pods = release.pods(role);
-        faults::kill_and_await_restart(&release, pods.first().with_context(|| format!("no {role}"))?)?;
+    for component in COMPONENTS {
+        let pods = release.pods(component);
+        faults::kill_and_await_restart(&release, pods.first().with_context(|| format!("no {component}"))?)?;
     }
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     let after = list_extracted_libraries(&release)?;
     measured.notes.push(format!("libraries in /tmp: {after:?}"));
     ensure!(before == after, "the libraries in /tmp change from {before:?} to {after:?}");
@@ -40,9 +40,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Waits until the first Pod of each role is ready, and lists the native libraries in its `/tmp`.
 fn list_extracted_libraries(release: &Release) -> Result<BTreeMap<&'static str, Vec<String>>> {
-    let of_role = |role| {
-        let pod = wait_for(&format!("ready {role}"), Duration::from_mins(2), || {
-            Ok(release.pods(role).first().map(|pod| pod.snapshot()).filter(|pod| pod.is_ready))
+    let libraries_of = |component| {
+        let pod = wait_for(&format!("ready {component}"), Duration::from_mins(2), || {
+            Ok(release.pods(component).first().map(|pod| pod.snapshot()).filter(|pod| pod.is_ready))
         })?;
         let mut names = Vec::new();
         for entry in std::fs::read_dir(pod.volumes.get("tmp").context("a Pod without /tmp")?)? {
@@ -50,7 +50,7 @@ fn list_extracted_libraries(release: &Release) -> Result<BTreeMap<&'static str, 
         }
         names.retain(|name| name.starts_with("lib"));
         names.sort();
-        Ok((role, names))
+        Ok((component, names))
     };
-    ROLES.into_iter().map(of_role).collect()
+    COMPONENTS.into_iter().map(libraries_of).collect()
 }

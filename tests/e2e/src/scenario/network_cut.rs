@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use anyhow::Result;
 
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::network::Host;
@@ -14,7 +14,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "network-cut",
-    about: "the running master is disconnected for 30 s: two masters never accept messages at the same time",
+    description: "the running master is disconnected for 30 s: two masters never accept messages at the same time",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -27,7 +27,7 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
 
 pub const PARTITIONED_FROM_CONTROLLERS: Scenario = Scenario {
     name: "master-unseen",
-    about: "controller mode on 5.5.0: the master is partitioned from the controllers for 30 s, and no acknowledged \
+    description: "controller mode on 5.5.0: the master is partitioned from the controllers for 30 s, and no acknowledged \
             message is lost",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -38,14 +38,14 @@ const PARTITION_TIME: Duration = Duration::from_secs(30);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    let traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     partition_master_and_verify(release, traffic, "is cut off", Host::disconnect, Host::reconnect, measured)
 }
 
 fn partition_from_controllers(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let controllers = release.pods("controller").iter().map(|pod| pod.host()).collect::<Result<Vec<_>>>()?;
-    let traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    let traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     let (partition, rejoin) =
         (|host: &Host| host.partition_from(&controllers), |host: &Host| host.heal_partition(&controllers));
     partition_master_and_verify(release, traffic, "reaches no controller", partition, rejoin, measured)
@@ -54,22 +54,22 @@ fn partition_from_controllers(harness: &mut Harness, measured: &mut Measurements
 fn partition_master_and_verify(
     release: &Release,
     mut traffic: Traffic,
-    what: &str,
+    description: &str,
     cut: impl Fn(&Host) -> Result<()>,
     heal: impl Fn(&Host) -> Result<()>,
     measured: &mut Measurements,
 ) -> Result<()> {
-    traffic.await_progress()?;
-    let (leader, pod) = faults::await_master(release, GROUP)?;
+    traffic.await_acknowledgements()?;
+    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     let host = pod.host()?;
-    traffic.record_fault(&format!("{} {what} for {} s", pod.name, PARTITION_TIME.as_secs()))?;
+    traffic.record_fault(&format!("{} {description} for {} s", pod.name, PARTITION_TIME.as_secs()))?;
     cut(&host)?;
     let begin = Instant::now();
-    faults::await_failover(release, GROUP, &leader)?;
-    traffic.await_progress()?;
+    faults::await_failover(release, BROKER_GROUP, &master_address)?;
+    traffic.await_acknowledgements()?;
     std::thread::sleep(PARTITION_TIME.saturating_sub(begin.elapsed()));
     heal(&host)?;
-    faults::await_healthy(release, GROUP, 3)?;
-    traffic.await_progress()?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    traffic.await_acknowledgements()?;
     traffic.verify(measured)
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::guide::GuideSession;
-use super::harness::{GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest;
@@ -16,7 +16,7 @@ use crate::testbed::{NODES, SPARE_NODE, Testbed};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "node-replaced",
-    about: "docs/guides/replace-node.md: a node is replaced, and the broker on the new node resyncs and is needed for \
+    description: "docs/guides/replace-node.md: a node is replaced, and the broker on the new node resyncs and is needed for \
             a failover",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -35,30 +35,30 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let values = local_volume_values(testbed)?;
     let release = guide.install_cluster(&values)?;
     await_cluster_ready(&release, measured)?;
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
     let (old, _) = NODES[1];
     testbed.join_node(SPARE_NODE)?;
     traffic.record_fault(&format!("{old} goes"))?;
     guide.run_steps(&["leave"])?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     traffic.record_fault(&format!("{old} is back"))?;
     testbed.join_node(NODES[1])?;
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     traffic.record_fault(&format!("{old} goes for good"))?;
     guide.run_steps(&["leave", "claims"])?;
     guide.write_values(&values.replace(old, SPARE_NODE.0))?;
     guide.run_steps(&["volumes", "whole"])?;
-    let resynced = release.pod(&format!("{GROUP}-1"))?;
+    let resynced = release.pod(&format!("{BROKER_GROUP}-1"))?;
     Assertion::Placement
         .check(resynced.node == SPARE_NODE.0, || format!("{} runs on {}", resynced.name, resynced.node))?;
     thread::sleep(TOPIC_SYNC_TIME);
     // From now on, a message is acknowledged only after the new broker has replicated it.
     traffic.record_fault("kill -9 of the master")?;
-    let master = faults::kill_leader(&release, GROUP)?;
-    traffic.await_progress()?;
+    let master = faults::kill_master(&release, BROKER_GROUP)?;
+    traffic.await_acknowledgements()?;
     master.allow_restart();
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     traffic.verify(measured)?;
     harness.delete_release(&release)?;
     testbed.restore_nodes()

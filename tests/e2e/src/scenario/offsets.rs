@@ -1,11 +1,11 @@
-//! Tests the replication of two difficult kinds of consumer offsets: the offset of the broker's revive service, which
-//! schedules retries for POP consumers, and a very large offset table.
+//! Tests two edge cases of consumer offset replication: a very large offset table, and the offset of RocketMQ's
+//! revive service, which schedules retries for POP consumers.
 
 use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, Result};
 
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::process::wait_for;
@@ -19,7 +19,7 @@ use crate::rocketmq::topics::{self, MetadataEntry};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "offsets-replicated",
-    about: "controller mode on 5.5.0: the revive offset of gRPC retries and a 2 MB offset table are replicated and \
+    description: "controller mode on 5.5.0: the revive offset of gRPC retries and a 2 MB offset table are replicated and \
             survive a failover",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -38,9 +38,9 @@ const REPLICATION_TIMEOUT: Duration = Duration::from_mins(1);
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("offsets", &[], measured)?;
     // Start a consumer: until the first pull, RocketMQ 5.5.0 replicates offsets itself, which would hide a failure.
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    let (master, _) = faults::await_master(&release, GROUP)?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    let (master, _) = faults::await_master(&release, BROKER_GROUP)?;
     let revive = release.with_admin_client(|cluster| pop_without_ack(cluster, &master, traffic.topic()))?;
     let revive_replicated = await_replication(&release, &revive).context("the revive offset");
     let table = release.with_admin_client(|cluster| fill_offset_table(cluster, &master))?;
@@ -48,10 +48,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     assertion::combine_checks([revive_replicated, table_replicated])?;
 
     traffic.record_fault("failover with a large offset table")?;
-    let killed = faults::kill_leader(&release, GROUP)?;
-    traffic.await_progress()?;
+    let killed = faults::kill_master(&release, BROKER_GROUP)?;
+    traffic.await_acknowledgements()?;
     killed.allow_restart();
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     await_replication(&release, &revive.into_iter().chain(table).collect()).context("after the failover")?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
@@ -61,10 +61,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 ///
 /// Committing the revive offset directly would require creating its consumer group, which no broker does by itself.
 fn pop_without_ack(cluster: &Cluster, master: &str, topic: &str) -> Result<ConsumerOffsets> {
-    let consumers = "pop-consumers";
-    topics::create_and_await_sync(cluster, GROUP, &[MetadataEntry::consumer_group(consumers)], REPLICATION_TIMEOUT)?;
+    let consumer_group = "pop-consumers";
+    topics::create_and_await_sync(cluster, BROKER_GROUP, &[MetadataEntry::consumer_group(consumer_group)], REPLICATION_TIMEOUT)?;
     let pop = Request::new(RequestCode::Pop)
-        .with_field("consumerGroup", consumers)
+        .with_field("consumerGroup", consumer_group)
         .with_field("topic", topic)
         .with_field("queueId", 0)
         .with_field("maxMsgNums", 1)
@@ -90,11 +90,11 @@ fn fill_offset_table(cluster: &Cluster, master: &str) -> Result<ConsumerOffsets>
     let create = |name: &String| [MetadataEntry::topic(name, 1), MetadataEntry::consumer_group(name)];
     names.iter().flat_map(create).try_for_each(|new| new.send(cluster, master))?;
     // Replicas fetch all topics and consumer groups at once, so it is enough to wait for the last of each.
-    topics::create_and_await_sync(cluster, GROUP, &create(&names[TOPIC_AND_GROUP_COUNT - 1]), REPLICATION_TIMEOUT)?;
+    topics::create_and_await_sync(cluster, BROKER_GROUP, &create(&names[TOPIC_AND_GROUP_COUNT - 1]), REPLICATION_TIMEOUT)?;
     for topic in &names {
         names
             .iter()
-            .try_for_each(|consumers| MetadataEntry::consumer_offset(topic, consumers).send(cluster, master))?;
+            .try_for_each(|consumer_group| MetadataEntry::consumer_offset(topic, consumer_group).send(cluster, master))?;
     }
     let size = cluster.request(master, &Request::new(RequestCode::AllConsumerOffsets))?.text()?.len();
     log_progress(&format!("the master's offset table has {size} bytes"));
@@ -113,7 +113,7 @@ fn await_replication(release: &Release, expected: &ConsumerOffsets) -> Result<()
     let expected: Vec<_> =
         expected.iter().flat_map(|(name, queues)| queues.iter().map(move |entry| (name, entry))).collect();
     let reached = release.with_admin_client(|cluster| {
-        for broker in cluster.wait_for_members(GROUP, 3, REPLICATION_TIMEOUT)?.members.values() {
+        for broker in cluster.wait_for_brokers(BROKER_GROUP, 3, REPLICATION_TIMEOUT)?.brokers.values() {
             let mut missing = expected.len();
             let polled = wait_for("replication", REPLICATION_TIMEOUT, || {
                 // Poll slowly, because each request makes the broker serialize its whole offset table.

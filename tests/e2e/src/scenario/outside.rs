@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use super::controllers::{colocate_master_with_controller, leader_controller};
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, MAX_EXTERNAL_SEND_GAP, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::process::{capture_stdout, wait_for};
@@ -17,7 +17,7 @@ use crate::testbed::NODES;
 
 pub const BY_NAME: Scenario = Scenario {
     name: "outside",
-    about: "an external client with hosts entries keeps working while the master's node and then a replica's node are \
+    description: "an external client with hosts entries keeps working while the master's node and then a replica's node are \
             disconnected",
     tier: RunTier::All,
     tools: &[],
@@ -33,7 +33,7 @@ pub const WITH_CONTROLLERS: Scenario = BY_NAME
 
 pub const REBOOTED: Scenario = Scenario {
     name: "node-rebooted",
-    about: "the master's node and then a replica's node lose power; their Pods restart with new addresses",
+    description: "the master's node and then a replica's node lose power; their Pods restart with new addresses",
     tier: RunTier::All,
     tools: &[],
     run: run_with_node_reboots,
@@ -47,14 +47,15 @@ pub const REBOOTED_WITH_CONTROLLERS: Scenario = REBOOTED.with_controllers(
 
 pub const BY_ADDRESS: Scenario = Scenario {
     name: "outside-by-address",
-    about: "`outside` with node addresses, without hosts entries or CoreDNS changes",
+    description: "`outside` with node addresses, without hosts entries or CoreDNS changes",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run: run_with_node_addresses,
 };
 
-/// The node port of the first name server in examples/three-nodes.yaml. The next constant is `rmq`'s default.
+/// The node port of the first name server in examples/three-nodes.yaml.
 const THREE_NODES_NAMESRV_PORT: u16 = 29870;
+/// The node port that `rmq` gives the first name server by default.
 const DEFAULT_NAMESRV_NODE_PORT: u16 = 30001;
 
 /// A sysctl that makes dead TCP connections time out after six retransmissions instead of fifteen.
@@ -91,10 +92,10 @@ fn power_on(release: &Release, node: &str) -> Result<()> {
 
 /// Returns an external client for examples/three-nodes.yaml, with the name servers and brokers in its hosts file.
 pub fn client_with_hosts_file() -> ClientKind {
-    let hosts = (0..).zip(NODES).map(|(member, (_, address))| {
-        format!("{address}\trocketmq-namesrv-{member}\n{address}\trocketmq-broker-{member}\n")
+    let hosts = (0..).zip(NODES).map(|(ordinal, (_, address))| {
+        format!("{address}\trocketmq-namesrv-{ordinal}\n{address}\trocketmq-broker-{ordinal}\n")
     });
-    ClientKind::Outside {
+    ClientKind::External {
         name_servers: name_servers("rocketmq-namesrv-", THREE_NODES_NAMESRV_PORT),
         hosts: hosts.collect(),
     }
@@ -103,16 +104,16 @@ pub fn client_with_hosts_file() -> ClientKind {
 fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // This example uses the same node ports as the shared cluster.
     let release = harness.install_dedicated_cluster("by-address", &["-f", "examples/by-address.yaml"], measured)?;
-    let kind = ClientKind::Outside { name_servers: name_servers("", DEFAULT_NAMESRV_NODE_PORT), hosts: String::new() };
+    let kind = ClientKind::External { name_servers: name_servers("", DEFAULT_NAMESRV_NODE_PORT), hosts: String::new() };
     fail_nodes_under_load(&release, &kind, DISCONNECT_NODE, RECONNECT_NODE, measured)?;
     harness.delete_release(&release)
 }
 
 /// Returns the name server list. Name server `i` is exposed on node `i` with its own port, by name or by address.
 fn name_servers(prefix: &str, first_port: u16) -> String {
-    let server = |(member, (_, address)): (u16, (&str, &str))| {
-        let host = if prefix.is_empty() { address.to_owned() } else { format!("{prefix}{member}") };
-        format!("{host}:{}", first_port + member)
+    let server = |(ordinal, (_, address)): (u16, (&str, &str))| {
+        let host = if prefix.is_empty() { address.to_owned() } else { format!("{prefix}{ordinal}") };
+        format!("{host}:{}", first_port + ordinal)
     };
     (0..).zip(NODES).map(server).collect::<Vec<_>>().join(";")
 }
@@ -136,37 +137,37 @@ fn fail_nodes_under_load(
     if !release.pods("controller").is_empty() {
         colocate_master_with_controller(release)?;
     }
-    let mut traffic = Assertion::OutsideSends.attribute_error(Traffic::start(release, GROUP, kind))?;
-    traffic.max_gap = MAX_EXTERNAL_SEND_GAP;
-    Assertion::OutsideSends.attribute_error(traffic.await_progress())?;
-    let (leader, pod) = faults::await_master(release, GROUP)?;
+    let mut traffic = Assertion::OutsideSends.attribute_error(Traffic::start(release, BROKER_GROUP, kind))?;
+    traffic.max_send_gap = MAX_EXTERNAL_SEND_GAP;
+    Assertion::OutsideSends.attribute_error(traffic.await_acknowledgements())?;
+    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("{}, the leader's node, disappears", pod.node))?;
     fail(release, &pod.node)?;
-    faults::await_failover(release, GROUP, &leader)?;
-    traffic.await_progress()?;
+    faults::await_failover(release, BROKER_GROUP, &master_address)?;
+    traffic.await_acknowledgements()?;
     traffic.record_fault(&format!("{} is back", pod.node))?;
     restore(release, &pod.node)?;
-    faults::await_healthy(release, GROUP, 3)?;
-    let (_, leader) = faults::await_master(release, GROUP)?;
-    let follower = release.pods("broker").into_iter().find(|pod| pod.node != leader.node);
-    if let Some(follower) = follower {
-        traffic.record_fault(&format!("{}, a follower's node, disappears", follower.node))?;
-        fail(release, &follower.node)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
+    let replica = release.pods("broker").into_iter().find(|pod| pod.node != master.node);
+    if let Some(replica) = replica {
+        traffic.record_fault(&format!("{}, a follower's node, disappears", replica.node))?;
+        fail(release, &replica.node)?;
         if !release.pods("controller").is_empty() {
             // Wait for a leader controller. Its quorum needs the controller on the node that was restored earlier.
             leader_controller(release)?;
         }
-        traffic.await_progress()?;
-        restore(release, &follower.node)?;
+        traffic.await_acknowledgements()?;
+        restore(release, &replica.node)?;
     }
-    traffic.await_progress()?;
-    let (_, leader) = faults::await_master(release, GROUP)?;
+    traffic.await_acknowledgements()?;
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic
-        .record_fault(&format!("the API server no longer hears {}, the leader's node, which works on", leader.node))?;
-    release.testbed.kubelet.set_unreachable(&leader.node, true);
-    wait_for("Pods that are called not ready", UNREADY_TIMEOUT, || Ok(leader.is_marked_unready().then_some(())))?;
+        .record_fault(&format!("the API server no longer hears {}, the leader's node, which works on", master.node))?;
+    release.testbed.kubelet.set_unreachable(&master.node, true);
+    wait_for("Pods that are called not ready", UNREADY_TIMEOUT, || Ok(master.is_marked_unready().then_some(())))?;
     // Verification reads the messages over new connections, which must work although the Pods are marked unready.
     traffic.verify(measured)?;
-    release.testbed.kubelet.set_unreachable(&leader.node, false);
+    release.testbed.kubelet.set_unreachable(&master.node, false);
     Ok(())
 }

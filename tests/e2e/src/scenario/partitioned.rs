@@ -9,7 +9,7 @@ use std::time::{Duration, SystemTime};
 use anyhow::{Context, Result};
 
 use super::controllers::{colocate_master_with_controller, ensure_no_election, group_state};
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, MAX_SEND_GAP, MIN_MESSAGES, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::kubelet::pods::PodHandle;
@@ -22,7 +22,7 @@ use crate::report::measured::Measurements;
 
 pub const NAME_SERVER_PARTITION: Scenario = Scenario {
     name: "master-partitioned",
-    about: "controller mode on 5.5.0: the master is partitioned from its replicas and first name server; no early \
+    description: "controller mode on 5.5.0: the master is partitioned from its replicas and first name server; no early \
             election, no lost message",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -31,7 +31,7 @@ pub const NAME_SERVER_PARTITION: Scenario = Scenario {
 
 pub const BRIEF_PARTITION: Scenario = Scenario {
     name: "node-cut-briefly",
-    about: "controller mode on 5.5.0: the node of the master and the leader controller is disconnected for 4 to 5 s; \
+    description: "controller mode on 5.5.0: the node of the master and the leader controller is disconnected for 4 to 5 s; \
             no message is lost",
     run: partition_node_briefly,
     ..NAME_SERVER_PARTITION
@@ -39,13 +39,13 @@ pub const BRIEF_PARTITION: Scenario = Scenario {
 
 pub const PARTITION_UNTIL_FAILOVER: Scenario = Scenario {
     name: "master-returns",
-    about: "controller mode on 5.5.0: the master is isolated with a producer, and returns just after the failover; no \
+    description: "controller mode on 5.5.0: the master is isolated with a producer, and returns just after the failover; no \
             message is lost",
     run: partition_until_failover,
     ..NAME_SERVER_PARTITION
 };
 
-/// How long a partition lasts: longer than the replicas' timeout for a master, but shorter than the controllers'.
+/// How long a partition lasts: enough for the replicas to consider the master failed, but not for the controllers.
 const PARTITION_TIME: Duration = Duration::from_secs(8);
 
 /// Partition lengths around two timeouts: replicas give up on a master after 3 to 4 s, and disconnect after 5 s.
@@ -61,11 +61,11 @@ const ROUNDS: usize = 2;
 const PRODUCERS_PER_CLIENT: usize = 3;
 
 fn partition_from_name_server(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let clients = Clients::connect(harness.shared_cluster(measured)?)?;
+    let clients = PartitionClients::connect(harness.shared_cluster(measured)?)?;
     let release = clients.release;
     for _ in 0..ROUNDS {
         clients.inject_under_load("the master loses its replicas and first name server", measured, |master| {
-            let epoch = group_state(release, GROUP)?.master_epoch;
+            let epoch = group_state(release, BROKER_GROUP)?.master_epoch;
             let replicas = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid);
             let unreachable = network_hosts(replicas.chain(release.pods("namesrv").into_iter().take(1)))?;
             with_partition(&[master.host()?], &unreachable, || {
@@ -78,7 +78,7 @@ fn partition_from_name_server(harness: &mut Harness, measured: &mut Measurements
 }
 
 fn partition_node_briefly(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let clients = Clients::connect(harness.shared_cluster(measured)?)?;
+    let clients = PartitionClients::connect(harness.shared_cluster(measured)?)?;
     for cut in BRIEF_PARTITION_TIMES {
         colocate_master_with_controller(clients.release)?;
         clients.inject_under_load(&format!("the master's node is cut off for {cut:?}"), measured, |master| {
@@ -93,8 +93,8 @@ fn partition_node_briefly(harness: &mut Harness, measured: &mut Measurements) ->
 }
 
 fn partition_until_failover(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let clients = Clients::connect(harness.shared_cluster(measured)?)?;
-    let epoch = || group_state(clients.release, GROUP).map(|group| group.master_epoch);
+    let clients = PartitionClients::connect(harness.shared_cluster(measured)?)?;
+    let epoch = || group_state(clients.release, BROKER_GROUP).map(|group| group.master_epoch);
     for _ in 0..ROUNDS {
         clients.inject_under_load("the master is cut off until the failover", measured, |master| {
             let before = epoch()?;
@@ -106,7 +106,7 @@ fn partition_until_failover(harness: &mut Harness, measured: &mut Measurements) 
 }
 
 /// Two client Pods, one on each side of a partition.
-struct Clients<'a> {
+struct PartitionClients<'a> {
     release: &'a Release,
     /// The client that cannot reach the isolated Pods. It follows a failover within a second.
     remote: Traffic<'a>,
@@ -114,9 +114,9 @@ struct Clients<'a> {
     local: Traffic<'a>,
 }
 
-impl<'a> Clients<'a> {
+impl<'a> PartitionClients<'a> {
     fn connect(release: &'a Release) -> Result<Self> {
-        let remote = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
+        let remote = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
         let local = Traffic::connect_to_topic(release, remote.topic(), &ClientKind::with_defaults(release))?;
         // Warm up both JVMs now, so that neither loads the client library while the other's producers use the CPU.
         remote.await_first_message()?;
@@ -133,8 +133,8 @@ impl<'a> Clients<'a> {
     ) -> Result<()> {
         let release = self.release;
         let loads = [
-            (&self.remote, self.remote.start_load(GROUP, PRODUCERS_PER_CLIENT)?),
-            (&self.local, self.local.start_load(GROUP, PRODUCERS_PER_CLIENT)?),
+            (&self.remote, self.remote.start_load(BROKER_GROUP, PRODUCERS_PER_CLIENT)?),
+            (&self.local, self.local.start_load(BROKER_GROUP, PRODUCERS_PER_CLIENT)?),
         ];
         let sending = || {
             loads.iter().try_for_each(|(client, topics)| {
@@ -144,24 +144,24 @@ impl<'a> Clients<'a> {
             })
         };
         sending()?;
-        let before = group_state(release, GROUP)?.master_epoch;
-        let (_, master) = faults::await_master(release, GROUP)?;
+        let before = group_state(release, BROKER_GROUP)?.master_epoch;
+        let (_, master) = faults::await_master(release, BROKER_GROUP)?;
         log_progress(name);
         let injected = fault(&master);
         sleep(SETTLE_TIME);
-        faults::await_healthy(release, GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, 3)?;
         sending()?;
-        let elections = group_state(release, GROUP)?.master_epoch - before;
+        let elections = group_state(release, BROKER_GROUP)?.master_epoch - before;
         measured.notes.push(format!("{name}: {elections} elections"));
         let audits = loads.iter().map(|(client, topics)| client.stop_and_verify_load(topics).map(drop));
         assertion::combine_checks(audits.chain([injected])).context(name.to_owned())
     }
 
-    /// Partitions some Pods from the other Pods and from the remote client, while `meanwhile` runs.
+    /// Partitions some Pods from the other Pods and from the remote client, while `action` runs.
     fn with_pods_isolated(
         &self,
         is_isolated: impl Fn(&PodHandle) -> bool,
-        meanwhile: impl FnOnce() -> Result<()>,
+        action: impl FnOnce() -> Result<()>,
     ) -> Result<()> {
         let servers =
             ["broker", "controller", "namesrv"].into_iter().flat_map(|component| self.release.pods(component));
@@ -169,7 +169,7 @@ impl<'a> Clients<'a> {
         with_partition(
             &network_hosts(isolated)?,
             &[network_hosts(others)?, vec![self.remote.host()?]].concat(),
-            meanwhile,
+            action,
         )
     }
 }
@@ -178,10 +178,10 @@ fn network_hosts(pods: impl IntoIterator<Item = Arc<PodHandle>>) -> Result<Vec<A
     pods.into_iter().map(|pod| pod.host()).collect()
 }
 
-/// Drops all packets between two sets of hosts, for as long as `meanwhile` runs.
-fn with_partition(side: &[Arc<Host>], rest: &[Arc<Host>], meanwhile: impl FnOnce() -> Result<()>) -> Result<()> {
-    side.iter().try_for_each(|host| host.partition_from(rest))?;
-    let result = meanwhile();
-    side.iter().try_for_each(|host| host.heal_partition(rest))?;
+/// Drops all packets between two sets of hosts, for as long as `action` runs.
+fn with_partition(isolated: &[Arc<Host>], peers: &[Arc<Host>], action: impl FnOnce() -> Result<()>) -> Result<()> {
+    isolated.iter().try_for_each(|host| host.partition_from(peers))?;
+    let result = action();
+    isolated.iter().try_for_each(|host| host.heal_partition(peers))?;
     result
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario, faults};
 use crate::manifest;
@@ -17,7 +17,7 @@ use crate::testbed::{NODES, Testbed};
 
 pub const MORE_BROKERS_THAN_NODES: Scenario = Scenario {
     name: "five-members",
-    about: "five brokers on three nodes: rmq warns about two Pods, and exactly two stay Pending",
+    description: "five brokers on three nodes: rmq warns about two Pods, and exactly two stay Pending",
     tier: RunTier::All,
     tools: &[],
     run: check_excess_brokers_pending,
@@ -25,7 +25,7 @@ pub const MORE_BROKERS_THAN_NODES: Scenario = Scenario {
 
 pub const DRAIN: Scenario = Scenario {
     name: "drain",
-    about: "kubectl drain evicts one node's Pods, and the PodDisruptionBudget blocks the drain of a second node",
+    description: "kubectl drain evicts one node's Pods, and the PodDisruptionBudget blocks the drain of a second node",
     tier: RunTier::All,
     tools: &[],
     run: run_drain_scenario,
@@ -33,8 +33,8 @@ pub const DRAIN: Scenario = Scenario {
 
 /// Checks that broker `i` runs on node `i`, which has its volume and its advertised address.
 pub fn check_broker_node_pinning(release: &Release) -> Result<()> {
-    for (member, (node, _)) in NODES.iter().enumerate() {
-        let pod = release.pod(&format!("{GROUP}-{member}"))?;
+    for (ordinal, (node, _)) in NODES.iter().enumerate() {
+        let pod = release.pod(&format!("{BROKER_GROUP}-{ordinal}"))?;
         Assertion::Placement
             .check(pod.node == *node, || format!("{} runs on {}, not on {node}", pod.name, pod.node))?;
     }
@@ -62,7 +62,7 @@ fn check_excess_brokers_pending(harness: &mut Harness, _: &mut Measurements) -> 
 pub fn pending_reasons(release: &Release) -> Result<Vec<String>> {
     let pods = release.testbed.client().list("v1", "Pod", Some(&release.namespace))?;
     let brokers =
-        pods.iter().filter(|pod| pod["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(GROUP)));
+        pods.iter().filter(|pod| pod["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(BROKER_GROUP)));
     Ok(brokers.filter(|pod| pod["spec"]["nodeName"].is_null()).filter_map(scheduler_message).collect())
 }
 
@@ -74,27 +74,27 @@ fn scheduler_message(pod: &Value) -> Option<String> {
 
 fn run_drain_scenario(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
     drain_nodes(release, &mut traffic)?;
     traffic.verify(measured)
 }
 
 /// Drains the master's node, checks that a second node cannot be drained, and uncordons both.
 pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
-    let (testbed, (_, master)) = (&release.testbed, faults::await_master(release, GROUP)?);
+    let (testbed, (_, master)) = (&release.testbed, faults::await_master(release, BROKER_GROUP)?);
     let first = master.node.as_str();
     let (second, _) = NODES.into_iter().find(|(node, _)| *node != first).context("only one node")?;
     traffic.record_fault(&format!("drain of {first}, which has the master"))?;
     Assertion::Placement.attribute_error(kubectl_drain(testbed, first, "120s"))?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     let rejected = kubectl_drain(testbed, second, "10s").err().map(|error| format!("{error:#}")).unwrap_or_default();
     let by_budget = rejected.contains("would violate the pod's disruption budget");
     Assertion::Placement.check(by_budget, || format!("the drain of a second node was not refused: {rejected}"))?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     testbed.cordon(first, false)?;
     testbed.cordon(second, false)?;
-    faults::await_healthy(release, GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     check_broker_node_pinning(release)
 }
 

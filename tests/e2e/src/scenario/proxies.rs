@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 
 use super::clients::{CLIENT_LOCATIONS, SampleClientRun};
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::{ROCKETMQ_5, RunTier, Scenario, topics};
 use crate::parallel;
 use crate::process::wait_for;
@@ -18,7 +18,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "proxies",
-    about: "gRPC and remoting clients work through proxies, in-cluster and externally, also after the master and a \
+    description: "gRPC and remoting clients work through proxies, in-cluster and externally, also after the master and a \
             proxy are killed",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
@@ -31,10 +31,10 @@ const READY_TIMEOUT: Duration = Duration::from_mins(2);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("mq", &["-f", "examples/proxies.yaml"], measured)?;
-    topics::await_created(&release)?;
+    topics::await_topics_created(&release)?;
     await_ready(&release)?;
     run_clients(&release, "first", &["java", "java-grpc", "go-grpc", "python", "node", "spring"])?;
-    let master = faults::kill_leader(&release, GROUP)?;
+    let master = faults::kill_master(&release, BROKER_GROUP)?;
     run_clients(&release, "second", &["java-grpc"])?;
     master.allow_restart();
     let proxies = release.pods("proxy");
@@ -55,9 +55,9 @@ pub(super) fn await_ready(release: &Release) -> Result<()> {
     Assertion::Ready.attribute_error(result)
 }
 
-fn run_clients(release: &Release, run: &'static str, languages: &[&str]) -> Result<()> {
+fn run_clients(release: &Release, run_name: &'static str, languages: &[&str]) -> Result<()> {
     let samples =
-        SampleClientRun { release, example: "proxies", hosts: String::new(), run, account: None, authority: None };
+        SampleClientRun { release, example: "proxies", hosts: String::new(), run_name, credentials: None, authority: None };
     // More parallel clients would starve the brokers of CPU and cause timeouts.
     languages.chunks(2).try_for_each(|batch| {
         let runs =

@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario};
 use crate::report::assertion::Assertion;
@@ -13,7 +13,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "quorum-lost",
-    about: "two of three brokers are down: no message is acknowledged or lost, and sending resumes when they return",
+    description: "two of three brokers are down: no message is acknowledged or lost, and sending resumes when they return",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -26,12 +26,12 @@ const QUORUM_OUTAGE_TIME: Duration = Duration::from_secs(15);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    let (_, leader) = faults::await_master(release, GROUP)?;
-    let followers: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.uid != leader.uid).collect();
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
+    let replicas: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid).collect();
     traffic.record_fault("both followers are killed")?;
-    for pod in &followers {
+    for pod in &replicas {
         pod.block_restart();
         pod.kill();
     }
@@ -39,10 +39,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let acknowledged = traffic.acknowledged_during(QUORUM_OUTAGE_TIME)?;
     Assertion::Quorum
         .check(acknowledged == 0, || format!("{acknowledged} messages were acknowledged by one member of three"))?;
-    for pod in &followers {
+    for pod in &replicas {
         pod.allow_restart();
     }
-    traffic.await_progress()?;
-    faults::await_healthy(release, GROUP, 3)?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     traffic.verify(measured)
 }

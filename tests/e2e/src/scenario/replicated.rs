@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::harness::{GROUP, Harness, await_groups};
+use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::process::wait_for;
@@ -15,7 +15,7 @@ use crate::rocketmq::audit::audit_topic;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "replicated",
-    about: "replicated.yaml on 5.5.0: a group serves reads without its master, and rejects every send without its \
+    description: "replicated.yaml on 5.5.0: a group serves reads without its master, and rejects every send without its \
             replicas",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -28,18 +28,18 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let arguments = ["-f", "examples/replicated.yaml", "--set", "broker.groups=1"];
     let release = Release::install(&harness.testbed, "replicated", &arguments)?;
-    await_groups(&release, &[GROUP], 3, measured)?;
-    let traffic = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
+    await_groups(&release, &[BROKER_GROUP], 3, measured)?;
+    let traffic = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
     Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
-    let master = release.pod(&format!("{GROUP}-0"))?;
+    let master = release.pod(&format!("{BROKER_GROUP}-0"))?;
     master.block_restart();
     master.kill();
     traffic.await_consumed(MESSAGE_COUNT)?;
     let rejected = traffic.driver().send(traffic.topic(), 1, Duration::ZERO, Duration::from_mins(1))?;
     Assertion::Quorum.check(rejected.acknowledged == 0, || "a message was taken without a master".to_owned())?;
-    let replicas = [1, 2].map(|ordinal| release.pod(&format!("{GROUP}-{ordinal}")));
+    let replicas = [1, 2].map(|ordinal| release.pod(&format!("{BROKER_GROUP}-{ordinal}")));
     let replicas: Vec<_> = replicas.into_iter().collect::<Result<_>>()?;
     for pod in &replicas {
         pod.block_restart();
@@ -48,17 +48,17 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     master.allow_restart();
     let ready = wait_for("master", Duration::from_mins(2), || Ok(master.snapshot().is_ready.then_some(())));
     Assertion::Ready.attribute_error(ready)?;
-    let alone = traffic.driver().send(traffic.topic(), 3, Duration::ZERO, Duration::from_mins(1))?;
-    let is_told = alone.acknowledged == 0 && alone.other_statuses.is_empty();
-    Assertion::Quorum.check(is_told, || format!("no replica, and not only errors: {}", alone.summary()))?;
+    let without_replicas = traffic.driver().send(traffic.topic(), 3, Duration::ZERO, Duration::from_mins(1))?;
+    let has_only_errors = without_replicas.acknowledged == 0 && without_replicas.other_statuses.is_empty();
+    Assertion::Quorum.check(has_only_errors, || format!("no replica, and not only errors: {}", without_replicas.summary()))?;
     for pod in &replicas {
         pod.allow_restart();
     }
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     traffic.driver().start_producing(traffic.topic(), Duration::from_millis(5), None)?;
-    traffic.await_progress()?;
-    let more = traffic.driver().stop_producing(traffic.topic())?;
-    let read = audit_topic(traffic.driver(), traffic.topic(), &[more.file], Duration::from_mins(1))?;
+    traffic.await_acknowledgements()?;
+    let resumed = traffic.driver().stop_producing(traffic.topic())?;
+    let read = audit_topic(traffic.driver(), traffic.topic(), &[resumed.file], Duration::from_mins(1))?;
     measured.record_reconciliation(&read.reconciliation);
     Assertion::NothingLost.check(read.reconciliation.lost.is_empty(), || read.reconciliation.describe_lost())?;
     harness.delete_release(&release)

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use anyhow::Result;
 
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario};
 use crate::control_plane::RolloutBehaviour;
@@ -16,7 +16,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "rolling-restart",
-    about: "kubectl rollout restart of every server: they exit on SIGTERM one at a time, and no message is lost",
+    description: "kubectl rollout restart of every server: they exit on SIGTERM one at a time, and no message is lost",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -32,9 +32,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let testbed = &release.testbed;
     let before: BTreeSet<String> = release.pods("broker").iter().map(|pod| pod.uid.clone()).collect();
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     let has_controllers = !release.pods("controller").is_empty();
     if has_controllers {
         testbed.control_plane.set_rollout_behaviour(&testbed.tools.kubernetes, RolloutBehaviour::Legacy)?;
@@ -46,10 +46,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         }
         traffic.record_fault(&format!("rollout restart of {component}"))?;
         faults::rolling_restart(release, component)?;
-        traffic.await_progress()?;
+        traffic.await_acknowledgements()?;
     }
-    faults::await_healthy(release, GROUP, 3)?;
-    traffic.await_progress()?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    traffic.await_acknowledgements()?;
     testbed.control_plane.set_rollout_behaviour(&testbed.tools.kubernetes, RolloutBehaviour::Current)?;
     let text = format!("the client after its own retries: {}", traffic.describe_send_errors()?);
     log_progress(&text);
@@ -63,7 +63,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         let termination = testbed.kubelet.last_termination(uid);
         let is_clean = termination
             .as_ref()
-            .is_some_and(|termination| termination.exit_code == 143 && (may_abort || !termination.left_abort));
+            .is_some_and(|termination| termination.exit_code == 143 && (may_abort || !termination.has_abort_file));
         Assertion::CleanStop.check(is_clean, || format!("a broker ended like this: {termination:?}"))?;
     }
     traffic.verify(measured)
@@ -71,12 +71,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Checks that the restart procedure of docs/modes.md blocks while a broker is down, and that sending continues.
 fn check_down_broker_blocks_rollout(release: &Release, traffic: &mut Traffic) -> Result<()> {
-    let missing = release.pod(&format!("{GROUP}-0"))?;
+    let missing = release.pod(&format!("{BROKER_GROUP}-0"))?;
     traffic.record_fault(&format!("{} is down, and a restart waits for it", missing.name))?;
     missing.block_restart();
     missing.kill();
     Assertion::Rollout.attribute_error(faults::ensure_rollout_blocks(release, "broker"))?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     missing.allow_restart();
     Ok(())
 }

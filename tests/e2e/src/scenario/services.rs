@@ -19,13 +19,13 @@ pub fn check_pod_services(release: &Release) -> Result<()> {
         |object: &&serde_json::Value| object["kind"] == "Service" && object["spec"]["type"] == "NodePort";
     let names = release.objects.iter().filter(is_node_port).filter_map(|object| object["metadata"]["name"].as_str());
     for name in names.filter(|name| release.pod(name).is_ok()) {
-        let mut seen = BTreeSet::new();
-        let outcome = wait_for("Service with this one Pod", PUBLISH_TIMEOUT, || {
+        let mut actual = BTreeSet::new();
+        let result = wait_for("Service with this one Pod", PUBLISH_TIMEOUT, || {
             let pod_address = release.pod(name)?.snapshot().address.map(|address| address.to_string());
-            seen = endpoints(release, name)?;
-            Ok((pod_address.is_some() && seen.iter().eq(pod_address.iter())).then_some(()))
+            actual = endpoints(release, name)?;
+            Ok((pod_address.is_some() && actual.iter().eq(pod_address.iter())).then_some(()))
         });
-        outcome.with_context(|| format!("the Service {name} leads to {seen:?}"))?;
+        result.with_context(|| format!("the Service {name} leads to {actual:?}"))?;
     }
     Ok(())
 }
@@ -33,7 +33,7 @@ pub fn check_pod_services(release: &Release) -> Result<()> {
 /// Returns the endpoint addresses of a Service.
 fn endpoints(release: &Release, service: &str) -> Result<BTreeSet<String>> {
     let slices = release.testbed.client().list("discovery.k8s.io/v1", "EndpointSlice", Some(&release.namespace))?;
-    let own_slices = slices.iter().filter(|slice| slice["metadata"]["labels"]["kubernetes.io/service-name"] == service);
-    let endpoints = own_slices.flat_map(|slice| slice["endpoints"].as_array().into_iter().flatten());
+    let service_slices = slices.iter().filter(|slice| slice["metadata"]["labels"]["kubernetes.io/service-name"] == service);
+    let endpoints = service_slices.flat_map(|slice| slice["endpoints"].as_array().into_iter().flatten());
     Ok(endpoints.filter_map(|endpoint| endpoint["addresses"][0].as_str()).map(str::to_owned).collect())
 }

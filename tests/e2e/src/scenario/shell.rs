@@ -23,13 +23,13 @@ pub struct Shell<'a> {
 
 impl<'a> Shell<'a> {
     /// Creates an empty working directory, and puts `kubectl`, `rmq` and these programs on the `PATH`.
-    pub fn new(testbed: &'a Testbed, name: &str, others: &[(&str, &Path)]) -> Result<Self> {
+    pub fn new(testbed: &'a Testbed, name: &str, extra_programs: &[(&str, &Path)]) -> Result<Self> {
         let tools = &testbed.tools;
         let dir = testbed.scratch.empty_dir(name)?;
         let programs = testbed.scratch.empty_dir(&format!("{name}-path"))?;
         let kubectl = tools.kubernetes.join("kubectl");
         let defaults = [("kubectl", kubectl.as_path()), ("kubectl-rmq", &tools.rmq), ("rmq", &tools.rmq)];
-        for (name, program) in defaults.iter().chain(others) {
+        for (name, program) in defaults.iter().chain(extra_programs) {
             create_symlink(program, &programs.join(name))?;
         }
         let rest = std::env::var_os("PATH").unwrap_or_default();
@@ -49,9 +49,9 @@ impl<'a> Shell<'a> {
     pub fn step_output(&self, guide: &'static str, marker: &str) -> Result<String> {
         let commands = self.read_code_block(guide, marker)?;
         // `kubectl diff` exits with 1 if there are differences.
-        let code = i32::from(commands.contains("kubectl diff"));
+        let expected_code = i32::from(commands.contains("kubectl diff"));
         // `set -e` stops at the first failing command, as a user would. Programs in the working directory come first.
-        let printed = self.run(&format!("set -e\nPATH=$PWD:$PATH\n{commands}"), code).context(guide);
+        let printed = self.run(&format!("set -e\nPATH=$PWD:$PATH\n{commands}"), expected_code).context(guide);
         Assertion::Commands.attribute_error(printed)
     }
 
@@ -64,19 +64,20 @@ impl<'a> Shell<'a> {
         Ok(block.context("no end of the block")?.1.to_owned())
     }
 
-    /// Runs a script and returns its stdout. Fails if the exit code is not `code`, or if stderr has a warning.
-    pub fn run(&self, text: &str, code: i32) -> Result<String> {
-        let output = self.output(text)?;
+    /// Runs a script and returns its stdout. Fails if the exit code is not `expected_code`, or if stderr has a warning.
+    pub fn run(&self, script: &str, expected_code: i32) -> Result<String> {
+        let output = self.output(script)?;
         let (printed, stderr) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-        ensure!(process::exit_code(output.status) == code, "{text}\n{}\n{printed}\n{stderr}", output.status);
+        ensure!(process::exit_code(output.status) == expected_code, "{script}\n{}\n{printed}\n{stderr}", output.status);
         let warning = stderr.lines().find(|line| line.starts_with("Warning") || line.starts_with("WARNING"));
-        ensure!(warning.is_none(), "{text}\n{}", warning.unwrap_or_default());
+        ensure!(warning.is_none(), "{script}\n{}", warning.unwrap_or_default());
         Ok(printed.into_owned())
     }
 
-    pub fn output(&self, text: &str) -> Result<Output> {
+    /// Runs a Bash script and returns its output, without checking the exit code.
+    pub fn output(&self, script: &str) -> Result<Output> {
         let mut bash = Command::new("timeout");
-        bash.args([TIMEOUT_SECONDS, "bash", "--norc", "--noprofile", "-o", "pipefail", "-c", text]);
+        bash.args([TIMEOUT_SECONDS, "bash", "--norc", "--noprofile", "-o", "pipefail", "-c", script]);
         bash.current_dir(&self.dir).env_clear().env("PATH", &self.path).env("HOME", &self.dir);
         // git requires a committer address.
         bash.env("EMAIL", "reader@example.org");
@@ -85,6 +86,6 @@ impl<'a> Shell<'a> {
     }
 }
 
-pub fn create_symlink(target: &Path, name: &Path) -> Result<()> {
-    std::os::unix::fs::symlink(target, name).with_context(|| format!("cannot make {}", name.display()))
+pub fn create_symlink(target: &Path, link: &Path) -> Result<()> {
+    std::os::unix::fs::symlink(target, link).with_context(|| format!("cannot make {}", link.display()))
 }

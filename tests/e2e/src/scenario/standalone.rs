@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::harness::{GROUP, Harness, await_groups};
+use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, MIN_MESSAGES, Traffic};
 use super::{RunTier, Scenario, faults};
 use crate::control_plane::disk::Disk;
@@ -20,18 +20,19 @@ use crate::rocketmq::ledger;
 use crate::tools::Tool;
 
 const MESSAGE_COUNT: u32 = 600;
-const OTHER_GROUP: &str = "rocketmq-broker-g1";
+const SECOND_BROKER_GROUP: &str = "rocketmq-broker-g1";
 
-/// The send interval before the power loss: too slow to fill the pages that RocketMQ, by default, waits for to flush.
+/// The send interval before the power loss. At this rate, dirty pages stay below RocketMQ's default flush threshold.
 const SLOW_SEND_INTERVAL: Duration = Duration::from_millis(200);
 const SLOW_SEND_TIME: Duration = Duration::from_secs(3);
 
-/// Messages acknowledged this soon before the power loss may be lost. The docs say 500 ms; two busy cores need more.
+/// Messages acknowledged within this time before the power loss may be lost. It exceeds the documented 500 ms,
+/// because the test machine is slow.
 const FLUSH_WINDOW_MS: u64 = 1_500;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "standalone",
-    about: "standalone.yaml on 5.5.0: a broker's machine loses power, and only the most recent, unflushed messages are \
+    description: "standalone.yaml on 5.5.0: a broker's machine loses power, and only the most recent, unflushed messages are \
             lost",
     tier: RunTier::All,
     tools: &[Tool::RocketMq("5.5.0")],
@@ -44,14 +45,14 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let class = format!("broker.persistence.storageClass={SHARED_CLASS}");
     let release =
         Release::install(&harness.testbed, "standalone", &["-f", "examples/standalone.yaml", "--set", &class])?;
-    await_groups(&release, &[GROUP, OTHER_GROUP], 1, measured)?;
-    let traffic = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
+    await_groups(&release, &[BROKER_GROUP, SECOND_BROKER_GROUP], 1, measured)?;
+    let traffic = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
     Assertion::InsideSends.check(sent.acknowledged >= MIN_MESSAGES, || sent.summary())?;
     traffic.driver().start_producing(traffic.topic(), SLOW_SEND_INTERVAL, None)?;
     std::thread::sleep(SLOW_SEND_TIME);
-    let broker = release.pod(&format!("{GROUP}-0"))?;
+    let broker = release.pod(&format!("{BROKER_GROUP}-0"))?;
     log_progress(&format!("{} loses its power", broker.name));
     broker.block_restart();
     broker.kill();
@@ -60,9 +61,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let sent = traffic.driver().stop_producing(traffic.topic())?;
     broker.allow_restart();
     // Meanwhile, stop the other broker gracefully.
-    let other = release.pod(&format!("{OTHER_GROUP}-0"))?;
+    let other = release.pod(&format!("{SECOND_BROKER_GROUP}-0"))?;
     faults::stop_and_await_replacement(&release, &other, measured)?;
-    faults::await_healthy(&release, GROUP, 1)?;
+    faults::await_healthy(&release, BROKER_GROUP, 1)?;
     let last = ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).max().unwrap_or_default();
     let mut reconciliation =
         audit_topic(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(5))?.reconciliation;

@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Context, Result};
 
 use super::faults;
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario};
 use crate::progress::log_progress;
@@ -13,7 +13,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "store-emptied",
-    about: "a broker restarts with an empty store, resyncs, and is then needed for the quorum",
+    description: "a broker restarts with an empty store, resyncs, and is then needed for the quorum",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -26,32 +26,32 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
-    let (leader, pod) = faults::await_master(release, GROUP)?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("{} loses its disk", pod.name))?;
     pod.block_restart();
     pod.kill();
-    faults::await_failover(release, GROUP, &leader)?;
+    faults::await_failover(release, BROKER_GROUP, &master_address)?;
     let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
     empty_directory(&store)?;
     log_progress(&format!("the store of {} is empty", pod.name));
     pod.allow_restart();
-    traffic.await_progress()?;
-    faults::await_healthy(release, GROUP, 3)?;
-    faults::await_catch_up(release, GROUP)?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_catch_up(release, BROKER_GROUP)?;
     // Topics are synced separately from messages, every ten seconds.
-    traffic.await_topic_sync(GROUP)?;
+    traffic.await_topic_sync(BROKER_GROUP)?;
     // After the next kill, every quorum includes the resynced broker, so each acknowledgement depends on that broker.
-    let (next, other) = faults::await_master(release, GROUP)?;
+    let (next, other) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with one refilled member left", other.name))?;
     other.block_restart();
     other.kill();
-    faults::await_failover(release, GROUP, &next)?;
-    traffic.await_progress()?;
+    faults::await_failover(release, BROKER_GROUP, &next)?;
+    traffic.await_acknowledgements()?;
     other.allow_restart();
-    faults::await_healthy(release, GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     traffic.verify(measured)
 }
 

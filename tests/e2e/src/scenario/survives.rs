@@ -7,8 +7,8 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 
-use super::hardened::stream::{self, Passes};
-use super::harness::{GROUP, Harness, await_groups};
+use super::hardened::stream::{self, PassSelection};
+use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::helm::{Helm, parse_objects};
@@ -22,17 +22,17 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "survives",
-    about: "rmq survives correctly predicts availability, pauses and message loss for 24 pairs of cluster and failure",
+    description: "rmq survives correctly predicts availability, pauses and message loss for 24 pairs of cluster and failure",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Helm],
     run,
 };
 
 /// A single-group cluster, and the failures to inject in order.
-struct Case {
+struct FailureCase {
     name: &'static str,
     source: ManifestSource,
-    members: usize,
+    broker_count: usize,
     failures: &'static [Failure],
 }
 
@@ -67,11 +67,11 @@ use Failure::{
     Replica, TwoNodes,
 };
 
-const CASES: &[Case] = &[
-    Case {
+const CASES: &[FailureCase] = &[
+    FailureCase {
         name: "controller",
         source: Rmq(&["-f", "examples/minimal.yaml"]),
-        members: 3,
+        broker_count: 3,
         failures: &[
             Master,
             Replica,
@@ -84,46 +84,49 @@ const CASES: &[Case] = &[
             NameServersAndMaster,
         ],
     },
-    Case {
+    FailureCase {
         name: "controller, one copy",
         source: Rmq(&["-f", "examples/minimal.yaml", "--set", "broker.acknowledge=oneCopy"]),
-        members: 3,
+        broker_count: 3,
         // Only single-broker failures: if a replica fails too, the outcome depends on which broker is elected.
         failures: &[Master, NodeOfMaster],
     },
-    Case {
+    FailureCase {
         name: "controllers in name servers",
         source: Rmq(&["-f", "examples/fewer-pods.yaml"]),
-        members: 3,
+        broker_count: 3,
         failures: &[NodeOfMaster, TwoNodes],
     },
-    Case {
+    FailureCase {
         name: "replicated",
         source: Rmq(&["-f", "examples/replicated.yaml", "--set", "broker.groups=1"]),
-        members: 3,
+        broker_count: 3,
         failures: &[Master, Replica, NodeOfMaster],
     },
-    Case {
+    FailureCase {
         name: "standalone",
         source: Rmq(&["-f", "examples/standalone.yaml", "--set", "broker.groups=1"]),
-        members: 1,
+        broker_count: 1,
         failures: &[Master, NodeOfMaster],
     },
-    Case {
+    FailureCase {
         name: "dledger",
         source: Rmq(&["--set", "mode=dledger,version=4.9.7"]),
-        members: 3,
+        broker_count: 3,
         failures: &[NodeOfMaster, TwoNodes],
     },
-    Case { name: "a chart of others", source: Chart, members: 3, failures: &[Master, NodeOfMaster] },
-    Case { name: "the same, hardened", source: HardenedChart, members: 3, failures: &[Master, NodeOfMaster] },
+    FailureCase { name: "a chart of others", source: Chart, broker_count: 3, failures: &[Master, NodeOfMaster] },
+    FailureCase { name: "the same, hardened", source: HardenedChart, broker_count: 3, failures: &[Master, NodeOfMaster] },
 ];
 
 /// The fields of `rmq survives -o json` that this scenario verifies.
 #[derive(Debug, Deserialize)]
-struct Prediction {
+struct SurvivesPrediction {
+    /// Whether producers can still send: `goes-on` if they can.
     sending: String,
+    /// The longest pause in sending, in seconds.
     pause: u64,
+    /// What happens to acknowledged messages: `lost` if some can be lost.
     messages: String,
     #[serde(default, rename = "lossCauses")]
     loss_causes: Vec<String>,
@@ -139,7 +142,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     for (number, case) in CASES.iter().enumerate() {
         let (release, input_arguments) = case.install(&harness.testbed, &format!("survives-{number}"))?;
-        await_groups(&release, &[GROUP], case.members, measured)?;
+        await_groups(&release, &[BROKER_GROUP], case.broker_count, measured)?;
         // The unhardened chart's brokers are now scheduled on one node, so the other nodes can be uncordoned.
         harness.testbed.restore_nodes()?;
         for failure in case.failures {
@@ -153,7 +156,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Ok(())
 }
 
-impl Case {
+impl FailureCase {
     /// Installs the cluster. Also returns the arguments that describe it to `rmq survives`.
     fn install(&self, testbed: &Arc<Testbed>, namespace: &str) -> Result<(Release, Vec<String>)> {
         if let Rmq(arguments) = self.source {
@@ -163,7 +166,7 @@ impl Case {
         }
         let mut manifests = stream::render_chart(&Helm::v3(testbed)?, namespace, "broker.runAsRoot=true")?;
         if matches!(self.source, HardenedChart) {
-            manifests = stream::run_post_render(testbed, &manifests, Passes::All)?;
+            manifests = stream::run_post_render(testbed, &manifests, PassSelection::All)?;
         } else {
             NODES[1..].iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
         }
@@ -177,18 +180,18 @@ impl Case {
 }
 
 /// Injects a failure, and fails unless the outcome matches the prediction.
-fn check_prediction(release: &Release, input_arguments: &[String], case: &Case, failure: Failure) -> Result<String> {
-    faults::await_healthy(release, GROUP, case.members)?;
+fn check_prediction(release: &Release, input_arguments: &[String], case: &FailureCase, failure: Failure) -> Result<String> {
+    faults::await_healthy(release, BROKER_GROUP, case.broker_count)?;
     let outage = Outage::new(release, failure)?;
     let prediction = run_rmq_survives(&release.testbed, input_arguments, &outage.target_names())?;
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     // Relax the general limit on pauses in sending, because the predicted pause is checked separately below.
-    traffic.max_gap = Duration::from_mins(5);
-    traffic.await_progress()?;
+    traffic.max_send_gap = Duration::from_mins(5);
+    traffic.await_acknowledgements()?;
     traffic.record_fault(&format!("{}: {} away", case.name, outage.target_names().join(" and ")))?;
     outage.begin(release)?;
     if prediction.sending == "goes-on" {
-        traffic.await_progress_within(Duration::from_secs(prediction.pause) + PAUSE_TOLERANCE)?;
+        traffic.await_acknowledgements_within(Duration::from_secs(prediction.pause) + PAUSE_TOLERANCE)?;
     } else {
         std::thread::sleep(IN_FLIGHT_TIME);
         let acknowledged = traffic.acknowledged_during(OUTAGE_TIME)?;
@@ -197,8 +200,8 @@ fn check_prediction(release: &Release, input_arguments: &[String], case: &Case, 
         })?;
     }
     outage.end(release)?;
-    traffic.await_progress()?;
-    faults::await_healthy(release, GROUP, case.members)?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, case.broker_count)?;
     let mut measured = Measurements::default();
     traffic.verify(&mut measured)?;
     // A predicted loss of unflushed messages cannot occur in this test: a disconnected node keeps its page cache.
@@ -220,7 +223,7 @@ enum Outage {
 
 impl Outage {
     fn new(release: &Release, failure: Failure) -> Result<Self> {
-        let (_, master) = faults::await_master(release, GROUP)?;
+        let (_, master) = faults::await_master(release, BROKER_GROUP)?;
         let replicas = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid);
         let replica = || replicas.clone().next().context("no replica");
         let two = |component: &str| release.pods(component).into_iter().take(2);
@@ -265,7 +268,7 @@ impl Outage {
 }
 
 /// Runs `rmq survives`. It exits with 1 if it predicts an outage, so the exit code is ignored.
-fn run_rmq_survives(testbed: &Testbed, input_arguments: &[String], names: &[String]) -> Result<Prediction> {
+fn run_rmq_survives(testbed: &Testbed, input_arguments: &[String], names: &[String]) -> Result<SurvivesPrediction> {
     let mut rmq = Command::new(&testbed.tools.rmq);
     rmq.current_dir(&testbed.tools.project).args(["survives", "-q", "-o", "json", "--without", &names.join(",")]);
     let response = rmq.args(input_arguments).output().context("rmq does not start")?;

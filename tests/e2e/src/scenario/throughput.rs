@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 
 use super::faults;
 use super::gaps::{log_note, median};
-use super::harness::GROUP;
+use super::harness::BROKER_GROUP;
 use super::traffic::{ClientKind, Traffic};
 use crate::release::Release;
 use crate::report::measured::Measurements;
@@ -20,22 +20,22 @@ const ROUNDS: usize = 21;
 /// The indexes into the 21 sorted results that bound the median with at least 95 % confidence (by the sign test).
 const MEDIAN_CONFIDENCE_INDEXES: [usize; 2] = [5, 15];
 
-/// Returns the median, over all rounds, of the throughput of `tuned` divided by that of `stock`.
-pub fn measure_ratio(tuned: &Release, stock: &Release, measured: &mut Measurements) -> Result<f64> {
-    let sides = [Producers::start_and_warm_up(tuned)?, Producers::start_and_warm_up(stock)?];
+/// Returns the median, over all rounds, of the throughput of `tuned` divided by that of `untuned`.
+pub fn measure_ratio(tuned: &Release, untuned: &Release, measured: &mut Measurements) -> Result<f64> {
+    let producers = [Producers::start_and_warm_up(tuned)?, Producers::start_and_warm_up(untuned)?];
     let mut rates = [Vec::new(), Vec::new()];
     for round in 0..ROUNDS {
-        for side in [round % 2, 1 - round % 2] {
-            rates[side].push(sides[side].measure_rate(ROUND_DURATION)?);
+        for index in [round % 2, 1 - round % 2] {
+            rates[index].push(producers[index].measure_rate(ROUND_DURATION)?);
         }
     }
-    let mut ratios: Vec<f64> = rates[0].iter().zip(&rates[1]).map(|(tuned, stock)| tuned / stock).collect();
+    let mut ratios: Vec<f64> = rates[0].iter().zip(&rates[1]).map(|(tuned, untuned)| tuned / untuned).collect();
     let ratio = median(&mut ratios);
-    let [tuned, stock] = rates.map(|mut rates| median(&mut rates));
+    let [tuned, untuned] = rates.map(|mut rates| median(&mut rates));
     log_note(
         measured,
         format!(
-            "{PRODUCER_COUNT} producers: {tuned:.0} messages a second, and {stock:.0} with the stock configuration"
+            "{PRODUCER_COUNT} producers: {tuned:.0} messages a second, and {untuned:.0} with the stock configuration"
         ),
     );
     log_note(measured, format!("throughput: a median of {ratio:.2} of the stock configuration, of {ratios:.2?}"));
@@ -53,26 +53,26 @@ struct Producers<'a> {
 impl<'a> Producers<'a> {
     fn start_and_warm_up(release: &'a Release) -> Result<Self> {
         // Wait until all replicas are in sync. A master does not wait for other replicas, which would inflate the rate.
-        faults::await_healthy(release, GROUP, 3)?;
-        let client = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
-        let producers = Self { topics: client.start_load(GROUP, PRODUCER_COUNT)?, client };
+        faults::await_healthy(release, BROKER_GROUP, 3)?;
+        let client = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
+        let producers = Self { topics: client.start_load(BROKER_GROUP, PRODUCER_COUNT)?, client };
         producers.stop_and_report_rate(WARM_UP_TIME)?;
         Ok(producers)
     }
 
     /// Sends without pause for some time, and returns the acknowledged messages per second.
-    fn measure_rate(&self, time: Duration) -> Result<f64> {
+    fn measure_rate(&self, duration: Duration) -> Result<f64> {
         self.topics
             .iter()
             .try_for_each(|topic| self.client.driver().start_producing(topic, Duration::ZERO, None).map(drop))?;
-        self.stop_and_report_rate(time)
+        self.stop_and_report_rate(duration)
     }
 
-    fn stop_and_report_rate(&self, time: Duration) -> Result<f64> {
-        sleep(time);
+    fn stop_and_report_rate(&self, duration: Duration) -> Result<f64> {
+        sleep(duration);
         let rates = self.topics.iter().map(|topic| Ok(self.client.driver().stop_producing(topic)?.rate()));
         let rate = rates.sum::<Result<f64>>()?;
-        ensure!(rate > 0.0, "no message was acknowledged in {time:?}");
+        ensure!(rate > 0.0, "no message was acknowledged in {duration:?}");
         Ok(rate)
     }
 }

@@ -4,7 +4,7 @@ use anyhow::Result;
 
 use super::accounts::{TLS_SECRET_NAME, render_certificate};
 use super::authority::CertificateAuthority;
-use super::harness::{GROUP, Harness, check_smoke_test};
+use super::harness::{BROKER_GROUP, Harness, check_smoke_test};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::release::Release;
@@ -13,7 +13,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "tls-switched",
-    about: "TLS is enabled step by step on a running cluster: plaintext clients work until the last step, and no \
+    description: "TLS is enabled step by step on a running cluster: plaintext clients work until the last step, and no \
             message is lost",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -24,12 +24,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("mq", &["-f", "examples/minimal.yaml"], measured)?;
     let data = CertificateAuthority::new(&harness.testbed.scratch, "company")?.sign(&render_certificate(&release)?)?;
     release.add_secret(TLS_SECRET_NAME, &data)?;
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
     for mode in ["offered", "preferred"] {
         traffic.record_fault(&format!("tls.mode: {mode}"))?;
         switch_tls_mode(&release, mode)?;
-        traffic.await_progress()?;
+        traffic.await_acknowledgements()?;
     }
     traffic.verify(measured)?;
     let required = switch_tls_mode(&release, "required")?;
@@ -44,6 +44,6 @@ fn switch_tls_mode(release: &Release, mode: &str) -> Result<Release> {
     for component in ["namesrv", "controller", "broker"] {
         faults::await_rollout(release, component)?;
     }
-    faults::await_healthy(release, GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     Ok(changed)
 }

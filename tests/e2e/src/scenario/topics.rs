@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::harness::{GROUP, Harness, await_groups};
+use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::process::wait_for;
@@ -17,14 +17,14 @@ use crate::rocketmq::{ledger, topics};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "topics",
-    about: "declared topics reach a broker that was down, a newly elected master and a new group; queue counts never \
+    description: "declared topics reach a broker that was down, a newly elected master and a new group; queue counts never \
             shrink",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-const GROUPS: [&str; 2] = [GROUP, "rocketmq-broker-g1"];
+const BROKER_GROUPS: [&str; 2] = [BROKER_GROUP, "rocketmq-broker-g1"];
 const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -33,46 +33,46 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         &["--set-json", r#"topics=[{"name":"orders","queues":6}]"#],
         measured,
     )?;
-    await_created(&first)?;
-    let (_, master) = faults::await_master(&first, GROUP)?;
+    await_topics_created(&first)?;
+    let (_, master) = faults::await_master(&first, BROKER_GROUP)?;
     let down_replica = first.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
     down_replica.block_restart();
     down_replica.kill();
     let second = first.upgrade(&["--set-json", r#"topics=[{"name":"orders","queues":4},{"name":"late"}]"#])?;
     let is_created = || Ok(second.pod_logs(second.topics_job_name()?).contains("created topic late").then_some(()));
     Assertion::TopicSynced.attribute_error(wait_for("a topic that the master knows", TIMEOUT, is_created))?;
-    let master = faults::kill_leader(&second, GROUP)?;
+    let master = faults::kill_master(&second, BROKER_GROUP)?;
     let is_done = second.pod_logs(second.topics_job_name()?).contains("exist on every broker");
     Assertion::TopicSynced.check(!is_done, || "the Job ended while a broker was away".to_owned())?;
     master.allow_restart();
     down_replica.allow_restart();
-    await_created(&second)?;
+    await_topics_created(&second)?;
     check_queue_count(&second, "orders", 6)?;
     check_queue_count(&second, "late", 8)?;
     let grown = second.upgrade(&["--set", "broker.groups=2"])?;
-    await_groups(&grown, &GROUPS, 3, measured)?;
-    await_created(&grown)?;
+    await_groups(&grown, &BROKER_GROUPS, 3, measured)?;
+    await_topics_created(&grown)?;
     check_both_groups_writable(&grown)?;
     harness.delete_release(&grown)
 }
 
 /// Waits until the topics Job has created the declared topics on every broker.
-pub(super) fn await_created(release: &Release) -> Result<()> {
+pub(super) fn await_topics_created(release: &Release) -> Result<()> {
     let (succeeded, log) = Assertion::TopicSynced.attribute_error(release.await_topics_job())?;
     log.lines().for_each(log_progress);
     Assertion::TopicSynced.check(succeeded, || log)
 }
 
-fn check_queue_count(release: &Release, topic: &str, want: u64) -> Result<()> {
-    let actual = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, GROUP, topic));
+fn check_queue_count(release: &Release, topic: &str, expected: u64) -> Result<()> {
+    let actual = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, BROKER_GROUP, topic));
     let actual = Assertion::TopicSynced.attribute_error(actual)?;
-    Assertion::TopicSynced.check(actual == [want; 3], || format!("{topic} has {actual:?} queues, not {want}"))
+    Assertion::TopicSynced.check(actual == [expected; 3], || format!("{topic} has {actual:?} queues, not {expected}"))
 }
 
 fn check_both_groups_writable(release: &Release) -> Result<()> {
-    let traffic = Traffic::connect_to_topic(release, "orders", &ClientKind::Inside)?;
+    let traffic = Traffic::connect_to_topic(release, "orders", &ClientKind::InCluster)?;
     let sent = traffic.driver().send("orders", 200, Duration::ZERO, TIMEOUT)?;
     let accepting: BTreeSet<String> =
         ledger::parse_acked_messages(&sent.file)?.into_iter().map(|message| message.position.broker).collect();
-    Assertion::InsideSends.check(accepting.iter().eq(GROUPS), || format!("only {accepting:?} took messages"))
+    Assertion::InsideSends.check(accepting.iter().eq(BROKER_GROUPS), || format!("only {accepting:?} took messages"))
 }

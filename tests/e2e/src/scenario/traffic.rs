@@ -42,21 +42,21 @@ const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
 /// The time to read messages back. A new master may be rebuilding its consume queues, and consumers' routes can be old.
 const READ_TIMEOUT: Duration = Duration::from_mins(1);
 
-/// A master that accepts messages makes them readable within this time.
+/// The time for a writable master to dispatch stored messages to its consume queues, which makes them readable.
 const DISPATCH_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// A running test client with its topic.
+/// A Java test client that produces and consumes on one topic, and verifies delivery after injected faults.
 pub struct Traffic<'a> {
     release: &'a Release,
     driver: Driver,
     topic: String,
     /// The longest allowed interval without an acknowledgement.
-    pub max_gap: Duration,
+    pub max_send_gap: Duration,
     /// How many acknowledged messages may be lost.
     pub max_lost: usize,
     faults: Vec<Fault>,
-    /// A broker group, and an idle consumer's offset that the broker group must still have at the end of the test.
-    idle_offset: Option<(String, MetadataEntry)>,
+    /// The broker group name and the offset of an idle consumer group. The offset must survive all faults.
+    idle_consumer_offset: Option<(String, MetadataEntry)>,
     /// The network endpoint of an in-cluster client.
     host: Option<Arc<Host>>,
 }
@@ -64,11 +64,11 @@ pub struct Traffic<'a> {
 impl<'a> Traffic<'a> {
     /// Creates a topic on a broker group, and starts producing and consuming.
     pub fn start(release: &'a Release, group: &str, kind: &ClientKind) -> Result<Self> {
-        Self::connect(release, group, kind)?.begin()
+        Self::connect(release, group, kind)?.start_workload()
     }
 
     /// Starts producing and consuming.
-    pub fn begin(self) -> Result<Self> {
+    pub fn start_workload(self) -> Result<Self> {
         self.driver.start_consuming(&self.topic, &consumer_group(&self.topic))?;
         self.driver.start_producing(&self.topic, SEND_INTERVAL, None)?;
         Ok(self)
@@ -86,10 +86,10 @@ impl<'a> Traffic<'a> {
             release,
             driver,
             topic: topic.to_owned(),
-            max_gap: MAX_SEND_GAP,
+            max_send_gap: MAX_SEND_GAP,
             max_lost: 0,
             faults: Vec::new(),
-            idle_offset: None,
+            idle_consumer_offset: None,
             host,
         })
     }
@@ -115,14 +115,14 @@ impl<'a> Traffic<'a> {
     }
 
     /// Waits until [`MIN_MESSAGES`] more messages are acknowledged.
-    pub fn await_progress(&self) -> Result<()> {
-        self.await_progress_within(self.max_gap)
+    pub fn await_acknowledgements(&self) -> Result<()> {
+        self.await_acknowledgements_within(self.max_send_gap)
     }
 
-    /// Like [`Self::await_progress`], but the first acknowledgement must arrive within `limit`.
-    pub fn await_progress_within(&self, limit: Duration) -> Result<()> {
+    /// Like [`Self::await_acknowledgements`], but the first acknowledgement must arrive within `timeout`.
+    pub fn await_acknowledgements_within(&self, timeout: Duration) -> Result<()> {
         let now = SystemTime::now();
-        let first = self.driver.wait_for_acknowledged(&self.topic, now, 1, limit);
+        let first = self.driver.wait_for_acknowledged(&self.topic, now, 1, timeout);
         Assertion::Gap.attribute_error(first)?;
         let all = self.driver.wait_for_acknowledged(&self.topic, now, MIN_MESSAGES, PROGRESS_TIMEOUT);
         Assertion::Rate.attribute_error(all).map(drop)
@@ -130,7 +130,7 @@ impl<'a> Traffic<'a> {
 
     /// Waits until every broker of the group has the client's topic and, if committed, the idle consumer's offset.
     pub fn await_topic_sync(&self, group: &str) -> Result<()> {
-        if let Some((_, offset)) = &self.idle_offset {
+        if let Some((_, offset)) = &self.idle_consumer_offset {
             let new = slice::from_ref(offset);
             let synced = self
                 .release
@@ -144,13 +144,13 @@ impl<'a> Traffic<'a> {
     ///
     /// Another consumer must be running: until the first pull, RocketMQ 5.5.0 replicates offsets itself.
     pub fn commit_idle_consumer_offset(&mut self, group: &str) -> Result<()> {
-        let consumers = format!("{}-resting", self.topic);
-        let offset = MetadataEntry::consumer_offset(&self.topic, &consumers);
-        let new = [MetadataEntry::consumer_group(&consumers), offset.clone()];
+        let idle_group = format!("{}-resting", self.topic);
+        let offset = MetadataEntry::consumer_offset(&self.topic, &idle_group);
+        let new = [MetadataEntry::consumer_group(&idle_group), offset.clone()];
         let synced = self
             .release
             .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &new, TOPIC_TIMEOUT));
-        self.idle_offset = Some((group.to_owned(), offset));
+        self.idle_consumer_offset = Some((group.to_owned(), offset));
         Assertion::PositionsKept.attribute_error(synced)
     }
 
@@ -167,16 +167,16 @@ impl<'a> Traffic<'a> {
     }
 
     /// Sleeps, and returns how many messages were acknowledged meanwhile.
-    pub fn acknowledged_during(&self, time: Duration) -> Result<u64> {
+    pub fn acknowledged_during(&self, duration: Duration) -> Result<u64> {
         let now = SystemTime::now();
-        std::thread::sleep(time);
+        std::thread::sleep(duration);
         Ok(self.driver.acknowledged_since(&self.topic, now)?.acknowledged)
     }
 
     /// Stops producing for some time, and then resumes.
-    pub fn pause(&self, time: Duration) -> Result<()> {
+    pub fn pause(&self, duration: Duration) -> Result<()> {
         self.driver.stop_producing(&self.topic)?;
-        std::thread::sleep(time);
+        std::thread::sleep(duration);
         self.driver.start_producing(&self.topic, SEND_INTERVAL, None).map(drop)
     }
 
@@ -186,9 +186,9 @@ impl<'a> Traffic<'a> {
         Ok(sent.context("nobody sends")?.summary())
     }
 
-    /// Starts `senders` producers at full speed, each on a new topic, and returns the topics.
-    pub fn start_load(&self, group: &str, senders: usize) -> Result<Vec<String>> {
-        let topics: Vec<String> = (0..senders).map(|_| unique_name("e2e-topic")).collect();
+    /// Starts `producer_count` producers at full speed, each on a new topic, and returns the topics.
+    pub fn start_load(&self, group: &str, producer_count: usize) -> Result<Vec<String>> {
+        let topics: Vec<String> = (0..producer_count).map(|_| unique_name("e2e-topic")).collect();
         create_topics(self.release, group, &topics, TOPIC_TIMEOUT)?;
         for topic in &topics {
             self.driver.start_producing(topic, Duration::ZERO, None)?;
@@ -215,7 +215,7 @@ impl<'a> Traffic<'a> {
     /// Records that a fault is being injected now.
     pub fn record_fault(&mut self, name: &str) -> Result<()> {
         log_progress(name);
-        self.faults.push(Fault { name: name.to_owned(), at: unix_millis(SystemTime::now())? });
+        self.faults.push(Fault { name: name.to_owned(), injected_at_ms: unix_millis(SystemTime::now())? });
         Ok(())
     }
 
@@ -234,12 +234,12 @@ impl<'a> Traffic<'a> {
             measured.faults.push(FaultImpact { name: fault.name.clone(), gap });
         }
         self.verify_delivery(&sent, measured)?;
-        if let Some((group, offset)) = &self.idle_offset {
+        if let Some((group, offset)) = &self.idle_consumer_offset {
             let exists = self.release.with_admin_client(|cluster| offset.exists(cluster, group));
             let lost = || "consumers that rested would begin anew".to_owned();
             Assertion::PositionsKept.attribute_error(exists).and_then(|is| Assertion::PositionsKept.check(is, lost))?;
         }
-        Assertion::Gap.check(gap <= self.max_gap, || format!("nothing was acknowledged for {gap:.1?}"))?;
+        Assertion::Gap.check(gap <= self.max_send_gap, || format!("nothing was acknowledged for {gap:.1?}"))?;
         self.release.testbed.kubelet.ensure_no_failures()?;
         self.driver.quit()
     }
@@ -272,19 +272,19 @@ impl<'a> Traffic<'a> {
 }
 
 /// Creates a topic and a consumer group, and waits until every broker of the group has both.
-pub fn create_topic(release: &Release, group: &str, limit: Duration) -> Result<String> {
+pub fn create_topic(release: &Release, group: &str, timeout: Duration) -> Result<String> {
     let topic = unique_name("e2e-topic");
-    create_topics(release, group, slice::from_ref(&topic), limit)?;
+    create_topics(release, group, slice::from_ref(&topic), timeout)?;
     Ok(topic)
 }
 
-fn create_topics(release: &Release, group: &str, topics: &[String], limit: Duration) -> Result<()> {
+fn create_topics(release: &Release, group: &str, topics: &[String], timeout: Duration) -> Result<()> {
     let new: Vec<MetadataEntry> = topics
         .iter()
         .flat_map(|topic| [MetadataEntry::topic(topic, 4), MetadataEntry::consumer_group(&consumer_group(topic))])
         .collect();
     Assertion::TopicSynced.attribute_error(
-        release.with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &new, limit)),
+        release.with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &new, timeout)),
     )
 }
 

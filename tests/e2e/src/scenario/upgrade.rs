@@ -10,7 +10,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use super::change::apply_under_load;
-use super::harness::{GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::helm::CHART;
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::helm::{Helm, parse_objects};
@@ -24,7 +24,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "upgraded",
-    about: "controller mode on 5.5.0: a cluster from the oldest supported rmq is upgraded to the current manifests \
+    description: "controller mode on 5.5.0: a cluster from the oldest supported rmq is upgraded to the current manifests \
             under load; no message is lost",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -33,14 +33,14 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const WITH_COORDINATOR: Scenario = Scenario {
     name: "upgraded-coordinator",
-    about: "`upgraded` for a later cluster, with coordinator sidecars and a topics Job",
+    description: "`upgraded` for a later cluster, with coordinator sidecars and a topics Job",
     run: |harness, measured| run(harness, measured, COORDINATOR_RELEASE, None),
     ..SCENARIO
 };
 
 pub const BY_HELM: Scenario = Scenario {
     name: "upgraded-helm",
-    about: "`upgraded` with Helm 3, which deletes the ConfigMap of the old brokers while they still run",
+    description: "`upgraded` with Helm 3, which deletes the ConfigMap of the old brokers while they still run",
     tools: &[ROCKETMQ_5, Tool::Helm],
     run: |harness, measured| run(harness, measured, OLDEST_RELEASE, Some(&Helm::v3(&harness.testbed)?)),
     ..SCENARIO
@@ -48,12 +48,12 @@ pub const BY_HELM: Scenario = Scenario {
 
 pub const WITH_COORDINATOR_BY_HELM: Scenario = Scenario {
     name: "upgraded-coordinator-helm",
-    about: "`upgraded-coordinator` with Helm 4, which also deletes the old ConfigMap",
+    description: "`upgraded-coordinator` with Helm 4, which also deletes the old ConfigMap",
     run: |harness, measured| run(harness, measured, COORDINATOR_RELEASE, Some(&Helm::v4(&harness.testbed)?)),
     ..BY_HELM
 };
 
-/// The manifests that earlier `rmq` versions rendered for `small.yaml`. Do not edit them: they stand for live clusters.
+/// The manifests that earlier `rmq` versions rendered for `small.yaml`. Do not edit: they represent live clusters.
 const RELEASED_MANIFESTS_DIR: &str = "tests/e2e/released";
 const NAMESPACE: &str = "upgraded";
 
@@ -84,14 +84,14 @@ fn run(
         None => Assertion::ApiServer.attribute_error(release.apply(&parse_objects(testbed, NAMESPACE, &old)?))?,
     }
     await_cluster_ready(&release, measured)?;
-    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
     apply_under_load(&release, "the manifests of today are applied", measured, || {
         let brokers = release.pods("broker").into_iter().map(OldBroker::new).collect();
         match helm {
             Some(helm) => Assertion::Helm.attribute_error(upgrade(helm, &release))?,
             None => Assertion::ApiServer.attribute_error(release.apply(&release.objects))?,
         }
-        Assertion::Rollout.attribute_error(await_replacement(brokers))
+        Assertion::Rollout.attribute_error(await_brokers_replaced(brokers))
     })?;
     if release.topics_job_name().is_ok() {
         let (succeeded, log) = release.await_topics_job()?;
@@ -111,9 +111,9 @@ fn install(helm: &Helm, release: &Release, manifests: &str) -> Result<()> {
 }
 
 fn upgrade(helm: &Helm, release: &Release) -> Result<()> {
-    let mut call = vec!["upgrade", Release::DEFAULT_NAME, CHART, "-n", NAMESPACE];
-    call.extend(release.render_arguments().iter().map(String::as_str));
-    helm.run_with_post_renderer(&call)?;
+    let mut args = vec!["upgrade", Release::DEFAULT_NAME, CHART, "-n", NAMESPACE];
+    args.extend(release.render_arguments().iter().map(String::as_str));
+    helm.run_with_post_renderer(&args)?;
     let kept = release
         .testbed
         .client()
@@ -137,27 +137,27 @@ impl OldBroker {
 
     /// Returns whether the Pod is gone. Fails if it is unhealthy before its deletion, or stops without a switchover.
     fn is_replaced(&mut self) -> Result<bool> {
-        let (view, name) = (self.pod.snapshot(), &self.pod.name);
-        if self.pod.gone.load(Ordering::Relaxed) {
+        let (snapshot, name) = (self.pod.snapshot(), &self.pod.name);
+        if self.pod.is_removed.load(Ordering::Relaxed) {
             ensure!(!self.is_master, "{name} stopped as the master, without a switchover");
             return Ok(true);
         }
         if self.pod.is_deleted() {
-            let address = SocketAddr::new(view.address.context("a Pod without an address")?.into(), BROKER_PORT);
+            let address = SocketAddr::new(snapshot.address.context("a Pod without an address")?.into(), BROKER_PORT);
             // A broker that is shutting down no longer responds.
             if let Ok(response) = Request::new(RequestCode::HaStatus).send(address, Duration::from_secs(1)) {
                 self.is_master =
                     response.body::<Value>()?["master"].as_bool().context("an HA status without a role")?;
             }
         } else {
-            ensure!(view.is_ready, "{name} became unready before it was replaced");
-            ensure!(view.restarts == self.restarts, "{name} restarted before it was replaced");
+            ensure!(snapshot.is_ready, "{name} became unready before it was replaced");
+            ensure!(snapshot.restarts == self.restarts, "{name} restarted before it was replaced");
         }
         Ok(false)
     }
 }
 
-fn await_replacement(mut brokers: Vec<OldBroker>) -> Result<()> {
+fn await_brokers_replaced(mut brokers: Vec<OldBroker>) -> Result<()> {
     wait_for("replacement of the old brokers", REPLACE_TIMEOUT, || {
         let replaced = brokers.iter_mut().map(OldBroker::is_replaced).collect::<Result<Vec<_>>>()?;
         Ok(replaced.iter().all(|is_replaced| *is_replaced).then_some(()))

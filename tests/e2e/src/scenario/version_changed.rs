@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::guide::{GuideSession, NAMESPACE};
-use super::harness::{GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest;
@@ -17,7 +17,7 @@ use crate::tools::Tool;
 
 pub const VERSION_UPGRADE: Scenario = Scenario {
     name: "version-raised",
-    about: "docs/guides/upgrade.md from RocketMQ 5.2.0 to 5.5.0 while existing clients run: no message is lost",
+    description: "docs/guides/upgrade.md from RocketMQ 5.2.0 to 5.5.0 while existing clients run: no message is lost",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::RocketMq("5.2.0")],
     run: |harness, measured| change_rocketmq_version(harness, measured, ["5.2.0", "5.5.0"]),
@@ -25,7 +25,7 @@ pub const VERSION_UPGRADE: Scenario = Scenario {
 
 pub const VERSION_DOWNGRADE: Scenario = Scenario {
     name: "version-lowered",
-    about: "docs/guides/upgrade.md from RocketMQ 5.5.0 back to 5.2.0",
+    description: "docs/guides/upgrade.md from RocketMQ 5.5.0 back to 5.2.0",
     run: |harness, measured| change_rocketmq_version(harness, measured, ["5.5.0", "5.2.0"]),
     ..VERSION_UPGRADE
 };
@@ -42,9 +42,9 @@ fn change_rocketmq_version(
     let guide = GuideSession::open(&harness.testbed, "docs/guides/upgrade.md")?;
     let small = fs::read_to_string(manifest::small_values_path(&harness.testbed.tools))?;
     fs::write(guide.shell.dir.join("values.yaml"), format!("version: {after}\n{small}"))?;
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     let (diff, image) = (guide.step_output("look")?, format!("+        image: apache/rocketmq:{after}"));
     Assertion::Commands.check(diff.contains(&image), || format!("no {image} in\n{diff}"))?;
     traffic.record_fault(&format!("version: {after}"))?;
@@ -56,8 +56,8 @@ fn change_rocketmq_version(
         VERSION_TIMEOUT,
         are_changed,
     ))?;
-    faults::await_healthy(&release, GROUP, 3)?;
-    traffic.await_progress()?;
+    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }

@@ -29,7 +29,7 @@ pub type ConsumerOffsets = BTreeMap<String, BTreeMap<u32, i64>>;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BrokerGroup {
     /// The advertised `host:port` of each broker, by broker ID.
-    pub members: BTreeMap<u64, String>,
+    pub brokers: BTreeMap<u64, String>,
     /// Brokers that are registered with a negative ID, because they have not joined their group yet.
     pub unassigned: Vec<String>,
 }
@@ -39,7 +39,7 @@ impl BrokerGroup {
         let mut group = Self::default();
         for (id, address) in brokers {
             match u64::try_from(id) {
-                Ok(id) => drop(group.members.insert(id, address)),
+                Ok(id) => drop(group.brokers.insert(id, address)),
                 Err(_) => group.unassigned.push(address),
             }
         }
@@ -47,33 +47,33 @@ impl BrokerGroup {
     }
 
     /// Returns the address of the master.
-    pub fn leader(&self) -> Option<&str> {
-        self.members.get(&MASTER_ID).map(String::as_str)
+    pub fn master(&self) -> Option<&str> {
+        self.brokers.get(&MASTER_ID).map(String::as_str)
     }
 }
 
 impl fmt::Display for BrokerGroup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let members: Vec<String> = self.members.iter().map(|(id, address)| format!("{id}={address}")).collect();
-        f.write_str(&members.join(" "))?;
+        let brokers: Vec<String> = self.brokers.iter().map(|(id, address)| format!("{id}={address}")).collect();
+        f.write_str(&brokers.join(" "))?;
         self.unassigned.iter().try_for_each(|address| write!(f, " not taken in: {address}"))
     }
 }
 
 /// The broker groups that one name server reports, by `brokerName`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ClusterView {
+pub struct ClusterInfoSnapshot {
     pub groups: BTreeMap<String, BrokerGroup>,
 }
 
-impl ClusterView {
+impl ClusterInfoSnapshot {
     /// Returns the group with this name. It is empty if no broker has registered.
     pub fn group(&self, name: &str) -> BrokerGroup {
         self.groups.get(name).cloned().unwrap_or_default()
     }
 }
 
-impl fmt::Display for ClusterView {
+impl fmt::Display for ClusterInfoSnapshot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let groups: Vec<String> = self.groups.iter().map(|(name, group)| format!("{name}: {group}")).collect();
         f.write_str(if groups.is_empty() { "no broker" } else { "" })?;
@@ -122,7 +122,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Queries one name server for all broker groups.
-    pub fn query_name_server(name_server: SocketAddr) -> Result<ClusterView> {
+    pub fn query_name_server(name_server: SocketAddr) -> Result<ClusterInfoSnapshot> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
         struct Body {
@@ -136,7 +136,7 @@ impl<'a> Cluster<'a> {
         }
         let body: Body = Request::new(RequestCode::ClusterInfo).send(name_server, REQUEST_TIMEOUT)?.body()?;
         let group = |(name, brokers): (String, Brokers)| (name, BrokerGroup::from_brokers(brokers.broker_addrs));
-        Ok(ClusterView { groups: body.broker_addr_table.into_iter().map(group).collect() })
+        Ok(ClusterInfoSnapshot { groups: body.broker_addr_table.into_iter().map(group).collect() })
     }
 
     /// Returns the broker groups in a topic's route, according to one name server.
@@ -157,46 +157,46 @@ impl<'a> Cluster<'a> {
         Ok(body.queue_datas.into_iter().map(|queues| queues.broker_name).collect())
     }
 
-    /// Waits until all name servers report the same master for a broker group, other than the address `former`.
-    pub fn wait_for_leader(&self, group: &str, former: Option<&str>, timeout: Duration) -> Result<String> {
-        let other = former.map_or_else(String::new, |former| format!(" other than {former}"));
+    /// Waits until all name servers report the same master for a broker group, other than the address `former_master`.
+    pub fn wait_for_master(&self, group: &str, former_master: Option<&str>, timeout: Duration) -> Result<String> {
+        let other = former_master.map_or_else(String::new, |former_master| format!(" other than {former_master}"));
         self.poll_name_servers(&format!("{group} has a leader{other}"), timeout, |views| {
-            let leader = views.first()?.group(group).leader()?.to_owned();
-            let is_new = former != Some(leader.as_str());
-            let agree = views.iter().all(|view| view.group(group).leader() == Some(leader.as_str()));
-            (is_new && agree).then_some(leader)
+            let master = views.first()?.group(group).master()?.to_owned();
+            let is_new = former_master != Some(master.as_str());
+            let agree = views.iter().all(|view| view.group(group).master() == Some(master.as_str()));
+            (is_new && agree).then_some(master)
         })
     }
 
     /// Waits until all name servers report the same `count` brokers for a group, including a master.
-    pub fn wait_for_members(&self, group: &str, count: usize, timeout: Duration) -> Result<BrokerGroup> {
+    pub fn wait_for_brokers(&self, group: &str, count: usize, timeout: Duration) -> Result<BrokerGroup> {
         self.poll_name_servers(&format!("{group} has {count} members and a leader"), timeout, |views| {
-            let members = views.first()?.group(group);
-            let agree = views.iter().all(|view| view.group(group) == members);
-            (agree && members.members.len() == count && members.leader().is_some()).then_some(members)
+            let brokers = views.first()?.group(group);
+            let agree = views.iter().all(|view| view.group(group) == brokers);
+            (agree && brokers.brokers.len() == count && brokers.master().is_some()).then_some(brokers)
         })
     }
 
     /// Polls all name servers until the closure returns a value. On timeout, the error shows their last responses.
     pub fn poll_name_servers<T>(
         &self,
-        what: &str,
+        description: &str,
         timeout: Duration,
-        extract: impl Fn(&[ClusterView]) -> Option<T>,
+        extract: impl Fn(&[ClusterInfoSnapshot]) -> Option<T>,
     ) -> Result<T> {
-        ensure!(!self.name_servers.is_empty(), "there is no name server to ask whether {what}");
+        ensure!(!self.name_servers.is_empty(), "there is no name server to ask whether {description}");
         let begin = Instant::now();
         loop {
-            let responses: Vec<Result<ClusterView>> =
+            let responses: Vec<Result<ClusterInfoSnapshot>> =
                 self.name_servers.iter().map(|server| Self::query_name_server(*server)).collect();
-            let views: Vec<ClusterView> = responses.iter().filter_map(|view| view.as_ref().ok().cloned()).collect();
+            let views: Vec<ClusterInfoSnapshot> = responses.iter().filter_map(|view| view.as_ref().ok().cloned()).collect();
             if let Some(extract) = (views.len() == responses.len()).then(|| extract(&views)).flatten() {
                 return Ok(extract);
             }
             if begin.elapsed() > timeout {
                 let last: Vec<String> =
                     self.name_servers.iter().zip(&responses).map(|(at, view)| describe_response(*at, view)).collect();
-                bail!("it took longer than {} s until {what}; seen last:\n{}", timeout.as_secs(), last.join("\n"));
+                bail!("it took longer than {} s until {description}; seen last:\n{}", timeout.as_secs(), last.join("\n"));
             }
             thread::sleep(POLL_INTERVAL);
         }
@@ -210,7 +210,7 @@ impl<'a> Cluster<'a> {
     }
 }
 
-fn describe_response(name_server: SocketAddr, view: &Result<ClusterView>) -> String {
+fn describe_response(name_server: SocketAddr, view: &Result<ClusterInfoSnapshot>) -> String {
     match view {
         Ok(view) => format!("  {name_server} tells {view}"),
         Err(error) => format!("  {name_server} tells nothing: {error:#}"),

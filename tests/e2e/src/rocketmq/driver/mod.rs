@@ -48,7 +48,7 @@ const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The settings of a driver, the Java test client.
 #[derive(Clone, Debug)]
-pub struct Options<'a> {
+pub struct DriverOptions<'a> {
     /// The directory with the compiled classes of the Java test client.
     pub classes: &'a Path,
     /// The RocketMQ jars that provide the client library.
@@ -60,16 +60,17 @@ pub struct Options<'a> {
     /// The client's name. It is part of every message ID, so it must be unique within a scenario.
     pub name: &'a str,
     /// The route refresh interval. The library's default is 30 s.
-    pub poll: Duration,
+    pub route_refresh: Duration,
     /// The ACL user name and password. An empty name disables authentication.
-    pub account: [&'a str; 2],
+    pub credentials: [&'a str; 2],
 }
 
 /// A running Java test client that produces and consumes messages on command. Dropping it kills the process.
 pub struct Driver {
     child: Child,
+    /// The ID of the last command, and the pipe to which commands are written.
     input: Mutex<(u64, ChildStdin)>,
-    waiting: ReplyChannels,
+    reply_channels: ReplyChannels,
     dir: PathBuf,
 }
 
@@ -87,7 +88,7 @@ impl Driver {
     /// Starts a driver and waits until it responds.
     ///
     /// `command` must run `java` in the client's container. The driver's arguments are appended to it.
-    pub fn start(mut command: Command, options: &Options) -> Result<Self> {
+    pub fn start(mut command: Command, options: &DriverOptions) -> Result<Self> {
         std::fs::create_dir_all(options.dir)?;
         std::fs::write(options.dir.join("logback.xml"), LOGBACK_CONFIG)?;
         command.args(java_arguments(options)?).stdin(Stdio::piped()).stdout(Stdio::piped());
@@ -95,24 +96,24 @@ impl Driver {
         let mut child = command.spawn().with_context(|| format!("cannot start the driver by {command:?}"))?;
         let input = child.stdin.take().context("the driver has no stdin")?;
         let output = child.stdout.take().context("the driver has no stdout")?;
-        let waiting: ReplyChannels = Arc::new(Mutex::new(Some(BTreeMap::new())));
-        let readers = Arc::clone(&waiting);
+        let reply_channels: ReplyChannels = Arc::new(Mutex::new(Some(BTreeMap::new())));
+        let readers = Arc::clone(&reply_channels);
         thread::spawn(move || dispatch_replies(BufReader::new(output), &readers));
-        let driver = Self { child, input: Mutex::new((0, input)), waiting, dir: options.dir.to_owned() };
+        let driver = Self { child, input: Mutex::new((0, input)), reply_channels, dir: options.dir.to_owned() };
         driver.run_command::<Status>("status", START_TIMEOUT).context("the driver does not start")?;
         Ok(driver)
     }
 
     /// Sends `count` messages sequentially. The timeout covers all of them.
-    pub fn send(&self, topic: &str, count: u32, pause: Duration, timeout: Duration) -> Result<ProducerStats> {
-        self.run_command(&format!("send {topic} {count} {}", pause.as_millis()), timeout)
+    pub fn send(&self, topic: &str, count: u32, send_interval: Duration, timeout: Duration) -> Result<ProducerStats> {
+        self.run_command(&format!("send {topic} {count} {}", send_interval.as_millis()), timeout)
     }
 
-    /// Starts sending continuously. `poll` overrides the producer's route refresh interval.
-    pub fn start_producing(&self, topic: &str, pause: Duration, poll: Option<Duration>) -> Result<ProducerStats> {
-        let poll = poll.map_or_else(String::new, |poll| format!(" {}", poll.as_millis()));
+    /// Starts sending continuously. `route_refresh` overrides the producer's route refresh interval.
+    pub fn start_producing(&self, topic: &str, send_interval: Duration, route_refresh: Option<Duration>) -> Result<ProducerStats> {
+        let route_refresh = route_refresh.map_or_else(String::new, |route_refresh| format!(" {}", route_refresh.as_millis()));
         // Use the long startup timeout, because the first producer has to load the client library.
-        self.run_command(&format!("produce {topic} start {}{poll}", pause.as_millis()), START_TIMEOUT)
+        self.run_command(&format!("produce {topic} start {}{route_refresh}", send_interval.as_millis()), START_TIMEOUT)
     }
 
     /// Stops the producer that [`Self::start_producing`] started.
@@ -137,16 +138,16 @@ impl Driver {
     ) -> Result<AcknowledgedSince> {
         let mut deadline = Deadline::new(timeout);
         loop {
-            let so_far = self.acknowledged_since(topic, since)?;
-            if so_far.acknowledged >= count {
-                return Ok(so_far);
+            let progress = self.acknowledged_since(topic, since)?;
+            if progress.acknowledged >= count {
+                return Ok(progress);
             }
             if deadline.has_expired() {
                 let producing = self.status()?.producing.remove(topic);
                 let sent = producing.map_or_else(|| "there is none".to_owned(), |sent| sent.summary());
-                let so_far = so_far.acknowledged;
+                let progress = progress.acknowledged;
                 bail!(
-                    "{so_far} messages of {count} on {topic} were acknowledged within {timeout:?}; the producer: {sent}"
+                    "{progress} messages of {count} on {topic} were acknowledged within {timeout:?}; the producer: {sent}"
                 );
             }
             thread::sleep(POLL_INTERVAL);
@@ -170,11 +171,11 @@ impl Driver {
         let mut deadline = Deadline::new(timeout);
         loop {
             let received = self.status()?.consuming.remove(&format!("{topic} {group}"));
-            let so_far = received.with_context(|| format!("nobody consumes {topic} as {group}"))?.distinct;
-            if so_far >= count {
+            let progress = received.with_context(|| format!("nobody consumes {topic} as {group}"))?.distinct;
+            if progress >= count {
                 return Ok(());
             }
-            ensure!(!deadline.has_expired(), "{group} was given {so_far} messages of {count} within {timeout:?}");
+            ensure!(!deadline.has_expired(), "{group} was given {progress} messages of {count} within {timeout:?}");
             thread::sleep(POLL_INTERVAL);
         }
     }
@@ -190,8 +191,8 @@ impl Driver {
     }
 
     /// Starts producing and consuming each of these message types, on a topic that is named after the type.
-    pub fn start_mixed_workload(&self, kinds: &[&str]) -> Result<MixedWorkload> {
-        self.run_command(&format!("mixture start {}", kinds.join(",")), STOP_TIMEOUT)
+    pub fn start_mixed_workload(&self, message_types: &[&str]) -> Result<MixedWorkload> {
+        self.run_command(&format!("mixture start {}", message_types.join(",")), STOP_TIMEOUT)
     }
 
     /// Stops producing the mixed message types, and waits until all messages are consumed or `timeout` expires.
@@ -222,8 +223,8 @@ impl Driver {
         let mut input = lock(&self.input);
         input.0 += 1;
         let id = input.0;
-        if let Some(waiting) = lock(&self.waiting).as_mut() {
-            waiting.insert(id, sender);
+        if let Some(reply_channels) = lock(&self.reply_channels).as_mut() {
+            reply_channels.insert(id, sender);
         }
         writeln!(input.1, "{id} {command}").with_context(|| self.exit_message(command))?;
         Ok(PendingReply { driver: self, command: command.to_owned(), reply })
@@ -263,20 +264,20 @@ impl PendingReply<'_> {
 }
 
 /// Dispatches each reply to its waiting caller, until the driver closes its stdout.
-fn dispatch_replies(output: impl BufRead, waiting: &ReplyChannels) {
+fn dispatch_replies(output: impl BufRead, reply_channels: &ReplyChannels) {
     for line in output.lines().map_while(Result::ok) {
         let Ok(reply) = serde_json::from_str::<Value>(&line) else { continue };
         let id = reply["id"].as_str().and_then(|id| id.parse().ok());
-        let sender = id.and_then(|id: u64| lock(waiting).as_mut()?.remove(&id));
+        let sender = id.and_then(|id: u64| lock(reply_channels).as_mut()?.remove(&id));
         if let Some(sender) = sender {
             // Ignore errors: the caller may have timed out and dropped its receiver.
             let _ = sender.send(reply);
         }
     }
-    *lock(waiting) = None;
+    *lock(reply_channels) = None;
 }
 
-fn java_arguments(options: &Options) -> Result<Vec<OsString>> {
+fn java_arguments(options: &DriverOptions) -> Result<Vec<OsString>> {
     let logback = options.dir.join("logback.xml");
     let property = |name: &str, value: &Path| {
         let mut argument = OsString::from(format!("-D{name}="));
@@ -301,11 +302,11 @@ fn java_arguments(options: &Options) -> Result<Vec<OsString>> {
         "--name".into(),
         options.name.into(),
         "--poll-ms".into(),
-        options.poll.as_millis().to_string().into(),
+        options.route_refresh.as_millis().to_string().into(),
     ]);
-    let [account, password] = options.account;
-    if !account.is_empty() {
-        arguments.extend(["--account", account, "--password", password].map(OsString::from));
+    let [credentials, password] = options.credentials;
+    if !credentials.is_empty() {
+        arguments.extend(["--account", credentials, "--password", password].map(OsString::from));
     }
     Ok(arguments)
 }

@@ -36,8 +36,8 @@ impl ProducerStats {
     /// Returns the acknowledged messages per second, between the first and the last acknowledgement.
     pub fn rate(&self) -> f64 {
         let milliseconds = u32::try_from(self.last_ms.saturating_sub(self.first_ms)).unwrap_or(u32::MAX);
-        let between = u32::try_from(self.acknowledged.saturating_sub(1)).unwrap_or(u32::MAX);
-        if milliseconds == 0 { 0.0 } else { f64::from(between) * 1000.0 / f64::from(milliseconds) }
+        let intervals = u32::try_from(self.acknowledged.saturating_sub(1)).unwrap_or(u32::MAX);
+        if milliseconds == 0 { 0.0 } else { f64::from(intervals) * 1000.0 / f64::from(milliseconds) }
     }
 
     /// Summarizes the sends: the acknowledged count, and each error type with its count and first message.

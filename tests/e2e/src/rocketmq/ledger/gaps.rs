@@ -8,7 +8,7 @@ pub struct Fault {
     /// The description of the fault.
     pub name: String,
     /// The time of injection, in Unix milliseconds.
-    pub at: u64,
+    pub injected_at_ms: u64,
 }
 
 /// An interval without acknowledgements, in Unix milliseconds.
@@ -26,25 +26,25 @@ impl Gap {
     }
 }
 
-/// Returns a producer's longest gap.
+/// Returns a producer's longest interval without acknowledgements.
 ///
-/// The time before the first acknowledgement is client startup, and does not count. The time after the last one counts:
-/// a producer that stops before it recovers has seen an ongoing outage.
-pub fn find_longest_gap(acknowledged: &[u64], started: u64, stopped: u64) -> Gap {
-    intervals_between_acks(acknowledged, started, stopped).into_iter().max_by_key(Gap::length).unwrap_or_default()
+/// The time before the first acknowledgement is client startup, and is excluded. The time after the last
+/// acknowledgement is included, because the outage may still have been in progress when the producer stopped.
+pub fn find_longest_gap(ack_times_ms: &[u64], started_ms: u64, stopped_ms: u64) -> Gap {
+    intervals_between_acks(ack_times_ms, started_ms, stopped_ms).into_iter().max_by_key(Gap::length).unwrap_or_default()
 }
 
 /// Returns, for each fault, the longest interval without acknowledgements (gap) that is attributed to it.
 ///
 /// A gap is attributed to every fault that occurs during it or, if there is none, to the last fault before it.
-pub fn longest_gap_per_fault(acknowledged: &[u64], started: u64, stopped: u64, faults: &[Fault]) -> Vec<Gap> {
+pub fn longest_gap_per_fault(ack_times_ms: &[u64], started_ms: u64, stopped_ms: u64, faults: &[Fault]) -> Vec<Gap> {
     let mut longest = vec![Gap::default(); faults.len()];
-    for gap in intervals_between_acks(acknowledged, started, stopped) {
-        let falls_into = |fault: &Fault| (gap.begin..gap.end).contains(&fault.at);
-        let latest = faults.iter().filter(|fault| fault.at <= gap.begin).map(|fault| fault.at).max();
-        let is_free = !faults.iter().any(falls_into);
+    for gap in intervals_between_acks(ack_times_ms, started_ms, stopped_ms) {
+        let is_within_gap = |fault: &Fault| (gap.begin..gap.end).contains(&fault.injected_at_ms);
+        let latest = faults.iter().filter(|fault| fault.injected_at_ms <= gap.begin).map(|fault| fault.injected_at_ms).max();
+        let has_no_fault = !faults.iter().any(is_within_gap);
         for (fault, longest) in faults.iter().zip(&mut longest) {
-            let belongs = falls_into(fault) || (is_free && Some(fault.at) == latest);
+            let belongs = is_within_gap(fault) || (has_no_fault && Some(fault.injected_at_ms) == latest);
             if belongs && gap.length() > longest.length() {
                 *longest = gap;
             }
@@ -54,13 +54,13 @@ pub fn longest_gap_per_fault(acknowledged: &[u64], started: u64, stopped: u64, f
 }
 
 /// Returns the intervals between consecutive acknowledgements, up to the time at which the producer stopped.
-fn intervals_between_acks(acknowledged: &[u64], started: u64, stopped: u64) -> Vec<Gap> {
-    let mut edges = acknowledged.to_vec();
-    edges.retain(|at| (started..=stopped).contains(at));
-    edges.sort_unstable();
-    if edges.is_empty() {
-        edges.push(started);
+fn intervals_between_acks(ack_times_ms: &[u64], started_ms: u64, stopped_ms: u64) -> Vec<Gap> {
+    let mut boundaries = ack_times_ms.to_vec();
+    boundaries.retain(|at| (started_ms..=stopped_ms).contains(at));
+    boundaries.sort_unstable();
+    if boundaries.is_empty() {
+        boundaries.push(started_ms);
     }
-    edges.push(stopped);
-    edges.iter().zip(edges.iter().skip(1)).map(|(begin, end)| Gap { begin: *begin, end: *end }).collect()
+    boundaries.push(stopped_ms);
+    boundaries.iter().zip(boundaries.iter().skip(1)).map(|(begin, end)| Gap { begin: *begin, end: *end }).collect()
 }

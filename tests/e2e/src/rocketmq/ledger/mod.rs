@@ -55,8 +55,8 @@ pub fn parse_acked_messages(file: &Path) -> Result<Vec<AckedMessage>> {
 }
 
 /// Returns the IDs of acknowledged messages that are missing from a consumer's file of received IDs.
-pub fn never_received_ids(acknowledged: &[AckedMessage], received: &Path) -> Result<Vec<String>> {
-    let ids: BTreeSet<String> = parse_tsv_file(received, |fields| Some(fields.concat()))?.into_iter().collect();
+pub fn never_received_ids(acknowledged: &[AckedMessage], received_file: &Path) -> Result<Vec<String>> {
+    let ids: BTreeSet<String> = parse_tsv_file(received_file, |fields| Some(fields.concat()))?.into_iter().collect();
     let missing = acknowledged.iter().filter(|message| !ids.contains(&message.id));
     Ok(missing.map(|message| message.id.clone()).collect())
 }
@@ -73,13 +73,13 @@ fn parse_position(broker: &str, queue: &str, offset: &str) -> Option<QueuePositi
     Some(QueuePosition { broker: broker.to_owned(), queue: queue.parse().ok()?, offset: offset.parse().ok()? })
 }
 
-fn parse_tsv_file<T>(file: &Path, record: impl Fn(&[&str]) -> Option<T>) -> Result<Vec<T>> {
+fn parse_tsv_file<T>(file: &Path, parse_record: impl Fn(&[&str]) -> Option<T>) -> Result<Vec<T>> {
     let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
     // A test client that was killed or is still writing may leave an incomplete last line.
     let complete_lines = text.rfind('\n').and_then(|end| text.get(..end)).unwrap_or_default();
     let read = |line: &str| {
         let fields: Vec<&str> = line.split('\t').collect();
-        record(&fields).with_context(|| format!("{} has the line: {line}", file.display()))
+        parse_record(&fields).with_context(|| format!("{} has the line: {line}", file.display()))
     };
     complete_lines.lines().map(read).collect()
 }

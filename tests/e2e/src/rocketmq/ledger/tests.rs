@@ -57,7 +57,7 @@ fn a_message_below_the_minimum_offset_counts_as_deleted() {
 }
 
 #[test]
-fn a_message_may_be_read_again_or_unacknowledged() {
+fn duplicate_and_unacknowledged_reads_are_not_losses() {
     let drained = [read_message(0, 0, "x"), read_message(0, 1, "x"), read_message(0, 2, "z")];
     let reconciliation = Reconciliation::new(&[acked_message("x", 0, 0)], &drained, &empty_min_offsets());
     assert_eq!(
@@ -81,14 +81,14 @@ fn a_duplicate_position_is_detected_without_a_loss() {
 }
 
 #[test]
-fn the_same_offset_in_two_queues_is_two_positions() {
+fn equal_offsets_in_different_queues_are_not_duplicates() {
     let reconciliation =
         Reconciliation::new(&[acked_message("x", 0, 7), acked_message("y", 1, 7)], &[], &empty_min_offsets());
     assert!(reconciliation.duplicate_positions.is_empty());
 }
 
 #[test]
-fn the_longest_gap_is_between_acknowledgements_or_before_the_end() {
+fn longest_gap_includes_the_tail_but_not_the_startup() {
     let cases: [(&[u64], u64, u64, Gap); 5] = [
         (&[100, 110, 150, 160], 0, 165, Gap { begin: 110, end: 150 }),
         (&[160, 100, 150], 0, 165, Gap { begin: 100, end: 150 }),
@@ -96,31 +96,31 @@ fn the_longest_gap_is_between_acknowledgements_or_before_the_end() {
         (&[], 30, 90, Gap { begin: 30, end: 90 }),
         (&[5, 50, 95], 40, 90, Gap { begin: 50, end: 90 }),
     ];
-    for (times, started, stopped, want) in cases {
-        assert_eq!(find_longest_gap(times, started, stopped), want, "{times:?}");
+    for (times, started, stopped, expected) in cases {
+        assert_eq!(find_longest_gap(times, started, stopped), expected, "{times:?}");
     }
 }
 
 fn faults_at(times: &[u64]) -> Vec<Fault> {
-    times.iter().map(|at| Fault { name: at.to_string(), at: *at }).collect()
+    times.iter().map(|at| Fault { name: at.to_string(), injected_at_ms: *at }).collect()
 }
 
 #[test]
 fn each_fault_gets_its_own_gap() {
     let times = [0, 40, 100, 110, 150, 160, 170];
     // The first gap, of 60 ms, precedes all faults.
-    let found = longest_gap_per_fault(&times, 0, 175, &faults_at(&[105, 155]));
-    assert_eq!(found, [Gap { begin: 110, end: 150 }, Gap { begin: 150, end: 160 }]);
+    let gaps = longest_gap_per_fault(&times, 0, 175, &faults_at(&[105, 155]));
+    assert_eq!(gaps, [Gap { begin: 110, end: 150 }, Gap { begin: 150, end: 160 }]);
 }
 
 #[test]
-fn a_gap_belongs_to_every_fault_in_it() {
-    let found = longest_gap_per_fault(&[0, 90], 0, 95, &faults_at(&[10, 20]));
-    assert_eq!(found, [Gap { begin: 0, end: 90 }, Gap { begin: 0, end: 90 }]);
+fn gap_is_attributed_to_every_fault_during_it() {
+    let gaps = longest_gap_per_fault(&[0, 90], 0, 95, &faults_at(&[10, 20]));
+    assert_eq!(gaps, [Gap { begin: 0, end: 90 }, Gap { begin: 0, end: 90 }]);
 }
 
 #[test]
-fn an_ongoing_outage_is_a_gap_until_the_end() {
+fn gap_of_an_ongoing_outage_ends_when_the_producer_stops() {
     assert_eq!(longest_gap_per_fault(&[0, 10], 0, 500, &faults_at(&[10])), [Gap { begin: 10, end: 500 }]);
 }
 

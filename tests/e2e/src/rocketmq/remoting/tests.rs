@@ -47,18 +47,18 @@ fn a_chunked_response_is_reassembled() {
 
 #[test]
 fn invalid_responses_are_reported() {
-    let refusal = r#"{"code":17,"opaque":1,"flag":1,"remark":"no topic\n at x"}"#;
+    let error_header = r#"{"code":17,"opaque":1,"flag":1,"remark":"no topic\n at x"}"#;
     let cases = [
-        (encode_frame(refusal, ""), "refused with code 17: no topic"),
+        (encode_frame(error_header, ""), "refused with code 17: no topic"),
         (encode_frame(r#"{"code":0,"opaque":2,"flag":1}"#, ""), "another question"),
         (encode_frame(r#"{"code":0,"opaque":1,"flag":0}"#, ""), "another question"),
         (b"HTTP/1.1 400 Bad Request".to_vec(), "is no answer"),
         (vec![0, 0, 0, 8, 0, 0, 0, 200], "longer than the answer"),
         (vec![0, 0], "closed in the middle"),
     ];
-    for (bytes, want) in cases {
+    for (bytes, expected) in cases {
         let error = format!("{:#}", send_to_mock_server(vec![bytes]).0.unwrap_err());
-        assert!(error.contains("for ClusterInfo") && error.contains(want), "{want}: {error}");
+        assert!(error.contains("for ClusterInfo") && error.contains(expected), "{expected}: {error}");
     }
 }
 

@@ -10,7 +10,7 @@ use nix::sys::statvfs::statvfs;
 use serde_json::Value;
 
 use super::super::faults::await_master;
-use super::super::harness::{GROUP, Harness, await_cluster_ready};
+use super::super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::super::proxies;
 use super::super::traffic::{ClientKind, Traffic, create_topic};
 use super::MONITORED_VALUES_ARGS;
@@ -65,14 +65,14 @@ pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         prometheus: Assertion::Alerts.attribute_error(Prometheus::start(&release))?,
         allowed: Vec::new(),
     };
-    let traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
-    let (driver, topic) = (traffic.driver(), create_topic(&release, GROUP, TOPIC_TIMEOUT)?);
+    let traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
+    let (driver, topic) = (traffic.driver(), create_topic(&release, BROKER_GROUP, TOPIC_TIMEOUT)?);
     driver.start_producing(&topic, Duration::from_millis(20), None)?;
     driver.start_consuming(&topic, "leaving")?;
     watch.check_no_unexpected_alerts(NO_ALERT_PERIOD)?;
 
     log_progress("consumers hang and leave, a disk fills, a proxy, a controller and a replica are down");
-    let (_, master) = await_master(&release, GROUP)?;
+    let (_, master) = await_master(&release, BROKER_GROUP)?;
     let replicas: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.name != master.name).collect();
     let [first, second] = replicas.as_slice() else { anyhow::bail!("{} replicas", replicas.len()) };
     driver.consume_and_hang(&topic, "hanging")?;
@@ -108,7 +108,7 @@ fn kill_without_restart(pod: &PodHandle) {
 
 /// Returns each broker's Pod name and volume directory.
 fn broker_volume_dirs(release: &Release) -> Result<Vec<(String, PathBuf)>> {
-    let prefix = format!("{}-{GROUP}-", release.namespace);
+    let prefix = format!("{}-{BROKER_GROUP}-", release.namespace);
     let volumes = release.objects.iter().filter(|object| object["kind"] == "PersistentVolume");
     let mut disks = Vec::new();
     for volume in volumes {
@@ -118,7 +118,7 @@ fn broker_volume_dirs(release: &Release) -> Result<Vec<(String, PathBuf)>> {
         let node = text("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0")?;
         if let Some(ordinal) = name.strip_prefix(&prefix).and_then(|rest| rest.strip_suffix("-store")) {
             let dir = node_disk_path(&release.testbed.scratch, node, text("/spec/local/path")?);
-            disks.push((format!("{GROUP}-{ordinal}"), dir));
+            disks.push((format!("{BROKER_GROUP}-{ordinal}"), dir));
         }
     }
     ensure!(disks.len() == 3, "{} disks", disks.len());
@@ -157,9 +157,9 @@ impl AlertWatcher {
         Ok(firing)
     }
 
-    fn check_no_unexpected_alerts(&self, time: Duration) -> Result<()> {
+    fn check_no_unexpected_alerts(&self, duration: Duration) -> Result<()> {
         let begin = Instant::now();
-        while begin.elapsed() < time {
+        while begin.elapsed() < duration {
             self.firing_alerts()?;
             std::thread::sleep(Duration::from_secs(1));
         }
@@ -174,13 +174,13 @@ impl AlertWatcher {
         let fired = wait_for("alert", FIRING_TIMEOUT, || {
             let firing = self.firing_alerts()?;
             missing.retain(|(name, severity)| {
-                let found = firing.iter().find(|alert| alert.name == *name && alert.severity == *severity);
-                if let Some(alert) = found {
+                let fired_alert = firing.iter().find(|alert| alert.name == *name && alert.severity == *severity);
+                if let Some(alert) = fired_alert {
                     let text = format!("{name} after {:.0} s: {}", begin.elapsed().as_secs_f64(), alert.summary);
                     log_progress(&text);
                     measured.notes.push(text);
                 }
-                found.is_none()
+                fired_alert.is_none()
             });
             Ok(missing.is_empty().then_some(()))
         });

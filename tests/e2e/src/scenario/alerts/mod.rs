@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use super::harness::{GROUP, Harness, await_groups};
+use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::process::wait_for;
@@ -20,7 +20,7 @@ use crate::tools::Tool;
 
 pub const SERIES_SCENARIO: Scenario = Scenario {
     name: "series",
-    about: "a live scrape has every series that alerts and panels query, each panel has data, and a nonexistent series \
+    description: "a live scrape has every series that alerts and panels query, each panel has data, and a nonexistent series \
             is detected",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Prometheus],
@@ -29,7 +29,7 @@ pub const SERIES_SCENARIO: Scenario = Scenario {
 
 pub const SCENARIO: Scenario = Scenario {
     name: "alerts",
-    about: "a real Prometheus fires no alert for a healthy monitored.yaml, and fires each alert for its own fault",
+    description: "a real Prometheus fires no alert for a healthy monitored.yaml, and fires each alert for its own fault",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Prometheus],
     run: faults::run,
@@ -48,9 +48,9 @@ fn run_series_scenario(harness: &mut Harness, measured: &mut Measurements) -> Re
     harness.delete_shared_cluster()?;
     let arguments = [&MONITORED_VALUES_ARGS[..], &["--set", SMALL_CLUSTER_VALUES]].concat();
     let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "series", &arguments))?;
-    await_groups(&release, &[GROUP], 1, measured)?;
+    await_groups(&release, &[BROKER_GROUP], 1, measured)?;
     let prometheus = Assertion::Alerts.attribute_error(Prometheus::start(&release))?;
-    let traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    let traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     // Render controller mode too: it has additional alert rules, which query the same series as standalone mode.
     let all = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
     let mut queries = panel_queries(&release.objects)?;
@@ -74,14 +74,14 @@ fn check_missing_series_detected(prometheus: &Prometheus, queries: &[String]) ->
 }
 
 /// Waits until there is a sample of every series that the queries name.
-fn await_all_series(prometheus: &Prometheus, queries: &[String], limit: Duration) -> Result<()> {
+fn await_all_series(prometheus: &Prometheus, queries: &[String], timeout: Duration) -> Result<()> {
     let names = metric_names(queries);
     let mut missing = names.clone();
-    let series_result = wait_for("sample of every series", limit, || {
-        missing.retain(|name| prometheus.query(name).map_or(true, |series_result| series_result.is_empty()));
+    let result = wait_for("sample of every series", timeout, || {
+        missing.retain(|name| prometheus.query(name).map_or(true, |result| result.is_empty()));
         Ok(missing.is_empty().then_some(()))
     });
-    Assertion::Series.attribute_error(series_result.with_context(|| format!("missing: {missing:?}")))
+    Assertion::Series.attribute_error(result.with_context(|| format!("missing: {missing:?}")))
 }
 
 fn await_panel_data(prometheus: &Prometheus, panels: &[String]) -> Result<()> {

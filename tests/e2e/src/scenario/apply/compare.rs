@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use serde_json::Value;
 
 /// Fails if a rendered field is missing or different in the live object, which Argo CD would show as a diff.
-pub fn ensure_subset(rendered: &[Value], live: &[Value]) -> Result<()> {
+pub fn ensure_fields_match(rendered: &[Value], live: &[Value]) -> Result<()> {
     let pairs = rendered.iter().zip(live);
     let differences: Vec<String> = pairs.flat_map(|(rendered, live)| differences(rendered, live)).collect();
     ensure!(differences.is_empty(), "the API server has something else than was rendered:\n{}", differences.join("\n"));
@@ -72,10 +72,10 @@ mod tests {
     #[test]
     fn only_server_defaults_are_ignored() {
         let object = |spec: Value| json!({"kind": "A", "metadata": {"name": "a"}, "spec": spec});
-        let found = |rendered, live| differences(&object(rendered), &object(live)).len();
-        assert_eq!(found(json!({"a": 1}), json!({"a": 1, "b": 2})), 0);
-        assert_eq!(found(json!({"a": 1}), json!({"a": "1"})), 1);
-        assert_eq!(found(json!({"a": [1, 2]}), json!({"a": [1]})), 1);
-        assert_eq!(found(json!({"a": {"b": 1}}), json!({})), 1);
+        let difference_count = |rendered, live| differences(&object(rendered), &object(live)).len();
+        assert_eq!(difference_count(json!({"a": 1}), json!({"a": 1, "b": 2})), 0);
+        assert_eq!(difference_count(json!({"a": 1}), json!({"a": "1"})), 1);
+        assert_eq!(difference_count(json!({"a": [1, 2]}), json!({"a": [1]})), 1);
+        assert_eq!(difference_count(json!({"a": {"b": 1}}), json!({})), 1);
     }
 }

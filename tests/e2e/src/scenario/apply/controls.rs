@@ -11,7 +11,7 @@ use crate::testbed::Testbed;
 const NAMESPACE: &str = "controls";
 
 /// Checks that a modified live object, an unknown field and a Pod Security violation are each detected.
-pub fn check(testbed: &Testbed) -> Result<()> {
+pub fn run_negative_controls(testbed: &Testbed) -> Result<()> {
     testbed.create_namespace(NAMESPACE)?;
     let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &["-f", "examples/minimal.yaml"])?;
     super::apply(testbed.client(), &objects)?;
@@ -27,8 +27,8 @@ pub fn check(testbed: &Testbed) -> Result<()> {
 
 fn check_drift_detected(testbed: &Testbed, config: &Value) -> Result<()> {
     testbed.client().patch(config, "", &json!({"data": {"rocketmq-broker-0.conf": "listenPort=1\n"}}))?;
-    let found = differences(config, &testbed.client().get_live(config)?);
-    ensure!(found.len() == 1, "a planted difference was seen as {found:?}");
+    let drift = differences(config, &testbed.client().get_live(config)?);
+    ensure!(drift.len() == 1, "a planted difference was seen as {drift:?}");
     Ok(())
 }
 
@@ -41,11 +41,11 @@ fn check_unknown_field_rejected(testbed: &Testbed, statefulset: &Value) -> Resul
 }
 
 fn check_pod_security_warning(testbed: &Testbed, statefulset: &Value) -> Result<()> {
-    let mut loose = statefulset.clone();
-    loose["metadata"]["name"] = json!("loose");
-    loose["spec"]["template"]["spec"]["containers"][0]["securityContext"] = json!({});
+    let mut unrestricted = statefulset.clone();
+    unrestricted["metadata"]["name"] = json!("loose");
+    unrestricted["spec"]["template"]["spec"]["containers"][0]["securityContext"] = json!({});
     let rejected =
-        super::kubectl_apply(testbed, &[loose]).err().context("a container without limits gave no warning")?;
+        super::kubectl_apply(testbed, &[unrestricted]).err().context("a container without limits gave no warning")?;
     ensure!(format!("{rejected:#}").contains("PodSecurity"), "the warning is another one: {rejected:#}");
     Ok(())
 }

@@ -28,7 +28,7 @@ use crate::testbed::{NODES, Testbed};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "apply",
-    about: "the API server accepts every example and hardened manifest; one example in five is also applied twice and \
+    description: "the API server accepts every example and hardened manifest; one example in five is also applied twice and \
             updated",
     tier: RunTier::Always,
     tools: &[],
@@ -37,31 +37,31 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const ALL_EXAMPLES_SCENARIO: Scenario = Scenario {
     name: "apply-all",
-    about: "`apply`, with every example applied twice to a non-empty namespace and updated",
+    description: "`apply`, with every example applied twice to a non-empty namespace and updated",
     tier: RunTier::All,
     tools: &[],
     run: |harness, measured| run(harness, measured, 1),
 };
 
-/// Applies every example to an empty namespace, and one in `sample` examples also to a namespace with other objects.
-fn run(harness: &mut Harness, measured: &mut Measurements, sample: usize) -> Result<()> {
+/// Applies every example to an empty namespace, and one in every `sample_interval` also to a non-empty namespace.
+fn run(harness: &mut Harness, measured: &mut Measurements, sample_interval: usize) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
     let examples = example_paths(testbed)?;
     for (index, example) in examples.iter().enumerate() {
         let stem = example.trim_start_matches("examples/").trim_end_matches(".yaml");
-        let mut accepted = apply_to_empty_namespace(testbed, example, &format!("empty-{sample}-{stem}"));
-        if index % sample == 0 {
+        let mut accepted = apply_to_empty_namespace(testbed, example, &format!("empty-{sample_interval}-{stem}"));
+        if index % sample_interval == 0 {
             accepted =
-                accepted.and_then(|()| apply_to_used_namespace(testbed, example, &format!("used-{sample}-{stem}")));
+                accepted.and_then(|()| apply_to_used_namespace(testbed, example, &format!("used-{sample_interval}-{stem}")));
         }
         Assertion::ApiServer.attribute_error(accepted.with_context(|| example.clone()))?;
     }
     measured.notes.push(format!("{} examples", examples.len()));
-    let hardened = Assertion::ApiServer.attribute_error(streams::check(testbed))?;
+    let hardened = Assertion::ApiServer.attribute_error(streams::dry_run_hardened_manifests(testbed))?;
     measured.notes.push(format!("{hardened} objects of hardened streams of others"));
-    Assertion::ApiServer.attribute_error(controls::check(testbed))?;
+    Assertion::ApiServer.attribute_error(controls::run_negative_controls(testbed))?;
     testbed.restore_nodes()
 }
 
@@ -87,7 +87,7 @@ fn apply_to_empty_namespace(testbed: &Testbed, example: &str, namespace: &str) -
         &["-f", example, "--only", "smoke-test"],
     )?);
     kubectl_apply(testbed, &objects)?;
-    compare::ensure_subset(&objects, &read_live_objects(testbed.client(), &objects)?)?;
+    compare::ensure_fields_match(&objects, &read_live_objects(testbed.client(), &objects)?)?;
     testbed.drain_namespace(namespace)
 }
 
@@ -96,11 +96,11 @@ fn apply_to_used_namespace(testbed: &Testbed, example: &str, namespace: &str) ->
     testbed.create_namespace_for(&objects, namespace)?;
     create_unrelated_objects(testbed, namespace)?;
     apply(testbed.client(), &objects)?;
-    let once = read_live_objects(testbed.client(), &objects)?;
-    compare::ensure_subset(&objects, &once)?;
+    let after_first_apply = read_live_objects(testbed.client(), &objects)?;
+    compare::ensure_fields_match(&objects, &after_first_apply)?;
     apply(testbed.client(), &objects)?;
-    compare::ensure_same(&once, &read_live_objects(testbed.client(), &objects)?)?;
-    upgrade::check(testbed, namespace, example, &objects)?;
+    compare::ensure_same(&after_first_apply, &read_live_objects(testbed.client(), &objects)?)?;
+    upgrade::check_in_place_updates(testbed, namespace, example, &objects)?;
     testbed.drain_namespace(namespace)
 }
 

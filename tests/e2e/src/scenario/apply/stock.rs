@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
-use crate::control_plane::{ControlPlane, Settings};
+use crate::control_plane::{ControlPlane, ControlPlaneSettings};
 use crate::manifest;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
@@ -15,7 +15,7 @@ use crate::scenario::{RunTier, Scenario};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "stock-node-ports",
-    about: "with the default node port range, the API server rejects the Services of three-nodes.yaml as rmq predicts, \
+    description: "with the default node port range, the API server rejects the Services of three-nodes.yaml as rmq predicts, \
             and accepts by-address.yaml",
     tier: RunTier::Always,
     tools: &[],
@@ -27,7 +27,7 @@ const PORT_RANGE_ERROR: &str = "The range of valid ports is 30000-32767";
 
 fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
-    let settings = Settings { name: "stock-plane", port: 7443, node_ports: Settings::DEFAULT_NODE_PORTS };
+    let settings = ControlPlaneSettings { name: "stock-plane", port: 7443, node_port_range: ControlPlaneSettings::DEFAULT_NODE_PORTS };
     let control_plane = ControlPlane::start(&testbed.tools.kubernetes, &testbed.scratch, settings)?;
     let render = |example| manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &["-f", example]);
     let three_nodes = render("examples/three-nodes.yaml")?;
@@ -61,7 +61,7 @@ fn check_rmq_findings(harness: &Harness) -> Result<()> {
     let hint = manifest::render_findings(tools, &["-f", "examples/three-nodes.yaml"])?;
     ensure!(hint.contains("RMQ506") && hint.contains("28000-32767"), "rmq does not tell the flag:\n{hint}");
     let range = ["-f", "examples/three-nodes.yaml", "--set", "external.nodePortRange=30000-32767"];
-    let refusal = manifest::render_findings(tools, &range)?;
-    ensure!(refusal.contains("error[RMQ503]"), "rmq does not refuse:\n{refusal}");
+    let findings = manifest::render_findings(tools, &range)?;
+    ensure!(findings.contains("error[RMQ503]"), "rmq does not refuse:\n{findings}");
     Ok(())
 }

@@ -14,12 +14,12 @@ const MANIFESTS_DIR: &str = "tests/data/streams";
 const OPERATOR_API_PREFIX: &str = "apiVersion: rocketmq.apache.org/";
 
 /// Dry-runs every hardened manifest file, and returns the number of validated objects.
-pub fn check(testbed: &Testbed) -> Result<usize> {
+pub fn dry_run_hardened_manifests(testbed: &Testbed) -> Result<usize> {
     let mut count = 0;
     let mut namespaces = BTreeSet::new();
     for path in hardened_manifest_paths(&testbed.tools.project.join(MANIFESTS_DIR))? {
-        let stream = std::fs::read_to_string(&path)?;
-        let builtin = without_operator_resources(&stream);
+        let yaml = std::fs::read_to_string(&path)?;
+        let builtin = without_operator_resources(&yaml);
         for namespace in referenced_namespaces(&builtin).filter(|namespace| *namespace != "default") {
             if namespaces.insert(namespace.to_owned()) {
                 testbed.create_privileged_namespace(namespace)?;
@@ -35,17 +35,17 @@ pub fn check(testbed: &Testbed) -> Result<usize> {
 fn hardened_manifest_paths(dir: &Path) -> Result<Vec<std::path::PathBuf>> {
     let entries = std::fs::read_dir(dir).with_context(|| format!("cannot list {}", dir.display()))?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
-    let mut found: Vec<_> =
+    let mut hardened: Vec<_> =
         paths.into_iter().filter(|path| path.to_string_lossy().ends_with(".hardened.yaml")).collect();
-    found.sort();
-    ensure!(!found.is_empty(), "there are no hardened streams");
-    Ok(found)
+    hardened.sort();
+    ensure!(!hardened.is_empty(), "there are no hardened streams");
+    Ok(hardened)
 }
 
 /// Removes the YAML documents that are custom resources of the operator.
-fn without_operator_resources(stream: &str) -> String {
+fn without_operator_resources(yaml: &str) -> String {
     let mut documents: Vec<String> = Vec::new();
-    for line in stream.split_inclusive('\n') {
+    for line in yaml.split_inclusive('\n') {
         match documents.last_mut() {
             Some(document) if !line.starts_with("---") => document.push_str(line),
             _ => documents.push(line.to_owned()),
@@ -55,16 +55,16 @@ fn without_operator_resources(stream: &str) -> String {
     documents.into_iter().filter(|document| !is_custom_resource(document)).collect()
 }
 
-fn referenced_namespaces(stream: &str) -> impl Iterator<Item = &str> {
-    let acknowledged_during = stream.split("namespace: ").skip(1).chain(stream.split("\"namespace\": \"").skip(1));
-    acknowledged_during
+fn referenced_namespaces(yaml: &str) -> impl Iterator<Item = &str> {
+    let suffixes = yaml.split("namespace: ").skip(1).chain(yaml.split("\"namespace\": \"").skip(1));
+    suffixes
         .map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next().unwrap_or_default())
 }
 
 /// Returns how many objects pass a server-side dry run. An unknown field or a warning is an error.
-fn dry_run(testbed: &Testbed, stream: &str) -> Result<usize> {
+fn dry_run(testbed: &Testbed, yaml: &str) -> Result<usize> {
     let file = testbed.scratch.path("stream.yaml");
-    std::fs::write(&file, stream)?;
+    std::fs::write(&file, yaml)?;
     let mut kubectl = testbed.kubectl();
     kubectl.args(["apply", "--server-side", "--dry-run=server", "--validate=strict", "--warnings-as-errors", "-f"]);
     let printed = String::from_utf8(capture_stdout(kubectl.arg(file))?)?;
@@ -74,9 +74,9 @@ fn dry_run(testbed: &Testbed, stream: &str) -> Result<usize> {
 }
 
 /// Negative control: the API server must reject a misspelt field.
-fn check_misspelt_field_rejected(testbed: &Testbed, stream: &str) -> Result<()> {
-    let broken = stream.replacen("seccompProfile:", "seccompProfiles:", 1);
-    ensure!(broken != stream, "no pass has written a seccompProfile");
+fn check_misspelt_field_rejected(testbed: &Testbed, yaml: &str) -> Result<()> {
+    let broken = yaml.replacen("seccompProfile:", "seccompProfiles:", 1);
+    ensure!(broken != yaml, "no pass has written a seccompProfile");
     let rejected = dry_run(testbed, &broken).err().context("a misspelt field was taken")?;
     ensure!(format!("{rejected:#}").contains("seccompProfiles"), "the refusal is another one: {rejected:#}");
     Ok(())
@@ -88,13 +88,13 @@ mod tests {
 
     #[test]
     fn only_operator_resources_are_removed() {
-        let (ours, theirs) = ("---\nkind: Service\n", "---\r\napiVersion: rocketmq.apache.org/v1alpha1\r\n");
-        assert_eq!(without_operator_resources(&format!("a: 1\n{theirs}{ours}{theirs}")), format!("a: 1\n{ours}"));
+        let (service, custom_resource) = ("---\nkind: Service\n", "---\r\napiVersion: rocketmq.apache.org/v1alpha1\r\n");
+        assert_eq!(without_operator_resources(&format!("a: 1\n{custom_resource}{service}{custom_resource}")), format!("a: 1\n{service}"));
     }
 
     #[test]
     fn namespaces_are_found_in_every_style() {
-        let stream = "  namespace: a\n metadata: {namespace: b-c, name: x}\n\"namespace\": \"d\"}\n";
-        assert_eq!(referenced_namespaces(stream).collect::<Vec<_>>(), ["a", "b-c", "d"]);
+        let yaml = "  namespace: a\n metadata: {namespace: b-c, name: x}\n\"namespace\": \"d\"}\n";
+        assert_eq!(referenced_namespaces(yaml).collect::<Vec<_>>(), ["a", "b-c", "d"]);
     }
 }

@@ -10,12 +10,12 @@ use crate::release::Release;
 use crate::testbed::Testbed;
 
 /// Applies a series of cumulative changes to an installed example.
-pub fn check(testbed: &Testbed, namespace: &str, example: &str, objects: &[Value]) -> Result<()> {
+pub fn check_in_place_updates(testbed: &Testbed, namespace: &str, example: &str, objects: &[Value]) -> Result<()> {
     let groups = objects.iter().filter(|object| manifest::is_broker_group(object)).count();
-    let more = format!("broker.groups={}", groups + 1);
+    let extra_group = format!("broker.groups={}", groups + 1);
     let version = objects.iter().find_map(|object| object["metadata"]["labels"]["app.kubernetes.io/version"].as_str());
     let patched = format!("image.tag={}-patched", version.context("no object names the version")?);
-    let changes = [&patched, "broker.config.sendMessageThreadPoolNums=8", &more];
+    let changes = [&patched, "broker.config.sendMessageThreadPoolNums=8", &extra_group];
     let mut arguments = vec!["-f", example];
     let mut before = objects.to_vec();
     for change in changes {
@@ -23,7 +23,7 @@ pub fn check(testbed: &Testbed, namespace: &str, example: &str, objects: &[Value
         let after = manifest::render(&testbed.tools, Release::DEFAULT_NAME, namespace, &arguments)?;
         ensure!(before != after, "--set {change} changes nothing");
         super::apply(testbed.client(), &after).with_context(|| format!("--set {change}"))?;
-        super::compare::ensure_subset(&after, &super::read_live_objects(testbed.client(), &after)?)?;
+        super::compare::ensure_fields_match(&after, &super::read_live_objects(testbed.client(), &after)?)?;
         ensure_names_ports_unchanged(&before, &after).with_context(|| format!("--set {change}"))?;
         before = after;
     }
@@ -35,12 +35,12 @@ fn ensure_names_ports_unchanged(before: &[Value], after: &[Value]) -> Result<()>
     let name = |object: &Value| format!("{} {}", object["kind"], object["metadata"]["name"]);
     let after: BTreeMap<String, &Value> = after.iter().map(|object| (name(object), object)).collect();
     for object in before.iter().filter(|object| object["kind"] != "Job") {
-        let now = after.get(&name(object)).with_context(|| format!("{} is gone", name(object)))?;
+        let updated = after.get(&name(object)).with_context(|| format!("{} is gone", name(object)))?;
         for pointer in ["/spec/ports", "/spec/clusterIP", "/spec/serviceName", "/spec/selector"] {
-            ensure!(object.pointer(pointer) == now.pointer(pointer), "{} has another {pointer}", name(object));
+            ensure!(object.pointer(pointer) == updated.pointer(pointer), "{} has another {pointer}", name(object));
         }
         let ports = "/spec/template/spec/containers/0/ports";
-        ensure!(object.pointer(ports) == now.pointer(ports), "{} has other container ports", name(object));
+        ensure!(object.pointer(ports) == updated.pointer(ports), "{} has other container ports", name(object));
     }
     Ok(())
 }

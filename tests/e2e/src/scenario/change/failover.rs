@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::release::Release;
 use crate::scenario::faults;
-use crate::scenario::harness::GROUP;
+use crate::scenario::harness::BROKER_GROUP;
 use crate::scenario::traffic::Traffic;
 
 /// How long producers get to find the new master before the old master restarts.
@@ -16,17 +16,17 @@ const RESUME_TIME: Duration = Duration::from_secs(15);
 /// Kills the master, notes whether a replica is elected and producers resume, and restarts the old master.
 ///
 /// Producers need not resume: with `acknowledge: twoCopies`, a group of two brokers rejects sends while one is down.
-pub fn test_failover(release: &Release, traffic: &mut Traffic, members: usize, notes: &mut Vec<String>) -> Result<()> {
-    if members < 2 || !has_elections(release) {
+pub fn test_failover(release: &Release, traffic: &mut Traffic, broker_count: usize, notes: &mut Vec<String>) -> Result<()> {
+    if broker_count < 2 || !has_elections(release) {
         notes.push("failover: not tested, this cluster has none".to_owned());
         return Ok(());
     }
-    let (address, master) = faults::await_master(release, GROUP)?;
+    let (address, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {}, the master", master.name))?;
     let killed = Instant::now();
     master.block_restart();
     master.kill();
-    let elected = faults::await_failover(release, GROUP, &address);
+    let elected = faults::await_failover(release, BROKER_GROUP, &address);
     notes.push(if elected.is_ok() {
         let seconds = killed.elapsed().as_secs();
         let has_resumed = traffic.acknowledged_during(RESUME_TIME).is_ok_and(|count| count > 0);
@@ -37,8 +37,8 @@ pub fn test_failover(release: &Release, traffic: &mut Traffic, members: usize, n
     });
     master.allow_restart();
     elected?;
-    faults::await_healthy(release, GROUP, members)?;
-    traffic.await_progress()
+    faults::await_healthy(release, BROKER_GROUP, broker_count)?;
+    traffic.await_acknowledgements()
 }
 
 /// Returns true if the brokers elect their master, which they do in controller mode and with DLedger.

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 use super::apply::apply_collecting_rejections;
-use super::harness::{GROUP, Harness, await_groups};
+use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::plan::Plan;
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
@@ -20,7 +20,7 @@ use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "change",
-    about: "changes a cluster from one values file to another under load: rollout, pause, loss and failover",
+    description: "changes a cluster from one values file to another under load: rollout, pause, loss and failover",
     tier: RunTier::Named,
     tools: &[ROCKETMQ_5],
     run,
@@ -51,24 +51,24 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_groups(&old, &names, replica_count(groups.first().context("no brokers")?)?, measured)?;
     await_replicas_in_sync(&old)?;
 
-    let mut traffic = Traffic::start(&old, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
-    let mut rehearsal = ValuesChangeTest { traffic, rejected: harness.inputs.rejected, notes: &mut measured.notes };
-    let changed = rehearsal.run(&old, &new);
-    let settled = rehearsal.traffic.verify(measured);
+    let mut traffic = Traffic::start(&old, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let mut test = ValuesChangeTest { traffic, on_rejection: harness.inputs.on_rejection, notes: &mut measured.notes };
+    let changed = test.run(&old, &new);
+    let verified = test.traffic.verify(measured);
     measured.notes.extend(measured.given_again.map(|count| format!("{count} messages were read twice")));
-    if let (Err(_), Err(error)) = (&changed, &settled) {
+    if let (Err(_), Err(error)) = (&changed, &verified) {
         measured.notes.push(format!("also failed: {error:#}"));
     }
-    changed.and(settled)?;
+    changed.and(verified)?;
     harness.delete_release(&old)
 }
 
 /// A trial of a values change on a cluster under load, with the observations collected for the report.
 struct ValuesChangeTest<'a, 'b> {
     traffic: Traffic<'a>,
-    rejected: OnRejection,
+    on_rejection: OnRejection,
     notes: &'b mut Vec<String>,
 }
 
@@ -76,7 +76,7 @@ impl ValuesChangeTest<'_, '_> {
     /// Applies the change and tests failover. A failed change is rolled back, so that the messages can be read.
     fn run(&mut self, old: &Release, new: &Release) -> Result<()> {
         match self.roll_out(new, "change") {
-            Ok(members) => failover::test_failover(new, &mut self.traffic, members, self.notes),
+            Ok(broker_count) => failover::test_failover(new, &mut self.traffic, broker_count, self.notes),
             Err(error) => {
                 if let Err(error) = self.roll_out(old, "rollback") {
                     self.notes.push(format!("rollback failed: {error:#}"));
@@ -90,15 +90,15 @@ impl ValuesChangeTest<'_, '_> {
     fn roll_out(&mut self, release: &Release, step: &str) -> Result<usize> {
         self.traffic.record_fault(&format!("the {step} is applied"))?;
         self.apply(release)?;
-        let followed = rollout::watch_rollout(release)?;
-        let sending = self.traffic.await_progress();
-        let rollout = match &followed {
+        let watched = rollout::watch_rollout(release)?;
+        let sending = self.traffic.await_acknowledgements();
+        let rollout = match &watched {
             Ok(took) => format!("finishes after {} s", took.as_secs()),
             Err(_) => "stalls".to_owned(),
         };
         let works = if sending.is_ok() { "works" } else { "fails" };
         self.notes.push(format!("{step}: the rollout {rollout}; sending {works} afterwards"));
-        Assertion::Rollout.attribute_error(followed.map_err(anyhow::Error::msg))?;
+        Assertion::Rollout.attribute_error(watched.map_err(anyhow::Error::msg))?;
         sending?;
         await_replicas_in_sync(release)
     }
@@ -108,7 +108,7 @@ impl ValuesChangeTest<'_, '_> {
         for (name, reason) in apply_collecting_rejections(client, &release.objects)? {
             self.notes.push(format!("{name} is rejected: {reason}"));
             let is_match = |object: &&Value| object["kind"] == "StatefulSet" && manifest::display_name(object) == name;
-            if let (OnRejection::Orphan, Some(set)) = (self.rejected, release.objects.iter().find(is_match)) {
+            if let (OnRejection::Orphan, Some(set)) = (self.on_rejection, release.objects.iter().find(is_match)) {
                 let mut kubectl = release.testbed.kubectl();
                 kubectl.args(["-n", NAMESPACE, "delete", "statefulset", "--cascade=orphan"]);
                 capture_stdout(kubectl.args(set["metadata"]["name"].as_str()))?;
@@ -123,9 +123,9 @@ impl ValuesChangeTest<'_, '_> {
 
 /// Waits until all replicas of the first broker group are registered and in sync, and returns their number.
 fn await_replicas_in_sync(release: &Release) -> Result<usize> {
-    let brokers = release.testbed.client().get("apps/v1", "StatefulSet", Some(&release.namespace), GROUP)?;
-    let members = replica_count(&brokers)?;
-    faults::await_healthy(release, GROUP, members).map(|()| members)
+    let brokers = release.testbed.client().get("apps/v1", "StatefulSet", Some(&release.namespace), BROKER_GROUP)?;
+    let broker_count = replica_count(&brokers)?;
+    faults::await_healthy(release, BROKER_GROUP, broker_count).map(|()| broker_count)
 }
 
 /// Applies a change while a client produces and consumes, and waits until all rollouts are complete.
@@ -133,18 +133,18 @@ fn await_replicas_in_sync(release: &Release) -> Result<usize> {
 /// The messages are verified even if a rollout fails.
 pub fn apply_under_load(
     release: &Release,
-    what: &str,
+    description: &str,
     measured: &mut Measurements,
     change: impl FnOnce() -> Result<()>,
 ) -> Result<()> {
-    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
-    traffic.await_progress()?;
-    traffic.commit_idle_consumer_offset(GROUP)?;
-    traffic.record_fault(what)?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    traffic.record_fault(description)?;
     change()?;
     let rolled_out = Assertion::Rollout.attribute_error(faults::await_all_rollouts(release)).and_then(|()| {
         await_replicas_in_sync(release)?;
-        traffic.await_progress()
+        traffic.await_acknowledgements()
     });
     rolled_out.and(traffic.verify(measured))
 }

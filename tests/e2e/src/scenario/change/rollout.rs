@@ -71,8 +71,8 @@ impl std::fmt::Display for PodState {
 fn pod_states(release: &Release) -> BTreeMap<String, PodState> {
     let pods = ["namesrv", "controller", "broker", "proxy"].iter().flat_map(|component| release.pods(component));
     pods.map(|pod| {
-        let view = pod.snapshot();
-        (pod.uid.clone(), PodState { name: pod.name.clone(), is_ready: view.is_ready, restarts: view.restarts })
+        let snapshot = pod.snapshot();
+        (pod.uid.clone(), PodState { name: pod.name.clone(), is_ready: snapshot.is_ready, restarts: snapshot.restarts })
     })
     .collect()
 }
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rollout_is_complete_when_exactly_the_wanted_pods_are_updated_and_available() {
+    fn rollout_is_complete_when_all_replicas_are_updated_and_available() {
         assert_eq!(describe_incomplete_rollout(&workload(0, [2, 3, 3, 3])), None);
         assert_eq!(describe_incomplete_rollout(&workload(2, [2, 3, 1, 3])), None);
         assert_eq!(

@@ -9,7 +9,7 @@ use anyhow::{Context, Result, bail, ensure};
 use super::CheckContext;
 use crate::release::Release;
 use crate::rocketmq::driver::Driver;
-use crate::scenario::harness::GROUP;
+use crate::scenario::harness::BROKER_GROUP;
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::testbed::NODES;
 
@@ -24,9 +24,9 @@ const MESSAGE_COUNT: u32 = 20;
 
 /// Checks that the brokers acknowledge the messages of an in-cluster client.
 pub(super) fn check_internal_client_sends(context: &mut CheckContext) -> Result<()> {
-    let client = Traffic::connect_to_topic(context.release, &context.topic, &ClientKind::Inside)?;
+    let client = Traffic::connect_to_topic(context.release, &context.topic, &ClientKind::InCluster)?;
     let journal = send_test_messages(client.driver(), &context.topic)?;
-    context.inside = Some((client, journal));
+    context.in_cluster_client = Some((client, journal));
     Ok(())
 }
 
@@ -41,9 +41,9 @@ pub(super) fn check_offsets_replicated(context: &mut CheckContext) -> Result<()>
     if context.release.pods("controller").is_empty() {
         return Ok(());
     }
-    let (client, _) = context.inside.as_mut().context("no client inside")?;
+    let (client, _) = context.in_cluster_client.as_mut().context("no client inside")?;
     client.await_consumed(MESSAGE_COUNT)?;
-    client.commit_idle_consumer_offset(GROUP)
+    client.commit_idle_consumer_offset(BROKER_GROUP)
 }
 
 /// Returns an external client that is configured as `rmq` instructs: node `i` exposes name server `i` and broker `i`.
@@ -56,7 +56,7 @@ fn external_client_kind(context: &CheckContext) -> Result<ClientKind> {
     for ((_, address), pod) in NODES.iter().zip(context.brokers()) {
         writeln!(hosts, "{address} {}", pod.name)?;
     }
-    Ok(ClientKind::Outside { name_servers: name_servers.join(";"), hosts })
+    Ok(ClientKind::External { name_servers: name_servers.join(";"), hosts })
 }
 
 /// Sends until one message is acknowledged, then a batch that must not fail. Returns the file that lists the batch.

@@ -8,7 +8,7 @@ use super::CheckContext;
 use crate::rocketmq::cluster::{BrokerGroup, Cluster};
 use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::scenario::controllers::broker_ids;
-use crate::scenario::harness::GROUP;
+use crate::scenario::harness::BROKER_GROUP;
 use crate::scenario::{faults, traffic};
 
 /// The time to wait for a master. An election takes 6 to 10 s.
@@ -29,11 +29,11 @@ const EXPECTED_BROKER_SETTINGS: [(&str, &str); 3] =
 
 /// Waits until at least one name server reports all brokers of the group, including a master.
 pub(super) fn check_master_elected(context: &mut CheckContext) -> Result<()> {
-    let members = context.members;
+    let broker_count = context.broker_count;
     context.release.with_admin_client(|cluster| {
-        cluster.poll_name_servers(&format!("{GROUP} has {members} members and a leader"), ELECTION_TIMEOUT, |views| {
-            let groups = views.iter().map(|view| view.group(GROUP));
-            let is_complete = |group: &BrokerGroup| group.members.len() == members && group.leader().is_some();
+        cluster.poll_name_servers(&format!("{BROKER_GROUP} has {broker_count} members and a leader"), ELECTION_TIMEOUT, |views| {
+            let groups = views.iter().map(|view| view.group(BROKER_GROUP));
+            let is_complete = |group: &BrokerGroup| group.brokers.len() == broker_count && group.master().is_some();
             groups.into_iter().any(|group| is_complete(&group)).then_some(())
         })
     })
@@ -43,14 +43,14 @@ pub(super) fn check_master_elected(context: &mut CheckContext) -> Result<()> {
 pub(super) fn check_name_servers_agree(context: &mut CheckContext) -> Result<()> {
     let all = context
         .release
-        .with_admin_client(|cluster| cluster.wait_for_members(GROUP, context.members, REGISTRATION_TIMEOUT))?;
-    ensure!(all.members.len() == context.members, "{all}");
+        .with_admin_client(|cluster| cluster.wait_for_brokers(BROKER_GROUP, context.broker_count, REGISTRATION_TIMEOUT))?;
+    ensure!(all.brokers.len() == context.broker_count, "{all}");
     Ok(())
 }
 
 /// Checks that the broker group has a master. This check runs after a broker Pod was stopped.
 pub(super) fn check_has_master(context: &mut CheckContext) -> Result<()> {
-    faults::await_master(context.release, GROUP).map(drop)
+    faults::await_master(context.release, BROKER_GROUP).map(drop)
 }
 
 /// Checks that the brokers have kept their IDs after all controllers and one broker were replaced.
@@ -60,7 +60,7 @@ pub(super) fn check_broker_ids_kept(context: &mut CheckContext) -> Result<()> {
     if context.broker_ids_before.is_empty() {
         return Ok(());
     }
-    context.release.with_admin_client(|cluster| cluster.wait_for_members(GROUP, context.members, REJOIN_TIMEOUT))?;
+    context.release.with_admin_client(|cluster| cluster.wait_for_brokers(BROKER_GROUP, context.broker_count, REJOIN_TIMEOUT))?;
     let actual = broker_ids(context.release)?;
     ensure!(
         actual == context.broker_ids_before,
@@ -75,12 +75,12 @@ pub(super) fn check_settings_applied(context: &mut CheckContext) -> Result<()> {
     context.release.with_admin_client(|cluster| {
         let server = cluster.name_servers().first().copied();
         let Some(server) = server else { return Ok(()) };
-        for address in Cluster::query_name_server(server)?.group(GROUP).members.values() {
+        for address in Cluster::query_name_server(server)?.group(BROKER_GROUP).brokers.values() {
             let response = cluster.request(address, &Request::new(RequestCode::BrokerConfig))?;
             let text = response.text()?;
-            for (key, want) in EXPECTED_BROKER_SETTINGS {
+            for (key, expected) in EXPECTED_BROKER_SETTINGS {
                 let actual = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
-                ensure!(actual == Some(want), "{address} has {key}={}, expected {want}", actual.unwrap_or("nothing"));
+                ensure!(actual == Some(expected), "{address} has {key}={}, expected {expected}", actual.unwrap_or("nothing"));
             }
         }
         Ok(())
@@ -89,7 +89,7 @@ pub(super) fn check_settings_applied(context: &mut CheckContext) -> Result<()> {
 
 /// Creates a topic, and checks that it is replicated to every broker.
 pub(super) fn check_topic_replicated(context: &mut CheckContext) -> Result<()> {
-    context.topic = traffic::create_topic(context.release, GROUP, SYNC_TIMEOUT)?;
+    context.topic = traffic::create_topic(context.release, BROKER_GROUP, SYNC_TIMEOUT)?;
     Ok(())
 }
 
@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_settings_are_those_of_the_values() {
+    fn expected_settings_match_the_values_file() {
         let values = include_str!("../../../values/small.yaml");
         for (key, value) in EXPECTED_BROKER_SETTINGS {
             assert!(values.contains(&format!("    {key}: {value}\n")), "{key}");

@@ -32,14 +32,14 @@ struct CheckContext<'a> {
     release: &'a Release,
     measured: &'a mut Measurements,
     /// The number of brokers in the only group.
-    members: usize,
+    broker_count: usize,
     topic: String,
     /// The in-cluster client, and the file that lists its acknowledged messages, which the last check reads back.
-    inside: Option<(Traffic<'a>, PathBuf)>,
+    in_cluster_client: Option<(Traffic<'a>, PathBuf)>,
     /// The broker IDs and addresses from before any Pod was stopped. Empty without controllers.
     broker_ids_before: BTreeMap<u64, String>,
     /// The broker Pod that the clean shutdown check deleted.
-    stopped: Option<Arc<PodHandle>>,
+    deleted_broker: Option<Arc<PodHandle>>,
 }
 
 /// A check function, with the named assertion that is reported if the check fails.
@@ -71,15 +71,15 @@ const CHECKS: &[Check] = &[
 /// Runs all checks, and stops at the first failure.
 pub fn run(release: &Release, measured: &mut Measurements) -> Result<()> {
     let set = manifest::find(&release.objects, "StatefulSet", &format!("{}-broker", Release::DEFAULT_NAME))?;
-    let members = set["spec"]["replicas"].as_u64().context("a StatefulSet without replicas")?;
+    let broker_count = set["spec"]["replicas"].as_u64().context("a StatefulSet without replicas")?;
     let mut context = CheckContext {
         release,
         measured,
-        members: usize::try_from(members)?,
+        broker_count: usize::try_from(broker_count)?,
         topic: String::new(),
-        inside: None,
+        in_cluster_client: None,
         broker_ids_before: BTreeMap::new(),
-        stopped: None,
+        deleted_broker: None,
     };
     for (assertion, check) in CHECKS {
         let begin = Instant::now();

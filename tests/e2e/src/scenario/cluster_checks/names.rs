@@ -39,8 +39,8 @@ pub(super) fn check_all_names_resolve(context: &mut CheckContext) -> Result<()> 
 
 /// Checks that the host names of the deleted broker Pod resolve to its replacement Pod.
 pub(super) fn check_replacement_pod_resolves(context: &mut CheckContext) -> Result<()> {
-    let stopped = context.stopped.as_ref().context("no Pod was stopped")?;
-    let pod = super::super::faults::await_replacement(context.release, stopped)?;
+    let deleted_broker = context.deleted_broker.as_ref().context("no Pod was stopped")?;
+    let pod = super::super::faults::await_replacement(context.release, deleted_broker)?;
     check_published_before_ready(context, &pod)?;
     for (name, _) in configured_host_names(context)?.iter().filter(|(_, target)| target.uid == pod.uid) {
         await_name_resolves(context, name, &pod)?;
@@ -78,15 +78,15 @@ fn is_in_endpoint_slice(context: &CheckContext, pod: &PodHandle) -> Result<bool>
 fn await_name_resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> Result<()> {
     let mut last = String::new();
     let service = service_address(context, pod)?;
-    let found = wait_for("such answer", RESOLVE_TIMEOUT, || {
+    let records = wait_for("such answer", RESOLVE_TIMEOUT, || {
         let address = pod.snapshot().address.as_ref().map(Ipv4Addr::to_string);
         // On a busy machine, a single query may time out.
         let response = dns::query(&to_fqdn(context, name), "A");
         last = format!("{response:?}");
-        let is_match = |found: &[String]| found.len() == 1 && (found.first() == address.as_ref() || found == service);
-        Ok(response.is_ok_and(|found| is_match(&found)).then_some(()))
+        let is_match = |records: &[String]| records.len() == 1 && (records.first() == address.as_ref() || records == service);
+        Ok(response.is_ok_and(|records| is_match(&records)).then_some(()))
     });
-    found.with_context(|| format!("{name} must resolve to {}; the last answer is {last}", pod.name))
+    records.with_context(|| format!("{name} must resolve to {}; the last answer is {last}", pod.name))
 }
 
 /// Returns the cluster IP of the Service named after a Pod. The list is empty if there is no such Service.
@@ -98,10 +98,10 @@ fn service_address(context: &CheckContext, pod: &PodHandle) -> Result<Vec<String
 
 /// Qualifies a short name as a Pod's DNS search list does.
 fn to_fqdn(context: &CheckContext, name: &str) -> String {
-    if name.ends_with(dns::DOMAIN) {
+    if name.ends_with(dns::CLUSTER_DOMAIN) {
         return name.to_owned();
     }
-    format!("{name}.{}.svc.{}", context.release.namespace, dns::DOMAIN)
+    format!("{name}.{}.svc.{}", context.release.namespace, dns::CLUSTER_DOMAIN)
 }
 
 /// Returns the host names in all brokers' config files, with the Pods to which they must resolve.

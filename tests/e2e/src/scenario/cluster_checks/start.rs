@@ -29,10 +29,10 @@ const STORE_PATH: &str = "/home/rocketmq/store";
 
 /// Checks that all broker Pods exist at the same time, each with a node and an IP address.
 pub(super) fn check_brokers_scheduled(context: &mut CheckContext) -> Result<()> {
-    wait_for(&format!("address for each of {} brokers", context.members), SCHEDULING_TIMEOUT, || {
+    wait_for(&format!("address for each of {} brokers", context.broker_count), SCHEDULING_TIMEOUT, || {
         let brokers = context.brokers();
-        let placed = brokers.iter().filter(|pod| pod.snapshot().address.is_some()).count();
-        Ok((placed >= context.members).then_some(()))
+        let scheduled = brokers.iter().filter(|pod| pod.snapshot().address.is_some()).count();
+        Ok((scheduled >= context.broker_count).then_some(()))
     })
 }
 

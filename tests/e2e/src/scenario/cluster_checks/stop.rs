@@ -10,7 +10,7 @@ use crate::process::wait_for;
 use crate::rocketmq::audit::audit_topic;
 use crate::scenario::controllers::broker_ids;
 use crate::scenario::faults;
-use crate::scenario::harness::GROUP;
+use crate::scenario::harness::BROKER_GROUP;
 
 /// The grace period for deleting a broker Pod. A broker needs 5 s, or up to 16 s on RocketMQ 5. With the Pod's own
 /// grace period, a faulty broker that ignores SIGTERM would delay the test by 120 s.
@@ -41,10 +41,10 @@ pub(super) fn replace_controller_pods(context: &mut CheckContext) -> Result<()> 
 ///
 /// A replica is stopped if there is one, which saves the time of an election.
 pub(super) fn check_clean_shutdown(context: &mut CheckContext) -> Result<()> {
-    let (_, leader) = faults::await_master(context.release, GROUP)?;
-    let follower = context.brokers().into_iter().rfind(|pod| pod.uid != leader.uid);
-    let pod = follower.unwrap_or(leader);
-    context.stopped = Some(pod.clone());
+    let (_, master) = faults::await_master(context.release, BROKER_GROUP)?;
+    let replica = context.brokers().into_iter().rfind(|pod| pod.uid != master.uid);
+    let pod = replica.unwrap_or(master);
+    context.deleted_broker = Some(pod.clone());
     faults::delete_pod_gracefully(
         context.release,
         &pod,
@@ -55,7 +55,7 @@ pub(super) fn check_clean_shutdown(context: &mut CheckContext) -> Result<()> {
 
 /// Checks that all previously acknowledged messages can still be read.
 pub(super) fn check_messages_persist(context: &mut CheckContext) -> Result<()> {
-    let (client, journal) = context.inside.as_ref().context("no client has sent")?;
+    let (client, journal) = context.in_cluster_client.as_ref().context("no client has sent")?;
     let audit = audit_topic(client.driver(), &context.topic, std::slice::from_ref(journal), READ_BACK_TIMEOUT)?;
     ensure!(audit.reconciliation.acknowledged > 0, "the journal is empty");
     ensure!(audit.reconciliation.lost.is_empty(), "{}", audit.reconciliation.describe_lost());

@@ -5,7 +5,7 @@ use std::process::Stdio;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use super::queries::{Resolution, ensure_resolution, ensure_same_answers, unrelated_answers};
+use super::queries::{ExpectedResolution, ensure_resolution, ensure_same_responses, unrelated_responses};
 use super::{BrokerName, Fixture};
 use crate::parallel;
 use crate::progress::log_progress;
@@ -27,12 +27,12 @@ const COREFILE_REPLACEMENT_CASES: [(&str, &str); 6] = [
 
 type Check = fn(&Fixture, &[BrokerName], &str, &str) -> Result<()>;
 
-pub fn check(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
-    let objects = CONFIGMAP_IMPORT_CASES
-        .map(|broker| (broker, check_imported_config as Check))
+pub fn check_custom_manifests(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
+    let cases = CONFIGMAP_IMPORT_CASES
+        .map(|case| (case, check_imported_config as Check))
         .into_iter()
-        .chain(COREFILE_REPLACEMENT_CASES.map(|broker| (broker, check_replaced_corefile as Check)));
-    let result = parallel::try_map(objects, |((distribution, strategy), run)| {
+        .chain(COREFILE_REPLACEMENT_CASES.map(|case| (case, check_replaced_corefile as Check)));
+    let result = parallel::try_map(cases, |((distribution, strategy), run)| {
         run(fixture, names, distribution, strategy).with_context(|| format!("{distribution} {strategy}"))
     });
     Assertion::DnsName.attribute_error(result)?;
@@ -41,49 +41,49 @@ pub fn check(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
 }
 
 fn check_imported_config(fixture: &Fixture, names: &[BrokerName], distribution: &str, strategy: &str) -> Result<()> {
-    let printed = run_coredns_custom(fixture, distribution, strategy)?;
-    let object = parse_manifest(fixture, &printed)?;
-    ensure!(object["metadata"]["name"] == "coredns-custom", "{printed}");
+    let output = run_coredns_custom(fixture, distribution, strategy)?;
+    let object = parse_manifest(fixture, &output)?;
+    ensure!(object["metadata"]["name"] == "coredns-custom", "{output}");
     let keys = object["data"].as_object().context("no data")?;
     let paths: Vec<(String, &str)> =
         keys.iter().map(|(key, text)| (format!("custom/{key}"), text.as_str().unwrap_or_default())).collect();
     let stock = fixture.read_stock_corefile(distribution)?;
     let mut files = vec![("Corefile", stock.as_str()), ("NodeHosts", "192.168.1.176 node1\n")];
-    let before = unrelated_answers(&fixture.start_coredns(&format!("{distribution}-{strategy}-before"), &files)?)?;
+    let before = unrelated_responses(&fixture.start_coredns(&format!("{distribution}-{strategy}-before"), &files)?)?;
     files.extend(paths.iter().map(|(path, text)| (path.as_str(), *text)));
     let server = fixture.start_coredns(&format!("{distribution}-{strategy}-custom"), &files)?;
     ensure_resolution(&server, names, expected_resolution(strategy))?;
-    ensure_same_answers(&before, &unrelated_answers(&server)?)
+    ensure_same_responses(&before, &unrelated_responses(&server)?)
 }
 
 fn check_replaced_corefile(fixture: &Fixture, names: &[BrokerName], distribution: &str, strategy: &str) -> Result<()> {
-    let printed = run_coredns_custom(fixture, distribution, strategy)?;
+    let output = run_coredns_custom(fixture, distribution, strategy)?;
     let corefile = match distribution {
-        "eks" => serde_json::from_str::<Value>(&printed).context("no JSON")?["corefile"].clone(),
-        _ => parse_manifest(fixture, &printed)?["data"]["Corefile"].clone(),
+        "eks" => serde_json::from_str::<Value>(&output).context("no JSON")?["corefile"].clone(),
+        _ => parse_manifest(fixture, &output)?["data"]["Corefile"].clone(),
     };
     let corefile = corefile.as_str().context("no Corefile")?;
     let stock = fixture.read_stock_corefile(distribution)?;
-    let before = unrelated_answers(
+    let before = unrelated_responses(
         &fixture.start_coredns(&format!("{distribution}-{strategy}-stock"), &[("Corefile", &stock)])?,
     )?;
     let server = fixture.start_coredns(&format!("{distribution}-{strategy}-whole"), &[("Corefile", corefile)])?;
     ensure_resolution(&server, names, expected_resolution(strategy))?;
-    ensure_same_answers(&before, &unrelated_answers(&server)?)
+    ensure_same_responses(&before, &unrelated_responses(&server)?)
 }
 
 fn run_coredns_custom(fixture: &Fixture, distribution: &str, strategy: &str) -> Result<String> {
     fixture.rmq_output(&["custom", "--distribution", distribution, "--strategy", strategy], "")
 }
 
-fn expected_resolution(strategy: &str) -> Resolution {
-    if strategy == "rewrite" { Resolution::Services } else { Resolution::Nodes }
+fn expected_resolution(strategy: &str) -> ExpectedResolution {
+    if strategy == "rewrite" { ExpectedResolution::Services } else { ExpectedResolution::Nodes }
 }
 
 /// Parses a manifest with `kubectl`.
-fn parse_manifest(fixture: &Fixture, printed: &str) -> Result<Value> {
+fn parse_manifest(fixture: &Fixture, output: &str) -> Result<Value> {
     let mut kubectl = fixture.testbed.control_plane.kubectl(&fixture.testbed.tools.kubernetes);
     kubectl.args(["create", "--dry-run=client", "-o", "json", "-f", "-"]).stderr(Stdio::piped());
-    let json = crate::process::output_with_stdin(&mut kubectl, printed)?;
-    serde_json::from_slice(&json).with_context(|| format!("kubectl printed no object for\n{printed}"))
+    let json = crate::process::output_with_stdin(&mut kubectl, output)?;
+    serde_json::from_slice(&json).with_context(|| format!("kubectl printed no object for\n{output}"))
 }

@@ -5,14 +5,14 @@ use anyhow::{Result, ensure};
 use super::Fixture;
 use super::server::Server;
 
-pub fn check(fixture: &Fixture) -> Result<()> {
+pub fn check_invalid_corefiles(fixture: &Fixture) -> Result<()> {
     let stock = fixture.read_stock_corefile("kubespray")?;
     let hosts = fixture.rmq_output(&["hosts"], "")?;
-    let twice = stock.replacen("    errors {\n", &format!("{hosts}    errors {{\n"), 1);
-    ensure!(twice != stock, "the second hosts block has no place");
+    let duplicate_hosts = stock.replacen("    errors {\n", &format!("{hosts}    errors {{\n"), 1);
+    ensure!(duplicate_hosts != stock, "the second hosts block has no place");
     let comment = format!("// names of the cluster\n{stock}");
     for (name, text, reason) in
-        [("twice", &twice, "this plugin can only be used once"), ("slashes", &comment, "Unknown directive")]
+        [("twice", &duplicate_hosts, "this plugin can only be used once"), ("slashes", &comment, "Unknown directive")]
     {
         let printed = Server::expect_startup_failure(fixture.testbed, name, &[("Corefile", text)])?;
         ensure!(printed.contains(reason), "{name}: CoreDNS says\n{printed}");
@@ -23,9 +23,9 @@ pub fn check(fixture: &Fixture) -> Result<()> {
 /// Checks that unrelated names stop resolving if `fallthrough` is removed from the block that `rmq` adds.
 fn check_fallthrough_required(fixture: &Fixture) -> Result<()> {
     let merged = fixture.rmq_output(&["merge", "-"], &fixture.read_stock_corefile("kubeadm")?)?;
-    let closed = merged.replacen("        fallthrough\n", "", 1);
-    ensure!(closed != merged, "the snippet has no line `fallthrough`:\n{merged}");
-    let server = Server::start(fixture.testbed, "closed", &[("Corefile", &closed)], Some(fixture.upstream.address()))?;
+    let no_fallthrough = merged.replacen("        fallthrough\n", "", 1);
+    ensure!(no_fallthrough != merged, "the snippet has no line `fallthrough`:\n{merged}");
+    let server = Server::start(fixture.testbed, "closed", &[("Corefile", &no_fallthrough)], Some(fixture.upstream.address()))?;
     let status = server.query("www.upstream.example", "A")?.status;
     ensure!(status == "SERVFAIL", "without `fallthrough` another name is answered with {status}");
     Ok(())

@@ -23,7 +23,7 @@ use server::Server;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "coredns",
-    about: "eight stock and two custom Corefiles resolve the merged broker names, and answer all other queries as \
+    description: "eight stock and two custom Corefiles resolve the merged broker names, and answer all other queries as \
             before",
     tier: RunTier::Always,
     tools: &[],
@@ -51,10 +51,10 @@ struct BrokerName {
 fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let fixture = Fixture::new(harness)?;
     let names = fixture.broker_names()?;
-    invalid::check(&fixture)?;
-    stock::check(&fixture, &names)?;
-    custom::check(&fixture, &names)?;
-    node_local::check(&fixture, &names)?;
+    invalid::check_invalid_corefiles(&fixture)?;
+    stock::check_stock_corefiles(&fixture, &names)?;
+    custom::check_custom_manifests(&fixture, &names)?;
+    node_local::check_node_local_dns(&fixture, &names)?;
     drop(names);
     harness.testbed.delete_namespace(NAMESPACE)
 }
@@ -73,8 +73,8 @@ impl<'a> Fixture<'a> {
     }
 
     fn broker_names(&self) -> Result<Vec<BrokerName>> {
-        let name = |(member, (_, node)): (usize, (&str, &str))| {
-            let name = format!("rocketmq-broker-{member}");
+        let name = |(ordinal, (_, node)): (usize, (&str, &str))| {
+            let name = format!("rocketmq-broker-{ordinal}");
             let service = self.testbed.client().get("v1", "Service", Some(NAMESPACE), &name)?;
             let service = service["spec"]["clusterIP"].as_str().context("a Service without an address")?.parse()?;
             Ok(BrokerName { name, node: node.parse()?, service })

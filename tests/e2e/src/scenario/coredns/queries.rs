@@ -24,19 +24,19 @@ const UNRELATED_QUERIES: [(&str, &str); 10] = [
 
 /// A DNS response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct DnsResponse {
     /// The response code, such as `NOERROR`, `NXDOMAIN` or `SERVFAIL`.
     pub status: String,
     /// The name, type and data of each DNS record in the answer section.
     pub records: BTreeSet<String>,
 }
 
-impl Answer {
+impl DnsResponse {
     /// Parses the output of `dig +comments +answer`.
-    pub fn parse_dig_output(printed: &str) -> Result<Self> {
-        let status = printed.lines().find_map(|line| line.split_once("status: ")?.1.split_once(','));
-        let (status, _) = status.with_context(|| format!("no answer:\n{printed}"))?;
-        let lines = printed.lines().filter(|line| !line.starts_with(';') && !line.is_empty());
+    pub fn parse_dig_output(output: &str) -> Result<Self> {
+        let status = output.lines().find_map(|line| line.split_once("status: ")?.1.split_once(','));
+        let (status, _) = status.with_context(|| format!("no answer:\n{output}"))?;
+        let lines = output.lines().filter(|line| !line.starts_with(';') && !line.is_empty());
         // Omit the TTL, which counts down for a cached record.
         let record = |line: &str| {
             let fields: Vec<&str> = line.split_whitespace().collect();
@@ -48,22 +48,22 @@ impl Answer {
 }
 
 /// Sends the queries that are unrelated to the brokers' names, and returns the responses.
-pub fn unrelated_answers(server: &Server) -> Result<Vec<Answer>> {
-    UNRELATED_QUERIES.iter().map(|(name, kind)| server.query(name, kind)).collect()
+pub fn unrelated_responses(server: &Server) -> Result<Vec<DnsResponse>> {
+    UNRELATED_QUERIES.iter().map(|(name, record_type)| server.query(name, record_type)).collect()
 }
 
 /// Fails if the response to a query that is unrelated to the brokers' names has changed.
-pub fn ensure_same_answers(before: &[Answer], after: &[Answer]) -> Result<()> {
-    for (((name, kind), before), after) in UNRELATED_QUERIES.iter().zip(before).zip(after) {
-        ensure!(before == after, "{name} {kind}: {before:?} before, {after:?} after");
+pub fn ensure_same_responses(before: &[DnsResponse], after: &[DnsResponse]) -> Result<()> {
+    for (((name, record_type), before), after) in UNRELATED_QUERIES.iter().zip(before).zip(after) {
+        ensure!(before == after, "{name} {record_type}: {before:?} before, {after:?} after");
     }
     Ok(())
 }
 
 /// Fails unless the responses to the unrelated queries are those of a working cluster DNS.
-pub fn ensure_dns_healthy(unrelated_answers: &[Answer]) -> Result<()> {
-    let by = |name: &str| {
-        UNRELATED_QUERIES.iter().position(|(asked, _)| *asked == name).and_then(|at| unrelated_answers.get(at))
+pub fn ensure_dns_healthy(unrelated_responses: &[DnsResponse]) -> Result<()> {
+    let response_for = |name: &str| {
+        UNRELATED_QUERIES.iter().position(|(query_name, _)| *query_name == name).and_then(|at| unrelated_responses.get(at))
     };
     for (name, status, record) in [
         ("kubernetes.default.svc.cluster.local", "NOERROR", " A 10.96.0.1"),
@@ -72,7 +72,7 @@ pub fn ensure_dns_healthy(unrelated_answers: &[Answer]) -> Result<()> {
         ("nothing.upstream.example", "NXDOMAIN", ""),
         ("nothing", "NXDOMAIN", ""),
     ] {
-        let response = by(name).context("not asked")?;
+        let response = response_for(name).context("not asked")?;
         let has_record = record.is_empty() || response.records.iter().any(|candidate| candidate.ends_with(record));
         ensure!(response.status == status && has_record, "{name}: {response:?}");
     }
@@ -81,7 +81,7 @@ pub fn ensure_dns_healthy(unrelated_answers: &[Answer]) -> Result<()> {
 
 /// What the brokers' names resolve to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Resolution {
+pub enum ExpectedResolution {
     /// The IP addresses of the brokers' nodes.
     Nodes,
     /// The cluster IPs of the brokers' Services.
@@ -91,20 +91,20 @@ pub enum Resolution {
 }
 
 /// Fails unless each name resolves to exactly the expected address.
-pub fn ensure_resolution(server: &Server, names: &[BrokerName], resolution: Resolution) -> Result<()> {
+pub fn ensure_resolution(server: &Server, names: &[BrokerName], resolution: ExpectedResolution) -> Result<()> {
     for broker in names {
-        let want = match resolution {
-            Resolution::Nodes => Some(broker.node),
-            Resolution::Services => Some(broker.service),
-            Resolution::NxDomain => None,
+        let expected = match resolution {
+            ExpectedResolution::Nodes => Some(broker.node),
+            ExpectedResolution::Services => Some(broker.service),
+            ExpectedResolution::NxDomain => None,
         };
         let name = &broker.name;
-        let records = want.iter().map(|address| format!("{name}. A {address}")).collect();
-        let status = if want.is_some() { "NOERROR" } else { "NXDOMAIN" }.to_owned();
-        let (actual, want) = (server.query(name, "A")?, Answer { status: status.clone(), records });
-        ensure!(actual == want, "{name} A: {actual:?}, not {want:?}");
-        let (actual, want) = (server.query(name, "AAAA")?, Answer { status, records: BTreeSet::new() });
-        ensure!(actual == want, "{name} AAAA: {actual:?}, not {want:?}");
+        let records = expected.iter().map(|address| format!("{name}. A {address}")).collect();
+        let status = if expected.is_some() { "NOERROR" } else { "NXDOMAIN" }.to_owned();
+        let (actual, expected) = (server.query(name, "A")?, DnsResponse { status: status.clone(), records });
+        ensure!(actual == expected, "{name} A: {actual:?}, not {expected:?}");
+        let (actual, expected) = (server.query(name, "AAAA")?, DnsResponse { status, records: BTreeSet::new() });
+        ensure!(actual == expected, "{name} AAAA: {actual:?}, not {expected:?}");
     }
     Ok(())
 }
@@ -113,8 +113,8 @@ pub fn ensure_resolution(server: &Server, names: &[BrokerName], resolution: Reso
 pub fn check_reverse_lookup(server: &Server, broker: &BrokerName, expected: bool) -> Result<()> {
     let reverse = reverse_dns_name(broker.node);
     let response = server.query(&reverse, "PTR")?;
-    let is_ours = response.records.iter().any(|record| record.ends_with(&format!(" PTR {}.", broker.name)));
-    ensure!(is_ours == expected, "{reverse}: {response:?}");
+    let has_broker_name = response.records.iter().any(|record| record.ends_with(&format!(" PTR {}.", broker.name)));
+    ensure!(has_broker_name == expected, "{reverse}: {response:?}");
     Ok(())
 }
 

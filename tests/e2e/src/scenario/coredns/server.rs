@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use super::queries::Answer;
+use super::queries::DnsResponse;
 use crate::control_plane::ADMIN_TOKEN;
 use crate::kubelet::container::Container;
 use crate::kubelet::image::Image;
@@ -129,11 +129,11 @@ impl Server {
     }
 
     /// Sends a DNS query.
-    pub fn query(&self, name: &str, kind: &str) -> Result<Answer> {
+    pub fn query(&self, name: &str, record_type: &str) -> Result<DnsResponse> {
         let mut dig = Command::new("dig");
         dig.arg(format!("@{}", self.address())).args(["+time=2", "+tries=3", "+noall", "+comments", "+answer"]);
-        let printed = capture_stdout(dig.args(["-t", kind, name])).with_context(|| format!("{name} {kind}"))?;
-        Answer::parse_dig_output(&String::from_utf8_lossy(&printed))
+        let printed = capture_stdout(dig.args(["-t", record_type, name])).with_context(|| format!("{name} {record_type}"))?;
+        DnsResponse::parse_dig_output(&String::from_utf8_lossy(&printed))
     }
 
     /// Counts the log lines that contain this text.

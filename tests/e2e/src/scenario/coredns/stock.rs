@@ -5,8 +5,8 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail, ensure};
 
 use super::queries::{
-    Answer, Resolution, check_reverse_lookup, ensure_dns_healthy, ensure_resolution, ensure_same_answers,
-    unrelated_answers,
+    DnsResponse, ExpectedResolution, check_reverse_lookup, ensure_dns_healthy, ensure_resolution, ensure_same_responses,
+    unrelated_responses,
 };
 use super::{BrokerName, Fixture};
 use crate::parallel;
@@ -18,19 +18,19 @@ use crate::report::assertion::Assertion;
 struct StockCorefile {
     name: &'static str,
     strategies: &'static [&'static str],
-    rejected: &'static [(&'static str, &'static str)],
+    rejected_strategies: &'static [(&'static str, &'static str)],
     /// Whether reverse lookups work with the `hosts` strategy.
-    reverse_lookup: bool,
+    supports_reverse_lookup: bool,
 }
 
 const fn with_all_strategies(name: &'static str) -> StockCorefile {
-    StockCorefile { name, strategies: STRATEGIES, rejected: &[], reverse_lookup: true }
+    StockCorefile { name, strategies: STRATEGIES, rejected_strategies: &[], supports_reverse_lookup: true }
 }
 
 const fn without_hosts_strategy(name: &'static str) -> StockCorefile {
     StockCorefile {
         strategies: &["zone", "rewrite"],
-        rejected: &[("hosts", DEPENDS_ON_IMPORTS_CODE)],
+        rejected_strategies: &[("hosts", DEPENDS_ON_IMPORTS_CODE)],
         ..with_all_strategies(name)
     }
 }
@@ -52,11 +52,11 @@ const STOCK_COREFILES: [StockCorefile; 10] = [
     without_hosts_strategy("aks"),
     with_all_strategies("eks"),
     with_all_strategies("tke"),
-    StockCorefile { reverse_lookup: false, ..with_all_strategies("private-hosts") },
+    StockCorefile { supports_reverse_lookup: false, ..with_all_strategies("private-hosts") },
     // An imported file may contain a `hosts` block. `rewrite` fails too: the server block cannot resolve Services.
     StockCorefile {
         strategies: &["zone"],
-        rejected: &[("hosts", DEPENDS_ON_IMPORTS_CODE), ("rewrite", UNSUPPORTED_STRATEGY_CODE)],
+        rejected_strategies: &[("hosts", DEPENDS_ON_IMPORTS_CODE), ("rewrite", UNSUPPORTED_STRATEGY_CODE)],
         ..with_all_strategies("imports")
     },
 ];
@@ -64,7 +64,7 @@ const STOCK_COREFILES: [StockCorefile; 10] = [
 /// The additional file that the Corefile of k3s reads.
 const K3S_NODE_HOSTS_FILE: (&str, &str) = ("NodeHosts", "192.168.1.176 node1\n");
 
-pub fn check(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
+pub fn check_stock_corefiles(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     Assertion::DnsName.attribute_error(parallel::try_map(&STOCK_COREFILES, |stock| {
         check_merge_strategies(fixture, names, stock).context(stock.name)
     }))?;
@@ -73,7 +73,7 @@ pub fn check(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
 
 fn check_merge_strategies(fixture: &Fixture, names: &[BrokerName], stock: &StockCorefile) -> Result<()> {
     let text = fixture.read_stock_corefile(stock.name)?;
-    for (strategy, code) in stock.rejected {
+    for (strategy, code) in stock.rejected_strategies {
         let printed = match fixture.rmq_output(&["merge", "--strategy", strategy, "-"], &text) {
             Ok(merged) => bail!("{strategy} must be refused, and gave\n{merged}"),
             Err(error) => format!("{error:#}"),
@@ -89,10 +89,10 @@ fn check_merge_strategies(fixture: &Fixture, names: &[BrokerName], stock: &Stock
 }
 
 /// Runs the unmodified Corefile, in which the brokers' names must not resolve. Returns the baseline responses.
-fn check_baseline(fixture: &Fixture, names: &[BrokerName], name: &str, text: &str) -> Result<Vec<Answer>> {
+fn check_baseline(fixture: &Fixture, names: &[BrokerName], name: &str, text: &str) -> Result<Vec<DnsResponse>> {
     let server = fixture.start_coredns(name, &[("Corefile", text), K3S_NODE_HOSTS_FILE])?;
-    ensure_resolution(&server, names, Resolution::NxDomain)?;
-    let before = unrelated_answers(&server)?;
+    ensure_resolution(&server, names, ExpectedResolution::NxDomain)?;
+    let before = unrelated_responses(&server)?;
     ensure_dns_healthy(&before)?;
     Ok(before)
 }
@@ -103,7 +103,7 @@ fn check_strategy(
     stock: &StockCorefile,
     strategy: &str,
     text: &str,
-    before: &[Answer],
+    before: &[DnsResponse],
 ) -> Result<()> {
     let merged = fixture.rmq_output(&["merge", "--strategy", strategy, "-"], text)?;
     let again = fixture.rmq_output(&["merge", "--strategy", strategy, "-"], &merged)?;
@@ -113,9 +113,9 @@ fn check_strategy(
         .check(removed == text, || format!("the lines are not taken out as they were put in:\n{removed}"))?;
     let server =
         fixture.start_coredns(&format!("{}-{strategy}", stock.name), &[("Corefile", &merged), K3S_NODE_HOSTS_FILE])?;
-    ensure_resolution(&server, names, if strategy == "rewrite" { Resolution::Services } else { Resolution::Nodes })?;
-    ensure_same_answers(before, &unrelated_answers(&server)?)?;
-    let has_reverse = strategy == "hosts" && stock.reverse_lookup;
+    ensure_resolution(&server, names, if strategy == "rewrite" { ExpectedResolution::Services } else { ExpectedResolution::Nodes })?;
+    ensure_same_responses(before, &unrelated_responses(&server)?)?;
+    let has_reverse = strategy == "hosts" && stock.supports_reverse_lookup;
     names.iter().try_for_each(|broker| check_reverse_lookup(&server, broker, has_reverse))
 }
 
@@ -123,16 +123,16 @@ fn check_strategy(
 fn check_reload(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     let text = fixture.read_stock_corefile("kubeadm")?.replace("    reload\n", "    reload 2s 1s\n");
     let server = fixture.start_coredns("live", &[("Corefile", &text)])?;
-    ensure_resolution(&server, names, Resolution::NxDomain)?;
-    let before = unrelated_answers(&server)?;
+    ensure_resolution(&server, names, ExpectedResolution::NxDomain)?;
+    let before = unrelated_responses(&server)?;
     for (corefile, resolution) in
-        [(fixture.rmq_output(&["merge", "-"], &text)?, Resolution::Nodes), (text, Resolution::NxDomain)]
+        [(fixture.rmq_output(&["merge", "-"], &text)?, ExpectedResolution::Nodes), (text, ExpectedResolution::NxDomain)]
     {
         server.replace_corefile(&corefile)?;
         // NXDOMAIN is cached for 30 s, but a reload clears the cache.
         wait_for("new Corefile", Duration::from_secs(15), || Ok(ensure_resolution(&server, names, resolution).ok()))
             .with_context(|| format!("{resolution:?}"))?;
-        ensure_same_answers(&before, &unrelated_answers(&server)?)?;
+        ensure_same_responses(&before, &unrelated_responses(&server)?)?;
     }
     Ok(())
 }

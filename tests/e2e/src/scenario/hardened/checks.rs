@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use super::stream::{self, Passes};
+use super::stream::{self, PassSelection};
 use crate::helm::{Helm, parse_objects};
 use crate::kubelet::pods::PodHandle;
 use crate::manifest::find;
@@ -20,7 +20,7 @@ use crate::rocketmq::cluster::Cluster;
 use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::scenario::apply::compare;
 use crate::scenario::faults;
-use crate::scenario::harness::{self, GROUP};
+use crate::scenario::harness::{self, BROKER_GROUP};
 use crate::scenario::placement::{kubectl_drain, pending_reasons};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::testbed::{NODES, Testbed};
@@ -43,9 +43,9 @@ pub struct HardenedChart {
     /// The manifests to apply.
     stream: String,
     /// The hardened manifests with one broker setting changed, to test that a config change triggers a rollout.
-    changed: String,
+    changed_yaml: String,
     /// The brokers' expected UID. Hardening keeps root brokers as root, so that they can access their existing files.
-    broker_user: u32,
+    broker_uid: u32,
 }
 
 /// Negative control: without hardening, all brokers are scheduled on the only available node.
@@ -58,7 +58,7 @@ pub fn check_brokers_share_node(testbed: &Arc<Testbed>) -> Result<()> {
     for kind in ["ConfigMap", "StatefulSet"] {
         let objects = release.objects.iter().filter(|object| object["kind"] == kind);
         let mut broker_objects =
-            objects.filter(|object| object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(GROUP)));
+            objects.filter(|object| object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(BROKER_GROUP)));
         let object = broker_objects.next().with_context(|| format!("no {kind} of brokers"))?;
         Assertion::ApiServer.attribute_error(testbed.client().apply(object))?;
     }
@@ -78,18 +78,18 @@ fn cordon_all_but_one(testbed: &Testbed) -> Result<()> {
 
 impl HardenedChart {
     /// Renders and hardens the chart, without applying it.
-    pub fn new(testbed: &Arc<Testbed>, namespace: &str, user: &str, passes: Passes) -> Result<Self> {
+    pub fn new(testbed: &Arc<Testbed>, namespace: &str, user_value: &str, passes: PassSelection) -> Result<Self> {
         let helm = Helm::v4(testbed)?;
-        let original = stream::render_chart(&helm, namespace, user)?;
+        let original = stream::render_chart(&helm, namespace, user_value)?;
         let stream = stream::run_post_render(testbed, &original, passes)?;
         let again = stream::run_post_render(testbed, &stream, passes)?;
         Assertion::Unchanged.check(stream == again, || "hardening twice is not the same as once".to_owned())?;
-        let other = stream::render_chart(&helm, namespace, &format!("{user},broker.fileReservedTime=97"))?;
+        let other = stream::render_chart(&helm, namespace, &format!("{user_value},broker.fileReservedTime=97"))?;
         testbed.create_privileged_namespace(namespace)?;
         Ok(Self {
-            changed: stream::run_post_render(testbed, &other, passes)?,
+            changed_yaml: stream::run_post_render(testbed, &other, passes)?,
             release: Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &stream)?),
-            broker_user: if user.ends_with("=true") { 0 } else { IMAGE_UID },
+            broker_uid: if user_value.ends_with("=true") { 0 } else { IMAGE_UID },
             stream,
         })
     }
@@ -111,7 +111,7 @@ impl HardenedChart {
         self.run_check(Assertion::Placement, Self::check_distinct_nodes)?;
         self.run_check(Assertion::User, Self::check_privileges_dropped)?;
         self.run_check(Assertion::ConfigKeys, Self::check_settings_applied)?;
-        let traffic = Traffic::start(&self.release, GROUP, &ClientKind::Inside)?;
+        let traffic = Traffic::start(&self.release, BROKER_GROUP, &ClientKind::InCluster)?;
         self.run_check(Assertion::OutsideSends, |chart| chart.check_external_sends(traffic.topic()))?;
         self.check_node_drain(traffic, measured)
     }
@@ -129,20 +129,20 @@ impl HardenedChart {
         let (testbed, objects) = (&self.release.testbed, &self.release.objects);
         let live = || objects.iter().map(|object| testbed.client().get_live(object)).collect::<Result<Vec<Value>>>();
         stream::apply(testbed, &self.stream)?;
-        let once = live()?;
-        compare::ensure_subset(objects, &once)?;
+        let after_first_apply = live()?;
+        compare::ensure_fields_match(objects, &after_first_apply)?;
         stream::apply(testbed, &self.stream)?;
-        compare::ensure_same(&once, &live()?)
+        compare::ensure_same(&after_first_apply, &live()?)
     }
 
     /// Checks that, with one schedulable node, one broker is scheduled and anti-affinity keeps the other two Pending.
     fn check_anti_affinity(&self) -> Result<()> {
         let waiting = wait_for("one broker with a node and two without", SCHEDULING_TIMEOUT, || {
             self.release.testbed.ensure_healthy()?;
-            let placed = self.release.pods("broker");
-            ensure!(placed.len() < 2, "{} brokers share {}", placed.len(), NODES[0].0);
+            let scheduled = self.release.pods("broker");
+            ensure!(scheduled.len() < 2, "{} brokers share {}", scheduled.len(), NODES[0].0);
             let reasons = pending_reasons(&self.release)?;
-            Ok((placed.len() == 1 && reasons.len() == 2).then_some(reasons))
+            Ok((scheduled.len() == 1 && reasons.len() == 2).then_some(reasons))
         })?;
         let is_expected = |reason: &&String| reason.contains("1 node(s) didn't match pod anti-affinity rules");
         ensure!(waiting.iter().filter(is_expected).count() == 2, "the scheduler says: {}", waiting.join("; "));
@@ -151,9 +151,9 @@ impl HardenedChart {
 
     /// Checks that a change in a mounted config file changes the Pod template, which restarts the brokers.
     fn check_config_triggers_rollout(&self) -> Result<()> {
-        let dry_run = stream::dry_run_apply(&self.release.testbed, &self.changed)?;
-        let dry_run = &find(&dry_run, "StatefulSet", GROUP)?["spec"]["template"];
-        let now = self.release.testbed.client().get_live(find(&self.release.objects, "StatefulSet", GROUP)?)?;
+        let dry_run = stream::dry_run_apply(&self.release.testbed, &self.changed_yaml)?;
+        let dry_run = &find(&dry_run, "StatefulSet", BROKER_GROUP)?["spec"]["template"];
+        let now = self.release.testbed.client().get_live(find(&self.release.objects, "StatefulSet", BROKER_GROUP)?)?;
         ensure!(*dry_run != now["spec"]["template"], "the brokers would go on with the old file");
         Ok(())
     }
@@ -178,7 +178,7 @@ impl HardenedChart {
 
     /// Checks each server's user and privileges in /proc.
     fn check_privileges_dropped(&self) -> Result<()> {
-        for (component, user) in [("namesrv", IMAGE_UID), ("broker", self.broker_user)] {
+        for (component, user) in [("namesrv", IMAGE_UID), ("broker", self.broker_uid)] {
             for pod in self.await_running_pods(component)? {
                 let process = pod.snapshot().exec_handle.and_then(|handle| handle.main_pid()).context("no process")?;
                 let status = std::fs::read_to_string(format!("/proc/{process}/status"))?;
@@ -194,13 +194,13 @@ impl HardenedChart {
     fn check_settings_applied(&self) -> Result<()> {
         self.release.with_admin_client(|cluster| {
             let server = cluster.name_servers().first().copied().context("no name server")?;
-            for address in Cluster::query_name_server(server)?.group(GROUP).members.values() {
+            for address in Cluster::query_name_server(server)?.group(BROKER_GROUP).brokers.values() {
                 let response = cluster.request(address, &Request::new(RequestCode::BrokerConfig))?;
                 let text = response.text()?;
                 let has = |start: &&str| text.lines().any(|line| line.starts_with(*start));
-                let unread =
+                let missing =
                     EXPECTED_BROKER_SETTINGS.into_iter().filter(|line| !text.lines().any(|found| found == *line));
-                let wrong: Vec<String> = unread
+                let wrong: Vec<String> = missing
                     .map(|line| format!("has not {line}"))
                     .chain(UNSUPPORTED_KEYS.into_iter().filter(has).map(|key| format!("was told {key}")))
                     .collect();
@@ -217,7 +217,7 @@ impl HardenedChart {
             writeln!(hosts, "{} {}", NODES[0].1, pod.name)?;
         }
         let port = &find(&self.release.objects, "Service", "rocketmq-namesrv-0")?["spec"]["ports"][0]["nodePort"];
-        let from = ClientKind::Outside { name_servers: format!("{}:{port}", NODES[0].1), hosts };
+        let from = ClientKind::External { name_servers: format!("{}:{port}", NODES[0].1), hosts };
         let client = Traffic::connect_to_topic(&self.release, topic, &from)?;
         let sent = client.driver().send(topic, 20, Duration::ZERO, Duration::from_secs(30))?;
         ensure!(sent.acknowledged == 20, "{} of 20 were acknowledged: {}", sent.acknowledged, sent.summary());
@@ -227,19 +227,19 @@ impl HardenedChart {
     /// Drains the master's node under load. The PodDisruptionBudget must block the drain of a second node.
     fn check_node_drain(&self, mut traffic: Traffic, measured: &mut Measurements) -> Result<()> {
         let (release, testbed) = (&self.release, &self.release.testbed);
-        traffic.await_progress()?;
-        let (_, leader) = faults::await_master(release, GROUP)?;
-        let other = NODES.iter().map(|(node, _)| *node).find(|node| *node != leader.node).context("one node")?;
-        traffic.record_fault(&format!("drain of the leader's {}", leader.node))?;
+        traffic.await_acknowledgements()?;
+        let (_, master) = faults::await_master(release, BROKER_GROUP)?;
+        let other = NODES.iter().map(|(node, _)| *node).find(|node| *node != master.node).context("one node")?;
+        traffic.record_fault(&format!("drain of the leader's {}", master.node))?;
         let begin = Instant::now();
-        Assertion::CleanStop.attribute_error(kubectl_drain(testbed, &leader.node, "90s"))?;
-        check_clean_stop(release, &leader, begin.elapsed(), measured)?;
-        traffic.await_progress()?;
+        Assertion::CleanStop.attribute_error(kubectl_drain(testbed, &master.node, "90s"))?;
+        check_clean_stop(release, &master, begin.elapsed(), measured)?;
+        traffic.await_acknowledgements()?;
         let rejected = kubectl_drain(testbed, other, "3s").err().map(|error| format!("{error:#}")).unwrap_or_default();
         let by_budget = rejected.contains("would violate the pod's disruption budget");
         Assertion::Budget.check(by_budget, || format!("the drain of a second node was not refused: {rejected}"))?;
         testbed.restore_nodes()?;
-        faults::await_healthy(release, GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, 3)?;
         traffic.verify(measured)
     }
 }
@@ -253,35 +253,35 @@ fn check_clean_stop(release: &Release, pod: &PodHandle, took: Duration, measured
         signal: "SIGTERM".to_owned(),
         exit_code: termination.exit_code,
         took: Seconds::from(took),
-        has_abort_file: Some(termination.left_abort),
+        has_abort_file: Some(termination.has_abort_file),
     });
     log_progress(&format!("{} ended with {} after {took:.1?}", pod.name, termination.exit_code));
-    let is_clean = termination.exit_code == 143 && !termination.left_abort;
+    let is_clean = termination.exit_code == 143 && !termination.has_abort_file;
     Assertion::CleanStop.check(is_clean, || {
-        let abort = if termination.left_abort { "left" } else { "did not leave" };
+        let abort = if termination.has_abort_file { "left" } else { "did not leave" };
         format!("{} ended with {} after {took:.1?} and {abort} its abort file", pod.name, termination.exit_code)
     })
 }
 
 /// Returns the restrictions of the `security` hardening pass that a process lacks. For root, only the UID is checked.
-fn missing_restrictions(status: &str, mounts: &str, user: u32) -> Vec<String> {
+fn missing_restrictions(status: &str, mounts: &str, uid: u32) -> Vec<String> {
     let field = |name: &str| {
         let value = status.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'));
         value.and_then(|value| value.split_whitespace().next()).unwrap_or_default().to_owned()
     };
-    let user = user.to_string();
-    let mut expected = vec![("Uid", user.as_str())];
-    if user != "0" {
-        expected.extend([("Gid", user.as_str()), ("CapBnd", "0000000000000000"), ("NoNewPrivs", "1")]);
+    let uid = uid.to_string();
+    let mut expected = vec![("Uid", uid.as_str())];
+    if uid != "0" {
+        expected.extend([("Gid", uid.as_str()), ("CapBnd", "0000000000000000"), ("NoNewPrivs", "1")]);
     }
     let mut missing: Vec<String> = expected
         .into_iter()
-        .filter(|(name, want)| field(name) != *want)
-        .map(|(name, want)| format!("{name} {want} but {}", field(name)))
+        .filter(|(name, expected)| field(name) != *expected)
+        .map(|(name, expected)| format!("{name} {expected} but {}", field(name)))
         .collect();
     let root = mounts.lines().rfind(|line| line.split(' ').nth(1) == Some("/")).unwrap_or_default();
     let is_read_only = root.split(' ').nth(3).is_some_and(|options| options.split(',').any(|option| option == "ro"));
-    if user != "0" && !is_read_only {
+    if uid != "0" && !is_read_only {
         missing.push("a read-only root".to_owned());
     }
     missing

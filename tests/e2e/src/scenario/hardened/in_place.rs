@@ -4,8 +4,8 @@ use std::time::{Duration, Instant};
 
 use anyhow::Result;
 
-use super::stream::{self, Passes};
-use super::{RUN_AS_NON_ROOT, RUN_AS_ROOT_VALUE};
+use super::stream::{self, PassSelection};
+use super::{RUN_AS_NON_ROOT_VALUE, RUN_AS_ROOT_VALUE};
 use crate::helm::{Helm, parse_objects};
 use crate::process::{capture_stdout, wait_for};
 use crate::progress::log_progress;
@@ -13,14 +13,14 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit_topic;
-use crate::scenario::harness::{self, GROUP, Harness};
+use crate::scenario::harness::{self, BROKER_GROUP, Harness};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{RunTier, Scenario, faults};
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "hardened-in-place",
-    about: "a running third-party release is hardened: every server restarts, brokers keep their nodes, and no message \
+    description: "a running third-party release is hardened: every server restarts, brokers keep their nodes, and no message \
             is lost",
     tier: RunTier::All,
     tools: &[Tool::Helm],
@@ -39,12 +39,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     measured.notes.push(check_ephemeral_store(harness)?);
     let testbed = &harness.testbed;
     let original = stream::render_chart(&Helm::v3(testbed)?, NAMESPACE, RUN_AS_ROOT_VALUE)?;
-    let hardened = stream::run_post_render(testbed, &original, Passes::All)?;
+    let hardened = stream::run_post_render(testbed, &original, PassSelection::All)?;
     testbed.create_privileged_namespace(NAMESPACE)?;
     Assertion::ApiServer.attribute_error(stream::apply(testbed, &original))?;
     let release = Release::from_objects(testbed, NAMESPACE, parse_objects(testbed, NAMESPACE, &original)?);
     harness::await_cluster_ready(&release, measured)?;
-    let client = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
+    let client = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = client.driver().send(client.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     Assertion::InsideSends.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
     roll_out_hardened(&release, &hardened, measured)?;
@@ -61,12 +61,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn check_ephemeral_store(harness: &Harness) -> Result<String> {
     let mut measured = Measurements::default();
     let testbed = &harness.testbed;
-    let chart = stream::render_chart(&Helm::v3(testbed)?, EPHEMERAL_NAMESPACE, RUN_AS_NON_ROOT)?;
+    let chart = stream::render_chart(&Helm::v3(testbed)?, EPHEMERAL_NAMESPACE, RUN_AS_NON_ROOT_VALUE)?;
     let original = chart
         .replace("image: apache/rocketmq:", "image: registry.example/mq/rocketmq:")
         .replace("    storePathRootDir=/home/rocketmq/store\n", "")
         .replace("mountPath: /home/rocketmq/store", "mountPath: /data");
-    let hardened = stream::run_post_render(testbed, &original, Passes::All)?;
+    let hardened = stream::run_post_render(testbed, &original, PassSelection::All)?;
     testbed.create_privileged_namespace(EPHEMERAL_NAMESPACE)?;
     Assertion::ApiServer.attribute_error(stream::apply(testbed, &original))?;
     let release =
@@ -74,16 +74,16 @@ fn check_ephemeral_store(harness: &Harness) -> Result<String> {
     harness::await_cluster_ready(&release, &mut measured)?;
     let brokers = || release.pods("broker").iter().map(|pod| pod.uid.clone()).collect::<Vec<_>>();
     let before = brokers();
-    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     // Hardening restarts the name servers. Clients keep their routes, but sending can still pause on a slow machine.
-    traffic.max_gap = Duration::from_mins(1);
-    traffic.await_progress()?;
+    traffic.max_send_gap = Duration::from_mins(1);
+    traffic.await_acknowledgements()?;
     Assertion::ApiServer.attribute_error(stream::apply(testbed, &hardened))?;
     let mut kubectl = testbed.kubectl();
     kubectl.args(["-n", EPHEMERAL_NAMESPACE, "rollout", "status", ROLLOUT_TIMEOUT, "statefulset/rocketmq-namesrv"]);
     Assertion::Ready.attribute_error(capture_stdout(&mut kubectl))?;
     Assertion::Unchanged.check(brokers() == before, || "brokers that lose their messages have restarted".to_owned())?;
-    traffic.await_progress()?;
+    traffic.await_acknowledgements()?;
     traffic.verify(&mut measured)?;
     testbed.force_drain_namespace(EPHEMERAL_NAMESPACE)?;
     let [sent, lost] = [measured.acknowledged, measured.lost].map(Option::unwrap_or_default);
@@ -110,13 +110,13 @@ fn roll_out_hardened(release: &Release, hardened: &str, measured: &mut Measureme
         Ok((now.len() == before.len() && is_new).then_some(()))
     }))?;
     measured.notes.push(format!("hardened in {:.0} s", begin.elapsed().as_secs_f64()));
-    faults::await_healthy(release, GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, 3)?;
     for old in &before {
         let node = release.pod(&old.name)?.node.clone();
-        let is_broker = old.name.starts_with(GROUP);
+        let is_broker = old.name.starts_with(BROKER_GROUP);
         Assertion::Placement.check(!is_broker || node == old.node, || format!("{} has moved to {node}", old.name))?;
         if let Some(termination) = testbed.kubelet.last_termination(&old.uid).filter(|_| is_broker) {
-            let abort = if termination.left_abort { "an" } else { "no" };
+            let abort = if termination.has_abort_file { "an" } else { "no" };
             measured
                 .notes
                 .push(format!("{} ended with {} and {abort} abort file", termination.pod, termination.exit_code));

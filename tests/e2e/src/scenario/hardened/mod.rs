@@ -18,11 +18,11 @@ use crate::report::assertion::{Assertion, AssertionFailure};
 use crate::report::measured::Measurements;
 use crate::tools::Tool;
 use checks::HardenedChart;
-use stream::Passes;
+use stream::PassSelection;
 
 pub const PLACEMENT_SCENARIO: Scenario = Scenario {
     name: "hardened-placed",
-    about: "a third-party chart is unchanged without --harden; with it, applying is idempotent and brokers get \
+    description: "a third-party chart is unchanged without --harden; with it, applying is idempotent and brokers get \
             separate nodes",
     tier: RunTier::All,
     tools: &[Tool::Helm],
@@ -31,7 +31,7 @@ pub const PLACEMENT_SCENARIO: Scenario = Scenario {
 
 pub const SCENARIO: Scenario = Scenario {
     name: "hardened",
-    about: "a hardened third-party chart runs with minimal privileges, and a drain stops only one broker, cleanly",
+    description: "a hardened third-party chart runs with minimal privileges, and a drain stops only one broker, cleanly",
     tier: RunTier::All,
     tools: &[Tool::Helm],
     run,
@@ -39,7 +39,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const OMIT_EACH_PASS: Scenario = Scenario {
     name: "hardened-all",
-    about: "a hardened third-party chart with non-root brokers; then each pass is omitted, and its assertion must fail",
+    description: "a hardened third-party chart with non-root brokers; then each pass is omitted, and its assertion must fail",
     tier: RunTier::All,
     tools: &[Tool::Helm],
     run: run_omitting_each_pass,
@@ -63,24 +63,24 @@ const PASS_FILTER_ENV_VAR: &str = "RMQ_E2E_WITHOUT";
 
 /// The chart value that runs the brokers as root, like the third-party chart that the test chart imitates.
 const RUN_AS_ROOT_VALUE: &str = "broker.runAsRoot=true";
-const RUN_AS_NON_ROOT: &str = "broker.runAsRoot=false";
+const RUN_AS_NON_ROOT_VALUE: &str = "broker.runAsRoot=false";
 
 fn run_placement_checks(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     for helm in Helm::all_versions(testbed)? {
         let original = stream::render_chart(&helm, "placed", RUN_AS_ROOT_VALUE)?;
-        let passed = stream::run_post_render(testbed, &original, Passes::None)?;
+        let passed = stream::run_post_render(testbed, &original, PassSelection::None)?;
         Assertion::Unchanged.check(original == passed, || format!("the stream of {} has changed", helm.name))?;
     }
     checks::check_brokers_share_node(testbed)?;
-    HardenedChart::new(testbed, "placed", RUN_AS_ROOT_VALUE, Passes::All)?.check_apply_and_placement()?;
+    HardenedChart::new(testbed, "placed", RUN_AS_ROOT_VALUE, PassSelection::All)?.check_apply_and_placement()?;
     testbed.force_drain_namespace("placed")
 }
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    check_all(harness, "classic", RUN_AS_ROOT_VALUE, Passes::All, measured)?;
+    check_all(harness, "classic", RUN_AS_ROOT_VALUE, PassSelection::All, measured)?;
     harness.testbed.force_drain_namespace("classic")
 }
 
@@ -88,20 +88,20 @@ fn run_omitting_each_pass(harness: &mut Harness, measured: &mut Measurements) ->
     harness.delete_shared_cluster()?;
     let only = std::env::var(PASS_FILTER_ENV_VAR).ok();
     if only.is_none() {
-        check_all(harness, "image-user", RUN_AS_NON_ROOT, Passes::All, measured)
+        check_all(harness, "image-user", RUN_AS_NON_ROOT_VALUE, PassSelection::All, measured)
             .context("the control, with every pass")?;
         harness.testbed.force_drain_namespace("image-user")?;
     }
-    let mut survivors = Vec::new();
+    let mut undetected = Vec::new();
     for (pass, assertion) in
         PASS_ASSERTIONS.into_iter().filter(|(pass, _)| only.as_ref().is_none_or(|only| only == pass))
     {
         match check_fails_without_pass(harness, pass, assertion) {
             Ok(text) => measured.notes.push(text),
-            Err(error) => survivors.push(format!("{error:#}")),
+            Err(error) => undetected.push(format!("{error:#}")),
         }
     }
-    ensure!(survivors.is_empty(), "{}", survivors.join("\n"));
+    ensure!(undetected.is_empty(), "{}", undetected.join("\n"));
     Ok(())
 }
 
@@ -109,7 +109,7 @@ fn run_omitting_each_pass(harness: &mut Harness, measured: &mut Measurements) ->
 fn check_fails_without_pass(harness: &Harness, pass: &'static str, expected: Assertion) -> Result<String> {
     log_progress(&format!("without {pass} it must fail at {expected}"));
     let namespace = format!("no-{pass}");
-    let result = check_all(harness, &namespace, RUN_AS_ROOT_VALUE, Passes::AllBut(pass), &mut Measurements::default());
+    let result = check_all(harness, &namespace, RUN_AS_ROOT_VALUE, PassSelection::AllExcept(pass), &mut Measurements::default());
     harness.testbed.restore_nodes()?;
     harness.testbed.force_drain_namespace(&namespace)?;
     let Err(error) = result else { bail!("without {pass} every check passes, and {expected} must fail") };
@@ -125,11 +125,11 @@ fn check_fails_without_pass(harness: &Harness, pass: &'static str, expected: Ass
 fn check_all(
     harness: &Harness,
     namespace: &str,
-    user: &str,
-    passes: Passes,
+    user_value: &str,
+    passes: PassSelection,
     measured: &mut Measurements,
 ) -> Result<()> {
-    HardenedChart::new(&harness.testbed, namespace, user, passes)?.check_all(measured)
+    HardenedChart::new(&harness.testbed, namespace, user_value, passes)?.check_all(measured)
 }
 
 #[cfg(test)]

@@ -19,31 +19,31 @@ const PASSES: [&str; 8] =
 
 /// Which hardening passes run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Passes {
+pub enum PassSelection {
     /// No hardening pass runs, as without `--harden`.
     None,
     /// Every hardening pass runs, as with `--harden`.
     All,
     /// Every hardening pass runs except the named pass.
-    AllBut(&'static str),
+    AllExcept(&'static str),
 }
 
 /// Returns the chart as Helm renders it.
-pub fn render_chart(helm: &Helm, namespace: &str, set: &str) -> Result<String> {
-    helm.run(&["template", Release::DEFAULT_NAME, CHART, "-n", namespace, "--set", set])
+pub fn render_chart(helm: &Helm, namespace: &str, set_values: &str) -> Result<String> {
+    helm.run(&["template", Release::DEFAULT_NAME, CHART, "-n", namespace, "--set", set_values])
 }
 
 /// Runs `rmq post-render` on the manifests.
-pub fn run_post_render(testbed: &Testbed, stream: &str, passes: Passes) -> Result<String> {
+pub fn run_post_render(testbed: &Testbed, yaml: &str, passes: PassSelection) -> Result<String> {
     let (file, config) = (testbed.scratch.path("stream.yaml"), testbed.scratch.path("passes.json"));
-    std::fs::write(&file, stream)?;
+    std::fs::write(&file, yaml)?;
     let mut rmq = Command::new(&testbed.tools.rmq);
     rmq.args(["post-render", "-q"]);
     match passes {
-        Passes::None => {}
-        Passes::All => drop(rmq.arg("--harden")),
-        Passes::AllBut(left_out) => {
-            let others: Vec<&str> = PASSES.into_iter().filter(|pass| *pass != left_out).collect();
+        PassSelection::None => {}
+        PassSelection::All => drop(rmq.arg("--harden")),
+        PassSelection::AllExcept(omitted) => {
+            let others: Vec<&str> = PASSES.into_iter().filter(|pass| *pass != omitted).collect();
             std::fs::write(&config, json!({"passes": others}).to_string())?;
             rmq.arg("--config").arg(&config);
         }
@@ -56,21 +56,21 @@ pub fn run_post_render(testbed: &Testbed, stream: &str, passes: Passes) -> Resul
 }
 
 /// Runs `kubectl apply`, with unknown fields and warnings as errors.
-pub fn apply(testbed: &Testbed, stream: &str) -> Result<()> {
-    kubectl_apply(testbed, stream, &[]).map(drop)
+pub fn apply(testbed: &Testbed, yaml: &str) -> Result<()> {
+    kubectl_apply(testbed, yaml, &[]).map(drop)
 }
 
 /// Returns the objects that result from a server-side dry run.
-pub fn dry_run_apply(testbed: &Testbed, stream: &str) -> Result<Vec<Value>> {
-    let printed = kubectl_apply(testbed, stream, &["--dry-run=server", "-o", "json"])?;
+pub fn dry_run_apply(testbed: &Testbed, yaml: &str) -> Result<Vec<Value>> {
+    let printed = kubectl_apply(testbed, yaml, &["--dry-run=server", "-o", "json"])?;
     let mut list: Value = serde_json::from_slice(&printed).context("kubectl printed no JSON")?;
     list["items"].as_array_mut().map(std::mem::take).context("kubectl printed no list")
 }
 
-fn kubectl_apply(testbed: &Testbed, stream: &str, more: &[&str]) -> Result<Vec<u8>> {
+fn kubectl_apply(testbed: &Testbed, yaml: &str, extra_args: &[&str]) -> Result<Vec<u8>> {
     let file = testbed.scratch.path("apply.yaml");
-    std::fs::write(&file, stream)?;
+    std::fs::write(&file, yaml)?;
     let mut kubectl = testbed.kubectl();
-    kubectl.args(["apply", "--validate=strict", "--warnings-as-errors"]).args(more).arg("-f").arg(file);
+    kubectl.args(["apply", "--validate=strict", "--warnings-as-errors"]).args(extra_args).arg("-f").arg(file);
     capture_stdout(&mut kubectl)
 }

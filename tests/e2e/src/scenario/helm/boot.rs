@@ -14,7 +14,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit_topic;
-use crate::scenario::harness::{self, GROUP, Harness, THREE_NODES_ARGS};
+use crate::scenario::harness::{self, BROKER_GROUP, Harness, THREE_NODES_ARGS};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{RunTier, Scenario};
 use crate::testbed::Testbed;
@@ -22,7 +22,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "helm-boot",
-    about: "a cluster that Helm 3 or 4 installs starts, passes helm test, and keeps its messages when reinstalled",
+    description: "a cluster that Helm 3 or 4 installs starts, passes helm test, and keeps its messages when reinstalled",
     tier: RunTier::All,
     tools: &[Tool::Helm],
     run,
@@ -54,7 +54,7 @@ fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurement
     let (topic, file) = send_test_messages(&release)?;
     uninstall(helm, &release)?;
     install(helm, &mut release, measured)?;
-    let reader = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
+    let reader = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let audit = audit_topic(reader.driver(), &topic, &[file], Duration::from_mins(1))?;
     measured.record_reconciliation(&audit.reconciliation);
     Assertion::NothingLost.check(audit.reconciliation.lost.is_empty(), || audit.reconciliation.describe_lost())?;
@@ -65,16 +65,16 @@ fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurement
 
 /// Sends messages, and returns the topic and the journal of acknowledged messages.
 fn send_test_messages(release: &Release) -> Result<(String, PathBuf)> {
-    let traffic = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
+    let traffic = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     Assertion::InsideSends.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
     Ok((traffic.topic().to_owned(), sent.file))
 }
 
 fn install(helm: &Helm, release: &mut Release, measured: &mut Measurements) -> Result<()> {
-    let mut call = vec!["install", Release::DEFAULT_NAME, CHART, "-n", &release.namespace];
-    call.extend(release.render_arguments().iter().map(String::as_str));
-    Assertion::Helm.attribute_error(helm.run_with_post_renderer(&call))?;
+    let mut args = vec!["install", Release::DEFAULT_NAME, CHART, "-n", &release.namespace];
+    args.extend(release.render_arguments().iter().map(String::as_str));
+    Assertion::Helm.attribute_error(helm.run_with_post_renderer(&args))?;
     release.applied = Instant::now();
     harness::await_cluster_ready(release, measured)
 }
@@ -86,8 +86,8 @@ fn uninstall(helm: &Helm, release: &Release) -> Result<()> {
     wait_for("end of the Pods", Duration::from_mins(3), || {
         Ok(testbed.kubelet.pods(namespace).is_empty().then_some(()))
     })?;
-    let claims = testbed.client().list("v1", "PersistentVolumeClaim", Some(namespace))?;
-    let bound = claims.iter().filter(|claim| claim["status"]["phase"] == "Bound").count();
+    let pvcs = testbed.client().list("v1", "PersistentVolumeClaim", Some(namespace))?;
+    let bound = pvcs.iter().filter(|pvc| pvc["status"]["phase"] == "Bound").count();
     Assertion::Persistence.attribute_error((|| {
         ensure!(bound == 3, "{bound} of 3 claims are bound");
         Ok(())

@@ -19,21 +19,23 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "helm",
-    about: "Helm 3 and 4 install, upgrade, roll back and uninstall the chart through the post-renderer, and reject \
+    description: "Helm 3 and 4 install, upgrade, roll back and uninstall the chart through the post-renderer, and reject \
             invalid calls",
     tier: RunTier::Always,
     tools: &[Tool::Helm],
     run,
 };
 
-/// The chart to install. The values below give the release cluster-scoped local volumes and node ports.
+/// The chart to install.
 pub(super) const CHART: &str = "charts/rocketmq";
+/// Values that give the release node ports and cluster-scoped local volumes.
 const VALUES: [&str; 2] = ["-f", "examples/by-address.yaml"];
 const RELEASE: &str = "orders";
 /// A second release in the same namespace, with the chart's default values.
 const SECOND_RELEASE: &str = "audit";
-/// A valid and an invalid change of the values.
+/// A `--set` value that `rmq` accepts.
 const VALID_VALUE_OVERRIDE: &str = "broker.config.sendMessageThreadPoolNums=8";
+/// A `--set` value that `rmq` rejects with RMQ404.
 const INVALID_VALUE_OVERRIDE: &str = "broker.replicas=1";
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -61,26 +63,26 @@ impl HelmTest<'_> {
         self.testbed.create_namespace(self.namespace)?;
         let without_renderer = self.check_post_renderer_required()?;
         self.check_invalid_values_rejected()?;
-        let first = self.install()?;
-        self.check_second_release_coexists(&first)?;
-        self.check_upgrade_idempotent(&first)?;
-        self.check_rejected_upgrade_harmless(&first)?;
-        self.upgrade_and_rollback(&first)?;
+        let installed = self.install()?;
+        self.check_second_release_coexists(&installed)?;
+        self.check_upgrade_idempotent(&installed)?;
+        self.check_rejected_upgrade_harmless(&installed)?;
+        self.upgrade_and_rollback(&installed)?;
         self.check_helm_test_job()?;
-        self.uninstall(&first)?;
+        self.uninstall(&installed)?;
         self.testbed.drain_namespace(self.namespace)?;
         Ok(without_renderer)
     }
 
     /// Returns the Helm arguments for a command on the release, followed by additional arguments.
-    fn helm_args<'b>(&'b self, verb: &'b str, more: &[&'b str]) -> Vec<&'b str> {
+    fn helm_args<'b>(&'b self, verb: &'b str, extra_args: &[&'b str]) -> Vec<&'b str> {
         let head = [verb, RELEASE, CHART, "-n", self.namespace];
-        head.iter().chain(&VALUES).chain(more).copied().collect()
+        head.iter().chain(&VALUES).chain(extra_args).copied().collect()
     }
 
     /// Returns the output of `rmq render` for the release's values, with Helm's labels and annotations.
-    fn expected_objects(&self, more: &[&str]) -> Result<Vec<Value>> {
-        let arguments: Vec<&str> = VALUES.iter().chain(more).copied().collect();
+    fn expected_objects(&self, extra_args: &[&str]) -> Result<Vec<Value>> {
+        let arguments: Vec<&str> = VALUES.iter().chain(extra_args).copied().collect();
         let rendered = manifest::render(&self.testbed.tools, RELEASE, self.namespace, &arguments)?;
         Ok(rendered.iter().map(objects::with_helm_metadata).collect())
     }
@@ -128,20 +130,20 @@ impl HelmTest<'_> {
         self.live_objects(&expected)
     }
 
-    fn check_second_release_coexists(&self, first: &[Value]) -> Result<()> {
+    fn check_second_release_coexists(&self, installed: &[Value]) -> Result<()> {
         let namespace_flags = ["-n", self.namespace];
         self.helm.run_with_post_renderer(&[&["install", SECOND_RELEASE, CHART][..], &namespace_flags].concat())?;
-        objects::ensure_unchanged(first, &self.live_objects(first)?).context("a second release")?;
+        objects::ensure_unchanged(installed, &self.live_objects(installed)?).context("a second release")?;
         self.helm.run(&[&["uninstall", SECOND_RELEASE][..], &namespace_flags].concat())?;
-        objects::ensure_unchanged(first, &self.live_objects(first)?).context("a second release is gone")
+        objects::ensure_unchanged(installed, &self.live_objects(installed)?).context("a second release is gone")
     }
 
-    fn check_upgrade_idempotent(&self, first: &[Value]) -> Result<()> {
+    fn check_upgrade_idempotent(&self, installed: &[Value]) -> Result<()> {
         self.helm.run_with_post_renderer(&self.helm_args("upgrade", &[]))?;
-        objects::ensure_unchanged(first, &self.live_objects(first)?)
+        objects::ensure_unchanged(installed, &self.live_objects(installed)?)
     }
 
-    fn check_rejected_upgrade_harmless(&self, first: &[Value]) -> Result<()> {
+    fn check_rejected_upgrade_harmless(&self, installed: &[Value]) -> Result<()> {
         let without_renderer =
             self.helm.expect_failure(&self.helm_args("upgrade", &["--set", VALID_VALUE_OVERRIDE]))?;
         ensure!(
@@ -153,15 +155,15 @@ impl HelmTest<'_> {
             .helm
             .expect_failure_with_post_renderer(&self.helm_args("upgrade", &["--set", INVALID_VALUE_OVERRIDE]))?;
         ensure!(rejected.report.contains("RMQ404"), "the report has no reason:\n{}", rejected.report);
-        objects::ensure_unchanged(first, &self.live_objects(first)?)
+        objects::ensure_unchanged(installed, &self.live_objects(installed)?)
     }
 
-    fn upgrade_and_rollback(&self, first: &[Value]) -> Result<()> {
+    fn upgrade_and_rollback(&self, installed: &[Value]) -> Result<()> {
         self.helm.run_with_post_renderer(&self.helm_args("upgrade", &["--set", VALID_VALUE_OVERRIDE]))?;
         let expected = self.expected_objects(&["--set", VALID_VALUE_OVERRIDE])?;
         let live = self.live_objects(&expected)?;
         objects::ensure_live_objects_match(&expected, &live)?;
-        ensure!(objects::ensure_unchanged(first, &live).is_err(), "the upgrade has changed nothing");
+        ensure!(objects::ensure_unchanged(installed, &live).is_err(), "the upgrade has changed nothing");
         self.helm.run(&["rollback", RELEASE, "1", "-n", self.namespace])?;
         let expected = self.expected_objects(&[])?;
         objects::ensure_live_objects_match(&expected, &self.live_objects(&expected)?)
@@ -177,8 +179,8 @@ impl HelmTest<'_> {
         objects::ensure_live_objects_match(&expected, &self.live_objects(&expected)?)
     }
 
-    fn uninstall(&self, first: &[Value]) -> Result<()> {
+    fn uninstall(&self, installed: &[Value]) -> Result<()> {
         self.helm.run(&["uninstall", RELEASE, "-n", self.namespace])?;
-        objects::ensure_removed(self.testbed, self.namespace, first)
+        objects::ensure_removed(self.testbed, self.namespace, installed)
     }
 }

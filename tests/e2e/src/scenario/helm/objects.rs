@@ -48,7 +48,7 @@ pub fn convert_to_test_hook(job: &mut Value) {
 /// Fails unless the live objects have every expected field, exactly the expected labels, and Helm's ownership
 /// annotation.
 pub fn ensure_live_objects_match(expected: &[Value], live: &[Value]) -> Result<()> {
-    compare::ensure_subset(expected, live)?;
+    compare::ensure_fields_match(expected, live)?;
     for (expected, live) in expected.iter().zip(live) {
         let (expected_labels, actual) = (&expected["metadata"]["labels"], &live["metadata"]["labels"]);
         let is_added_by_server = live["kind"] == "Job";
@@ -73,16 +73,16 @@ pub fn ensure_same(expected: &[Value], actual: &[Value]) -> Result<()> {
     };
     let (expected, actual) = (sorted(expected), sorted(actual));
     ensure!(expected.len() == actual.len(), "{} objects, not {}", actual.len(), expected.len());
-    compare::ensure_subset(&expected, &actual)?;
-    compare::ensure_subset(&actual, &expected)
+    compare::ensure_fields_match(&expected, &actual)?;
+    compare::ensure_fields_match(&actual, &expected)
 }
 
 /// Fails if anything but a status has changed, or if Helm has rewritten an object.
 pub fn ensure_unchanged(before: &[Value], after: &[Value]) -> Result<()> {
     let (before, after): (Vec<Value>, Vec<Value>) =
         (before.iter().map(without_server_fields).collect(), after.iter().map(without_server_fields).collect());
-    compare::ensure_subset(&before, &after)?;
-    compare::ensure_subset(&after, &before)
+    compare::ensure_fields_match(&before, &after)?;
+    compare::ensure_fields_match(&after, &before)
 }
 
 /// Returns an object without its status, its `resourceVersion`, and the `managedFields` entries of other managers than
@@ -110,7 +110,7 @@ pub fn list_object_names(testbed: &Testbed, namespace: &str) -> Result<BTreeSet<
             actual.insert(kind_and_name(&object));
         }
     }
-    actual.retain(|name| DEFAULT_OBJECT_NAMES.iter().all(|own| !name.ends_with(&format!(" {own}"))));
+    actual.retain(|name| DEFAULT_OBJECT_NAMES.iter().all(|default_name| !name.ends_with(&format!(" {default_name}"))));
     Ok(actual)
 }
 
@@ -130,8 +130,8 @@ pub fn ensure_no_extra_objects(testbed: &Testbed, namespace: &str, expected: &[V
 pub fn wait_for_pvcs(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<()> {
     let volumes = objects.iter().filter(|object| object["kind"] == "PersistentVolume").count();
     wait_for("claims with a volume", Duration::from_secs(30), || {
-        let claims = testbed.client().list("v1", "PersistentVolumeClaim", Some(namespace))?;
-        let bound = claims.iter().filter(|claim| claim["status"]["phase"] == "Bound").count();
+        let pvcs = testbed.client().list("v1", "PersistentVolumeClaim", Some(namespace))?;
+        let bound = pvcs.iter().filter(|pvc| pvc["status"]["phase"] == "Bound").count();
         Ok((bound == volumes).then_some(()))
     })
 }
@@ -139,8 +139,8 @@ pub fn wait_for_pvcs(testbed: &Testbed, namespace: &str, objects: &[Value]) -> R
 /// Waits until only the brokers' PVCs, their volumes and the last test Job remain of a release.
 pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<()> {
     let groups = objects.iter().filter(|object| object["kind"] == "StatefulSet");
-    let with_claims = groups.filter(|object| object["spec"]["volumeClaimTemplates"].is_array());
-    let claims: u64 = with_claims.filter_map(|object| object["spec"]["replicas"].as_u64()).sum();
+    let with_pvcs = groups.filter(|object| object["spec"]["volumeClaimTemplates"].is_array());
+    let pvcs: u64 = with_pvcs.filter_map(|object| object["spec"]["replicas"].as_u64()).sum();
     let mut remaining = BTreeSet::new();
     let removed = wait_for("end of the release", Duration::from_secs(20), || {
         remaining = list_object_names(testbed, namespace)?;
@@ -149,9 +149,9 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
         let is_test = |name: &String| name.contains("-smoke-test");
         let kept = remaining.iter().filter(|name| is_kept(name)).count();
         let others = remaining.iter().filter(|name| !is_kept(name) && !is_test(name)).count();
-        Ok((others == 0 && u64::try_from(kept)? == claims).then_some(()))
+        Ok((others == 0 && u64::try_from(kept)? == pvcs).then_some(()))
     });
-    ensure!(removed.is_ok(), "{claims} claims should be left, but there are {remaining:?}");
+    ensure!(removed.is_ok(), "{pvcs} claims should be left, but there are {remaining:?}");
     for volume in objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
         let live = testbed.client().get_live(volume)?;
         ensure!(live["metadata"]["deletionTimestamp"].is_null(), "{} is on its way out", kind_and_name(volume));

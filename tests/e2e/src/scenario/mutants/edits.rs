@@ -18,7 +18,7 @@ pub fn corrupt_peer_names(objects: &mut [Value]) -> Result<()> {
 }
 
 pub fn shift_raft_ports(objects: &mut [Value]) -> Result<()> {
-    rewrite_config(objects, "dLegerPeers", |number, line| Some(line.replace(":40911", &format!(":{}", 40911 + number))))
+    rewrite_config(objects, "dLegerPeers", |index, line| Some(line.replace(":40911", &format!(":{}", 40911 + index))))
 }
 
 pub fn unpublish_unready_addresses(objects: &mut [Value]) -> Result<()> {
@@ -27,9 +27,9 @@ pub fn unpublish_unready_addresses(objects: &mut [Value]) -> Result<()> {
 
 pub fn use_ordered_ready_policy(objects: &mut [Value]) -> Result<()> {
     *value_at(find_object(objects, "StatefulSet", "broker")?, "/spec/podManagementPolicy")? = json!("OrderedReady");
-    let knows_a_leader = "grep -qE 'ChangeRoleTo(Leader|Follower)' /home/rocketmq/logs/broker.log";
+    let has_role_check = "grep -qE 'ChangeRoleTo(Leader|Follower)' /home/rocketmq/logs/broker.log";
     *value_at(broker_pod_spec(objects)?, "/containers/0/readinessProbe")? =
-        json!({"exec": {"command": ["sh", "-c", knows_a_leader]}, "periodSeconds": 10});
+        json!({"exec": {"command": ["sh", "-c", has_role_check]}, "periodSeconds": 10});
     Ok(())
 }
 
@@ -118,11 +118,11 @@ pub fn replicate_through_service(objects: &mut [Value]) -> Result<()> {
 pub fn duplicate_broker_address(objects: &mut [Value]) -> Result<()> {
     for key in ["brokerIP1", "listenPort"] {
         let mut first = String::new();
-        rewrite_config(objects, key, |number, line| {
-            if number == 0 {
+        rewrite_config(objects, key, |index, line| {
+            if index == 0 {
                 line.clone_into(&mut first);
             }
-            Some(if number == 1 { first.clone() } else { line.to_owned() })
+            Some(if index == 1 { first.clone() } else { line.to_owned() })
         })?;
     }
     Ok(())
@@ -135,8 +135,8 @@ pub fn move_identity_outside_pvc(objects: &mut [Value]) -> Result<()> {
 
 pub fn make_controller_storage_ephemeral(objects: &mut [Value]) -> Result<()> {
     let spec = value_at(find_object(objects, "StatefulSet", "controller")?, "/spec")?;
-    let claims = spec["volumeClaimTemplates"].take();
-    let names = claims.as_array().into_iter().flatten().map(|claim| &claim["metadata"]["name"]);
+    let pvc_templates = spec["volumeClaimTemplates"].take();
+    let names = pvc_templates.as_array().into_iter().flatten().map(|template| &template["metadata"]["name"]);
     let volumes: Vec<Value> = names.map(|name| json!({"name": name, "emptyDir": {}})).collect();
     ensure!(!volumes.is_empty(), "the controllers have no claims");
     let others = value_at(spec, "/template/spec/volumes")?.as_array_mut().context("no volumes")?;

@@ -11,11 +11,11 @@ use crate::scenario::harness::CONTROLLER_MODE_ARGS;
 pub struct Mutant {
     pub name: &'static str,
     /// A description of the fault.
-    pub change: &'static str,
+    pub description: &'static str,
     /// The assertion that must fail.
     pub assertion: Assertion,
     /// The cluster topology that is needed to expose the fault.
-    pub size: ClusterTopology,
+    pub topology: ClusterTopology,
     /// Injects the fault.
     pub edit: fn(&mut [Value]) -> Result<()>,
 }
@@ -23,12 +23,12 @@ pub struct Mutant {
 /// The topology of a test cluster. Each is based on three-nodes.yaml, with two name servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClusterTopology {
-    /// One broker, for faults that show without replication.
-    One,
+    /// One broker, for faults that can be detected without replication.
+    SingleBroker,
     /// A group of three DLedger brokers.
-    Three,
+    ThreeBrokers,
     /// A group of three brokers in controller mode.
-    Controllers,
+    ControllerMode,
 }
 
 impl ClusterTopology {
@@ -36,9 +36,9 @@ impl ClusterTopology {
     pub fn render_arguments(self) -> Vec<&'static str> {
         let mut arguments = vec!["-f", "examples/three-nodes.yaml", "-f", "tests/e2e/values/mutant.yaml"];
         match self {
-            Self::One => arguments.extend(["--set", "broker.replicas=1"]),
-            Self::Three => {}
-            Self::Controllers => arguments.extend(CONTROLLER_MODE_ARGS),
+            Self::SingleBroker => arguments.extend(["--set", "broker.replicas=1"]),
+            Self::ThreeBrokers => {}
+            Self::ControllerMode => arguments.extend(CONTROLLER_MODE_ARGS),
         }
         arguments
     }
@@ -46,160 +46,160 @@ impl ClusterTopology {
     /// Returns a description for progress messages.
     pub fn description(self) -> &'static str {
         match self {
-            Self::One => "one broker",
-            Self::Three => "three brokers",
-            Self::Controllers => "three brokers with controllers",
+            Self::SingleBroker => "one broker",
+            Self::ThreeBrokers => "three brokers",
+            Self::ControllerMode => "three brokers with controllers",
         }
     }
 }
 
-/// All faults to inject. Faults with the same cluster topology share one control run on a cluster without faults.
+/// All faults to inject. For each cluster topology, the checks also run once on a fault-free cluster.
 pub const MUTANTS: &[Mutant] = &[
     Mutant {
         name: "root",
-        change: "`runAsUser: 0` beside `runAsNonRoot: true`",
+        description: "`runAsUser: 0` beside `runAsNonRoot: true`",
         assertion: Assertion::ApiServer,
-        size: ClusterTopology::One,
+        topology: ClusterTopology::SingleBroker,
         edit: edits::run_as_root,
     },
     Mutant {
         name: "not-published",
-        change: "the brokers' headless Service lacks `publishNotReadyAddresses`",
+        description: "the brokers' headless Service lacks `publishNotReadyAddresses`",
         assertion: Assertion::DnsName,
-        size: ClusterTopology::One,
+        topology: ClusterTopology::SingleBroker,
         edit: edits::unpublish_unready_addresses,
     },
     Mutant {
         name: "wrong-user",
-        change: "the brokers run as user 1000 without `fsGroup`",
+        description: "the brokers run as user 1000 without `fsGroup`",
         assertion: Assertion::User,
-        size: ClusterTopology::One,
+        topology: ClusterTopology::SingleBroker,
         edit: edits::run_without_fs_group,
     },
     Mutant {
         name: "one-name-server",
-        change: "`namesrvAddr` has the first name server only",
+        description: "`namesrvAddr` has the first name server only",
         assertion: Assertion::NameServers,
-        size: ClusterTopology::One,
+        topology: ClusterTopology::SingleBroker,
         edit: edits::keep_first_name_server,
     },
     Mutant {
         name: "unknown-key",
-        change: "`maxHashSlotNum` is written `maxHashSlotsNum`, which RocketMQ does not know",
+        description: "`maxHashSlotNum` is written `maxHashSlotsNum`, which RocketMQ does not know",
         assertion: Assertion::ConfigKeys,
-        size: ClusterTopology::One,
+        topology: ClusterTopology::SingleBroker,
         edit: edits::misspell_config_key,
     },
     Mutant {
         name: "node-port",
-        change: "the brokers' node ports differ from their `listenPort`",
+        description: "the brokers' node ports differ from their `listenPort`",
         assertion: Assertion::OutsideSends,
-        size: ClusterTopology::One,
+        topology: ClusterTopology::SingleBroker,
         edit: edits::shift_broker_node_ports,
     },
     Mutant {
         name: "whole-group",
-        change: "each broker's Service selects the whole group",
+        description: "each broker's Service selects the whole group",
         assertion: Assertion::Services,
-        size: ClusterTopology::Three,
+        topology: ClusterTopology::ThreeBrokers,
         edit: edits::widen_service_selectors,
     },
     Mutant {
         name: "pod-address",
-        change: "`brokerIP1` is missing, so the address of the Pod is advertised",
+        description: "`brokerIP1` is missing, so the address of the Pod is advertised",
         assertion: Assertion::OutsideSends,
-        size: ClusterTopology::One,
+        topology: ClusterTopology::SingleBroker,
         edit: edits::advertise_pod_address,
     },
     Mutant {
         name: "shell",
-        change: "`sh -c \"java …; true\"` is process 1",
+        description: "`sh -c \"java …; true\"` is process 1",
         assertion: Assertion::CleanStop,
-        size: ClusterTopology::One,
+        topology: ClusterTopology::SingleBroker,
         edit: edits::wrap_java_in_shell,
     },
     Mutant {
         name: "wrong-path",
-        change: "`storePathRootDir` is beside the claim",
+        description: "`storePathRootDir` is beside the claim",
         assertion: Assertion::Persistence,
-        size: ClusterTopology::One,
+        topology: ClusterTopology::SingleBroker,
         edit: edits::move_store_outside_pvc,
     },
     Mutant {
         name: "ordered",
-        change: "`podManagementPolicy: OrderedReady`, and a readiness probe that wants a leader",
+        description: "`podManagementPolicy: OrderedReady`, and a readiness probe that wants a leader",
         assertion: Assertion::Started,
-        size: ClusterTopology::Three,
+        topology: ClusterTopology::ThreeBrokers,
         edit: edits::use_ordered_ready_policy,
     },
     Mutant {
         name: "wrong-peer",
-        change: "`dLegerPeers` names a Service that does not exist",
+        description: "`dLegerPeers` names a Service that does not exist",
         assertion: Assertion::DnsName,
-        size: ClusterTopology::Three,
+        topology: ClusterTopology::ThreeBrokers,
         edit: edits::corrupt_peer_names,
     },
     Mutant {
         name: "raft-port",
-        change: "broker i's file has Raft port 40911 + i for every peer",
+        description: "broker i's file has Raft port 40911 + i for every peer",
         assertion: Assertion::OneLeader,
-        size: ClusterTopology::Three,
+        topology: ClusterTopology::ThreeBrokers,
         edit: edits::shift_raft_ports,
     },
     Mutant {
         name: "vip-port",
-        change: "the brokers' Services lack port `listenPort` - 2",
+        description: "the brokers' Services lack port `listenPort` - 2",
         assertion: Assertion::TopicSynced,
-        size: ClusterTopology::Three,
+        topology: ClusterTopology::ThreeBrokers,
         edit: edits::remove_vip_port,
     },
     Mutant {
         name: "wrong-controller",
-        change: "`controllerAddr` has the port of the name servers",
+        description: "`controllerAddr` has the port of the name servers",
         assertion: Assertion::OneLeader,
-        size: ClusterTopology::Controllers,
+        topology: ClusterTopology::ControllerMode,
         edit: edits::set_wrong_controller_port,
     },
     Mutant {
         name: "twins",
-        change: "the second broker has the first one's `brokerIP1` and `listenPort`",
+        description: "the second broker has the first one's `brokerIP1` and `listenPort`",
         assertion: Assertion::OneLeader,
-        size: ClusterTopology::Controllers,
+        topology: ClusterTopology::ControllerMode,
         edit: edits::duplicate_broker_address,
     },
     Mutant {
         name: "copy-address",
-        change: "`brokerIP2` is a name that nobody resolves",
+        description: "`brokerIP2` is a name that nobody resolves",
         assertion: Assertion::DnsName,
-        size: ClusterTopology::Controllers,
+        topology: ClusterTopology::ControllerMode,
         edit: edits::corrupt_replication_address,
     },
     Mutant {
         name: "copy-port",
-        change: "`brokerIP2` is the Service of the broker, which does not open port 10912",
+        description: "`brokerIP2` is the Service of the broker, which does not open port 10912",
         assertion: Assertion::Ready,
-        size: ClusterTopology::Controllers,
+        topology: ClusterTopology::ControllerMode,
         edit: edits::replicate_through_service,
     },
     Mutant {
         name: "identity",
-        change: "`storePathBrokerIdentity` is beside the claim",
+        description: "`storePathBrokerIdentity` is beside the claim",
         assertion: Assertion::Persistence,
-        size: ClusterTopology::Controllers,
+        topology: ClusterTopology::ControllerMode,
         edit: edits::move_identity_outside_pvc,
     },
     Mutant {
         name: "forgetful",
-        change: "the controllers keep what they know on an `emptyDir`",
+        description: "the controllers keep what they know on an `emptyDir`",
         assertion: Assertion::Persistence,
-        size: ClusterTopology::Controllers,
+        topology: ClusterTopology::ControllerMode,
         edit: edits::make_controller_storage_ephemeral,
     },
     Mutant {
         name: "newcomers",
-        change: "the coordinator runs without `--copy-offsets`",
+        description: "the coordinator runs without `--copy-offsets`",
         assertion: Assertion::PositionsKept,
-        size: ClusterTopology::Controllers,
+        topology: ClusterTopology::ControllerMode,
         edit: edits::disable_offset_replication,
     },
 ];
@@ -232,8 +232,8 @@ mod tests {
     fn names_are_unique_and_valid_in_namespaces() {
         let names: std::collections::BTreeSet<&str> = MUTANTS.iter().map(|mutant| mutant.name).collect();
         assert_eq!(names.len(), MUTANTS.len());
-        let is_fit = |name: &&str| name.chars().all(|c| c.is_ascii_lowercase() || c == '-');
-        assert!(names.iter().all(is_fit), "{names:?}");
+        let is_valid = |name: &&str| name.chars().all(|c| c.is_ascii_lowercase() || c == '-');
+        assert!(names.iter().all(is_valid), "{names:?}");
     }
 
     #[test]

@@ -52,22 +52,22 @@ pub fn broker_services(objects: &mut [Value]) -> Vec<&mut Value> {
 
 /// Rewrites the lines of a key in every broker's config file. Fails if a file lacks the key.
 ///
-/// `change` receives the broker's index and the line. If it returns `None`, the line is removed.
+/// `edit_line` receives the broker's index and the line. If it returns `None`, the line is removed.
 pub fn rewrite_config(
     objects: &mut [Value],
     key: &str,
-    mut change: impl FnMut(usize, &str) -> Option<String>,
+    mut edit_line: impl FnMut(usize, &str) -> Option<String>,
 ) -> Result<()> {
     let first = format!("{}-broker-0.conf", Release::DEFAULT_NAME);
     let config = objects.iter_mut().find(|object| object["data"][&first].is_string()).context("no broker's file")?;
     let files = value_at(config, "/data")?.as_object_mut().context("no files")?;
     let brokers = files.iter_mut().filter(|(file, _)| file.strip_suffix(".conf").is_some());
     let mut count = 0;
-    for (number, (file, text)) in brokers.enumerate() {
+    for (index, (file, text)) in brokers.enumerate() {
         let old = text.as_str().with_context(|| format!("{file} is no text"))?;
         let has_key = |line: &&str| line.split_once('=').is_some_and(|(found, _)| found == key);
         ensure!(old.lines().any(|line| has_key(&line)), "{file} has no {key}");
-        let line = |line: &str| if has_key(&line) { change(number, line) } else { Some(line.to_owned()) };
+        let line = |line: &str| if has_key(&line) { edit_line(index, line) } else { Some(line.to_owned()) };
         let lines: Vec<String> = old.lines().filter_map(line).collect();
         *text = Value::String(lines.join("\n") + "\n");
         count += 1;

@@ -23,51 +23,51 @@ use list::{ClusterTopology, MUTANTS, Mutant};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "mutants",
-    about: "each fault that is injected into the manifests fails its expected assertion, and the unmutated control \
+    description: "each fault that is injected into the manifests fails its expected assertion, and the unmutated control \
             passes",
     tier: RunTier::All,
     tools: &[],
-    run: |harness, measured| run(harness, measured, |mutant| mutant.size != ClusterTopology::Controllers),
+    run: |harness, measured| run(harness, measured, |mutant| mutant.topology != ClusterTopology::ControllerMode),
 };
 
 pub const WITH_CONTROLLERS: Scenario = Scenario {
     name: "mutants-controllers",
-    about: "controller mode on 5.5.0: `mutants` with the faults that are specific to this mode",
+    description: "controller mode on 5.5.0: `mutants` with the faults that are specific to this mode",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
-    run: |harness, measured| run(harness, measured, |mutant| mutant.size == ClusterTopology::Controllers),
+    run: |harness, measured| run(harness, measured, |mutant| mutant.topology == ClusterTopology::ControllerMode),
 };
 
 /// The environment variable that names the only fault to inject, for debugging.
 const MUTANT_FILTER_ENV_VAR: &str = "RMQ_E2E_MUTANT";
 
-fn run(harness: &mut Harness, measured: &mut Measurements, is_wanted: fn(&Mutant) -> bool) -> Result<()> {
+fn run(harness: &mut Harness, measured: &mut Measurements, is_selected: fn(&Mutant) -> bool) -> Result<()> {
     let only = std::env::var(MUTANT_FILTER_ENV_VAR).ok();
     let is_chosen = |mutant: &&Mutant| match &only {
         Some(name) => mutant.name == name,
-        None => is_wanted(mutant),
+        None => is_selected(mutant),
     };
     let mutants: Vec<&Mutant> = MUTANTS.iter().filter(is_chosen).collect();
     ensure!(!mutants.is_empty(), "there is no such mutant");
-    let mut survivors = Vec::new();
-    for size in [ClusterTopology::One, ClusterTopology::Three, ClusterTopology::Controllers] {
-        let same_size: Vec<&&Mutant> = mutants.iter().filter(|mutant| mutant.size == size).collect();
-        if same_size.is_empty() {
+    let mut undetected = Vec::new();
+    for topology in [ClusterTopology::SingleBroker, ClusterTopology::ThreeBrokers, ClusterTopology::ControllerMode] {
+        let same_topology: Vec<&&Mutant> = mutants.iter().filter(|mutant| mutant.topology == topology).collect();
+        if same_topology.is_empty() {
             continue;
         }
-        check_unmutated_cluster(harness, size, measured).context("the control, in which no fault is planted")?;
-        if size == ClusterTopology::Controllers {
+        check_unmutated_cluster(harness, topology, measured).context("the control, in which no fault is planted")?;
+        if topology == ClusterTopology::ControllerMode {
             // Delete the control cluster first: together with a faulty cluster, it has too many servers for two cores.
             harness.delete_shared_cluster()?;
         }
-        for mutant in same_size {
+        for mutant in same_topology {
             match test_mutant(harness, mutant) {
                 Ok(took) => measured.notes.push(describe_detection(mutant, took)),
-                Err(error) => survivors.push(format!("{error:#}")),
+                Err(error) => undetected.push(format!("{error:#}")),
             }
         }
     }
-    ensure!(survivors.is_empty(), "{}", survivors.join("\n"));
+    ensure!(undetected.is_empty(), "{}", undetected.join("\n"));
     Ok(())
 }
 
@@ -78,13 +78,13 @@ fn describe_detection(mutant: &Mutant, took: Duration) -> String {
 }
 
 /// Runs all checks on an unmutated cluster.
-fn check_unmutated_cluster(harness: &mut Harness, size: ClusterTopology, measured: &mut Measurements) -> Result<()> {
-    log_progress(&format!("the control of {} must pass every check", size.description()));
-    if size != ClusterTopology::One {
+fn check_unmutated_cluster(harness: &mut Harness, topology: ClusterTopology, measured: &mut Measurements) -> Result<()> {
+    log_progress(&format!("the control of {} must pass every check", topology.description()));
+    if topology != ClusterTopology::SingleBroker {
         let release = harness.shared_cluster(measured)?;
         return cluster_checks::run(release, measured);
     }
-    let installed = Release::install(&harness.testbed, "control", &size.render_arguments());
+    let installed = Release::install(&harness.testbed, "control", &topology.render_arguments());
     let passed =
         Assertion::ApiServer.attribute_error(installed).and_then(|release| cluster_checks::run(&release, measured));
     harness.testbed.drain_namespace("control")?;
@@ -93,7 +93,7 @@ fn check_unmutated_cluster(harness: &mut Harness, size: ClusterTopology, measure
 
 /// Injects a fault, and fails unless the expected assertion fails. Returns the time until that failure.
 fn test_mutant(harness: &Harness, mutant: &Mutant) -> Result<Duration> {
-    log_progress(&format!("{} must fail at {}: {}", mutant.name, mutant.assertion, mutant.change));
+    log_progress(&format!("{} must fail at {}: {}", mutant.name, mutant.assertion, mutant.description));
     let namespace = format!("mutant-{}", mutant.name);
     let result = run_checks(harness, mutant, &namespace);
     harness.testbed.drain_namespace(&namespace)?;
@@ -113,7 +113,7 @@ fn run_checks(harness: &Harness, mutant: &Mutant, namespace: &str) -> Result<(Re
     let mut injected = Err(anyhow::anyhow!("rmq did not render"));
     let begin = std::time::Instant::now();
     let installed =
-        Release::install_modified(&harness.testbed, namespace, &mutant.size.render_arguments(), |objects| {
+        Release::install_modified(&harness.testbed, namespace, &mutant.topology.render_arguments(), |objects| {
             injected = inject_fault(mutant, objects);
             Ok(())
         });

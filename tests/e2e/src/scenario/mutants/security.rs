@@ -21,12 +21,12 @@ use crate::scenario::accounts::{
 use crate::scenario::authority::{self, CertificateAuthority};
 use crate::scenario::clients::{Location, SampleClientRun};
 use crate::scenario::controllers::group_state;
-use crate::scenario::harness::{GROUP, Harness};
+use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::{RunTier, Scenario, faults, proxies};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "mutants-accounts",
-    about: "four faults are detected: a wrong proxy node port, blocked replication, wrong proxy credentials and a \
+    description: "four faults are detected: a wrong proxy node port, blocked replication, wrong proxy credentials and a \
             self-signed certificate",
     tier: RunTier::All,
     run,
@@ -68,10 +68,10 @@ fn with_injected_fault(
 }
 
 fn detect_wrong_node_port(release: &Release, authority: &CertificateAuthority) -> Result<()> {
-    let client = |run| SampleClientRun { run, ..new_sample_run(release, authority, "", "0rders") };
-    client("outside").expect_success("java", Location::Outside, TOPIC)?;
+    let client = |run_name| SampleClientRun { run_name, ..new_sample_run(release, authority, "", "0rders") };
+    client("outside").expect_success("java", Location::External, TOPIC)?;
     with_injected_fault(release, "a proxy's node port that differs from its port", edits::shift_proxy_node_port, || {
-        client("misled").expect_rejection_from("java", Location::Outside, TOPIC)
+        client("misled").expect_rejection_from("java", Location::External, TOPIC)
     })
 }
 
@@ -79,14 +79,14 @@ fn detect_wrong_node_port(release: &Release, authority: &CertificateAuthority) -
 /// restarted first, because a NetworkPolicy does not affect established connections.
 fn detect_blocked_replication(release: &Release) -> Result<()> {
     with_injected_fault(release, "a policy without the port for copies", edits::block_replication_port, || {
-        let (_, master) = faults::await_master(release, GROUP)?;
+        let (_, master) = faults::await_master(release, BROKER_GROUP)?;
         let replica = release.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
         faults::kill_and_await_restart(release, &replica)?;
-        let is_in_sync = || group_state(release, GROUP).is_ok_and(|group| group.in_sync_replicas.len() == 3);
+        let is_in_sync = || group_state(release, BROKER_GROUP).is_ok_and(|group| group.in_sync_replicas.len() == 3);
         wait_for("replica that is left behind", TIMEOUT, || Ok((!is_in_sync()).then_some(())))?;
         ensure_never("it catches up", is_in_sync)
     })?;
-    faults::await_healthy(release, GROUP, 3)
+    faults::await_healthy(release, BROKER_GROUP, 3)
 }
 
 fn detect_wrong_proxy_credentials(release: &Release) -> Result<()> {
@@ -109,25 +109,25 @@ fn detect_self_signed_certificate(release: &Release) -> Result<()> {
     let secret = release.testbed.client().get("v1", "Secret", Some(&release.namespace), TLS_SECRET_NAME)?;
     let expected = BASE64_STANDARD.decode(secret["data"]["tls.crt"].as_str().context("no certificate")?)?;
     let client = release.testbed.network.add_pod("visitor")?;
-    let is_shown = || -> Result<bool> {
+    let serves_secret_certificate = || -> Result<bool> {
         faults::await_rollout(release, "namesrv")?;
         let pod = release.pods("namesrv").into_iter().next().context("no name server")?;
         let address = pod.snapshot().address.context("a Pod without an address")?;
-        let shown = client
+        let presented = client
             .in_namespace(|| authority::presented_certificate(SocketAddr::new(address.into(), NAME_SERVER_PORT)))??;
-        Ok(shown.as_bytes() == expected)
+        Ok(presented.as_bytes() == expected)
     };
     with_injected_fault(release, "RocketMQ's own certificate", edits::enable_tls_test_mode, || {
-        ensure!(!is_shown()?, "it is the one of the Secret");
+        ensure!(!serves_secret_certificate()?, "it is the one of the Secret");
         Ok(())
     })?;
-    ensure!(is_shown()?, "without the fault it is not the one of the Secret");
+    ensure!(serves_secret_certificate()?, "without the fault it is not the one of the Secret");
     Ok(())
 }
 
-fn ensure_never(what: &str, happens: impl Fn() -> bool) -> Result<()> {
-    match wait_for(what, TIMEOUT, || Ok(happens().then_some(()))) {
-        Ok(()) => bail!("{what}"),
+fn ensure_never(description: &str, condition: impl Fn() -> bool) -> Result<()> {
+    match wait_for(description, TIMEOUT, || Ok(condition().then_some(()))) {
+        Ok(()) => bail!("{description}"),
         Err(_) => Ok(()),
     }
 }

@@ -26,24 +26,24 @@ pub enum DialOutcome {
     NoRoute,
 }
 
-/// Returns the reply that the test server on `host` sends to a client whose source address is `to`.
-pub fn expected_reply(host: &Host, to: Ipv4Addr) -> DialOutcome {
-    DialOutcome::Reply(format!("{} {to}", host.name()))
+/// Returns the reply that the test server on `host` sends to a client whose source address is `client_ip`.
+pub fn expected_reply(host: &Host, client_ip: Ipv4Addr) -> DialOutcome {
+    DialOutcome::Reply(format!("{} {client_ip}", host.name()))
 }
 
 /// Runs a closure in a host's network namespace. With `None`, runs it in the harness's own network namespace.
-pub fn run_in_host_namespace<T: Send>(origin: Option<&Host>, work: impl FnOnce() -> T + Send) -> Result<T> {
-    match origin {
-        Some(host) => host.in_namespace(work),
-        None => Ok(work()),
+pub fn run_in_host_namespace<T: Send>(source: Option<&Host>, action: impl FnOnce() -> T + Send) -> Result<T> {
+    match source {
+        Some(host) => host.in_namespace(action),
+        None => Ok(action()),
     }
 }
 
-/// Connects from a host, or from the harness if `from` is `None`. `limit` applies separately to connecting and reading.
-pub fn dial(from: Option<&Host>, (address, port): (Ipv4Addr, u16), limit: Duration) -> Result<DialOutcome> {
-    let reply = run_in_host_namespace(from, || -> std::io::Result<String> {
+/// Connects from a host, or from the harness if `source` is `None`. Connecting and reading each get `timeout`.
+pub fn dial(source: Option<&Host>, (address, port): (Ipv4Addr, u16), timeout: Duration) -> Result<DialOutcome> {
+    let reply = run_in_host_namespace(source, || -> std::io::Result<String> {
         let mut reply = String::new();
-        connect((address, port), limit)?.read_to_string(&mut reply)?;
+        connect((address, port), timeout)?.read_to_string(&mut reply)?;
         Ok(reply)
     })?;
     match reply {
@@ -57,9 +57,9 @@ pub fn dial(from: Option<&Host>, (address, port): (Ipv4Addr, u16), limit: Durati
     }
 }
 
-fn connect(target: (Ipv4Addr, u16), limit: Duration) -> std::io::Result<TcpStream> {
-    let stream = TcpStream::connect_timeout(&SocketAddr::from(target), limit)?;
-    stream.set_read_timeout(Some(limit))?;
+fn connect(target: (Ipv4Addr, u16), timeout: Duration) -> std::io::Result<TcpStream> {
+    let stream = TcpStream::connect_timeout(&SocketAddr::from(target), timeout)?;
+    stream.set_read_timeout(Some(timeout))?;
     Ok(stream)
 }
 
@@ -91,14 +91,14 @@ pub fn start_echo_server(host: &Host, port: u16) -> Result<()> {
 pub struct Connection(TcpStream);
 
 impl Connection {
-    pub fn open(from: Option<&Host>, target: (Ipv4Addr, u16)) -> Result<Self> {
-        Ok(Self(run_in_host_namespace(from, || connect(target, TIMEOUT))??))
+    pub fn open(source: Option<&Host>, target: (Ipv4Addr, u16)) -> Result<Self> {
+        Ok(Self(run_in_host_namespace(source, || connect(target, TIMEOUT))??))
     }
 
-    /// Returns true if a byte is echoed within `limit`.
-    pub fn is_alive(&mut self, limit: Duration) -> bool {
+    /// Returns true if a byte is echoed within `timeout`.
+    pub fn is_alive(&mut self, timeout: Duration) -> bool {
         let mut byte = [0];
-        let has_limit = self.0.set_read_timeout(Some(limit)).is_ok();
+        let has_limit = self.0.set_read_timeout(Some(timeout)).is_ok();
         has_limit && self.0.write_all(b"x").is_ok() && self.0.read_exact(&mut byte).is_ok()
     }
 }

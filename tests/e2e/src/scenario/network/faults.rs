@@ -5,42 +5,42 @@ use anyhow::{Result, ensure};
 use super::dial::DialOutcome::{NoRoute, Timeout};
 use super::dial::{Connection, NO_RESPONSE_TIMEOUT, TIMEOUT, expected_reply};
 use super::fixture::{CLOSED_PORT, ECHO_PORT, Fixture, NODE_IPS, NODE_PORTS, PORT, expect_dial};
-use crate::network::GATEWAY;
+use crate::network::GATEWAY_IP;
 
-pub fn check(fixture: &mut Fixture) -> Result<()> {
+pub fn check_network_faults(fixture: &mut Fixture) -> Result<()> {
     check_disconnected_host(fixture)?;
     check_failed_node_unreachable(fixture)?;
     check_removed_host_unroutable(fixture)
 }
 
 fn check_disconnected_host(fixture: &Fixture) -> Result<()> {
-    let Fixture { a, b, c, .. } = fixture;
-    let mut open = Connection::open(Some(b), (a.address(), ECHO_PORT))?;
-    a.disconnect()?;
-    expect_dial("a host that is cut off", Some(b), (a.address(), PORT), &Timeout)?;
-    expect_dial("a host that is cut off", None, (a.address(), PORT), &Timeout)?;
+    let Fixture { pod_a, pod_b, pod_c, .. } = fixture;
+    let mut open = Connection::open(Some(pod_b), (pod_a.address(), ECHO_PORT))?;
+    pod_a.disconnect()?;
+    expect_dial("a host that is cut off", Some(pod_b), (pod_a.address(), PORT), &Timeout)?;
+    expect_dial("a host that is cut off", None, (pod_a.address(), PORT), &Timeout)?;
     expect_dial(
         "a host that is cut off, by node port",
         Some(fixture.external_host()),
         (NODE_IPS[0], NODE_PORTS[0]),
         &Timeout,
     )?;
-    expect_dial("anybody, being cut off", Some(a), (b.address(), PORT), &Timeout)?;
-    expect_dial("the fabric, being cut off", Some(a), (GATEWAY, CLOSED_PORT), &Timeout)?;
-    expect_dial("a host that is not", Some(b), (c.address(), PORT), &expected_reply(c, b.address()))?;
+    expect_dial("anybody, being cut off", Some(pod_a), (pod_b.address(), PORT), &Timeout)?;
+    expect_dial("the fabric, being cut off", Some(pod_a), (GATEWAY_IP, CLOSED_PORT), &Timeout)?;
+    expect_dial("a host that is not", Some(pod_b), (pod_c.address(), PORT), &expected_reply(pod_c, pod_b.address()))?;
     ensure!(!open.is_alive(NO_RESPONSE_TIMEOUT), "a connection outlives the cut");
-    a.reconnect()?;
-    a.reconnect()?;
-    expect_dial("a mended host", Some(b), (a.address(), PORT), &expected_reply(a, b.address()))?;
-    expect_dial("anybody, being mended", Some(a), (b.address(), PORT), &expected_reply(b, a.address()))?;
+    pod_a.reconnect()?;
+    pod_a.reconnect()?;
+    expect_dial("a mended host", Some(pod_b), (pod_a.address(), PORT), &expected_reply(pod_a, pod_b.address()))?;
+    expect_dial("anybody, being mended", Some(pod_a), (pod_b.address(), PORT), &expected_reply(pod_b, pod_a.address()))?;
     ensure!(open.is_alive(TIMEOUT), "a connection does not come back after the cut");
     Ok(())
 }
 
 fn check_failed_node_unreachable(fixture: &Fixture) -> Result<()> {
-    let (b, outside) = (Some(&fixture.b), Some(fixture.external_host()));
+    let (pod_b, outside) = (Some(&fixture.pod_b), Some(fixture.external_host()));
     let [one, .., echo] = NODE_PORTS;
-    let mut open = [Connection::open(b, (NODE_IPS[0], echo))?, Connection::open(outside, (NODE_IPS[0], echo))?];
+    let mut open = [Connection::open(pod_b, (NODE_IPS[0], echo))?, Connection::open(outside, (NODE_IPS[0], echo))?];
     ensure!(open.iter_mut().all(|connection| connection.is_alive(TIMEOUT)), "the echo is silent");
     fixture.testbed.network.remove_node_address("node1")?;
     ensure!(
@@ -48,16 +48,16 @@ fn check_failed_node_unreachable(fixture: &Fixture) -> Result<()> {
         "a connection outlives its node"
     );
     expect_dial("a lost node", outside, (NODE_IPS[0], one), &Timeout)?;
-    expect_dial("a lost node", b, (NODE_IPS[0], one), &Timeout)?;
+    expect_dial("a lost node", pod_b, (NODE_IPS[0], one), &Timeout)?;
     expect_dial("a lost node", None, (NODE_IPS[0], one), &NoRoute)?;
-    expect_dial("another node", outside, (NODE_IPS[1], one), &expected_reply(&fixture.a, GATEWAY))?;
+    expect_dial("another node", outside, (NODE_IPS[1], one), &expected_reply(&fixture.pod_a, GATEWAY_IP))?;
     fixture.testbed.network.restore_node_address("node1")?;
-    expect_dial("a restored node", outside, (NODE_IPS[0], one), &expected_reply(&fixture.a, GATEWAY))?;
-    expect_dial("a restored node", b, (NODE_IPS[0], one), &expected_reply(&fixture.a, GATEWAY))
+    expect_dial("a restored node", outside, (NODE_IPS[0], one), &expected_reply(&fixture.pod_a, GATEWAY_IP))?;
+    expect_dial("a restored node", pod_b, (NODE_IPS[0], one), &expected_reply(&fixture.pod_a, GATEWAY_IP))
 }
 
 fn check_removed_host_unroutable(fixture: &mut Fixture) -> Result<()> {
     let fresh = fixture.testbed.network.add_pod("net-c-again")?;
-    let address = std::mem::replace(&mut fixture.c, fresh).address();
-    expect_dial("a removed host", Some(&fixture.a), (address, PORT), &NoRoute)
+    let address = std::mem::replace(&mut fixture.pod_c, fresh).address();
+    expect_dial("a removed host", Some(&fixture.pod_a), (address, PORT), &NoRoute)
 }

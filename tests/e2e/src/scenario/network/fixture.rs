@@ -17,7 +17,7 @@ pub const NAMESPACE: &str = "network";
 /// The port on which every host replies with its name.
 pub const PORT: u16 = 9876;
 
-/// The port of the echo server on host `a`.
+/// The port of the echo server on `pod_a`.
 pub const ECHO_PORT: u16 = 7;
 
 /// A port on which no server listens.
@@ -30,25 +30,25 @@ pub const NODE_IPS: [Ipv4Addr; 2] = [Ipv4Addr::new(192, 168, 1, 176), Ipv4Addr::
 pub const NODE_PORTS: [u16; 4] = [30901, 30902, 30903, 30904];
 
 /// The hosts and the cluster IPs of their Services.
-pub struct Fixture<'a> {
-    pub testbed: &'a Testbed,
+pub struct Fixture<'pod_a> {
+    pub testbed: &'pod_a Testbed,
     /// A simulated Pod on `node1`, which also runs the echo server.
-    pub a: Host,
+    pub pod_a: Host,
     /// A second simulated Pod on `node1`.
-    pub b: Host,
+    pub pod_b: Host,
     /// A simulated Pod on `node2`.
-    pub c: Host,
+    pub pod_c: Host,
     addresses: BTreeMap<String, Ipv4Addr>,
 }
 
-impl<'a> Fixture<'a> {
-    pub fn new(testbed: &'a Testbed) -> Result<Self> {
+impl<'pod_a> Fixture<'pod_a> {
+    pub fn new(testbed: &'pod_a Testbed) -> Result<Self> {
         let host = |name: &str| testbed.network.add_pod(name);
-        let (a, b, c) = (host("net-a")?, host("net-b")?, host("net-c")?);
-        [&a, &b, &c].iter().try_for_each(|host| dial::start_identity_server(host, PORT))?;
-        dial::start_echo_server(&a, ECHO_PORT)?;
+        let (pod_a, pod_b, pod_c) = (host("net-a")?, host("net-b")?, host("net-c")?);
+        [&pod_a, &pod_b, &pod_c].iter().try_for_each(|host| dial::start_identity_server(host, PORT))?;
+        dial::start_echo_server(&pod_a, ECHO_PORT)?;
         testbed.create_namespace(NAMESPACE)?;
-        let mut fixture = Self { testbed, a, b, c, addresses: BTreeMap::new() };
+        let mut fixture = Self { testbed, pod_a, pod_b, pod_c, addresses: BTreeMap::new() };
         for service in service_manifests() {
             let created = testbed.client().apply(&service)?;
             let name = created["metadata"]["name"].as_str().unwrap_or_default().to_owned();
@@ -59,18 +59,18 @@ impl<'a> Fixture<'a> {
         fixture.set_endpoints()?;
         // Wait for the routing rule of the Service `echo`, which is the last rule that the tests depend on.
         fixture
-            .await_dial_outcome(None, (fixture.cluster_ip("echo")?, PORT), |answer| *answer == DialOutcome::Timeout)?;
+            .await_dial_outcome(None, (fixture.cluster_ip("echo")?, PORT), |outcome| *outcome == DialOutcome::Timeout)?;
         Ok(fixture)
     }
 
     fn set_endpoints(&self) -> Result<()> {
-        let (a, b, c) = ((&self.a, "node1"), (&self.b, "node1"), (&self.c, "node2"));
-        self.apply_endpoint_slice("one", PORT, &[a])?;
-        self.apply_endpoint_slice("two", PORT, &[b, c])?;
-        self.apply_endpoint_slice("local", PORT, &[a])?;
-        self.apply_endpoint_slice("sticky", PORT, &[a, b, c])?;
-        self.apply_endpoint_slice("headless", PORT, &[a, b])?;
-        self.apply_endpoint_slice("echo", ECHO_PORT, &[a])
+        let (pod_a, pod_b, pod_c) = ((&self.pod_a, "node1"), (&self.pod_b, "node1"), (&self.pod_c, "node2"));
+        self.apply_endpoint_slice("one", PORT, &[pod_a])?;
+        self.apply_endpoint_slice("two", PORT, &[pod_b, pod_c])?;
+        self.apply_endpoint_slice("local", PORT, &[pod_a])?;
+        self.apply_endpoint_slice("sticky", PORT, &[pod_a, pod_b, pod_c])?;
+        self.apply_endpoint_slice("headless", PORT, &[pod_a, pod_b])?;
+        self.apply_endpoint_slice("echo", ECHO_PORT, &[pod_a])
     }
 
     /// Makes these hosts the endpoints of a Service.
@@ -101,35 +101,35 @@ impl<'a> Fixture<'a> {
         self.testbed.network.external_client()
     }
 
-    /// Waits until a connection from a host, or from the harness if `from` is `None`, has the expected result.
+    /// Waits until a connection from a host, or from the harness if `source` is `None`, has the expected result.
     pub fn await_dial_outcome(
         &self,
-        from: Option<&Host>,
+        source: Option<&Host>,
         target: (Ipv4Addr, u16),
         expected: impl Fn(&DialOutcome) -> bool,
     ) -> Result<()> {
         let mut last = None;
         let result = wait_for("such answer", Duration::from_secs(10), || {
             self.testbed.ensure_healthy()?;
-            let answer = dial(from, target, NO_RESPONSE_TIMEOUT)?;
-            let is_wanted = expected(&answer);
-            last = Some(answer);
-            Ok(is_wanted.then_some(()))
+            let outcome = dial(source, target, NO_RESPONSE_TIMEOUT)?;
+            let is_selected = expected(&outcome);
+            last = Some(outcome);
+            Ok(is_selected.then_some(()))
         });
         result.with_context(|| format!("{target:?} says {last:?}"))
     }
 }
 
-/// Connects from a host, or from the harness if `from` is `None`, and fails unless the result is `want`.
+/// Connects from a host, or from the harness if `source` is `None`, and fails unless the result is `expected`.
 pub fn expect_dial(
-    what: &str,
-    from: Option<&Host>,
+    description: &str,
+    source: Option<&Host>,
     (address, port): (Ipv4Addr, u16),
-    want: &DialOutcome,
+    expected: &DialOutcome,
 ) -> Result<()> {
-    let got = dial(from, (address, port), if *want == DialOutcome::Timeout { NO_RESPONSE_TIMEOUT } else { TIMEOUT })?;
-    let origin = from.map_or("the fabric", Host::name);
-    ensure!(got == *want, "{origin} dials {what}, {address}:{port}: expected {want:?}, got {got:?}");
+    let actual = dial(source, (address, port), if *expected == DialOutcome::Timeout { NO_RESPONSE_TIMEOUT } else { TIMEOUT })?;
+    let origin = source.map_or("the fabric", Host::name);
+    ensure!(actual == *expected, "{origin} dials {description}, {address}:{port}: expected {expected:?}, got {actual:?}");
     Ok(())
 }
 

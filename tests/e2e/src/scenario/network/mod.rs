@@ -17,7 +17,7 @@ use fixture::Fixture;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "network",
-    about: "Services, node ports and DNS names reach the right endpoints, and nothing else is reachable",
+    description: "Services, node ports and DNS names reach the right endpoints, and nothing else is reachable",
     tier: RunTier::Always,
     tools: &[],
     run,
@@ -25,8 +25,8 @@ pub const SCENARIO: Scenario = Scenario {
 
 fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let mut fixture = Fixture::new(&harness.testbed)?;
-    routing::check(&fixture)?;
-    names::check(&fixture)?;
-    faults::check(&mut fixture)?;
+    routing::check_routing(&fixture)?;
+    names::check_name_resolution(&fixture)?;
+    faults::check_network_faults(&mut fixture)?;
     harness.testbed.delete_namespace(fixture::NAMESPACE)
 }

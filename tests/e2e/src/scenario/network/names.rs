@@ -14,39 +14,39 @@ use crate::process::wait_for;
 /// A lookup that takes longer than this has hit a resolver timeout.
 const MAX_LOOKUP_TIME: Duration = Duration::from_secs(2);
 
-pub fn check(fixture: &Fixture) -> Result<()> {
+pub fn check_name_resolution(fixture: &Fixture) -> Result<()> {
     check_names_resolve(fixture)?;
     check_short_names_resolve(fixture)?;
     check_adding_dns_names(fixture)
 }
 
 fn check_names_resolve(fixture: &Fixture) -> Result<()> {
-    let (a, b, one) =
-        (fixture.a.address().to_string(), fixture.b.address().to_string(), fixture.cluster_ip("one")?.to_string());
+    let (pod_a, pod_b, one) =
+        (fixture.pod_a.address().to_string(), fixture.pod_b.address().to_string(), fixture.cluster_ip("one")?.to_string());
     let full = |name: &str| format!("{name}.{NAMESPACE}.svc.cluster.local");
-    await_records(&full("headless"), "A", &[&a, &b])?;
-    await_records(&full("net-a.headless"), "A", &[&a])?;
+    await_records(&full("headless"), "A", &[&pod_a, &pod_b])?;
+    await_records(&full("net-a.headless"), "A", &[&pod_a])?;
     await_records(&full("net-c.headless"), "A", &[])?;
     await_records(&full("one"), "A", &[&one])?;
     await_records("one", "A", &[])?;
     await_records("broker.example.com", "A", &[])?;
     let of_b = ["headless", "sticky", "two"].map(|service| format!("{}.", full(&format!("net-b.{service}"))));
-    await_records(&reverse_dns_name(&b), "PTR", &of_b.each_ref().map(String::as_str))?;
+    await_records(&reverse_dns_name(&pod_b), "PTR", &of_b.each_ref().map(String::as_str))?;
     await_records(&reverse_dns_name(&one), "PTR", &[&format!("{}.", full("one"))])
 }
 
 fn check_short_names_resolve(fixture: &Fixture) -> Result<()> {
     let path = fixture.testbed.scratch.path("network-resolv.conf");
     std::fs::write(&path, resolv_conf(NAMESPACE))?;
-    let (a, one) = (fixture.a.address(), fixture.cluster_ip("one")?);
-    let cases = [("net-a.headless", Some(a)), ("one", Some(one)), ("one.network.svc", Some(one)), ("nobody", None)];
-    for (name, want) in cases {
+    let (pod_a, one) = (fixture.pod_a.address(), fixture.cluster_ip("one")?);
+    let cases = [("net-a.headless", Some(pod_a)), ("one", Some(one)), ("one.network.svc", Some(one)), ("nobody", None)];
+    for (name, expected) in cases {
         let script = format!("mount --bind {} /etc/resolv.conf && getent ahostsv4 {name}", path.display());
         let start = Instant::now();
-        let found = fixture.b.command("unshare").args(["--mount", "sh", "-c", &script]).output()?;
-        let first = String::from_utf8_lossy(&found.stdout).split_whitespace().next().map(str::to_owned);
-        let want = want.map(|address: Ipv4Addr| address.to_string());
-        ensure!(first == want, "in a Pod {name} leads to {first:?}, not to {want:?}");
+        let output = fixture.pod_b.command("unshare").args(["--mount", "sh", "-c", &script]).output()?;
+        let first = String::from_utf8_lossy(&output.stdout).split_whitespace().next().map(str::to_owned);
+        let expected = expected.map(|address: Ipv4Addr| address.to_string());
+        ensure!(first == expected, "in a Pod {name} leads to {first:?}, not to {expected:?}");
         ensure!(start.elapsed() < MAX_LOOKUP_TIME, "in a Pod the answer for {name} took {:?}", start.elapsed());
     }
     Ok(())
@@ -66,14 +66,14 @@ fn check_adding_dns_names(fixture: &Fixture) -> Result<()> {
 }
 
 /// Waits until a name has these records and no others.
-fn await_records(name: &str, kind: &str, want: &[&str]) -> Result<()> {
-    let want: BTreeSet<String> = want.iter().map(|record| (*record).to_owned()).collect();
-    let mut got = BTreeSet::new();
+fn await_records(name: &str, record_type: &str, expected: &[&str]) -> Result<()> {
+    let expected: BTreeSet<String> = expected.iter().map(|record| (*record).to_owned()).collect();
+    let mut actual = BTreeSet::new();
     wait_for("such answer", Duration::from_secs(10), || {
-        got = query(name, kind)?.into_iter().collect();
-        Ok((got == want).then_some(()))
+        actual = query(name, record_type)?.into_iter().collect();
+        Ok((actual == expected).then_some(()))
     })
-    .with_context(|| format!("{name} {kind}: expected {want:?}, got {got:?}"))
+    .with_context(|| format!("{name} {record_type}: expected {expected:?}, got {actual:?}"))
 }
 
 fn reverse_dns_name(address: &str) -> String {

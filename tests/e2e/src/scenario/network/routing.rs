@@ -8,10 +8,10 @@ use anyhow::{Result, ensure};
 use super::dial::DialOutcome::{NoRoute, Refused, Timeout};
 use super::dial::{TIMEOUT, dial, expected_reply};
 use super::fixture::{CLOSED_PORT, Fixture, NODE_IPS, NODE_PORTS, PORT, expect_dial};
-use crate::network::{CLUSTER_DNS_IP, GATEWAY, Host};
+use crate::network::{CLUSTER_DNS_IP, GATEWAY_IP, Host};
 use crate::process::capture_stdout;
 
-pub fn check(fixture: &Fixture) -> Result<()> {
+pub fn check_routing(fixture: &Fixture) -> Result<()> {
     check_host_connectivity(fixture)?;
     check_service_routing(fixture)?;
     check_node_port_routing(fixture)?;
@@ -21,68 +21,68 @@ pub fn check(fixture: &Fixture) -> Result<()> {
 }
 
 fn check_host_connectivity(fixture: &Fixture) -> Result<()> {
-    let Fixture { a, b, .. } = fixture;
-    expect_dial("b by its address", Some(a), (b.address(), PORT), &expected_reply(b, a.address()))?;
-    expect_dial("a by its address", Some(b), (a.address(), PORT), &expected_reply(a, b.address()))?;
-    expect_dial("itself by its address", Some(a), (a.address(), PORT), &expected_reply(a, a.address()))?;
-    expect_dial("a by its address", None, (a.address(), PORT), &expected_reply(a, GATEWAY))?;
-    expect_dial("a closed port", Some(a), (b.address(), CLOSED_PORT), &Refused)
+    let Fixture { pod_a, pod_b, .. } = fixture;
+    expect_dial("b by its address", Some(pod_a), (pod_b.address(), PORT), &expected_reply(pod_b, pod_a.address()))?;
+    expect_dial("a by its address", Some(pod_b), (pod_a.address(), PORT), &expected_reply(pod_a, pod_b.address()))?;
+    expect_dial("itself by its address", Some(pod_a), (pod_a.address(), PORT), &expected_reply(pod_a, pod_a.address()))?;
+    expect_dial("a by its address", None, (pod_a.address(), PORT), &expected_reply(pod_a, GATEWAY_IP))?;
+    expect_dial("a closed port", Some(pod_a), (pod_b.address(), CLOSED_PORT), &Refused)
 }
 
 fn check_service_routing(fixture: &Fixture) -> Result<()> {
-    let Fixture { a, b, .. } = fixture;
+    let Fixture { pod_a, pod_b, .. } = fixture;
     let (one, none) = (fixture.cluster_ip("one")?, fixture.cluster_ip("none")?);
-    expect_dial("a Service", Some(b), (one, PORT), &expected_reply(a, b.address()))?;
-    expect_dial("its own Service", Some(a), (one, PORT), &expected_reply(a, GATEWAY))?;
-    expect_dial("a Service", None, (one, PORT), &expected_reply(a, GATEWAY))?;
-    for from in [Some(b), None] {
-        expect_dial("a Service without endpoints", from, (none, PORT), &Refused)?;
-        expect_dial("a port that the Service has not", from, (one, CLOSED_PORT), &Refused)?;
-        expect_dial("an address that no Service has", from, (Ipv4Addr::new(10, 96, 0, 99), PORT), &Timeout)?;
+    expect_dial("a Service", Some(pod_b), (one, PORT), &expected_reply(pod_a, pod_b.address()))?;
+    expect_dial("its own Service", Some(pod_a), (one, PORT), &expected_reply(pod_a, GATEWAY_IP))?;
+    expect_dial("a Service", None, (one, PORT), &expected_reply(pod_a, GATEWAY_IP))?;
+    for source in [Some(pod_b), None] {
+        expect_dial("a Service without endpoints", source, (none, PORT), &Refused)?;
+        expect_dial("a port that the Service has not", source, (one, CLOSED_PORT), &Refused)?;
+        expect_dial("an address that no Service has", source, (Ipv4Addr::new(10, 96, 0, 99), PORT), &Timeout)?;
     }
     Ok(())
 }
 
 fn check_node_port_routing(fixture: &Fixture) -> Result<()> {
     let [one, none, ..] = NODE_PORTS;
-    let origins = [Some(&fixture.a), Some(&fixture.b), None, Some(fixture.external_host())];
-    for (node, from) in NODE_IPS.iter().flat_map(|node| origins.map(|from| (*node, from))) {
-        expect_dial("a node port", from, (node, one), &expected_reply(&fixture.a, GATEWAY))?;
-        expect_dial("a node port without endpoints", from, (node, none), &Refused)?;
-        expect_dial("a node at another port", from, (node, CLOSED_PORT), &Refused)?;
+    let origins = [Some(&fixture.pod_a), Some(&fixture.pod_b), None, Some(fixture.external_host())];
+    for (node, source) in NODE_IPS.iter().flat_map(|node| origins.map(|source| (*node, source))) {
+        expect_dial("a node port", source, (node, one), &expected_reply(&fixture.pod_a, GATEWAY_IP))?;
+        expect_dial("a node port without endpoints", source, (node, none), &Refused)?;
+        expect_dial("a node at another port", source, (node, CLOSED_PORT), &Refused)?;
     }
     Ok(())
 }
 
 fn check_local_traffic_policy(fixture: &Fixture) -> Result<()> {
     let [.., local, _] = NODE_PORTS;
-    let (a, b, outside) = (&fixture.a, &fixture.b, fixture.external_host());
+    let (pod_a, pod_b, outside) = (&fixture.pod_a, &fixture.pod_b, fixture.external_host());
     for node in NODE_IPS {
-        expect_dial("a local node port", Some(b), (node, local), &expected_reply(a, b.address()))?;
-        expect_dial("a local node port", None, (node, local), &expected_reply(a, GATEWAY))?;
+        expect_dial("a local node port", Some(pod_b), (node, local), &expected_reply(pod_a, pod_b.address()))?;
+        expect_dial("a local node port", None, (node, local), &expected_reply(pod_a, GATEWAY_IP))?;
     }
-    let own = expected_reply(a, outside.address());
-    expect_dial("a local node port with its endpoint", Some(outside), (NODE_IPS[0], local), &own)?;
+    let direct_reply = expected_reply(pod_a, outside.address());
+    expect_dial("a local node port with its endpoint", Some(outside), (NODE_IPS[0], local), &direct_reply)?;
     expect_dial("a local node port on another node", Some(outside), (NODE_IPS[1], local), &Timeout)
 }
 
 fn check_balancing_and_affinity(fixture: &Fixture) -> Result<()> {
-    let Fixture { a, b, .. } = fixture;
-    let two = distinct_dial_outcomes(a, fixture.cluster_ip("two")?)?;
+    let Fixture { pod_a, pod_b, .. } = fixture;
+    let two = distinct_dial_outcomes(pod_a, fixture.cluster_ip("two")?)?;
     ensure!(two.len() == 2, "of two endpoints these got 40 connections: {two:?}");
-    let sticky = distinct_dial_outcomes(b, fixture.cluster_ip("sticky")?)?;
-    fixture.apply_endpoint_slice("one", PORT, &[(b, "node1")])?;
+    let sticky = distinct_dial_outcomes(pod_b, fixture.cluster_ip("sticky")?)?;
+    fixture.apply_endpoint_slice("one", PORT, &[(pod_b, "node1")])?;
     fixture
-        .await_dial_outcome(None, (fixture.cluster_ip("one")?, PORT), |answer| *answer == expected_reply(b, GATEWAY))?;
-    let later = distinct_dial_outcomes(b, fixture.cluster_ip("sticky")?)?;
+        .await_dial_outcome(None, (fixture.cluster_ip("one")?, PORT), |outcome| *outcome == expected_reply(pod_b, GATEWAY_IP))?;
+    let later = distinct_dial_outcomes(pod_b, fixture.cluster_ip("sticky")?)?;
     ensure!(sticky.len() == 1 && sticky == later, "one client, many endpoints: {sticky:?}, then {later:?}");
-    fixture.apply_endpoint_slice("one", PORT, &[(a, "node1")])?;
-    fixture.await_dial_outcome(None, (fixture.cluster_ip("one")?, PORT), |answer| *answer == expected_reply(a, GATEWAY))
+    fixture.apply_endpoint_slice("one", PORT, &[(pod_a, "node1")])?;
+    fixture.await_dial_outcome(None, (fixture.cluster_ip("one")?, PORT), |outcome| *outcome == expected_reply(pod_a, GATEWAY_IP))
 }
 
 fn check_internal_addresses_private(fixture: &Fixture) -> Result<()> {
     let outside = fixture.external_host();
-    let inside = [fixture.a.address(), fixture.cluster_ip("one")?, GATEWAY, CLUSTER_DNS_IP];
+    let inside = [fixture.pod_a.address(), fixture.cluster_ip("one")?, GATEWAY_IP, CLUSTER_DNS_IP];
     for address in inside {
         expect_dial("the inside", Some(outside), (address, PORT), &NoRoute)?;
     }
@@ -95,6 +95,6 @@ fn check_internal_addresses_private(fixture: &Fixture) -> Result<()> {
 }
 
 /// Returns the distinct results of 40 connections.
-fn distinct_dial_outcomes(from: &Host, address: Ipv4Addr) -> Result<BTreeSet<String>> {
-    (0..40).map(|_| Ok(format!("{:?}", dial(Some(from), (address, PORT), TIMEOUT)?))).collect()
+fn distinct_dial_outcomes(source: &Host, address: Ipv4Addr) -> Result<BTreeSet<String>> {
+    (0..40).map(|_| Ok(format!("{:?}", dial(Some(source), (address, PORT), TIMEOUT)?))).collect()
 }

@@ -26,7 +26,7 @@ use crate::tools::Tools;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "planned",
-    about: "rmq plan predicts the rejections and restarts of tests/data/plan/changes.txt, and no change for live \
+    description: "rmq plan predicts the rejections and restarts of tests/data/plan/changes.txt, and no change for live \
             examples",
     tier: RunTier::All,
     tools: &[],
@@ -47,8 +47,11 @@ pub struct Plan {
     /// The workloads whose Pods are replaced.
     #[serde(default)]
     restarts: BTreeSet<String>,
+    /// The number of changed objects.
     changed: usize,
+    /// The number of added objects.
     added: usize,
+    /// The changes whose effect `rmq plan` cannot assess.
     unknown: Vec<Value>,
 }
 
@@ -80,10 +83,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (mut count, mut mismatches) = (0, Vec::new());
     for change in text.split("\n== ").skip(1) {
         count += 1;
-        let about = change.lines().next().unwrap_or_default();
+        let description = change.lines().next().unwrap_or_default();
         let mismatch_list =
-            find_plan_mismatches(testbed, change, &format!("planned-{count}")).with_context(|| about.to_owned())?;
-        mismatches.extend(mismatch_list.into_iter().map(|mismatch_list| format!("{about}: {mismatch_list}")));
+            find_plan_mismatches(testbed, change, &format!("planned-{count}")).with_context(|| description.to_owned())?;
+        mismatches.extend(mismatch_list.into_iter().map(|mismatch_list| format!("{description}: {mismatch_list}")));
     }
     ensure!(count > 0, "there are no changes");
     measured.notes.push(format!("{count} changes"));
@@ -99,10 +102,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Applies the old and then the new values of a change, and returns the mismatches with `rmq plan`.
 fn find_plan_mismatches(testbed: &Testbed, change: &str, namespace: &str) -> Result<Vec<String>> {
-    let values = |mark: &str| -> Result<_> {
-        let file = testbed.scratch.path(&format!("{namespace}{mark}.yaml"));
-        let line = change.lines().find_map(|line| line.strip_prefix(mark)?.strip_prefix(' '));
-        std::fs::write(&file, line.with_context(|| format!("no line begins with {mark}"))?)?;
+    let values = |prefix: &str| -> Result<_> {
+        let file = testbed.scratch.path(&format!("{namespace}{prefix}.yaml"));
+        let line = change.lines().find_map(|line| line.strip_prefix(prefix)?.strip_prefix(' '));
+        std::fs::write(&file, line.with_context(|| format!("no line begins with {prefix}"))?)?;
         Ok(file)
     };
     let files = [values("-")?, values("+")?];
