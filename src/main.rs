@@ -1,6 +1,6 @@
 //! The `rmq` binary. The implementation is in `rmq::cli`.
 
-/// Replaces musl's allocator, with which `rmq` takes twice as long.
+/// Replaces musl's default allocator, which doubles the run time of `rmq`.
 #[cfg(target_env = "musl")]
 #[global_allocator]
 static ALLOCATOR: dlmalloc::GlobalDlmalloc = dlmalloc::GlobalDlmalloc;

@@ -62,26 +62,27 @@ pub(crate) fn build_root_command(program: &str) -> Command {
     build_clap_command(&ROOT_COMMAND, program, program)
 }
 
-/// Builds the clap definition of a command. `invocation` is the full command name, and `program` that of its parent.
-fn build_clap_command(command: &Subcommand, program: &str, invocation: &str) -> Command {
+/// Builds the clap definition of a command. For `rmq coredns merge`, `parent_name` is `rmq coredns`.
+fn build_clap_command(command: &Subcommand, parent_name: &str, full_name: &str) -> Command {
     let is_group = !command.subcommands.is_empty();
     (command.define)(Command::new(command.name))
-        .bin_name(invocation)
+        .bin_name(full_name)
         .about(command.about)
-        .after_help(expand_examples(command.examples, program))
+        .after_help(expand_examples(command.examples, parent_name))
         .subcommand_required(is_group)
         .arg_required_else_help(is_group)
         .subcommands(
             command
                 .subcommands
                 .iter()
-                .map(|inner| build_clap_command(inner, invocation, &format!("{invocation} {}", inner.name))),
+                .map(|child| build_clap_command(child, full_name, &format!("{full_name} {}", child.name))),
         )
 }
 
 /// Fills the program name into the examples of a help page.
 ///
-/// Examples with `{file}` need the program on the PATH. Helm plugins are not on the PATH, so they omit these examples.
+/// An example with `{file}` needs the executable on the PATH. A Helm plugin is not on the PATH, so its help omits these
+/// examples.
 fn expand_examples(examples: &str, program: &str) -> String {
     let is_usable = |line: &&str| !(line.contains("{file}") && program.starts_with("helm "));
     let examples = examples.split('\n').filter(is_usable).collect::<Vec<_>>().join("\n");
@@ -95,11 +96,11 @@ fn expand_examples(examples: &str, program: &str) -> String {
 fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
     let (mut command, mut program, mut invocation) = (&ROOT_COMMAND, program.to_owned(), program.to_owned());
     while let [_, arg, ..] = args
-        && let Some(inner) = arg.to_str().and_then(|arg| command.find(arg))
+        && let Some(child) = arg.to_str().and_then(|arg| command.find(arg))
     {
         program.clone_from(&invocation);
-        invocation = format!("{invocation} {}", inner.name);
-        (command, args) = (inner, &args[1..]);
+        invocation = format!("{invocation} {}", child.name);
+        (command, args) = (child, &args[1..]);
     }
     let mut definition = build_clap_command(command, &program, &invocation);
     if command.name != ROOT_COMMAND.name {
@@ -108,12 +109,12 @@ fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
     let mut definition = language::translate_help(definition);
     let mut matches = definition.try_get_matches_from_mut(args)?;
     // If a flag precedes the subcommand name, the name lookup above stops early, and clap resolves the subcommand.
-    while let Some((name, inner)) = matches.remove_subcommand() {
+    while let Some((name, child)) = matches.remove_subcommand() {
         let missing = || {
             definition.error(ErrorKind::MissingSubcommand, language::translate_message(&msg!("a command is missing")))
         };
         command = command.find(&name).ok_or_else(missing)?;
-        matches = inner;
+        matches = child;
     }
     let cluster_flag = CLUSTER_FLAGS.into_iter().find(|flag| matches.contains_id(flag));
     if let Some(flag) = cluster_flag {
@@ -145,12 +146,13 @@ fn execute_subcommand(caller: Caller, command: &Subcommand, matches: &ArgMatches
         session.emit(diagnostics);
         return EXIT_FAILURE;
     }
-    if session.is_denied { EXIT_FINDINGS } else { EXIT_OK }
+    if session.has_failing_findings { EXIT_FINDINGS } else { EXIT_OK }
 }
 
 /// Prints clap's help to stdout, or its usage error to stderr, and returns the exit code.
 fn print_clap_error(mut error: clap::Error) -> u8 {
-    // Drop "did you mean": clap lists all values, and the closest can mean the opposite (`inside`, `outside`).
+    // Drop clap's "did you mean" tip. The error already lists all valid values, and the closest match can have the
+    // opposite meaning (`inside`, `outside`).
     error.remove(ContextKind::SuggestedValue);
     // Drop clap's other tips: for `lint -f FILE`, clap would explain how to name a file called `-f`.
     error.remove(ContextKind::Suggested);
@@ -166,8 +168,8 @@ fn print_clap_error(mut error: clap::Error) -> u8 {
     exit_code(io::write_stdout(&text))
 }
 
-fn exit_code(written: Result<(), Diagnostics>) -> u8 {
-    match written {
+fn exit_code(write_result: Result<(), Diagnostics>) -> u8 {
+    match write_result {
         Ok(()) => EXIT_OK,
         Err(diagnostics) => {
             Session::new(Caller::default(), MessageFormat::Text, false).emit(diagnostics);

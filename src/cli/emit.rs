@@ -21,31 +21,31 @@ const MAX_PRINTED_DIAGNOSTICS: usize = 200;
 pub(crate) struct Session {
     /// The source texts, in the order in which they were read.
     pub(crate) sources: Sources,
-    /// The values and manifests to process: references into `sources`, which are passed to the `pipeline` functions.
+    /// The values and manifests to pass to the `pipeline` functions. Each refers to an entry of `sources`.
     pub(crate) inputs: Vec<Input>,
     pub(crate) caller: Caller,
     /// True if the command completed, but must exit with 1 because of its findings.
-    pub(crate) is_denied: bool,
+    pub(crate) has_failing_findings: bool,
     format: MessageFormat,
     quiet: bool,
 }
 
 impl Session {
     pub(crate) fn new(caller: Caller, format: MessageFormat, quiet: bool) -> Self {
-        Self { sources: Sources::new(), inputs: Vec::new(), caller, is_denied: false, format, quiet }
+        Self { sources: Sources::new(), inputs: Vec::new(), caller, has_failing_findings: false, format, quiet }
     }
 
     /// Prints diagnostics to stderr, sorted by location.
     pub(crate) fn emit(&self, mut diagnostics: Diagnostics) {
         diagnostics.sort();
-        io::write_stderr(&self.format(&self.translated(truncate(diagnostics)), io::stderr_is_terminal()));
+        io::write_stderr(&self.format(&self.translate_diagnostics(truncate(diagnostics)), io::stderr_is_terminal()));
     }
 
     /// Formats the sorted findings of `lint` for stdout. Text groups them by cause; the other formats list them all.
     pub(crate) fn format_lint_report(&self, diagnostics: &Diagnostics) -> String {
-        let is_for_terminal = io::stdout_is_terminal();
+        let is_terminal = io::stdout_is_terminal();
         if self.format != MessageFormat::Text {
-            return self.format(&self.translated(diagnostics.clone()), is_for_terminal);
+            return self.format(&self.translate_diagnostics(diagnostics.clone()), is_terminal);
         }
         let groups = grouped::group_findings(diagnostics);
         let mut merged = grouped::merge_groups(
@@ -54,12 +54,12 @@ impl Session {
             io::language(),
         );
         if groups.len() > MAX_PRINTED_DIAGNOSTICS {
-            merged.extend(self.translated(omitted_findings_note(groups.len() - MAX_PRINTED_DIAGNOSTICS).into()));
+            merged.extend(self.translate_diagnostics(omitted_findings_note(groups.len() - MAX_PRINTED_DIAGNOSTICS).into()));
         }
-        self.format(&merged, is_for_terminal)
+        self.format(&merged, is_terminal)
     }
 
-    fn translated(&self, diagnostics: Diagnostics) -> Diagnostics {
+    fn translate_diagnostics(&self, diagnostics: Diagnostics) -> Diagnostics {
         // JSON is read by programs, so it does not depend on the locale.
         if self.format != MessageFormat::Json && io::language() == Language::Chinese {
             return chinese::translate_diagnostics(&diagnostics);
@@ -67,13 +67,13 @@ impl Session {
         diagnostics
     }
 
-    fn format(&self, diagnostics: &Diagnostics, is_for_terminal: bool) -> String {
+    fn format(&self, diagnostics: &Diagnostics, is_terminal: bool) -> String {
         let language = io::language();
         let text = match self.format {
             MessageFormat::Text => {
                 let secrets = values::secret_locations(&self.sources, &self.inputs);
                 let context = Context { sources: &self.sources, secrets: &secrets, language };
-                text::blocks(context, diagnostics, colour_mode(is_for_terminal))
+                text::blocks(context, diagnostics, colour_mode(is_terminal))
             }
             MessageFormat::Concise => concise::lines(&self.sources, diagnostics),
             MessageFormat::Json => json::lines(&self.sources, diagnostics),
@@ -113,26 +113,27 @@ impl Session {
     /// Prints a summary line, unless `--quiet` is set or the message format is machine-readable.
     pub(crate) fn print_summary(&self, summary: &Message) {
         if !self.quiet && matches!(self.format, MessageFormat::Text | MessageFormat::Concise) {
-            self.print_details(&[language::translate_message(summary)]);
+            self.print_escaped_lines(&[language::translate_message(summary)]);
         }
     }
 
-    /// Prints translated lines to stderr, unless `--quiet` is set. Escapes them, because they can quote the input.
-    pub(crate) fn print_details(&self, lines: &[String]) {
+    /// Prints already translated lines to stderr, unless `--quiet` is set. The lines are escaped, because they can
+    /// quote user input.
+    pub(crate) fn print_escaped_lines(&self, lines: &[String]) {
         if !self.quiet {
             io::write_stderr(&lines.iter().map(|line| one_line(line) + "\n").collect::<String>());
         }
     }
 
     /// Like [`Self::print_hint`], but only if stderr is a terminal.
-    pub(crate) fn hint_on_terminal(&self, hint: &str) {
+    pub(crate) fn print_hint_if_terminal(&self, hint: &str) {
         if io::stderr_is_terminal() {
             self.print_hint(hint);
         }
     }
 
     /// Like [`Self::print_hint_message`], but only if stderr is a terminal.
-    pub(crate) fn hint_message_on_terminal(&self, message: &Message) {
+    pub(crate) fn print_hint_message_if_terminal(&self, message: &Message) {
         if io::stderr_is_terminal() {
             self.print_hint_message(message);
         }
@@ -163,10 +164,10 @@ fn omitted_findings_note(count: usize) -> Diagnostic {
     Diagnostic::info(code::TOO_MANY_FINDINGS, msg!("{} more findings are not printed", count))
 }
 
-fn colour_mode(is_for_terminal: bool) -> Colour {
+fn colour_mode(is_terminal: bool) -> Colour {
     let forced = io::env_var("CLICOLOR_FORCE").is_some_and(|value| value != "0");
     match io::env_var("NO_COLOR") {
-        None if forced || is_for_terminal => Colour::On,
+        None if forced || is_terminal => Colour::On,
         _ => Colour::Off,
     }
 }

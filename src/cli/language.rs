@@ -26,7 +26,7 @@ pub(crate) fn translate_message(message: &Message) -> String {
     try_translate_message(message).unwrap_or_else(|| message.to_string())
 }
 
-/// Translates static text line by line. Only each line's last column is looked up in the message catalogue.
+/// Translates static text line by line. In a line with several columns, only the last column is translated.
 pub(crate) fn translate_lines(text: &str) -> String {
     translate_last_column(text, |english| chinese::lookup(english).map(str::to_owned))
 }
@@ -55,7 +55,8 @@ pub(crate) fn translate_clap_output(text: &str) -> String {
     translate_last_column(text, chinese::translate_clap)
 }
 
-/// Translates the text after each line's last double space. Earlier columns hold commands and flags, so they are kept.
+/// Translates the last column of each line, which starts after the last double space. Earlier columns hold commands and
+/// flags, and stay unchanged.
 fn translate_last_column(text: &str, translate: fn(&str) -> Option<String>) -> String {
     if !is_chinese() {
         return text.to_owned();

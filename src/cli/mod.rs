@@ -55,16 +55,16 @@ pub fn main() -> ExitCode {
     ExitCode::from(run(&arguments, caller))
 }
 
-fn executable_name(argument: Option<&OsString>) -> Option<&str> {
-    argument.and_then(|argument| Path::new(argument).file_stem()).and_then(|stem| stem.to_str())
+fn executable_name(argv0: Option<&OsString>) -> Option<&str> {
+    argv0.and_then(|argv0| Path::new(argv0).file_stem()).and_then(|stem| stem.to_str())
 }
 
 /// Detects Helm from the environment, and kubectl from the name of the executable.
-fn detect_caller(argument: Option<&OsString>) -> Caller {
+fn detect_caller(argv0: Option<&OsString>) -> Caller {
     if io::env_var("HELM_PLUGIN_NAME").is_some_and(|name| name == HELM_PLUGIN_NAME) {
         return Caller::helm(HELM_PLUGIN_NAME);
     }
-    let program = match executable_name(argument).and_then(|name| name.strip_prefix("kubectl-")) {
+    let program = match executable_name(argv0).and_then(|name| name.strip_prefix("kubectl-")) {
         Some(plugin) => format!("kubectl {}", plugin.replace('_', "-")),
         None => "rmq".to_owned(),
     };

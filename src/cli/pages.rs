@@ -5,7 +5,7 @@ use crate::diagnostic::code;
 use crate::i18n::Language;
 use crate::i18n::chinese;
 
-/// Embeds the generated page of each rule that has a model check, in both languages.
+/// Embeds the generated English and Chinese documentation pages of the listed lint rules.
 macro_rules! pages {
     ($($number:literal)+) => {
         const PAGES: &[(u16, &str, &str)] = &[$((
@@ -22,7 +22,7 @@ pages! {
     501 502 503 504 505 506 507 508 601 602 603 604 607 701 702 708 709
 }
 
-/// These pages have a section for each rule that applies only to manifests.
+/// The lint reference in English and Chinese. Rules that check only manifests have a section here instead of a page.
 const LINT_PAGES: [&str; 2] = [include_str!("../../docs/lint.md"), include_str!("../../docs/zh/lint.md")];
 
 /// Returns the documentation of a code or rule name, or `None` if `name` is neither.
@@ -34,11 +34,11 @@ pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     }
     let [english, chinese] = LINT_PAGES;
     let section = language.pick(english, chinese).split("\n### ").find(|section| section.starts_with(&heading));
-    let meanings = code::INPUT_CODES.iter().chain(code::MANIFEST_CODES);
-    let meaning = || meanings.clone().find(|(code, _)| code.number == number);
+    let descriptions = code::INPUT_CODES.iter().chain(code::MANIFEST_CODES);
+    let description = || descriptions.clone().find(|(code, _)| code.number == number);
     section.map(|section| format!("{}\n", section.trim_end())).or_else(|| {
-        let (code, meaning) = meaning()?;
-        let english = meaning.trim();
+        let (code, description) = description()?;
+        let english = description.trim();
         Some(format!(
             "{code} {}\n{}\n",
             code.name,

@@ -11,7 +11,7 @@ use crate::diagnostic::shell::shell_quote;
 #[doc(hidden)]
 pub use crate::compat::clients_addresses::*;
 
-/// One port of one process.
+/// A row of the address table: one listening port of a RocketMQ component.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Address {
@@ -19,7 +19,7 @@ pub struct Address {
     pub component: &'static str,
     /// The name of the Pod, or of the Service if any of its Pods can serve the request.
     pub name: String,
-    /// Host and port inside the Kubernetes cluster.
+    /// The in-cluster `host:port`.
     pub inside: String,
     /// The host and port for external clients; `None` if the port is not exposed to them.
     pub outside: Option<String>,
@@ -103,7 +103,7 @@ fn port_test_command(host: &str, port: u32) -> String {
 fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     let inside = |traffic: SourceAndPurpose, port: u32| Address::in_cluster(endpoint, traffic, port);
     let (outside, main) = (endpoint.outside.as_ref(), inside(main_port_traffic(endpoint), endpoint.port));
-    let mut all = vec![match outside {
+    let mut rows = vec![match outside {
         Some(outside) => {
             // Clients reach a name server by its address, but a broker by the host that the broker advertises.
             let host = if endpoint.role == Role::Broker { outside.host() } else { &outside.address };
@@ -113,7 +113,7 @@ fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     }];
     // On the host network, brokers reach each other only through node addresses.
     let is_on_host_network = access.external.is_on_host_network();
-    all.extend(endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy).map(|(listener, port)| {
+    rows.extend(endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy).map(|(listener, port)| {
         let (traffic, is_outside) = match listener {
             Listener::Vip => (TOPIC_SYNC_TRAFFIC, access.external.brokers_use_external_addresses()),
             Listener::Controller => (CONTROLLER_TRAFFIC, false),
@@ -127,7 +127,7 @@ fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
             _ => inside(traffic, *port),
         }
     }));
-    all
+    rows
 }
 
 fn main_port_traffic(endpoint: &Endpoint) -> SourceAndPurpose {

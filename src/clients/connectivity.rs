@@ -1,4 +1,4 @@
-//! Whether clients can connect: the addresses of a cluster, and everything in its manifests that blocks a connection.
+//! Determines whether clients can connect, from a cluster's addresses, Services and NetworkPolicies.
 
 use serde::Serialize;
 
@@ -16,7 +16,7 @@ const MAX_LISTED_OBJECTS: usize = 5;
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Connectivity {
-    /// The addresses.
+    /// The endpoints that clients connect to.
     pub access: Access,
     /// What blocks or restricts connections from each client position, in the order of [`CLIENT_POSITIONS`].
     pub(crate) obstacles: [RouteObstacles; 4],
@@ -26,7 +26,7 @@ pub struct Connectivity {
 /// Warnings about settings that a sample client needs, but that had to be assumed because the input omits them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Assumptions {
-    /// The namespace and the cluster domain, which only clients in the Kubernetes cluster use.
+    /// Warnings about an assumed namespace or cluster domain. They affect only in-cluster clients.
     pub(crate) dns: Diagnostics,
     /// Warnings about assumed ACL and TLS settings.
     pub(crate) security: Diagnostics,
@@ -40,7 +40,8 @@ pub struct Answer {
     /// The verdict and the addresses.
     #[serde(flatten)]
     pub reach: Reach,
-    /// The only clients that can connect; empty unless the input restricts them. The verdict is then unsure.
+    /// The client sources that a NetworkPolicy or load balancer allows; empty if there is no restriction. A restriction
+    /// also sets `reach.is_unsure`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) only_from: Vec<AllowedSource>,
     /// The Kubernetes objects, such as NetworkPolicies, that block or restrict the connection.
@@ -49,7 +50,7 @@ pub struct Answer {
     /// True if only some of the server Pods are unreachable.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_partial: bool,
-    /// The original reason or remedy, if that of a blocking object replaced it but clients still need to know it.
+    /// An extra sentence to print: the general reason or remedy, kept when an obstacle replaces it in `reach`.
     #[serde(skip)]
     pub(crate) context: Option<Localized>,
 }
@@ -83,6 +84,7 @@ pub(crate) struct RouteObstacles {
     pub(crate) grpc: Option<Obstacle>,
 }
 
+/// A Service or NetworkPolicy setting that blocks or restricts client connections.
 #[derive(Clone, Debug)]
 pub(crate) struct Obstacle {
     pub(crate) effect: ObstacleEffect,
@@ -116,7 +118,7 @@ impl Obstacle {
         };
         let (mut worse, lesser) = if rank(&other.effect) > rank(&self.effect) { (other, self) } else { (self, other) };
         let is_same = worse.reason == lesser.reason && rank(&worse.effect) == rank(&lesser.effect);
-        // The intersection of two different restrictions is not computed.
+        // Two different source restrictions are not intersected, so their combined effect is unknown.
         if matches!(worse.effect, ObstacleEffect::OnlyFrom(_)) && worse.effect != lesser.effect {
             worse.effect = ObstacleEffect::Unknown;
         }

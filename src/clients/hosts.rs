@@ -67,13 +67,13 @@ pub enum Form {
 /// # Errors
 ///
 /// RMQ029 if there is no name to resolve; RMQ030 if a node's address is a host name.
-pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics> {
-    let mut head = vec![format!("{}, for {}", title_comment(&cluster.release), os.path())];
+pub fn lines(access: &Access, os: Os, form: Form) -> Result<String, Diagnostics> {
+    let mut head = vec![format!("{}, for {}", title_comment(&access.release), os.path())];
     head.extend(os.flush_command().map(|command| format!("# read at once after: {command}")));
-    head.extend(records_with_addresses(cluster)?.iter().map(format_entry));
+    head.extend(records_with_addresses(access)?.iter().map(format_entry));
     Ok(match form {
         Form::Lines => head.iter().flat_map(|line| [line, os.line_end()]).collect(),
-        Form::Block => Markers::new(&cluster.release).around(&head, "", os.line_end()),
+        Form::Block => Markers::new(&access.release).around(&head, "", os.line_end()),
     })
 }
 
@@ -83,10 +83,10 @@ pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics
 ///
 /// Returns the errors of [`lines`]; RMQ035 if a line outside the markers maps an advertised name to another address;
 /// RMQ036 for an unmatched marker; RMQ007 if the input is not a hosts file.
-pub fn upsert(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String, Diagnostics> {
-    let records = records_with_addresses(cluster)?;
+pub fn upsert(access: &Access, sources: &Sources, file: SourceId) -> Result<String, Diagnostics> {
+    let records = records_with_addresses(access)?;
     let text = validated_text(sources, file)?;
-    let markers = Markers::new(&cluster.release);
+    let markers = Markers::new(&access.release);
     let managed =
         markers.block_range(text).map_err(|marker| broken_marker_error(file, &marker, &markers))?.unwrap_or(0..0);
     let unmanaged = managed_block::lines(text).filter(|(_, bytes)| !managed.contains(&bytes.start));
@@ -96,7 +96,7 @@ pub fn upsert(cluster: &Access, sources: &Sources, file: SourceId) -> Result<Str
         return Err(conflicts);
     }
     let lines: Vec<String> =
-        [title_comment(&cluster.release)].into_iter().chain(records.iter().map(format_entry)).collect();
+        [title_comment(&access.release)].into_iter().chain(records.iter().map(format_entry)).collect();
     markers.upsert(text, &lines).map_err(|marker| broken_marker_error(file, &marker, &markers))
 }
 
@@ -105,8 +105,8 @@ pub fn upsert(cluster: &Access, sources: &Sources, file: SourceId) -> Result<Str
 /// # Diagnostics
 ///
 /// RMQ036 for an unmatched marker, or as an info if there are no entries; RMQ007 if the input is not a hosts file.
-pub fn remove(cluster: &Access, sources: &Sources, file: SourceId) -> Report<String> {
-    let markers = Markers::new(&cluster.release);
+pub fn remove(access: &Access, sources: &Sources, file: SourceId) -> Report<String> {
+    let markers = Markers::new(&access.release);
     let text = match validated_text(sources, file) {
         Ok(text) => text,
         Err(diagnostics) => return Report::failed(diagnostics),
@@ -138,8 +138,9 @@ fn format_entry((address, record): &(Ipv4Addr, Record)) -> String {
     format!("{address} {}", record.name)
 }
 
-/// Reports a user's hosts line that maps an advertised name to another address. Resolvers use the first matching line,
-/// or all matching lines.
+/// Reports an existing hosts entry that maps an advertised name to a different address.
+///
+/// Appending our entry would not override it: resolvers use either the first matching line or all matching lines.
 fn find_conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file: SourceId) -> Option<Diagnostic> {
     let mut fields = line.split('#').next().unwrap_or_default().split_ascii_whitespace();
     let address = fields.next()?.trim_start_matches('\u{feff}');

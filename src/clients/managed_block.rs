@@ -32,7 +32,7 @@ impl Markers {
         Self { begin: format!("# BEGIN {id}"), end: format!("# END {id}") }
     }
 
-    /// Returns the diagnostic for removing a block that does not exist.
+    /// Returns the info diagnostic that reports that there is no managed block to remove.
     pub fn nothing_to_remove(&self) -> Diagnostic {
         let message = msg!("there are no lines of this cluster to take out: no line `{}`", self.begin);
         let help = "give the name and the namespace with which they were put in";
@@ -121,15 +121,16 @@ pub(crate) fn remove_range(text: &str, block: Option<Range<usize>>) -> String {
     rest
 }
 
-/// Extends a block's range to the preceding line break, if the block ends a text without a final line break. `rmq`
-/// added that line break too.
-pub(crate) fn include_added_line_break(text: &str, lines: Range<usize>) -> Range<usize> {
-    if lines.end < text.len() || text.ends_with('\n') {
-        return lines;
+/// Extends a block's range over the preceding line break, if the block is at the end of a text with no final newline.
+///
+/// `rmq` inserted that line break together with the block, so both must be removed.
+pub(crate) fn include_added_line_break(text: &str, block: Range<usize>) -> Range<usize> {
+    if block.end < text.len() || text.ends_with('\n') {
+        return block;
     }
-    let before = text.get(..lines.start).unwrap_or_default();
+    let before = text.get(..block.start).unwrap_or_default();
     let kept = before.strip_suffix('\n').map_or(before, |kept| kept.strip_suffix('\r').unwrap_or(kept));
-    kept.len()..lines.end
+    kept.len()..block.end
 }
 
 /// Returns each line with its byte range, including the line break.
@@ -178,8 +179,8 @@ mod tests {
             assert_eq!(markers().upsert(&once, &first).unwrap(), once, "{text:?}");
             let updated = markers().upsert(&once, &second).unwrap();
             assert!(updated.contains("10.0.0.3 b") && !updated.contains("10.0.0.1"), "{updated:?}");
-            for put in [once, updated] {
-                assert_eq!(markers().remove(&put).unwrap(), text, "{put:?}");
+            for with_block in [once, updated] {
+                assert_eq!(markers().remove(&with_block).unwrap(), text, "{with_block:?}");
             }
             assert_eq!(markers().remove(text).unwrap(), text);
         }
@@ -198,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn unmatched_markers_are_broken() {
+    fn unmatched_markers_are_reported_as_broken() {
         for text in [
             "# BEGIN rmq mq/demo\n",
             "# END rmq mq/demo\n",

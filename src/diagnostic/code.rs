@@ -169,7 +169,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_ascend_and_names_differ() {
+    fn code_numbers_are_sorted_and_names_are_unique() {
         let codes = [INPUT_CODES, MANIFEST_CODES].concat();
         let numbers: Vec<u16> = codes.iter().map(|(code, _)| code.number).collect();
         assert!(numbers.is_sorted_by(|a, b| a < b), "{numbers:?}");

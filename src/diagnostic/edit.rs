@@ -28,7 +28,7 @@ mod tests {
     use crate::diagnostic::code;
 
     #[test]
-    fn help_that_sets_a_value_is_an_edit() {
+    fn edit_is_parsed_from_help_text() {
         for (help, expected) in [
             ("set `namesrv.replicas: 3`", Some(("namesrv.replicas", 3.into()))),
             ("set `version: 5.5.0`, or take it out", Some(("version", "5.5.0".into()))),

@@ -28,7 +28,7 @@ pub enum MessageArg {
     Sentence(Message),
 }
 
-/// Shared by [`Message::suggestion`] and `is_suggestion`, so that rewording it cannot break the detection.
+/// The template of "did you mean" messages. `is_suggestion` recognises them by comparing with this constant.
 const SUGGESTION_TEMPLATE: &str = "did you mean `{}`?";
 
 impl Message {
@@ -47,7 +47,8 @@ impl Message {
             english += piece;
             masked_args.push(argument);
         }
-        // A key and its secret value can be in different arguments. Such a message keeps only its masked text.
+        // A secret can span arguments, with its key in one and its value in the next. If masking the whole text finds
+        // one, drop the template and arguments so that translation cannot leak it.
         let masked = hide_in_quotes(&english);
         if masked == english {
             Self { english: english.into(), template: Some(template), args: masked_args.into() }
@@ -85,7 +86,7 @@ impl MessageArg {
     fn english(&self) -> &str {
         match self {
             Self::Text(text) => text,
-            Self::Sentence(sentence) => sentence,
+            Self::Sentence(message) => message,
         }
     }
 }
@@ -104,7 +105,7 @@ impl AsRef<str> for Message {
     }
 }
 
-/// Keeps comparisons with string literals compiling for the public fields that the first release typed as `String`.
+/// Allows `message == "text"`, for compatibility: some public fields had the type `String` in the first release.
 impl PartialEq<&str> for Message {
     fn eq(&self, other: &&str) -> bool {
         self.as_str() == *other
@@ -143,28 +144,33 @@ macro_rules! impl_from_text {
 impl_from_text!(&str, &String, Cow<'_, str>, Box<str>, char);
 
 impl From<Message> for String {
-    fn from(sentence: Message) -> Self {
-        sentence.english.into()
+    fn from(message: Message) -> Self {
+        message.english.into()
     }
 }
 
 impl From<&Self> for Message {
-    fn from(sentence: &Self) -> Self {
-        sentence.clone()
+    fn from(message: &Self) -> Self {
+        message.clone()
     }
 }
 
-/// Wraps a macro argument. Method resolution then prefers the impl for nested messages to the one for `Display`.
+/// Wraps an argument of `msg!` for autoref specialization: a `Message` stays a nested message, and any other type is
+/// formatted with `Display`.
 #[doc(hidden)]
 pub struct ArgWrapper<T>(pub T);
 
+/// Converts a `msg!` argument that is itself a `Message`.
 #[doc(hidden)]
 pub trait MessageToArg {
+    /// Returns the argument as a nested message.
     fn gap(&self) -> MessageArg;
 }
 
+/// Converts a `msg!` argument that implements `Display`.
 #[doc(hidden)]
 pub trait DisplayToArg {
+    /// Returns the argument as formatted text.
     fn gap(&self) -> MessageArg;
 }
 

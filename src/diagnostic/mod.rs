@@ -67,9 +67,10 @@ pub struct Diagnostic {
     pub notes: Vec<String>,
     /// How to fix the problem: one imperative sentence, or a "did you mean" suggestion.
     pub help: Option<String>,
-    /// True if the source has a secret at these locations. Output formats may print the position, but not the line.
+    /// True if the source lines at this diagnostic's locations may contain a secret. Output formats must not print
+    /// them.
     pub secret: bool,
-    /// The templates and arguments of the message, labels, notes and help, for translation.
+    /// The translatable form (template and arguments) of `message`, `labels`, `notes` and `help`.
     pub said: Vec<Message>,
 }
 
@@ -200,8 +201,8 @@ impl Diagnostics {
     }
 
     /// Keeps only the diagnostics that match the predicate.
-    pub fn retain(&mut self, is_kept: impl Fn(&Diagnostic) -> bool) {
-        self.list.retain(is_kept);
+    pub fn retain(&mut self, predicate: impl Fn(&Diagnostic) -> bool) {
+        self.list.retain(predicate);
     }
 
     /// Iterates over the diagnostics in order.
@@ -249,8 +250,8 @@ impl<T> Report<T> {
     }
 
     /// Maps the result, if there is one.
-    pub fn map<U>(self, change: impl FnOnce(T) -> U) -> Report<U> {
-        Report { value: self.value.map(change), diagnostics: self.diagnostics }
+    pub fn map<U>(self, transform: impl FnOnce(T) -> U) -> Report<U> {
+        Report { value: self.value.map(transform), diagnostics: self.diagnostics }
     }
 
     /// Runs the next step on the result, if there is one. The diagnostics of both steps are kept.
@@ -268,9 +269,9 @@ impl<T> Report<T> {
 
     /// Inserts earlier diagnostics before those of this report.
     #[must_use]
-    pub fn prepend(self, mut before: Diagnostics) -> Self {
-        before.extend(self.diagnostics);
-        Self { value: self.value, diagnostics: before }
+    pub fn prepend(self, mut earlier: Diagnostics) -> Self {
+        earlier.extend(self.diagnostics);
+        Self { value: self.value, diagnostics: earlier }
     }
 
     /// Discards the result if any diagnostic is an error.
@@ -279,7 +280,7 @@ impl<T> Report<T> {
         if self.diagnostics.has_errors() { Self { value: None, ..self } } else { self }
     }
 
-    /// Returns the result, and appends the diagnostics to another list.
+    /// Moves this report's diagnostics into `diagnostics`, and returns the result.
     pub fn take(self, diagnostics: &mut Diagnostics) -> Option<T> {
         diagnostics.extend(self.diagnostics);
         self.value

@@ -1,12 +1,12 @@
 //! Quotes arguments in commands that users copy into a shell.
 
 /// Quotes a string for a POSIX shell, unless it has only safe characters.
-pub fn shell_quote(word: &str) -> String {
+pub fn shell_quote(arg: &str) -> String {
     let is_safe = |character: char| character.is_ascii_alphanumeric() || "/:.-_@%+=,".contains(character);
-    if !word.is_empty() && word.chars().all(is_safe) {
-        return word.to_owned();
+    if !arg.is_empty() && arg.chars().all(is_safe) {
+        return arg.to_owned();
     }
-    format!("'{}'", word.replace('\'', r"'\''"))
+    format!("'{}'", arg.replace('\'', r"'\''"))
 }
 
 #[cfg(test)]
@@ -15,10 +15,10 @@ mod tests {
 
     #[test]
     fn quoting_prevents_shell_injection() {
-        for (word, want) in
+        for (arg, want) in
             [("a:1", "a:1"), ("", "''"), ("a b", "'a b'"), ("$(x)'y", r"'$(x)'\''y'"), ("a\n;", "'a\n;'")]
         {
-            assert_eq!(shell_quote(word), want);
+            assert_eq!(shell_quote(arg), want);
         }
     }
 }

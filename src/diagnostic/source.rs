@@ -45,9 +45,10 @@ pub struct Location {
     pub span: Span,
 }
 
-/// Returns the indexes of these sort keys in sorted order; equal keys keep their order.
+/// Returns the indexes that would sort `keys` (a stable argsort).
 ///
-/// Sort through this function: each type that is sorted directly adds 3 to 6 kB to the WebAssembly modules.
+/// Prefer this function to sorting other types directly: each instantiation of `sort` adds 3 to 6 kB to the WebAssembly
+/// modules.
 pub fn sorted_indexes(keys: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
     let mut numbered: Vec<[usize; 4]> = keys.enumerate().map(|(number, [a, b, c])| [a, b, c, number]).collect();
     numbered.sort_unstable();
@@ -89,22 +90,22 @@ impl Source {
 #[derive(Clone, Debug)]
 pub struct LineIndex<'a> {
     text: &'a str,
-    starts: Vec<usize>,
+    line_starts: Vec<usize>,
 }
 
 impl<'a> LineIndex<'a> {
     /// Builds the index for a source.
     pub fn new(source: &'a Source) -> Self {
         let text = source.text.as_str();
-        let starts = std::iter::once(0).chain(text.match_indices('\n').map(|(newline, _)| newline + 1)).collect();
-        Self { text, starts }
+        let line_starts = std::iter::once(0).chain(text.match_indices('\n').map(|(newline, _)| newline + 1)).collect();
+        Self { text, line_starts }
     }
 
     /// Returns the same result as [`Source::position`], by binary search.
     pub fn position(&self, offset: u32) -> Position {
         let end = self.text.floor_char_boundary(offset as usize);
-        let line = self.starts.partition_point(|start| *start <= end);
-        let start = line.checked_sub(1).and_then(|line| self.starts.get(line)).copied().unwrap_or_default();
+        let line = self.line_starts.partition_point(|start| *start <= end);
+        let start = line.checked_sub(1).and_then(|line| self.line_starts.get(line)).copied().unwrap_or_default();
         Position { line, column: self.text.get(start..end).unwrap_or_default().chars().count() + 1 }
     }
 }
@@ -159,7 +160,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn positions_count_characters_from_one() {
+    fn positions_are_one_based_and_count_characters() {
         let source = Source { name: "a".into(), text: "ab\n中文: x\n".into() };
         for (offset, line, column) in [(0, 1, 1), (2, 1, 3), (3, 2, 1), (6, 2, 2), (11, 2, 5), (99, 3, 1)] {
             assert_eq!(source.position(offset), Position { line, column }, "offset {offset}");

@@ -1,13 +1,13 @@
 //! Finds the closest known name for a "did you mean" suggestion.
 
-/// Returns the candidate that is closest to `word`, if it is close enough for `word` to be a typo.
+/// Returns the candidate that is closest to `name`, if it is close enough for `name` to be a typo.
 ///
 /// A case change counts as half an edit, and a transposition as one. At most a third of the word may differ.
-pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    let limit = (word.chars().count() * 2 / 3).clamp(2, 8);
+pub fn nearest<'a>(name: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+    let limit = (name.chars().count() * 2 / 3).clamp(2, 8);
     candidates
         .into_iter()
-        .map(|candidate| (edit_distance(word, candidate), candidate))
+        .map(|candidate| (edit_distance(name, candidate), candidate))
         .filter(|(distance, _)| *distance <= limit)
         .min()
         .map(|(_, candidate)| candidate)
@@ -53,9 +53,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn typos_match_and_unrelated_words_do_not() {
+    fn nearest_suggests_only_for_typos() {
         let known = ["broker", "namesrv", "brokerIP1", "isolateLogEnable", "enableDLegerCommitLog"];
-        for (word, want) in [
+        for (name, want) in [
             ("brokr", Some("broker")),
             ("borker", Some("broker")),
             ("Broker", Some("broker")),
@@ -64,7 +64,7 @@ mod tests {
             ("persistence", None),
             ("", None),
         ] {
-            assert_eq!(nearest(word, known), want, "{word}");
+            assert_eq!(nearest(name, known), want, "{name}");
         }
     }
 }

@@ -12,7 +12,7 @@ string_enum! {
     }
 }
 
-/// A text in English and in Chinese, with `{}` placeholders. It needs no catalogue.
+/// A text in English (`.0`) and Chinese (`.1`), with `{}` placeholders. It does not use the message catalogue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Localized(pub &'static str, pub &'static str);
 
@@ -34,7 +34,7 @@ impl Localized {
 }
 
 impl Language {
-    /// Selects the argument for this language. Use it for data that has both languages, and [`Localized`] for literals.
+    /// Returns `english` or `chinese`, depending on the language. For string literals, use [`Localized`] instead.
     pub fn pick<'a>(self, english: &'a str, chinese: &'a str) -> &'a str {
         match self {
             Self::English => english,

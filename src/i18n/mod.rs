@@ -3,8 +3,8 @@
 //! There are two ways to make a text translatable:
 //!
 //! - Create the message with `msg!`, and add its template to the catalogue in `chinese`. This is the default.
-//! - Write a [`Localized`] pair. Use it for text that the web UI needs before it has loaded the catalogue. Also use it
-//!   for short labels: a catalogue entry for a label would translate every message argument with the same text.
+//! - Write a [`Localized`] pair. Use a pair for text that the web UI needs before it has loaded the catalogue, and for
+//!   short labels. A catalogue entry for a label would also translate every message argument with the same text.
 
 #[cfg(feature = "chinese")]
 pub mod chinese;

@@ -1,7 +1,7 @@
 //! How clients connect to a cluster that values or manifests describe.
 //!
-//! [`Access`] lists the endpoints. From it follow a [`Reach`](crate::cluster::reach::Reach), the verdict for one
-//! client, and each [`Address`](crate::clients::addresses::Address), a row of the address table.
+//! [`Access`] lists the endpoints. Two views are derived from it: [`Reach`](crate::cluster::reach::Reach), which says
+//! whether one client can connect, and [`Address`](crate::clients::addresses::Address), a row of the address table.
 
 use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
 use super::lint;
@@ -69,7 +69,7 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
     };
     let loaded = load(sources, &files);
     let findings = lint::address_findings(sources, &loaded);
-    // Lint skips a whole file that looks like a Helm template, but its valid documents still have addresses.
+    // `load` skips a whole file that looks like a Helm template. Rerun discovery then, to use its valid documents.
     let (mut inventory, trees) = loaded.into_discovered().unwrap_or_else(|| discover(sources, &files));
     let selection = select_cluster(&mut inventory, &trees, release);
     let unknown = inventory
@@ -82,7 +82,7 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
     Report::from(connectivity).prepend(omitted).prepend(selection).prepend(findings)
 }
 
-/// Keeps one of several independent clusters: the first that has the requested name and namespace.
+/// If the inventory has several independent clusters, keeps only the first that matches the requested release.
 fn select_cluster(inventory: &mut Inventory, trees: &[Node], release: &RequestedRelease) -> Diagnostics {
     let clusters = connectivity::clusters(inventory, trees);
     let is_requested = |broker: &Workload| {

@@ -1,4 +1,5 @@
-//! Keeps users' patches and extra volumes working if they were written before `rmq`'s Java agent replaced its scripts.
+//! Backward compatibility for user patches and extra volumes that predate `rmq`'s Java agent, which replaced its shell
+//! scripts.
 
 use std::collections::BTreeSet;
 
@@ -7,10 +8,12 @@ use crate::cluster::naming::{AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
 use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
 
-/// The first arguments of a proxy in earlier releases, whose command was `bash`.
+/// The leading `args` of the proxy container in earlier releases, which started it through `bash`.
 const LEGACY_PROXY_ARGS: [&str; 3] = ["/etc/rocketmq/proxy.sh", "start", "java"];
 
-/// Applies only the metadata of a patched version to the agent's ConfigMap, whose name is a hash of its content.
+/// Returns `object` with only its metadata replaced by that of `patched`.
+///
+/// The data of the agent's ConfigMap must not be patched, because the ConfigMap's name is a hash of that data.
 pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node {
     if let Some((metadata, new)) =
         object.at_mut(&FieldPath::from(["metadata"])).zip(patched.and_then(|patched| patched.get("metadata")))
@@ -21,16 +24,16 @@ pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node
 }
 
 /// Restores the agent's volume, mounts and JVM option where a patch has replaced their whole list.
-pub(super) fn restore_in_pod_spec(before: &Node, after: &mut Node) {
+pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
     let path = FieldPath::from(POD_SPEC_PATH);
-    let Some((before, after)) = before.at(&path).zip(after.at_mut(&path)) else { return };
+    let Some((original, patched)) = original.at(&path).zip(patched.at_mut(&path)) else { return };
     let is_agent = |item: &&Node| name(item).is_some_and(|name| name.starts_with(AGENT_VOLUME));
     // The agent's volume is the last one.
-    let Some(volume) = before.items("volumes").last().filter(is_agent) else { return };
-    append_if_missing(after, "volumes", volume);
+    let Some(volume) = original.items("volumes").last().filter(is_agent) else { return };
+    append_if_missing(patched, "volumes", volume);
     for list in ["initContainers", "containers"] {
-        for container in items_mut(after, list).into_iter().flatten() {
-            let Some(old) = before.items(list).iter().find(|old| name(old) == name(container)) else { continue };
+        for container in items_mut(patched, list).into_iter().flatten() {
+            let Some(old) = original.items(list).iter().find(|old| name(old) == name(container)) else { continue };
             if let Some(mount) = old.items("volumeMounts").iter().find(|mount| name(mount) == name(volume)) {
                 append_if_missing(container, "volumeMounts", mount);
             }
@@ -39,13 +42,13 @@ pub(super) fn restore_in_pod_spec(before: &Node, after: &mut Node) {
     }
 }
 
-fn restore_jvm_option(before: &Node, after: &mut Node) {
+fn restore_jvm_option(original: &Node, patched: &mut Node) {
     let is_option = |argument: &&Node| argument.as_str().and_then(agent::jvm_option).is_some();
-    let Some(option) = before.items("args").iter().find(is_option) else { return };
-    if !after.items("command").iter().map(Node::as_str).eq([Some("java")]) {
+    let Some(option) = original.items("args").iter().find(is_option) else { return };
+    if !patched.items("command").iter().map(Node::as_str).eq([Some("java")]) {
         return;
     }
-    let Some(arguments) = items_mut(after, "args") else { return };
+    let Some(arguments) = items_mut(patched, "args") else { return };
     if arguments.iter().take(LEGACY_PROXY_ARGS.len()).map(Node::as_str).eq(LEGACY_PROXY_ARGS.map(Some)) {
         arguments.drain(..LEGACY_PROXY_ARGS.len());
     }
@@ -82,8 +85,8 @@ pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeS
     }
 }
 
-fn append_if_missing(owner: &mut Node, list: &str, item: &Node) {
-    if let Some(items) = items_mut(owner, list).filter(|items| items.iter().all(|other| name(other) != name(item))) {
+fn append_if_missing(parent: &mut Node, key: &str, item: &Node) {
+    if let Some(items) = items_mut(parent, key).filter(|items| items.iter().all(|other| name(other) != name(item))) {
         items.push(item.clone());
     }
 }
@@ -92,8 +95,8 @@ fn name(node: &Node) -> Option<&str> {
     node.get("name")?.as_str()
 }
 
-fn items_mut<'a>(owner: &'a mut Node, list: &str) -> Option<&'a mut Vec<Node>> {
-    match &mut owner.at_mut(&FieldPath::root().key(list))?.value {
+fn items_mut<'a>(parent: &'a mut Node, key: &str) -> Option<&'a mut Vec<Node>> {
+    match &mut parent.at_mut(&FieldPath::root().key(key))?.value {
         Value::Sequence(items) => Some(items),
         _ => None,
     }

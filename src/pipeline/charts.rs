@@ -7,8 +7,9 @@ use crate::diagnostic::{Diagnostic, Diagnostics, msg};
 use crate::k8s::documents::{self, Origin};
 use crate::yaml::{Node, Value};
 
-/// Adds a note with the source template to each finding.
-/// If `templates` has that file, the note also names the values used.
+/// Adds a note to each finding that names the Helm template it came from.
+///
+/// If that template is among `templates`, the note also names the Helm values that produce the line.
 #[doc(hidden)]
 pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &[SourceId]) -> Diagnostics {
     let origins = templates_by_offset(sources, findings);
@@ -44,15 +45,15 @@ fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(S
 
 /// Returns the Helm values that produce the line at a location, if `file` is `template` and the match is unambiguous.
 fn find_source_values(sources: &Sources, file: SourceId, template: &str, location: Location) -> Option<String> {
-    let (source, (_, below_chart)) = (sources.get(file)?, template.rsplit_once("/templates/")?);
-    source.name.replace('\\', "/").strip_suffix(below_chart)?.strip_suffix("templates/")?;
-    let stream = sources.text(location.source);
-    let start = stream.get(..location.span.range().start)?.rfind('\n').map_or(0, |end| end + 1);
-    let line = stream.get(start..)?.lines().next()?.trim();
+    let (source, (_, relative_path)) = (sources.get(file)?, template.rsplit_once("/templates/")?);
+    source.name.replace('\\', "/").strip_suffix(relative_path)?.strip_suffix("templates/")?;
+    let rendered = sources.text(location.source);
+    let start = rendered.get(..location.span.range().start)?.rfind('\n').map_or(0, |end| end + 1);
+    let line = rendered.get(start..)?.lines().next()?.trim();
     let key = line.split_inclusive([':', '=']).next()?;
     let lines: Vec<&str> = source.text.lines().map(str::trim).collect();
     let matching = lines.iter().enumerate().filter_map(|(index, candidate)| match key {
-        // An env var has its value on the next line. An object's name is rarely the cause of a finding.
+        // For an env var, inspect the `value:` on the next line. Skip other `name:` lines, which rarely cause findings.
         "- name:" if *candidate == line => lines.get(index + 1),
         "- name:" | "name:" => None,
         _ => candidate.starts_with(key).then_some(candidate),

@@ -12,8 +12,8 @@ use crate::i18n::Language;
 pub struct MergedCorefile {
     /// The merged text.
     pub text: String,
-    /// The old and new text for a diff.
-    /// If the manifest has the Corefile as a quoted string, this is the Corefile alone.
+    /// The old and new text to diff. Both are the bare Corefile if the manifest stores it as a quoted string, and the
+    /// whole input otherwise.
     pub compared: (String, String),
 }
 
@@ -34,16 +34,16 @@ pub struct MergedCorefile {
 /// let snippet = pipeline::coredns(&access, Some(Strategy::Hosts), 53, Language::English).value.unwrap();
 /// assert!(snippet.contains("10.0.0.1"));
 /// ```
-pub fn coredns(cluster: &Access, strategy: Option<Strategy>, port: u16, language: Language) -> Report<String> {
-    let strategy = strategy.unwrap_or_else(|| Strategy::configured_or_default(cluster));
-    Report::from(coredns::snippet_with_comments(cluster, strategy, port, language))
-        .and_then(|lines| Report::ok(lines).prepend(remarks::with_node_local(cluster, strategy)))
+pub fn coredns(access: &Access, strategy: Option<Strategy>, port: u16, language: Language) -> Report<String> {
+    let strategy = strategy.unwrap_or_else(|| Strategy::configured_or_default(access));
+    Report::from(coredns::snippet_with_comments(access, strategy, port, language))
+        .and_then(|lines| Report::ok(lines).prepend(remarks::with_node_local(access, strategy)))
         .fail_on_errors()
 }
 
 /// Adds or removes the DNS entries of a RocketMQ cluster in a Corefile, or in manifests that contain one.
 ///
-/// `job` defaults to adding the entries with the DNS strategy of the values.
+/// `action` defaults to adding the entries with the DNS strategy of the values.
 ///
 /// # Diagnostics
 /// Reports the diagnostics of [`merge::merge`], and RMQ032 for manifests without a Corefile.
@@ -62,28 +62,28 @@ pub fn coredns(cluster: &Access, strategy: Option<Strategy>, port: u16, language
 /// assert!(merged.text.contains("rocketmq-broker-0") && merged.text.contains("forward . /etc/resolv.conf"));
 /// ```
 pub fn merge_corefile(
-    cluster: &Access,
+    access: &Access,
     sources: &Sources,
     file: SourceId,
-    job: Option<MergeAction>,
+    action: Option<MergeAction>,
     port: Option<u16>,
 ) -> Report<MergedCorefile> {
-    let job = job.unwrap_or_else(|| MergeAction::Put(Strategy::configured_or_default(cluster)));
-    Report::from(merge::find_corefile(file, sources.text(file))).and_then(|live| {
-        let merged = merge::merge(cluster, &live.corefile, &live.places, job, port);
+    let action = action.unwrap_or_else(|| MergeAction::Put(Strategy::configured_or_default(access)));
+    Report::from(merge::find_corefile(file, sources.text(file))).and_then(|input| {
+        let merged = merge::merge(access, &input.corefile, &input.places, action, port);
         merged.and_then(|corefile| {
             let mut diagnostics = Diagnostics::new();
-            if let MergeAction::Put(strategy) = job {
-                diagnostics.extend(live.managed().into_iter().collect());
-                diagnostics.extend(remarks::with_node_local(cluster, strategy));
+            if let MergeAction::Put(strategy) = action {
+                diagnostics.extend(input.managed().into_iter().collect());
+                diagnostics.extend(remarks::with_node_local(access, strategy));
             }
-            Report::from(merge_result(&live, corefile)).prepend(diagnostics)
+            Report::from(merge_result(&input, corefile)).prepend(diagnostics)
         })
     })
 }
 
-fn merge_result(live: &merge::CorefileInput<'_>, corefile: String) -> Result<MergedCorefile, Diagnostics> {
-    let (before, text) = (live.with(&live.corefile)?, live.with(&corefile)?);
-    let compared = if live.is_quoted() { (live.corefile.clone(), corefile) } else { (before, text.clone()) };
+fn merge_result(input: &merge::CorefileInput<'_>, corefile: String) -> Result<MergedCorefile, Diagnostics> {
+    let (before, text) = (input.with(&input.corefile)?, input.with(&corefile)?);
+    let compared = if input.is_quoted() { (input.corefile.clone(), corefile) } else { (before, text.clone()) };
     Ok(MergedCorefile { text, compared })
 }

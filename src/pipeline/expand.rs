@@ -10,7 +10,9 @@ use crate::render::{Rendered, SOURCE_PREFIX, TEMPLATE_SOURCE_PREFIX};
 use crate::values::{self, Input};
 use crate::yaml::write;
 
-/// The kind of the placeholder that makes a chart fail without the post-renderer. The name serves as the error message.
+/// The `kind` of a placeholder object that the post-renderer removes.
+///
+/// Without the post-renderer, Helm fails on this unknown kind, so the name is worded as an error message.
 pub const SENTINEL: &str = "InstallWithRmqPostRenderer";
 /// The annotation that makes an object a Helm hook. With the value `test`, Helm runs the object only on `helm test`.
 const HELM_HOOK_ANNOTATION: &str = "helm.sh/hook";
@@ -82,14 +84,14 @@ fn unknown_kind_error(object: &Object<'_>) -> Diagnostic {
 
 /// The result of expanding a cluster.
 #[derive(Default)]
-pub(super) struct Expanded {
+pub(super) struct ExpandedCluster {
     pub(super) objects: Vec<Rendered>,
     /// The node ports of the cluster's Services, each with the field of the values that sets it.
     pub(super) node_ports: Vec<(u16, String)>,
 }
 
-/// Renders the cluster of a document. `test_hook` adds the smoke test as a Helm hook.
-pub(super) fn expand(sources: &Sources, input: Input, release: &RequestedRelease, test_hook: bool) -> Report<Expanded> {
+/// Renders the cluster of a document. `add_test_hook` adds the smoke test as a Helm hook.
+pub(super) fn expand(sources: &Sources, input: Input, release: &RequestedRelease, add_test_hook: bool) -> Report<ExpandedCluster> {
     let Report { value, mut diagnostics } = super::cluster(sources, &[input], release);
     let Some(mut cluster) = value else { return Report { value: None, diagnostics } };
     let mut unwrap_report = |report: Report<Vec<Rendered>>| {
@@ -97,14 +99,14 @@ pub(super) fn expand(sources: &Sources, input: Input, release: &RequestedRelease
         report.value
     };
     let mut rendered = unwrap_report(super::render_selected(&cluster, &[]));
-    if test_hook {
+    if add_test_hook {
         cluster.annotations.extend(TEST_HOOK_ANNOTATIONS.map(|(key, value)| (key.to_owned(), value.to_owned())));
         let hook = unwrap_report(super::render_selected(&cluster, &["smoke-test".to_owned()]));
         rendered = rendered.zip(hook).map(|(rendered, hook)| [rendered, hook].concat());
     }
     diagnostics.sort();
     let node_ports = crate::cluster::node_ports::in_use(&cluster);
-    Report { value: rendered.map(|objects| Expanded { objects, node_ports }), diagnostics }
+    Report { value: rendered.map(|objects| ExpandedCluster { objects, node_ports }), diagnostics }
 }
 
 /// Serializes the objects so that Helm attributes them to the template of the `RocketMQCluster` document.

@@ -14,8 +14,7 @@ pub(super) enum InputKind {
     Manifests(Vec<SourceId>),
 }
 
-/// Classifies the inputs. In the `helm template` output of the `rmq` chart, the `RocketMQCluster` document is the
-/// values.
+/// Determines whether the inputs are values, `RocketMQCluster` documents (as the `rmq` chart renders), or manifests.
 pub(super) fn classify_inputs(
     sources: &Sources,
     inputs: &[Input],
@@ -64,7 +63,7 @@ pub(super) fn several_clusters_warning(clusters: &[(Identity, Input)], selected:
     if clusters.len() > 1 { warning.into() } else { Diagnostics::new() }
 }
 
-/// Returns the inputs that contain manifests: all or none, because mixing them with values is an error.
+/// Returns the input files that contain manifests. Fails if the inputs mix manifests and values.
 pub(super) fn manifest_files(sources: &Sources, inputs: &[Input]) -> Result<Vec<SourceId>, Diagnostics> {
     let file = |input: &Input| if let Input::File(file) = input { Some(*file) } else { None };
     let files: Vec<SourceId> =

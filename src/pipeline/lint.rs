@@ -22,7 +22,7 @@ use crate::yaml::Node;
 /// The API group of `KubeBlocks`, whose operator generates the RocketMQ Pods.
 const KUBEBLOCKS_API_GROUP: &str = "apps.kubeblocks.io";
 
-/// A values file with this many unknown keys that are not typos belongs to another chart.
+/// A values file with at least this many unknown keys, not counting typos, is assumed to belong to another chart.
 const MIN_UNRELATED_KEYS: usize = 3;
 
 /// The result of linting files.
@@ -34,9 +34,9 @@ pub struct LintReport {
     pub seen: usize,
     /// The objects whose config keys could not be checked, each with the reason.
     pub unseen: Vec<String>,
-    /// The entries of `unseen` as translatable messages.
+    /// The same entries as `unseen`, in translatable form.
     pub unseen_said: Vec<Message>,
-    /// The files that were skipped because they have to be rendered first.
+    /// The skipped files, such as unrendered Helm templates, each with the reason.
     pub left: Vec<(SourceId, SkippedFile)>,
     /// True if two files define the same workload, so the files are not meant to be deployed together.
     pub has_twins: bool,
@@ -95,7 +95,7 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     let checked = lint::check_manifests(inventory, sources, trees, config_files);
     result.findings.extend(checked.findings);
     result.findings.extend(policies::report_blocking_policies(inventory, trees));
-    let claims = port_claims::collect(sources, inventory, documents, trees);
+    let claims = port_claims::collect_port_claims(sources, inventory, documents, trees);
     result.findings.extend(port_clashes::report_clashes(inventory, &claims, &result.findings));
     result.seen += checked.unmounted;
     result.unseen_said.extend(checked.unseen);

@@ -58,8 +58,8 @@ pub struct Manifests {
 
 impl Manifests {
     /// Returns the installation instructions as lines for a terminal.
-    pub fn next_steps(&self, typed: &ApplyCommands, language: Language) -> String {
-        install_notes::next_steps(&self.cluster, typed, language)
+    pub fn next_steps(&self, commands: &ApplyCommands, language: Language) -> String {
+        install_notes::next_steps(&self.cluster, commands, language)
     }
 }
 
@@ -145,8 +145,9 @@ pub fn cluster(sources: &Sources, inputs: &[Input], release: &RequestedRelease) 
     checked.fail_on_errors()
 }
 
-/// As [`cluster()`], without info diagnostics.
-/// Commands that only describe a cluster leave those to `render` and `lint`.
+/// Like [`cluster()`], but drops info diagnostics.
+///
+/// Use it for commands that only describe a cluster; `render` and `lint` already report the infos.
 ///
 /// # Diagnostics
 /// The warnings and errors of [`cluster()`].
@@ -163,8 +164,8 @@ fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<Rendered>> 
         if let Some(selector) = only.iter().find(|selector| !objects.iter().any(|object| object.matches(selector))) {
             return Err(nothing_selected_error(selector, &objects).into());
         }
-        // Always include the ConfigMap of `rmq`'s Java agent with a component that mounts it: its name can change
-        // with the `rmq` version, so it may not exist yet.
+        // If a selected component mounts the Java agent, also include the agent's ConfigMap. The ConfigMap's name
+        // changes between `rmq` versions, so it may not exist in the cluster yet.
         let needs_agent = objects.iter().any(|object| {
             object.component.role().is_some_and(|role| cluster.mounts_agent(role))
                 && only.iter().any(|selector| object.component.matches(selector))
@@ -206,7 +207,7 @@ fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
 }
 
 /// Lists the images of a cluster. Images of user-added containers are pulled as written, without the mirror registry.
-fn image_uses(cluster: &Cluster, patched: impl Iterator<Item = (String, String)>) -> Vec<ImageUse> {
+fn image_uses(cluster: &Cluster, patch_images: impl Iterator<Item = (String, String)>) -> Vec<ImageUse> {
     let mut uses = Vec::new();
     for process in cluster.processes() {
         record_image_use(&mut uses, &process.image, &process.origin, process.role.label());
@@ -217,7 +218,7 @@ fn image_uses(cluster: &Cluster, patched: impl Iterator<Item = (String, String)>
             record_image_use(&mut uses, image, image, process.role.label());
         }
     }
-    for (component, image) in patched {
+    for (component, image) in patch_images {
         record_image_use(&mut uses, &image, &image, &component);
     }
     uses

@@ -39,16 +39,16 @@ pub fn assess(sources: &Sources, old: &Input, new: &Input, release: &RequestedRe
 }
 
 /// The file with the old or the new manifests: given by the user, or rendered from values.
-enum Manifests {
-    Given(SourceId),
+enum ManifestSource {
+    UserProvided(SourceId),
     Rendered(SourceId),
 }
 
 fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Result<Assessment, Diagnostics> {
-    let stream =
+    let manifest_file =
         |input: &Input| manifest_files(sources, std::slice::from_ref(input)).map(|files| files.first().copied());
-    let (before, after) = (stream(old)?, stream(new)?);
-    // If one input is values and the other is manifests, the release name and namespace default to the manifests'.
+    let (before, after) = (manifest_file(old)?, manifest_file(new)?);
+    // When comparing values with manifests, default to the release name and namespace found in the manifests.
     let deployed = before.xor(after).and_then(|file| find_release(sources, file, release)).unwrap_or_default();
     let release = RequestedRelease {
         name: release.name.clone().or(deployed.name),
@@ -56,11 +56,11 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
         ..release.clone()
     };
     let mut rendered = Sources::new();
-    let before = render(sources, old, before, &release, &mut rendered)?;
-    let after = render(sources, new, after, &release, &mut rendered)?;
+    let before = to_manifests(sources, old, before, &release, &mut rendered)?;
+    let after = to_manifests(sources, new, after, &release, &mut rendered)?;
     let [before, after] = [before, after].map(|manifests| match manifests {
-        Manifests::Given(file) => (sources, file),
-        Manifests::Rendered(file) => (&rendered, file),
+        ManifestSource::UserProvided(file) => (sources, file),
+        ManifestSource::Rendered(file) => (&rendered, file),
     });
     let [old, new] = Side::read_both(before, after)?;
     if !old.has_servers() || !new.has_servers() || !old.shares_workload_with(&new) {
@@ -72,15 +72,15 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
 }
 
 /// Converts an input to manifests: renders values, or expands `RocketMQCluster` documents as the post-renderer does.
-fn render(
+fn to_manifests(
     sources: &Sources,
     input: &Input,
-    stream: Option<SourceId>,
+    manifest_file: Option<SourceId>,
     release: &RequestedRelease,
     rendered: &mut Sources,
-) -> Result<Manifests, Diagnostics> {
-    let text = match stream {
-        Some(file) if super::cluster_documents(sources, file).is_empty() => return Ok(Manifests::Given(file)),
+) -> Result<ManifestSource, Diagnostics> {
+    let text = match manifest_file {
+        Some(file) if super::cluster_documents(sources, file).is_empty() => return Ok(ManifestSource::UserProvided(file)),
         Some(file) => {
             let report = super::post_render(sources, file, &Config::default(), release);
             report.value.ok_or(report.diagnostics)?.texts(sources.text(file)).collect()
@@ -91,7 +91,7 @@ fn render(
             objects.iter().map(|object| object.text.as_str()).collect::<Vec<_>>().join("---\n")
         }
     };
-    Ok(Manifests::Rendered(rendered.add("", text)))
+    Ok(ManifestSource::Rendered(rendered.add("", text)))
 }
 
 /// Returns the release name and namespace of a cluster in a file that matches `requested`.

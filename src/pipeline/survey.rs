@@ -71,8 +71,8 @@ fn affected_workloads(loaded: &LoadedInput<'_>, location: Location) -> Vec<Strin
         [only] => Some(only),
         several => several.iter().find(in_object),
     };
-    let place = object.map(|object| ObjectPath { document, path: object.path.clone() });
-    place.map(|place| related_workloads(&loaded.inventory, &place, offset)).unwrap_or_default()
+    let path = object.map(|object| ObjectPath { document, path: object.path.clone() });
+    path.map(|path| related_workloads(&loaded.inventory, &path, offset)).unwrap_or_default()
 }
 
 /// Returns the names of the workloads that an object defines, configures or selects.

@@ -18,9 +18,9 @@ pub fn survival(
     sources: &Sources,
     inputs: &[Input],
     release: &RequestedRelease,
-    losses: &[Failure],
+    failures: &[Failure],
 ) -> Report<Vec<Outcome>> {
-    assessments(sources, inputs, release, losses)
+    assessments(sources, inputs, release, failures)
         .map(|all| all.iter().map(|assessment| assessment.outcome().clone()).collect())
 }
 
@@ -45,10 +45,10 @@ pub fn assessments(
     sources: &Sources,
     inputs: &[Input],
     release: &RequestedRelease,
-    losses: &[Failure],
+    failures: &[Failure],
 ) -> Report<Vec<Assessment>> {
-    load_worst_affected_cluster(sources, inputs, release, losses.first())
-        .try_map(|setup| losses.iter().map(|loss| assess(&setup, loss)).collect())
+    load_worst_affected_cluster(sources, inputs, release, failures.first())
+        .try_map(|setup| failures.iter().map(|failure| assess(&setup, failure)).collect())
 }
 
 /// Returns the cluster whose failures are assessed. Values are assessed by the manifests that they render.
@@ -61,13 +61,13 @@ pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) ->
     load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode))
 }
 
-/// As [`setup`]. Of several `RocketMQCluster` objects, it returns the first that does not survive the
-/// failure.
+/// Like [`setup`]. If the input has several `RocketMQCluster` objects, returns the first that does not survive
+/// `failure`.
 fn load_worst_affected_cluster(
     sources: &Sources,
     inputs: &[Input],
     release: &RequestedRelease,
-    loss: Option<&Failure>,
+    failure: Option<&Failure>,
 ) -> Report<Setup> {
     let for_values = |values: &[Input]| {
         super::cluster_without_notes(sources, values, release).and_then(|cluster| setup_from_rendered(&cluster))
@@ -78,10 +78,11 @@ fn load_worst_affected_cluster(
         Ok(InputKind::Manifests(files)) => return lint::load_survival_setup(sources, &files),
         Err(error) => return Report::failed(error),
     };
-    // Invalid values rank first, and a cluster that has no node or Pod of the given names ranks last.
-    let rank = |report: &Report<Setup>| match (&report.value, loss) {
+    // The lowest rank is selected: invalid values first, then clusters that fail, then clusters that survive. Clusters
+    // that contain none of the named nodes or Pods come after those, and unassessable clusters last.
+    let rank = |report: &Report<Setup>| match (&report.value, failure) {
         (None, _) => 0,
-        (Some(setup), Some(loss)) if clusters.len() > 1 => match (assess(setup, loss), loss) {
+        (Some(setup), Some(failure)) if clusters.len() > 1 => match (assess(setup, failure), failure) {
             (Err(_), _) => 5,
             (Ok(assessment), Failure::Named(names)) if !names.iter().any(|name| setup.is_known_name(name)) => {
                 3 + u8::from(assessment.outcome().is_survived())
@@ -98,25 +99,26 @@ fn load_worst_affected_cluster(
 
 fn setup_from_rendered(cluster: &Cluster) -> Report<Setup> {
     super::render_patched(cluster, &[]).map(|objects| {
-        let stream = MultiDocumentYaml::new(&objects);
-        let setup = lint::load_survival_setup(&stream.sources, &[stream.file]).value;
+        let yaml = MultiDocumentYaml::new(&objects);
+        let setup = lint::load_survival_setup(&yaml.sources, &[yaml.file]).value;
         setup.map_or_else(|| Setup::from(cluster), |setup| setup.with_values(cluster))
     })
 }
 
-fn assess(setup: &Setup, loss: &Failure) -> Result<Assessment, Diagnostics> {
-    if let Failure::Named(names) = loss
+fn assess(setup: &Setup, failure: &Failure) -> Result<Assessment, Diagnostics> {
+    if let Failure::Named(names) = failure
         && let Some(name) = names.iter().find(|name| !may_be_node_or_pod(setup, name))
     {
         return Err(unknown_name_error(setup, name).into());
     }
-    setup.assess(loss).map_err(|why| {
+    setup.assess(failure).map_err(|why| {
         Diagnostic::error(code::OUTCOME_UNKNOWN, "these manifests do not say what comes of it").note(why).into()
     })
 }
 
 /// Returns true if a name can be a node or Pod of the cluster.
-/// If the cluster lists no nodes, any name may be a node, unless it is a workload's Pod with an ordinal out of range.
+/// If the cluster lists no nodes, any name is accepted as a node name, except `WORKLOAD-N` with an out-of-range
+/// ordinal.
 fn may_be_node_or_pod(setup: &Setup, name: &str) -> bool {
     let model = setup.model();
     let workload =
@@ -147,10 +149,10 @@ mod tests {
     use super::*;
     use crate::analysis::survival::{CutOff, Messages, Reason, Sending};
 
-    fn outcome(text: &str, loss: &Failure) -> Outcome {
+    fn outcome(text: &str, failure: &Failure) -> Outcome {
         let mut sources = Sources::default();
         let file = sources.add("values.yaml", text);
-        let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(loss));
+        let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(failure));
         let outcomes = report.value.unwrap_or_else(|| panic!("{text}: {:?}", report.diagnostics));
         outcomes.into_iter().next().unwrap()
     }
@@ -161,7 +163,7 @@ mod tests {
         use Reason::{HeirGone, MasterLeft, NoElection, NoHeir, NoNameServer, TakenOver, TooFewLeft, Untouched};
         let named = |names: &[&str]| Failure::Named(names.iter().map(|name| (*name).to_owned()).collect());
         let pod = |name: &str| named(&[&format!("rocketmq-{name}")]);
-        for (values, loss, messages, reason) in [
+        for (values, failure, messages, reason) in [
             ("", Failure::OneNode, Kept, TakenOver),
             ("", Failure::TwoNodes, Kept, TooFewLeft),
             ("", pod("broker-0"), Kept, TakenOver),
@@ -190,9 +192,9 @@ mod tests {
             ("mode: standalone", Failure::OneNode, Lost, NoHeir),
             ("mode: standalone", pod("broker-0"), Wait, NoHeir),
         ] {
-            let outcome = outcome(values, &loss);
+            let outcome = outcome(values, &failure);
             let [group] = outcome.groups.as_slice() else { panic!("{values}: {outcome:?}") };
-            assert_eq!((group.messages, group.reason), (messages, reason), "{values} without {loss:?}");
+            assert_eq!((group.messages, group.reason), (messages, reason), "{values} without {failure:?}");
         }
     }
 
@@ -208,8 +210,8 @@ mod tests {
     #[test]
     fn node_failure_cuts_off_node_port_clients_unless_the_broker_is_pinned() {
         let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
-        for (more, cuts_off) in [("", true), (", broker: {persistence: {type: local}}", false)] {
-            let values = format!("{{{nodes}, external: {{type: nodePort, advertise: name}}{more}}}");
+        for (extra_values, cuts_off) in [("", true), (", broker: {persistence: {type: local}}", false)] {
+            let values = format!("{{{nodes}, external: {{type: nodePort, advertise: name}}{extra_values}}}");
             let outcome = outcome(&values, &Failure::Named(vec!["b".to_owned()]));
             let expected: &[CutOff] = if cuts_off { &[CutOff::AtBrokers] } else { &[] };
             assert_eq!((outcome.sending, &*outcome.cut_off), (Sending::GoesOn, expected), "{values}");
@@ -221,7 +223,7 @@ mod tests {
     fn proxy_clients_need_a_running_proxy_and_a_reachable_endpoint() {
         use CutOff::{AtProxies, NoProxy};
         let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
-        for (proxy, loss, expected) in [
+        for (proxy, failure, expected) in [
             ("", "a", &[][..]),
             (", replicas: 1", "a", &[NoProxy]),
             (", service: NodePort", "a", &[AtProxies]),
@@ -229,8 +231,8 @@ mod tests {
             (", service: NodePort, address: mq.example.com", "a", &[]),
         ] {
             let values = format!("{{{nodes}, proxy: {{enabled: true{proxy}}}}}");
-            let outcome = outcome(&values, &Failure::Named(vec![loss.to_owned()]));
-            assert_eq!(outcome.cut_off, expected, "{values} without {loss}");
+            let outcome = outcome(&values, &Failure::Named(vec![failure.to_owned()]));
+            assert_eq!(outcome.cut_off, expected, "{values} without {failure}");
         }
     }
 }

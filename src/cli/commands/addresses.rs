@@ -45,25 +45,25 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     if format == "svg" {
         return print_diagram(matches, session);
     }
-    let cluster = inputs::load_connectivity(matches, session)?;
-    let cluster = session.report_to_result(cluster)?;
+    let connectivity = inputs::load_connectivity(matches, session)?;
+    let connectivity = session.report_to_result(connectivity)?;
     if let Some(position) = string_arg(matches, "from").and_then(Position::parse) {
-        let answer = cluster.answer(position);
+        let answer = connectivity.answer(position);
         let text = || output::reach::answer_text(&answer, io::language());
         return io::write_stdout(&if format == "json" { output::reach::answer_json(&answer) } else { text() });
     }
-    let all = addresses(&cluster.access);
+    let rows = addresses(&connectivity.access);
     io::write_stdout(&match format {
-        "csv" => output::addresses::csv(&all),
-        "json" => output::addresses::json(&all),
-        "firewalld" => output::addresses::firewalld_in(&all, language::translator()),
-        _ => output::addresses::table_in(&all, language::translator()),
+        "csv" => output::addresses::csv(&rows),
+        "json" => output::addresses::json(&rows),
+        "firewalld" => output::addresses::firewalld_in(&rows, language::translator()),
+        _ => output::addresses::table_in(&rows, language::translator()),
     })
 }
 
 /// Prints the cluster diagram as SVG, in the user's language.
 fn print_diagram(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    inputs::load_cluster(matches, session)?;
+    inputs::load_values_or_manifests(matches, session)?;
     let release = inputs::requested_release(matches, session);
     let report = pipeline::cluster_without_notes(&session.sources, &session.inputs, &release);
     let connectivity = pipeline::connectivity(&session.sources, &session.inputs, &release).value;

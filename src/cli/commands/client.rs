@@ -42,17 +42,17 @@ fn define(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let cluster = inputs::load_connectivity(matches, session)?;
+    let connectivity = inputs::load_connectivity(matches, session)?;
     let language = string_arg(matches, "lang").and_then(code::language);
     let position = string_arg(matches, "from").and_then(Position::parse);
     // clap has already validated `--lang` and `--from`.
     let Some((language, position)) = language.zip(position) else { return Ok(()) };
-    let files = session.report_to_result(cluster.and_then(|cluster| code::program(&cluster, language, position)))?;
+    let files = session.report_to_result(connectivity.and_then(|connectivity| code::program(&connectivity, language, position)))?;
     match (matches.get_one::<PathBuf>("output-dir"), string_arg(matches, "file")) {
         (Some(directory), _) => write_client_files(directory, files),
         (None, Some(name)) => print_file(&files, name),
         (None, None) => {
-            io::write_stdout_in_pieces(files.iter().flat_map(|file| ["==> ", file.name, " <==\n", &file.text, "\n"]))
+            io::write_stdout_chunks(files.iter().flat_map(|file| ["==> ", file.name, " <==\n", &file.text, "\n"]))
         }
     }
 }

@@ -16,12 +16,12 @@ const DIRECTIVE_NO_FILES: &str = ":4\n";
 const DIRECTIVE_DIRECTORIES: &str = ":16\n";
 
 /// Returns the completions for the last argument.
-pub(crate) fn completions(mut definition: Command, words: &[OsString]) -> String {
+pub(crate) fn completions(mut definition: Command, args: &[OsString]) -> String {
     definition.build();
-    let words: Vec<String> = words.iter().map(|word| word.to_string_lossy().into_owned()).collect();
-    let (prefix, before) = words.split_last().map_or(("", &[][..]), |(prefix, before)| (prefix.as_str(), before));
-    let current = before.iter().fold(&definition, |command, word| command.find_subcommand(word).unwrap_or(command));
-    // For `--flag=value`, cobra's shell scripts add `--flag=` to each candidate themselves.
+    let args: Vec<String> = args.iter().map(|arg| arg.to_string_lossy().into_owned()).collect();
+    let (prefix, before) = args.split_last().map_or(("", &[][..]), |(prefix, before)| (prefix.as_str(), before));
+    let current = before.iter().fold(&definition, |command, arg| command.find_subcommand(arg).unwrap_or(command));
+    // For `--flag=value`, complete only the value: cobra's shell scripts prepend `--flag=` to each candidate.
     if prefix.starts_with('-')
         && let Some((flag, prefix)) = prefix.split_once('=')
     {
@@ -35,13 +35,13 @@ pub(crate) fn completions(mut definition: Command, words: &[OsString]) -> String
     }
 }
 
-/// Returns the option that `word` names, if that option takes a value.
-fn find_flag<'a>(command: &'a Command, word: &str) -> Option<&'a Arg> {
-    let named = |arg: &Arg| match word.strip_prefix("--") {
+/// Looks up an option that takes a value by its `--long` or `-s` flag.
+fn find_flag<'a>(command: &'a Command, flag: &str) -> Option<&'a Arg> {
+    let matches_flag = |arg: &Arg| match flag.strip_prefix("--") {
         Some(long) => arg.get_long() == Some(long),
-        None => arg.get_short().is_some_and(|short| word == format!("-{short}")),
+        None => arg.get_short().is_some_and(|short| flag == format!("-{short}")),
     };
-    command.get_arguments().find(|arg| arg.get_action().takes_values() && named(arg))
+    command.get_arguments().find(|arg| arg.get_action().takes_values() && matches_flag(arg))
 }
 
 fn complete_flags(command: &Command, prefix: &str) -> String {
@@ -80,8 +80,8 @@ fn complete_values(arg: &Arg, prefix: &str) -> String {
     format_candidates(names.into_iter().map(|name| (name, String::new())), prefix) + DIRECTIVE_NO_FILES
 }
 
-fn format_candidates(all: impl Iterator<Item = (String, String)>, prefix: &str) -> String {
-    let matching = all.filter(|(name, _)| name.starts_with(prefix));
+fn format_candidates(candidates: impl Iterator<Item = (String, String)>, prefix: &str) -> String {
+    let matching = candidates.filter(|(name, _)| name.starts_with(prefix));
     let line =
         |(name, about): (String, String)| if about.is_empty() { name + "\n" } else { format!("{name}\t{about}\n") };
     matching.map(line).collect()

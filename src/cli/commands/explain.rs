@@ -43,15 +43,15 @@ fn define(command: Command) -> Command {
 
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     let (arguments, language) = (string_args(matches, "word"), io::language());
-    let about = match arguments.as_slice() {
+    let text = match arguments.as_slice() {
         [file, key] => explain_key(&[parse_config_file_name(file)?], key, parse_version_flag(matches)?, language)?,
-        [word] => match pages::documentation(word, language) {
+        [name] => match pages::documentation(name, language) {
             Some(page) => page,
-            None => explain_key(&CONFIG_FILES, word, parse_version_flag(matches)?, language)?,
+            None => explain_key(&CONFIG_FILES, name, parse_version_flag(matches)?, language)?,
         },
         _ => String::new(),
     };
-    io::write_stdout(&about)
+    io::write_stdout(&text)
 }
 
 fn parse_version_flag(matches: &ArgMatches) -> Result<Option<Version>, Diagnostics> {
@@ -80,12 +80,12 @@ fn explain_key(
     let newest = Table::all().last();
     let table = version.map_or(newest, |version| keys::for_version(version).table()).or(newest);
     let mut out = String::new();
-    for (file, kind) in files {
-        let known = table.and_then(|table| table.key(*kind, name));
-        let in_any_version = || Table::all().filter_map(|table| table.key(*kind, name)).last();
+    for (file_name, config_file) in files {
+        let known = table.and_then(|table| table.key(*config_file, name));
+        let in_any_version = || Table::all().filter_map(|table| table.key(*config_file, name)).last();
         if let Some(key) = known.or_else(in_any_version) {
-            out += &describe_key(file, *kind, &key, known.and(table), language);
-            if kind == &ConfigFile::Broker {
+            out += &describe_key(file_name, *config_file, &key, known.and(table), language);
+            if config_file == &ConfigFile::Broker {
                 break;
             }
         }
@@ -93,7 +93,7 @@ fn explain_key(
     if !out.is_empty() {
         return Ok(out);
     }
-    let all = table.into_iter().flat_map(|table| files.iter().flat_map(move |(_, kind)| table.keys(*kind)));
+    let all = table.into_iter().flat_map(|table| files.iter().flat_map(move |(_, config_file)| table.keys(*config_file)));
     let error =
         Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is neither a code nor a config key of RocketMQ", name));
     let suggestion = nearest(name, all.map(|key| key.name)).or_else(|| lint::nearest_rule_name(name));
@@ -101,8 +101,8 @@ fn explain_key(
     Err(error.help(suggestion.map_or_else(examples, Message::suggestion)).into())
 }
 
-fn describe_key(file: &str, kind: ConfigFile, key: &Key, table: Option<Table>, language: Language) -> String {
-    let mut lines = vec![format!("{} ({file})", key.name)];
+fn describe_key(file_name: &str, config_file: ConfigFile, key: &Key, table: Option<Table>, language: Language) -> String {
+    let mut lines = vec![format!("{} ({file_name})", key.name)];
     if let Some([english, chinese]) = keys::about(key.name) {
         lines.push(Localized(english, chinese).text(language).to_owned());
     }
@@ -119,7 +119,7 @@ fn describe_key(file: &str, kind: ConfigFile, key: &Key, table: Option<Table>, l
         DefaultValue::Computed => Localized("from the machine", "取自机器").text(language),
     };
     let end = |version: Option<Version>| version.map(|version| version.to_string()).unwrap_or_default();
-    let versions = keys::versions_with(kind, key.name).into_iter().map(|range| match (range.first, range.last) {
+    let versions = keys::versions_with(config_file, key.name).into_iter().map(|range| match (range.first, range.last) {
         (None, None) => Localized("all that are known", "所有已知版本").text(language).to_owned(),
         (first, last) => format!("{} – {}", end(first), end(last)),
     });

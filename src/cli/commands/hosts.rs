@@ -46,21 +46,21 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let cluster = inputs::load_access(matches, session)?;
+    let access = inputs::load_access(matches, session)?;
     let Some(path) = matches.get_one::<PathBuf>("apply") else {
         let os = string_arg(matches, "os").and_then(Os::parse).unwrap_or(Os::Linux);
         let form = if matches.get_flag("block") { Form::Block } else { Form::Lines };
         return io::write_stdout(
-            &session.report_to_result(cluster.try_map(|cluster| hosts::lines(&cluster, os, form)))?,
+            &session.report_to_result(access.try_map(|access| hosts::lines(&access, os, form)))?,
         );
     };
-    let (name, text, encoding) = inputs::read_for_editing(path)?;
+    let (name, text, encoding) = inputs::read_with_encoding(path)?;
     let file = session.sources.add(name, text);
-    let changed = cluster.and_then(|cluster| {
+    let edited = access.and_then(|access| {
         if matches.get_flag("remove") {
-            return hosts::remove(&cluster, &session.sources, file);
+            return hosts::remove(&access, &session.sources, file);
         }
-        hosts::upsert(&cluster, &session.sources, file).into()
+        hosts::upsert(&access, &session.sources, file).into()
     });
-    io::write_stdout_as(encoding, [session.report_to_result(changed)?.as_str()])
+    io::write_stdout_encoded(encoding, [session.report_to_result(edited)?.as_str()])
 }

@@ -34,7 +34,7 @@ fn define(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    inputs::load(matches, session)?;
+    inputs::load_values(matches, session)?;
     let cluster = pipeline::cluster_without_notes(
         &session.sources,
         &session.inputs,

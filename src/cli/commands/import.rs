@@ -60,7 +60,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     match target {
         Some(path) if !secrets.is_empty() => io::write_secret_file(path, &secrets)?,
         None if !secrets.is_empty() => {
-            // Not a `Message`: its secret masking would hide `FILE`, because that word follows `--secrets`.
+            // Use a plain string: `Message` would mask the word `FILE` as a secret, because it follows `--secrets`.
             let hint = "The passwords are not kept: give `--secrets FILE`, or make the Secrets yourself.\n";
             session.print_hint(&language::translate_lines(hint));
         }

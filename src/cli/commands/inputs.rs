@@ -44,7 +44,7 @@ pub(super) fn define(command: Command) -> Command {
 
 /// Reads the `-f` and `--set` inputs, and returns the endpoints of the cluster that they describe.
 pub(super) fn load_access(matches: &ArgMatches, session: &mut Session) -> Result<Report<Access>, Diagnostics> {
-    load_cluster(matches, session)?;
+    load_values_or_manifests(matches, session)?;
     Ok(pipeline::access(&session.sources, &session.inputs, &requested_release(matches, session)))
 }
 
@@ -53,7 +53,7 @@ pub(super) fn load_connectivity(
     matches: &ArgMatches,
     session: &mut Session,
 ) -> Result<Report<Connectivity>, Diagnostics> {
-    load_cluster(matches, session)?;
+    load_values_or_manifests(matches, session)?;
     Ok(pipeline::connectivity(&session.sources, &session.inputs, &requested_release(matches, session)))
 }
 
@@ -67,25 +67,25 @@ pub(super) fn requested_release(matches: &ArgMatches, session: &Session) -> Requ
 /// Formats NAME, `-n` and `-f` for use in a suggested command line. Each argument is preceded by a space.
 ///
 /// Returns ` …` if the inputs include stdin, which cannot be read again, or `--set` values, which may be passwords.
-pub(super) fn format_args(matches: &ArgMatches) -> String {
+pub(super) fn format_input_args(matches: &ArgMatches) -> String {
     let is_set = SET_FLAGS.iter().any(|flag| matches.contains_id(flag));
     let files: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
     if is_set || files.iter().any(|path| is_stdin(path)) {
         return " …".to_owned();
     }
     let files = files.iter().map(|path| ("-f ", path.display().to_string()));
-    let word = |flag, name| string_arg(matches, name).map(|word| (flag, word.to_owned()));
-    let words = word("", "name").into_iter().chain(word("-n ", "namespace")).chain(files);
-    words.flat_map(|(flag, word)| [" ".to_owned(), flag.to_owned(), shell_quote(&word)]).collect()
+    let arg = |flag, name| string_arg(matches, name).map(|arg| (flag, arg.to_owned()));
+    let args = arg("", "name").into_iter().chain(arg("-n ", "namespace")).chain(files);
+    args.flat_map(|(flag, arg)| [" ".to_owned(), flag.to_owned(), shell_quote(&arg)]).collect()
 }
 
 /// Reads all inputs into the session. The library merges them later, in the same order as Helm.
-pub(super) fn load(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
+pub(super) fn load_values(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load_with_limits(matches, session, &io::TEXT_LIMITS)
 }
 
-/// Like [`load`], for commands that describe an existing cluster. Accepts manifests, and warns about empty files.
-pub(super) fn load_cluster(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
+/// Like [`load_values`], but also accepts manifests, and warns if all inputs are empty.
+pub(super) fn load_values_or_manifests(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load_with_limits(matches, session, &io::CLUSTER_INPUT_LIMITS)?;
     warn_if_all_empty(session, &session.inputs);
     Ok(())
@@ -114,7 +114,7 @@ fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::In
         diagnostics.push(error.help("leave one of them out"));
     } else {
         read.extend(paths.iter().map(|path| {
-            read_text(session, path, limits).and_then(|read| print_notices(session, read)).map(Input::File)
+            read_text(session, path, limits).and_then(|read| emit_notices(session, read)).map(Input::File)
         }));
     }
     for flag in SET_FLAGS {
@@ -137,13 +137,13 @@ fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::In
     if diagnostics.is_empty() { Ok(()) } else { Err(diagnostics) }
 }
 
-/// The ID of a loaded file, and diagnostics about any terminal output, such as a shell prompt, stripped from it.
-type AddedSource = (SourceId, Diagnostics);
+/// The ID of a loaded file, with diagnostics about pasted terminal output (such as a shell prompt) removed from it.
+type LoadedSource = (SourceId, Diagnostics);
 
 /// Reads values or manifests into the session.
 ///
 /// Empty stdin is an error: it usually means that the previous command failed, and it would select all defaults.
-fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Result<AddedSource, Diagnostics> {
+fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Result<LoadedSource, Diagnostics> {
     let (name, bytes) = io::read(path, limits)?;
     let text = lint::decode_file(&name, bytes)?;
     if is_stdin(path) && text.is_empty() {
@@ -159,12 +159,12 @@ fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Re
     Ok((source, notices))
 }
 
-fn print_notices(session: &Session, (source, diagnostics): AddedSource) -> Result<SourceId, Diagnostics> {
+fn emit_notices(session: &Session, (source, diagnostics): LoadedSource) -> Result<SourceId, Diagnostics> {
     session.report_to_result(Report { value: Some(source), diagnostics })
 }
 
 /// Reads a file that may contain manifests. Fails if it has no objects, as when all templates of a chart are disabled.
-pub(super) fn read_manifests(session: &mut Session, path: &Path) -> Result<AddedSource, Diagnostics> {
+pub(super) fn read_manifests(session: &mut Session, path: &Path) -> Result<LoadedSource, Diagnostics> {
     let (source, notices) = read_text(session, path, &io::MANIFEST_LIMITS)?;
     let text = session.sources.text(source);
     let location = if text.is_empty() { Some(0..0) } else { documents::disabled_template_comment(text) };
@@ -176,10 +176,10 @@ pub(super) fn read_manifests(session: &mut Session, path: &Path) -> Result<Added
 
 /// Reads a file of manifests like [`read_manifests`], and also prints the resulting diagnostics.
 pub(super) fn read_manifests_and_warn(session: &mut Session, path: &Path) -> Result<SourceId, Diagnostics> {
-    read_manifests(session, path).and_then(|read| print_notices(session, read))
+    read_manifests(session, path).and_then(|read| emit_notices(session, read))
 }
 
-/// If `report` has an error about `input`, adds pasted terminal output (such as a shell prompt) as the likely cause.
+/// If `report` has an error in `input`, also reports any pasted terminal output in `input` as the likely cause.
 ///
 /// This is for commands that copy their input to stdout, and therefore cannot strip terminal output while reading.
 pub(super) fn with_pasted_text_hint<T>(session: &Session, input: SourceId, report: Report<T>) -> Report<T> {
@@ -200,7 +200,7 @@ fn no_objects_error(location: Location) -> Diagnostics {
 /// Reads a file that the command edits and prints again. Returns its name, its text and its encoding.
 ///
 /// Any encoding is accepted: non-ASCII characters occur only in comments, and their bytes are passed through.
-pub(super) fn read_for_editing(path: &Path) -> Result<(String, String, Encoding), Diagnostics> {
+pub(super) fn read_with_encoding(path: &Path) -> Result<(String, String, Encoding), Diagnostics> {
     let (name, bytes) = io::read(path, &io::TEXT_LIMITS)?;
     let (text, encoding) = documents::decode_any(&name, bytes)?;
     Ok((name, text, encoding))

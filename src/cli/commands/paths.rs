@@ -11,7 +11,9 @@ pub(super) fn mark_input_file(arg: Arg) -> Arg {
     arg.value_parser(ValueParser::path_buf()).value_hint(ValueHint::FilePath)
 }
 
-/// Marks an argument as an input file or a directory to search. `ExecutablePath` only tags it for the launcher.
+/// Marks an argument as an input file or a directory to search.
+///
+/// clap has no value hint for this case, so `ExecutablePath` is reused as a tag for the launcher.
 pub(super) fn mark_search_path(arg: Arg) -> Arg {
     arg.value_parser(ValueParser::path_buf()).value_hint(ValueHint::ExecutablePath)
 }

@@ -32,13 +32,13 @@ Exit codes: 0 the plan is printed, 1 `--fail-on` or `--fail-on-unknown` applies,
 };
 
 fn define(command: Command) -> Command {
-    let side = |name: &'static str, value: &'static str, help: &'static str| {
-        paths::mark_input_file(Arg::new(name).value_name(value).required(true).help(help))
+    let input_arg = |name: &'static str, value_name: &'static str, help: &'static str| {
+        paths::mark_input_file(Arg::new(name).value_name(value_name).required(true).help(help))
     };
     let fail = "Exit with 1 if anything of this severity or above would happen";
     command.args([
-        side("old", "OLD", "The cluster as it is: values or manifests, or - for stdin"),
-        side("new", "NEW", "The cluster as it will be"),
+        input_arg("old", "OLD", "The cluster as it is: values or manifests, or - for stdin"),
+        input_arg("new", "NEW", "The cluster as it will be"),
         flags::option("name", "NAME", "Name of the cluster, if the values do not say it"),
         flags::option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
         flags::output_format("FORMAT", &["text", "markdown", "json"], "Output format"),
@@ -66,7 +66,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let release = inputs::requested_release(matches, session);
     let assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
     let (plan, limit) = (&assessment.plan, string_arg(matches, "fail-on").and_then(Severity::parse));
-    session.is_denied = limit.is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit))
+    session.has_failing_findings = limit.is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit))
         || (matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty());
     io::write_stdout(&match string_arg(matches, "output") {
         Some("json") => output::assessment::json(&assessment),

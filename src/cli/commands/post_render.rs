@@ -30,7 +30,7 @@ Examples:
     ..Subcommand::EMPTY
 };
 
-type PostRenderOutcome = Report<PostRendered>;
+type PostRenderReport = Report<PostRendered>;
 
 fn define(command: Command) -> Command {
     let file = Arg::new("file").value_name("FILE").help("Manifests to read; default: stdin");
@@ -52,11 +52,11 @@ fn define(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let (name, bytes, file) = match read_input_and_config(matches, session) {
+    let (name, bytes, config_file) = match read_input_and_config(matches, session) {
         Ok(read) => read,
         Err(diagnostics) => return write_report_and_fail(matches, session, diagnostics),
     };
-    if let Some((result, is_hardening)) = try_pass_through(matches, session, file, &bytes) {
+    if let Some((result, is_hardening)) = try_pass_through(matches, session, config_file, &bytes) {
         write_report(matches, session, &result)?;
         let result = session.report_to_result(result)?;
         io::write_stdout_bytes(&bytes)?;
@@ -65,29 +65,30 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         }
         return Ok(());
     }
-    // Input without objects is probably an error message from another tool, so accept any encoding to show it.
+    // Input with no Kubernetes objects is probably another tool's error message. Decode it leniently so it can be
+    // shown.
     let is_message = documents::is_without_objects(&documents::searchable(&bytes));
     let decode = if is_message { documents::decode_any } else { documents::decode };
     let (text, encoding) = match decode(&name, bytes) {
         Ok(read) => read,
         Err(diagnostics) => return write_report_and_fail(matches, session, diagnostics),
     };
-    let stream = session.sources.add(name, text);
-    let (result, is_hardening) = post_render(matches, session, stream, file);
-    let result = inputs::with_pasted_text_hint(session, stream, result);
+    let manifests = session.sources.add(name, text);
+    let (result, is_hardening) = post_render(matches, session, manifests, config_file);
+    let result = inputs::with_pasted_text_hint(session, manifests, result);
     write_report(matches, session, &result)?;
     if !result.diagnostics.is_empty() {
-        session.inputs = pipeline::cluster_documents(&session.sources, stream);
+        session.inputs = pipeline::cluster_documents(&session.sources, manifests);
     }
-    let list = results::resource_list(&session.sources, stream, &result);
+    let list = results::resource_list(&session.sources, manifests, &result);
     let result = match (session.report_to_result(result), list) {
         (result, Some(list)) => {
-            io::write_stdout_as(encoding, [list.as_str()])?;
+            io::write_stdout_encoded(encoding, [list.as_str()])?;
             result?
         }
         (result, None) => {
             let result = result?;
-            io::write_stdout_as(encoding, result.texts(session.sources.text(stream)))?;
+            io::write_stdout_encoded(encoding, result.texts(session.sources.text(manifests)))?;
             result
         }
     };
@@ -126,7 +127,8 @@ fn read_input_and_config(
     Ok((name, bytes, config))
 }
 
-/// Writes the error to the `--report` file and then returns it. Helm 4 does not show a post-renderer's stderr.
+/// Writes the errors to the `--report` file and returns them. The file is needed because Helm 4 hides a post-renderer's
+/// stderr.
 fn write_report_and_fail(matches: &ArgMatches, session: &Session, diagnostics: Diagnostics) -> Result<(), Diagnostics> {
     write_report(matches, session, &Report::failed(diagnostics.clone()))?;
     Err(diagnostics)
@@ -136,11 +138,11 @@ fn write_report_and_fail(matches: &ArgMatches, session: &Session, diagnostics: D
 fn try_pass_through(
     matches: &ArgMatches,
     session: &Session,
-    file: Option<SourceId>,
+    config_file: Option<SourceId>,
     bytes: &[u8],
-) -> Option<(PostRenderOutcome, bool)> {
-    let config = match file {
-        Some(file) => post_render::config::load(&session.sources, file).value?,
+) -> Option<(PostRenderReport, bool)> {
+    let config = match config_file {
+        Some(config_file) => post_render::config::load(&session.sources, config_file).value?,
         None => Config::default(),
     };
     let config = apply_flags(config, matches);
@@ -155,26 +157,26 @@ fn apply_flags(config: Config, matches: &ArgMatches) -> Config {
     }
 }
 
-/// Post-renders the manifests in `stream`. Returns the result, and whether hardening is enabled.
+/// Post-renders `manifests`. Returns the result, and whether hardening is enabled.
 fn post_render(
     matches: &ArgMatches,
     session: &Session,
-    stream: SourceId,
-    file: Option<SourceId>,
-) -> (PostRenderOutcome, bool) {
+    manifests: SourceId,
+    config_file: Option<SourceId>,
+) -> (PostRenderReport, bool) {
     let release = RequestedRelease {
         name: None,
         namespace: string_arg(matches, "namespace").map(str::to_owned),
         helm_namespace: session.caller.helm_namespace.clone(),
     };
     let config =
-        pipeline::post_render_config(&session.sources, stream, file).map(|config| apply_flags(config, matches));
+        pipeline::post_render_config(&session.sources, manifests, config_file).map(|config| apply_flags(config, matches));
     let is_hardening = config.value.as_ref().is_some_and(|config| config.harden);
-    (config.and_then(|config| pipeline::post_render(&session.sources, stream, &config, &release)), is_hardening)
+    (config.and_then(|config| pipeline::post_render(&session.sources, manifests, &config, &release)), is_hardening)
 }
 
-/// Writes the `--report` file, if requested. Call this first, so that no manifests are printed if the write fails.
-fn write_report(matches: &ArgMatches, session: &Session, result: &PostRenderOutcome) -> Result<(), Diagnostics> {
+/// Writes the `--report` file, if requested. Call this before printing manifests, so a failed write prints nothing.
+fn write_report(matches: &ArgMatches, session: &Session, result: &PostRenderReport) -> Result<(), Diagnostics> {
     let Some(path) = report_path(matches) else { return Ok(()) };
     let report = match string_arg(matches, "report-format") {
         Some("json") => report::json(&session.sources, result),

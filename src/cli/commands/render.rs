@@ -62,7 +62,7 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    inputs::load(matches, session)?;
+    inputs::load_values(matches, session)?;
     if matches.get_flag("show-values") {
         let loaded = session.report_to_result(values::load(&session.sources, &session.inputs))?;
         return io::write_stdout(&values::show(&loaded, &session.sources));
@@ -80,14 +80,14 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     // The "next steps" hints apply to a complete cluster, so they are not printed with `--only`.
     if only.is_empty() {
-        let typed = suggested_commands(matches, session);
-        session.print_next_steps(|language| manifests.next_steps(&typed, language));
+        let commands = suggested_commands(matches, session);
+        session.print_next_steps(|language| manifests.next_steps(&commands, language));
     }
     Ok(())
 }
 
 fn suggested_commands(matches: &ArgMatches, session: &Session) -> ApplyCommands {
-    let piped = ApplyCommands::piped(format!("{} render{}", session.caller.program, inputs::format_args(matches)));
+    let piped = ApplyCommands::piped(format!("{} render{}", session.caller.program, inputs::format_input_args(matches)));
     let Some(directory) = matches.get_one::<PathBuf>("output-dir") else { return piped };
     ApplyCommands {
         apply: format!("kubectl apply --server-side -f {}", shell_quote(&directory.display().to_string())),
@@ -99,14 +99,14 @@ fn print_manifests(manifests: &Manifests, format: Option<&str>) -> Result<(), Di
     match format {
         Some("json") => io::write_stdout(&manifest::json(&manifests.objects)?),
         Some("name") => io::write_stdout(&manifest::names(&manifests.objects)),
-        _ => io::write_stdout_in_pieces(manifest::pieces(&manifests.objects)),
+        _ => io::write_stdout_chunks(manifest::pieces(&manifests.objects)),
     }
 }
 
 fn write_manifests(directory: &Path, manifests: &Manifests, session: &Session) -> Result<Vec<String>, Diagnostics> {
     let files = files::files(&manifests.objects);
     let stale = io::write_directory(directory, &files)?;
-    session.hint_message_on_terminal(&msg!("{} files are written to {}", files.len(), directory.display()));
+    session.print_hint_message_if_terminal(&msg!("{} files are written to {}", files.len(), directory.display()));
     Ok(stale)
 }
 

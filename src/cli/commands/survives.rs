@@ -36,16 +36,16 @@ fn define(command: Command) -> Command {
 
 /// Reads the `-f` and `--set` inputs. Each file may hold manifests, so the larger manifest size limit applies.
 fn load_inputs(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let mut others = matches.clone();
-    let files: Vec<PathBuf> = others.remove_many("values").into_iter().flatten().collect();
+    let mut remaining_args = matches.clone();
+    let files: Vec<PathBuf> = remaining_args.remove_many("values").into_iter().flatten().collect();
     if files.iter().filter(|path| inputs::is_stdin(path)).count() > 1 {
-        return inputs::load(matches, session);
+        return inputs::load_values(matches, session);
     }
     for path in &files {
         let file = inputs::read_manifests_and_warn(session, path)?;
         session.inputs.push(Input::File(file));
     }
-    inputs::load(&others, session)?;
+    inputs::load_values(&remaining_args, session)?;
     inputs::warn_if_all_empty(session, &session.inputs);
     Ok(())
 }
@@ -62,16 +62,16 @@ fn split_names(lists: &[String]) -> Vec<String> {
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load_inputs(matches, session)?;
     let names = split_names(&string_args(matches, "without"));
-    let losses = if names.is_empty() { vec![Failure::OneNode, Failure::TwoNodes] } else { vec![Failure::Named(names)] };
+    let failures = if names.is_empty() { vec![Failure::OneNode, Failure::TwoNodes] } else { vec![Failure::Named(names)] };
     let release = inputs::requested_release(matches, session);
-    let all = session.report_to_result(pipeline::assessments(&session.sources, &session.inputs, &release, &losses))?;
-    session.is_denied = !all.first().is_some_and(|first| first.outcome().is_survived());
+    let all = session.report_to_result(pipeline::assessments(&session.sources, &session.inputs, &release, &failures))?;
+    session.has_failing_findings = !all.first().is_some_and(|first| first.outcome().is_survived());
     if string_arg(matches, "output") == Some("json") {
         return io::write_stdout(&all.first().map(output::survival::report_json).unwrap_or_default());
     }
     // If the cluster does not survive the loss of one node, the loss of two is not shown.
-    let shown = if session.is_denied { 1 } else { losses.len() };
-    let answers: Vec<_> = losses.iter().zip(&all).take(shown).collect();
+    let shown_count = if session.has_failing_findings { 1 } else { failures.len() };
+    let answers: Vec<_> = failures.iter().zip(&all).take(shown_count).collect();
     io::write_stdout(&output::survival::report(&answers, io::language()))
 }
 

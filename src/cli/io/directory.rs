@@ -73,15 +73,15 @@ fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> 
 /// Fails if `path` exists, unless it is a regular file that `is_replaceable` accepts.
 ///
 /// Only regular files are opened, because opening a named pipe would block.
-fn ensure_replaceable(path: &Path, is_replaceable: impl FnOnce(&Path) -> bool, why: &str) -> Result<(), Diagnostics> {
-    let why = match fs::symlink_metadata(path) {
+fn ensure_replaceable(path: &Path, is_replaceable: impl FnOnce(&Path) -> bool, reason: &str) -> Result<(), Diagnostics> {
+    let reason = match fs::symlink_metadata(path) {
         Err(_) => return Ok(()),
         Ok(existing) if existing.is_symlink() => "is a link",
         Ok(existing) if !existing.is_file() => "is not a regular file",
         Ok(_) if is_replaceable(path) => return Ok(()),
-        Ok(_) => why,
+        Ok(_) => reason,
     };
-    let message = msg!("`{}` is already there, and {}", path.display(), why);
+    let message = msg!("`{}` is already there, and {}", path.display(), reason);
     Err(io_error(message, "move it away, or give another folder"))
 }
 

@@ -13,26 +13,27 @@ use crate::sys::closed::{Stream, is_closed};
 pub(crate) struct InputLimits {
     max_bytes: u64,
     /// The help text of the error for an input that exceeds `max_bytes`.
-    too_large: &'static str,
+    too_large_help: &'static str,
     /// The error message and help text for reading stdin from a terminal. `rmq` does not wait for typed input.
-    at_terminal: (&'static str, &'static str),
+    terminal_error: (&'static str, &'static str),
 }
 
-/// The limits for values, a Corefile or a hosts file: far above their real size, but too low to exhaust memory.
+/// The limits for values, a Corefile or a hosts file. Real files are far smaller; the limit only bounds memory use.
 pub(crate) const TEXT_LIMITS: InputLimits = InputLimits {
     max_bytes: crate::values::MAX_INPUT_BYTES as u64,
-    too_large: "check that it is the file that you mean",
-    at_terminal: (
+    too_large_help: "check that it is the file that you mean",
+    terminal_error: (
         "`-` reads stdin, and stdin is a terminal",
         "pipe the values in, or leave `-f -` out to take every default",
     ),
 };
 
-/// The limits for manifests: larger than any real cluster. Each processing stage needs several times that in memory.
+/// The limits for manifests. The size limit fits any real cluster, and bounds memory use, which is several times the
+/// input size.
 pub(crate) const MANIFEST_LIMITS: InputLimits = InputLimits {
     max_bytes: 64 << 20,
-    too_large: "give fewer documents at a time",
-    at_terminal: (
+    too_large_help: "give fewer documents at a time",
+    terminal_error: (
         "stdin is a terminal, but a stream of manifests is expected",
         "pipe manifests in, such as `helm template mq ./chart | rmq post-render`, or name a file",
     ),
@@ -40,10 +41,10 @@ pub(crate) const MANIFEST_LIMITS: InputLimits = InputLimits {
 
 /// The limits for an input that can be either values or manifests.
 pub(crate) const CLUSTER_INPUT_LIMITS: InputLimits =
-    InputLimits { at_terminal: TEXT_LIMITS.at_terminal, ..MANIFEST_LIMITS };
+    InputLimits { terminal_error: TEXT_LIMITS.terminal_error, ..MANIFEST_LIMITS };
 
 const STDIN_NAME: &str = "<stdin>";
-const MAX_ANSWER_BYTES: u64 = 4096;
+const MAX_STDIN_LINE_BYTES: u64 = 4096;
 
 /// Returns true if the path is `-`, which means stdin.
 pub(crate) fn is_stdin(path: &Path) -> bool {
@@ -60,7 +61,7 @@ pub(crate) fn read(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>
         return Err(io_error("cannot read `<stdin>`: it is closed", "pipe the text in, or name a file"));
     }
     if io::stdin().is_terminal() {
-        return Err(io_error(limits.at_terminal.0, limits.at_terminal.1));
+        return Err(io_error(limits.terminal_error.0, limits.terminal_error.1));
     }
     read_limited(STDIN_NAME.to_owned(), io::stdin().lock(), 0, limits)
 }
@@ -79,9 +80,9 @@ pub(crate) fn read_file_prefix(path: &Path) -> Option<Vec<u8>> {
 }
 
 /// Reads one trimmed line from stdin; `None` at the end of the input.
-pub(crate) fn read_answer() -> Result<Option<String>, Diagnostics> {
+pub(crate) fn read_stdin_line() -> Result<Option<String>, Diagnostics> {
     let mut line = Vec::new();
-    let read = io::stdin().lock().take(MAX_ANSWER_BYTES).read_until(b'\n', &mut line);
+    let read = io::stdin().lock().take(MAX_STDIN_LINE_BYTES).read_until(b'\n', &mut line);
     read.map_err(|error| file_read_error(STDIN_NAME, &error))?;
     Ok((!line.is_empty()).then(|| String::from_utf8_lossy(&line).trim().to_owned()))
 }
@@ -103,12 +104,12 @@ fn read_limited(
     size: u64,
     limits: &InputLimits,
 ) -> Result<(String, Vec<u8>), Diagnostics> {
-    // With one spare byte, `read_to_end` finds the end without doubling the buffer.
+    // Reserve one extra byte, so that `read_to_end` can detect EOF without growing the buffer.
     let mut bytes = Vec::with_capacity(usize::try_from(size.min(limits.max_bytes) + 1).unwrap_or(0));
     input.take(limits.max_bytes + 1).read_to_end(&mut bytes).map_err(|error| file_read_error(&name, &error))?;
     if bytes.len() as u64 > limits.max_bytes {
         let message = msg!("`{}` is larger than {} MiB", name, limits.max_bytes >> 20);
-        return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(limits.too_large).into());
+        return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(limits.too_large_help).into());
     }
     Ok((name, bytes))
 }

@@ -24,10 +24,10 @@ use crate::sys::closed::{Stream, is_closed};
 pub(crate) use directory::{write_directory, write_new_files};
 pub(crate) use file::{ensure_absent, overwrite_file, write_new_file, write_secret_file};
 pub(crate) use input::{
-    CLUSTER_INPUT_LIMITS, InputLimits, MANIFEST_LIMITS, TEXT_LIMITS, is_stdin, read, read_answer, read_file,
+    CLUSTER_INPUT_LIMITS, InputLimits, MANIFEST_LIMITS, TEXT_LIMITS, is_stdin, read, read_stdin_line, read_file,
     read_file_prefix,
 };
-pub(crate) use tree::search;
+pub(crate) use tree::search_directory;
 
 /// The size of the stdout buffer. The manifests of a typical cluster fit into one write.
 const STDOUT_BUFFER_BYTES: usize = 64 << 10;
@@ -105,16 +105,16 @@ pub(crate) fn is_directory(path: &Path) -> bool {
 
 /// Writes to stdout. A broken pipe is not an error.
 pub(crate) fn write_stdout(text: &str) -> Result<(), Diagnostics> {
-    write_stdout_in_pieces([text])
+    write_stdout_chunks([text])
 }
 
 /// Writes several strings to stdout without concatenating them first.
-pub(crate) fn write_stdout_in_pieces<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<(), Diagnostics> {
-    write_stdout_as(Encoding::default(), texts)
+pub(crate) fn write_stdout_chunks<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<(), Diagnostics> {
+    write_stdout_encoded(Encoding::default(), texts)
 }
 
 /// Writes several strings to stdout in the encoding of the input, including its byte order mark.
-pub(crate) fn write_stdout_as<'a>(
+pub(crate) fn write_stdout_encoded<'a>(
     encoding: Encoding,
     texts: impl IntoIterator<Item = &'a str>,
 ) -> Result<(), Diagnostics> {
@@ -125,13 +125,13 @@ pub(crate) fn write_stdout_bytes(bytes: &[u8]) -> Result<(), Diagnostics> {
     write_all([bytes.into()])
 }
 
-fn write_all<'a>(pieces: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), Diagnostics> {
+fn write_all<'a>(chunks: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), Diagnostics> {
     if is_closed(Stream::Stdout) {
         let help = "remove `>&-`; to discard the output, write `> /dev/null`";
         return Err(io_error("cannot write `<stdout>`: it is closed".to_owned(), help));
     }
     let mut stdout = BufWriter::with_capacity(STDOUT_BUFFER_BYTES, io::stdout().lock());
-    let written = pieces.into_iter().try_for_each(|piece| stdout.write_all(&piece));
+    let written = chunks.into_iter().try_for_each(|chunk| stdout.write_all(&chunk));
     match written.and_then(|()| stdout.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(file_write_error(Path::new("<stdout>"), &error)),
         _ => Ok(()),
@@ -174,7 +174,7 @@ const ELOOP: i32 = match () {
 fn describe_io_error(error: &io::Error) -> String {
     match error.kind() {
         #[cfg(target_os = "wasi")]
-        _ if sandbox::is_invisible(error) => "it is not visible to the sandbox".to_owned(),
+        _ if sandbox::is_outside_sandbox(error) => "it is not visible to the sandbox".to_owned(),
         ErrorKind::NotFound => "there is no such file".to_owned(),
         ErrorKind::PermissionDenied => "permission denied".to_owned(),
         ErrorKind::IsADirectory => "it is a folder".to_owned(),
@@ -193,8 +193,8 @@ fn describe_io_error(error: &io::Error) -> String {
 
 fn io_error_help(name: &str, error: &io::Error) -> String {
     #[cfg(target_os = "wasi")]
-    if sandbox::is_invisible(error) {
-        return sandbox::help();
+    if sandbox::is_outside_sandbox(error) {
+        return sandbox::access_help();
     }
     let help = match error.kind() {
         _ if name.starts_with("https://") || name.starts_with("http://") => {

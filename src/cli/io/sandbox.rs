@@ -6,7 +6,7 @@ use std::io::{Error, ErrorKind};
 const FIRST_PREOPEN: wasi::Fd = 3;
 
 /// Returns true if the error is for a path outside of all preopened directories, whether or not that path exists.
-pub(super) fn is_invisible(error: &Error) -> bool {
+pub(super) fn is_outside_sandbox(error: &Error) -> bool {
     match error.raw_os_error() {
         Some(code) => u16::try_from(code).is_ok_and(|code| code == wasi::ERRNO_NOTCAPABLE.raw()),
         // If no preopened directory matches the path, the standard library returns an error without an OS code.
@@ -15,7 +15,7 @@ pub(super) fn is_invisible(error: &Error) -> bool {
 }
 
 /// Returns help that lists the preopened directories and explains how to get access to a file.
-pub(super) fn help() -> String {
+pub(super) fn access_help() -> String {
     let visible: Vec<String> = (FIRST_PREOPEN..).map_while(preopen_path).map(|name| format!("`{name}`")).collect();
     let visible = if visible.is_empty() { "no file".to_owned() } else { format!("only {}", visible.join(", ")) };
     format!("the sandbox sees {visible}; name the file on the command line, or use the native `rmq`")

@@ -10,7 +10,8 @@ use std::path::{Path, PathBuf};
 
 use crate::sys::atomic_write;
 
-/// The maximum number of renames to try. Another `rmq` process can delete our temporary file once, in its cleanup.
+/// The maximum number of rename attempts. A retry is needed when a concurrent `rmq` process deletes our temporary file
+/// as stale.
 const MAX_RENAME_ATTEMPTS: usize = 100;
 
 /// A file with a temporary name. It is removed on drop, unless it was renamed.
@@ -21,7 +22,7 @@ pub(super) struct TempFile<'a> {
 
 impl<'a> TempFile<'a> {
     pub(super) fn write(directory: &Path, text: &'a str) -> io::Result<Self> {
-        // Use a random name. If a deleted file's name were reused, the process that created it could rename our file.
+        // Use a random name. With predictable names, another process whose file was deleted could rename ours instead.
         let number = RandomState::new().hash_one(0);
         let path = directory.join(format!(".{number:016x}{}", atomic_write::TEMP_SUFFIX));
         let mut file = OpenOptions::new().write(true).create_new(true).open(&path)?;
@@ -29,17 +30,17 @@ impl<'a> TempFile<'a> {
         file.write_all(text.as_bytes()).map(|()| temp_file)
     }
 
-    /// Moves the file to `to` with `rename`, which is `fs::rename` or an equivalent.
-    pub(super) fn persist(mut self, to: &Path, rename: impl Fn(&Path, &Path) -> io::Result<()>) -> io::Result<()> {
+    /// Moves the file to `target` with `rename`, which is `fs::rename` or an equivalent.
+    pub(super) fn persist(mut self, target: &Path, rename: impl Fn(&Path, &Path) -> io::Result<()>) -> io::Result<()> {
         for _ in 1..MAX_RENAME_ATTEMPTS {
-            match rename(&self.path, to) {
+            match rename(&self.path, target) {
                 Err(error) if error.kind() == ErrorKind::NotFound => {
                     self = Self::write(atomic_write::parent_dir(&self.path), self.text)?;
                 }
                 result => return result,
             }
         }
-        rename(&self.path, to)
+        rename(&self.path, target)
     }
 }
 
@@ -49,7 +50,9 @@ impl Drop for TempFile<'_> {
     }
 }
 
-/// Removes temporary files left by killed `rmq` processes. A running process that loses its file writes it again.
+/// Removes temporary files left by killed `rmq` processes.
+///
+/// This is safe for concurrent processes: [`TempFile::persist`] rewrites a file that was deleted.
 pub(super) fn remove_stale(directory: &Path) {
     for entry in fs::read_dir(directory).into_iter().flatten().flatten() {
         if entry.file_name().to_str().is_some_and(atomic_write::is_temp_file) {

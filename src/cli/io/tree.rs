@@ -1,4 +1,4 @@
-//! Lists the files under a directory that can describe RocketMQ, and every path that the search skips.
+//! Searches a directory recursively for files to lint, and records every skipped path.
 
 use std::fs;
 use std::io;
@@ -18,24 +18,24 @@ const MAX_LINKED_ENTRIES: usize = 10_000;
 
 /// The paths that a recursive directory search found, by category. Every list is sorted.
 #[derive(Debug, Default)]
-pub(crate) struct FoundPaths {
+pub(crate) struct DirectoryListing {
     pub(crate) files: Vec<PathBuf>,
     /// Files that are symbolic links, or are inside a linked directory.
     pub(crate) linked_files: Vec<PathBuf>,
     pub(crate) other_extensions: Vec<PathBuf>,
     /// Hidden and generated directories.
-    pub(crate) excluded: Vec<PathBuf>,
+    pub(crate) excluded_dirs: Vec<PathBuf>,
     /// Links to directories inside linked directories. They are not followed, so the search cannot loop.
     pub(crate) nested_links: Vec<PathBuf>,
     /// Pipes, sockets and devices.
-    pub(crate) special: Vec<PathBuf>,
+    pub(crate) special_files: Vec<PathBuf>,
     /// Links that could not be followed, each with the reason.
     pub(crate) failed_links: Vec<(PathBuf, String)>,
 }
 
 /// Searches a directory recursively.
-pub(crate) fn search(root: &Path) -> Result<FoundPaths, Diagnostics> {
-    let (mut tree, mut directories, mut links) = (FoundPaths::default(), vec![root.to_owned()], Vec::new());
+pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnostics> {
+    let (mut listing, mut directories, mut directory_links) = (DirectoryListing::default(), vec![root.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
         let entries = read_sorted_entries(&directory).map_err(|error| {
             io_error(
@@ -43,41 +43,41 @@ pub(crate) fn search(root: &Path) -> Result<FoundPaths, Diagnostics> {
                 "check its permissions",
             )
         })?;
-        for (path, kind) in entries {
-            directories.extend(tree.add(path, kind, false, &mut links));
+        for (path, file_type) in entries {
+            directories.extend(listing.add(path, file_type, false, &mut directory_links));
         }
-        if tree.files.len() + tree.linked_files.len() > MAX_FILES {
+        if listing.files.len() + listing.linked_files.len() > MAX_FILES {
             let message = msg!("there are more than {} files below `{}`", MAX_FILES, root.display());
             return Err(io_error(message, "name a folder with fewer of them"));
         }
     }
-    let mut budget = MAX_LINKED_ENTRIES;
-    for link in links {
-        match search_linked_directory(&link, &mut budget) {
-            Ok(other) => tree.extend(other),
-            Err(reason) => tree.failed_links.push((link, reason)),
+    let mut remaining_entries = MAX_LINKED_ENTRIES;
+    for link in directory_links {
+        match search_linked_directory(&link, &mut remaining_entries) {
+            Ok(other) => listing.extend(other),
+            Err(reason) => listing.failed_links.push((link, reason)),
         }
     }
-    let FoundPaths { files, linked_files, other_extensions, excluded, nested_links, special, failed_links } = &mut tree;
-    for list in [files, linked_files, other_extensions, excluded, nested_links, special] {
+    let DirectoryListing { files, linked_files, other_extensions, excluded_dirs, nested_links, special_files, failed_links } = &mut listing;
+    for list in [files, linked_files, other_extensions, excluded_dirs, nested_links, special_files] {
         list.sort();
     }
     failed_links.sort();
-    Ok(tree)
+    Ok(listing)
 }
 
 /// Searches a linked directory, or returns why that is not possible.
-fn search_linked_directory(link: &Path, budget: &mut usize) -> Result<FoundPaths, String> {
-    let (mut tree, mut directories, mut links) = (FoundPaths::default(), vec![link.to_owned()], Vec::new());
+fn search_linked_directory(link: &Path, remaining_entries: &mut usize) -> Result<DirectoryListing, String> {
+    let (mut listing, mut directories, mut directory_links) = (DirectoryListing::default(), vec![link.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
         let entries = read_sorted_entries(&directory).map_err(|error| describe_io_error(&error))?;
         let too_many = || msg!("linked directories hold more than {} entries", MAX_LINKED_ENTRIES).to_string();
-        *budget = budget.checked_sub(entries.len()).ok_or_else(too_many)?;
-        for (path, kind) in entries {
-            directories.extend(tree.add(path, kind, true, &mut links));
+        *remaining_entries = remaining_entries.checked_sub(entries.len()).ok_or_else(too_many)?;
+        for (path, file_type) in entries {
+            directories.extend(listing.add(path, file_type, true, &mut directory_links));
         }
     }
-    Ok(FoundPaths { nested_links: links, ..tree })
+    Ok(DirectoryListing { nested_links: directory_links, ..listing })
 }
 
 fn read_sorted_entries(directory: &Path) -> io::Result<Vec<(PathBuf, fs::FileType)>> {
@@ -87,34 +87,34 @@ fn read_sorted_entries(directory: &Path) -> io::Result<Vec<(PathBuf, fs::FileTyp
     Ok(entries)
 }
 
-impl FoundPaths {
-    /// Records an entry, and returns it if it is a directory to search next. Links to directories go into `links`.
+impl DirectoryListing {
+    /// Records an entry. Returns it if it is a directory to search; symlinks to directories go into `directory_links`.
     fn add(
         &mut self,
         path: PathBuf,
-        kind: fs::FileType,
-        is_below_link: bool,
-        links: &mut Vec<PathBuf>,
+        file_type: fs::FileType,
+        is_in_linked_dir: bool,
+        directory_links: &mut Vec<PathBuf>,
     ) -> Option<PathBuf> {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let is_excluded = name.starts_with('.') || GENERATED_DIRECTORIES.contains(&name.as_str());
         let is_candidate = path
             .extension()
             .is_some_and(|extension| SEARCHED_EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known)));
-        let target = if kind.is_symlink() { fs::metadata(&path).map(|target| target.file_type()) } else { Ok(kind) };
+        let target = if file_type.is_symlink() { fs::metadata(&path).map(|target| target.file_type()) } else { Ok(file_type) };
         match target {
-            // Skip Git's data, and the `..data` directories of a mounted ConfigMap, whose files are also symlinked.
+            // Skip `.git`, and the `..data` directories of a mounted ConfigMap, whose files are found through symlinks.
             _ if name == ".git" || name.starts_with("..") && !is_candidate => {}
-            Ok(target) if target.is_dir() && is_excluded => self.excluded.push(path),
-            Ok(target) if target.is_dir() && kind.is_symlink() => links.push(path),
+            Ok(target) if target.is_dir() && is_excluded => self.excluded_dirs.push(path),
+            Ok(target) if target.is_dir() && file_type.is_symlink() => directory_links.push(path),
             Ok(target) if target.is_dir() => return Some(path),
             Err(error) if is_candidate || !is_excluded && path.extension().is_none() => {
                 self.failed_links.push((path, describe_io_error(&error)));
             }
             _ if !is_candidate => self.other_extensions.push(path),
-            Ok(target) if target.is_file() && (is_below_link || kind.is_symlink()) => self.linked_files.push(path),
+            Ok(target) if target.is_file() && (is_in_linked_dir || file_type.is_symlink()) => self.linked_files.push(path),
             Ok(target) if target.is_file() => self.files.push(path),
-            _ => self.special.push(path),
+            _ => self.special_files.push(path),
         }
         None
     }
@@ -122,9 +122,9 @@ impl FoundPaths {
     fn extend(&mut self, other: Self) {
         self.linked_files.extend(other.linked_files);
         self.other_extensions.extend(other.other_extensions);
-        self.excluded.extend(other.excluded);
+        self.excluded_dirs.extend(other.excluded_dirs);
         self.nested_links.extend(other.nested_links);
-        self.special.extend(other.special);
+        self.special_files.extend(other.special_files);
         self.failed_links.extend(other.failed_links);
     }
 }

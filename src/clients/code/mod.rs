@@ -16,19 +16,19 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 pub use languages::ALL;
 use template::Context;
 
-/// A programming language or framework.
+/// A programming language or framework for which `rmq client` can generate a sample program.
 #[derive(Debug)]
 pub struct Language {
-    /// The value of `--lang`.
+    /// The name of the language, as passed to `--lang`.
     pub word: &'static str,
     /// The files, in the order in which they are printed.
     files: &'static [FileSource],
     /// The protocol of the client library.
     protocol: Protocol,
     /// The command that runs the program in its directory.
-    run: &'static str,
+    run_command: &'static str,
     /// How the client library verifies TLS certificates.
-    trust: CertificateTrust,
+    certificate_trust: CertificateTrust,
 }
 
 /// The protocol of a RocketMQ client.
@@ -36,25 +36,25 @@ pub struct Language {
 enum Protocol {
     /// Remoting, to name servers and brokers, or to proxies.
     Remoting,
-    /// Remoting whose requests lack the broker name, so that it does not work through proxies.
-    OldRemoting,
+    /// Remoting without the broker name in requests. Proxies need that name, so these clients connect only directly.
+    LegacyRemoting,
     /// gRPC, to proxies.
     Grpc,
 }
 
 impl Protocol {
-    fn client_requirements(self, cluster: &Access, position: Position) -> Reach {
+    fn reach_from(self, access: &Access, position: Position) -> Reach {
         match self {
-            Self::Remoting => cluster.reach(position),
-            Self::OldRemoting => cluster.reach_brokers(position),
-            Self::Grpc => cluster.reach_by_grpc(position),
+            Self::Remoting => access.reach(position),
+            Self::LegacyRemoting => access.reach_brokers(position),
+            Self::Grpc => access.reach_by_grpc(position),
         }
     }
 
     fn check_connectivity(self, connectivity: &Connectivity, position: Position) -> Answer {
         match self {
             Self::Remoting => connectivity.answer(position),
-            Self::OldRemoting => connectivity.answer_via_brokers(position),
+            Self::LegacyRemoting => connectivity.answer_via_brokers(position),
             Self::Grpc => connectivity.answer_via_grpc(position),
         }
     }
@@ -62,7 +62,7 @@ impl Protocol {
     /// Returns the environment variable that overrides a program's server addresses.
     fn env_variable(self) -> &'static str {
         match self {
-            Self::Remoting | Self::OldRemoting => "RMQ_NAMESRV",
+            Self::Remoting | Self::LegacyRemoting => "RMQ_NAMESRV",
             Self::Grpc => "RMQ_PROXIES",
         }
     }
@@ -96,7 +96,7 @@ impl CertificateTrust {
     }
 }
 
-/// A file of a program.
+/// A generated source or build file of a sample client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
     /// The file name. All files of a program are in one directory.
@@ -119,8 +119,8 @@ const DEFAULT_TOPIC: &str = "my-topic";
 const DEFAULT_CONSUMER_GROUP: &str = "my-group";
 
 /// Looks up a language by its `--lang` value.
-pub fn language(word: &str) -> Option<&'static Language> {
-    ALL.iter().copied().find(|language| language.word == word)
+pub fn language(name: &str) -> Option<&'static Language> {
+    ALL.iter().copied().find(|language| language.word == name)
 }
 
 /// Returns the files of a program for a client at `position`.
@@ -128,8 +128,8 @@ pub fn language(word: &str) -> Option<&'static Language> {
 /// # Errors
 ///
 /// RMQ060 if such a client cannot reach the cluster; RMQ090 for a bug in a template.
-pub fn files(cluster: &Access, language: &Language, position: Position) -> Result<Vec<File>, Diagnostics> {
-    generate_files(cluster, language, &language.protocol.client_requirements(cluster, position))
+pub fn files(access: &Access, language: &Language, position: Position) -> Result<Vec<File>, Diagnostics> {
+    generate_files(access, language, &language.protocol.reach_from(access, position))
 }
 
 /// Returns the files of a program as [`files`] does, but also checks Services and NetworkPolicies.
@@ -144,9 +144,9 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     if position.is_in_cluster() {
         warnings.extend(assumptions.dns.clone());
     }
-    // The program is a connection test, so it is still useful if a Service or NetworkPolicy blocks it.
+    // Generate the program even if a Service or NetworkPolicy blocks the client: it still works as a connection test.
     let is_blocked = answer.reach.verdict == Verdict::Fails;
-    let reach = if is_blocked { language.protocol.client_requirements(access, position) } else { answer.reach };
+    let reach = if is_blocked { language.protocol.reach_from(access, position) } else { answer.reach };
     if is_blocked || reach.is_unsure {
         let message = if is_blocked {
             msg!("the program cannot connect from {} until the manifests change", position.as_str())
@@ -167,22 +167,22 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     generate_files(access, language, &reach).map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
 }
 
-fn generate_files(cluster: &Access, language: &Language, reach: &Reach) -> Result<Vec<File>, Diagnostics> {
+fn generate_files(access: &Access, language: &Language, reach: &Reach) -> Result<Vec<File>, Diagnostics> {
     if reach.verdict == Verdict::Fails {
-        return Err(unreachable_error(cluster, language, reach));
+        return Err(unreachable_error(access, language, reach));
     }
-    if cluster.tls == Tls::Required && language.trust == CertificateTrust::NoTls {
-        return Err(tls_unsupported_error(cluster, language));
+    if access.tls == Tls::Required && language.certificate_trust == CertificateTrust::NoTls {
+        return Err(tls_unsupported_error(access, language));
     }
     let context = Context {
-        about: header_comment(cluster, language, reach),
+        about: header_comment(access, language, reach),
         server_list: reach.name_servers.join(";"),
         servers: reach.name_servers.clone(),
-        topic: cluster.topic.clone().unwrap_or_else(|| DEFAULT_TOPIC.to_owned()),
+        topic: access.topic.clone().unwrap_or_else(|| DEFAULT_TOPIC.to_owned()),
         group: DEFAULT_CONSUMER_GROUP,
-        accounts: cluster.has_accounts,
-        tls: uses_tls(cluster, language),
-        advice: troubleshooting_hints(cluster, reach),
+        accounts: access.has_accounts,
+        tls: uses_tls(access, language),
+        advice: troubleshooting_hints(access, reach),
     };
     let file = |source: &FileSource| match source {
         FileSource::Static(name, text) => Ok(File { name, text: (*text).to_owned() }),
@@ -192,39 +192,39 @@ fn generate_files(cluster: &Access, language: &Language, reach: &Reach) -> Resul
 }
 
 /// Returns the command that creates a topic; `None` if there is no toolbox to run it in.
-pub fn topic_command(cluster: &Access, topic: &str) -> Option<String> {
-    let toolbox = cluster.has_toolbox.then(|| naming::toolbox(&cluster.release.name))?;
-    let (namespace, cluster_name) = (&cluster.release.namespace, &cluster.cluster_name);
+pub fn topic_command(access: &Access, topic: &str) -> Option<String> {
+    let toolbox = access.has_toolbox.then(|| naming::toolbox(&access.release.name))?;
+    let (namespace, cluster_name) = (&access.release.namespace, &access.cluster_name);
     Some(format!("kubectl -n {namespace} exec deploy/{toolbox} -- sh mqadmin updateTopic -c {cluster_name} -t {topic}"))
 }
 
-fn unreachable_error(cluster: &Access, language: &Language, reach: &Reach) -> Diagnostics {
+fn unreachable_error(access: &Access, language: &Language, reach: &Reach) -> Diagnostics {
     let position = reach.position;
     let message = msg!("a program in `{}` cannot connect from {}: {}", language.word, position.as_str(), reach.reason);
-    let finding = match language.protocol {
+    let error = match language.protocol {
         Protocol::Grpc => Diagnostic::error(code::OUT_OF_REACH, message),
-        Protocol::Remoting | Protocol::OldRemoting => cluster.external.advertise.error(code::OUT_OF_REACH, message),
+        Protocol::Remoting | Protocol::LegacyRemoting => access.external.advertise.error(code::OUT_OF_REACH, message),
     };
     let can_connect =
-        |other: &&&Language| other.protocol.client_requirements(cluster, position).verdict != Verdict::Fails;
-    let others: Vec<&str> = ALL.iter().filter(can_connect).map(|other| other.word).collect();
-    let finding = if others.is_empty() { finding } else { finding.note(msg!("these can: {}", others.join(", "))) };
-    reach.remedy.into_iter().fold(finding, Diagnostic::help).into()
+        |other: &&&Language| other.protocol.reach_from(access, position).verdict != Verdict::Fails;
+    let alternatives: Vec<&str> = ALL.iter().filter(can_connect).map(|other| other.word).collect();
+    let error = if alternatives.is_empty() { error } else { error.note(msg!("these can: {}", alternatives.join(", "))) };
+    reach.remedy.into_iter().fold(error, Diagnostic::help).into()
 }
 
-fn uses_tls(cluster: &Access, language: &Language) -> bool {
-    cluster.tls != Tls::Nowhere && language.trust != CertificateTrust::NoTls
+fn uses_tls(access: &Access, language: &Language) -> bool {
+    access.tls != Tls::Nowhere && language.certificate_trust != CertificateTrust::NoTls
 }
 
-fn tls_unsupported_error(cluster: &Access, language: &Language) -> Diagnostics {
+fn tls_unsupported_error(access: &Access, language: &Language) -> Diagnostics {
     let message =
         msg!("no client in `{}` gets through: its library speaks no TLS, and `tls.mode` is `required`", language.word);
     let help = msg!("use `--lang {}-grpc`, which needs `proxy.enabled: true`", language.word);
-    cluster.external.advertise.error(code::OUT_OF_REACH, message).help(help).into()
+    access.external.advertise.error(code::OUT_OF_REACH, message).help(help).into()
 }
 
-fn header_comment(cluster: &Access, language: &Language, reach: &Reach) -> Vec<String> {
-    let release = &cluster.release;
+fn header_comment(access: &Access, language: &Language, reach: &Reach) -> Vec<String> {
+    let release = &access.release;
     let location = match reach.position {
         Position::SameNamespace => "in its namespace",
         Position::OtherNamespace => "in other namespaces of its Kubernetes cluster",
@@ -234,23 +234,23 @@ fn header_comment(cluster: &Access, language: &Language, reach: &Reach) -> Vec<S
     let mut lines = vec![
         format!(
             "For the RocketMQ cluster {}/{}, for clients {location}. Run it: {}",
-            release.namespace, release.name, language.run
+            release.namespace, release.name, language.run_command
         ),
         format!(
             "RMQ_TOPIC, RMQ_GROUP, RMQ_COUNT, RMQ_LIMIT (seconds) and {} change what it does.",
             language.protocol.env_variable()
         ),
     ];
-    if cluster.has_accounts {
+    if access.has_accounts {
         let credentials = "RMQ_ACCESS_KEY and RMQ_SECRET_KEY are the name and the password of its account";
         lines.push(format!("{credentials}; see `acl.users` in the values."));
     }
-    if uses_tls(cluster, language) {
-        lines.extend(language.trust.description().map(str::to_owned));
+    if uses_tls(access, language) {
+        lines.extend(language.certificate_trust.description().map(str::to_owned));
     }
-    if cluster.topic.is_none() {
+    if access.topic.is_none() {
         lines
-            .extend(topic_command(cluster, DEFAULT_TOPIC).map(|command| format!("The topic must be there: {command}")));
+            .extend(topic_command(access, DEFAULT_TOPIC).map(|command| format!("The topic must be there: {command}")));
     }
     if reach.verdict == Verdict::WorksWithNames {
         lines.push("The names of the brokers must resolve where it runs:".to_owned());
@@ -260,7 +260,7 @@ fn header_comment(cluster: &Access, language: &Language, reach: &Reach) -> Vec<S
     lines
 }
 
-fn troubleshooting_hints(cluster: &Access, reach: &Reach) -> Vec<String> {
+fn troubleshooting_hints(access: &Access, reach: &Reach) -> Vec<String> {
     let mut lines = vec!["Check, from where this runs:".to_owned()];
     lines.extend(
         reach
@@ -272,10 +272,10 @@ fn troubleshooting_hints(cluster: &Access, reach: &Reach) -> Vec<String> {
         lines.push("and that these names resolve:".to_owned());
         lines.extend(broker_names(reach).map(|name| format!("  {} to {}", name.name, name.leads_to)));
     }
-    if cluster.has_accounts {
+    if access.has_accounts {
         lines.push("that the rules of the account name the topic and the group,".to_owned());
     }
-    if let Some(command) = topic_command(cluster, "TOPIC") {
+    if let Some(command) = topic_command(access, "TOPIC") {
         lines.extend(["and that the topic is there:".to_owned(), format!("  {command}")]);
     }
     lines

@@ -33,13 +33,13 @@ string_enum! {
 
 impl Strategy {
     /// Returns the strategy that the values specify, if any.
-    pub fn configured(cluster: &Access) -> Option<Self> {
-        Self::parse(cluster.dns_strategy.as_str())
+    pub fn configured(access: &Access) -> Option<Self> {
+        Self::parse(access.dns_strategy.as_str())
     }
 
     /// Returns the strategy that the values specify. Defaults to `hosts`.
-    pub fn configured_or_default(cluster: &Access) -> Self {
-        Self::configured(cluster).unwrap_or(Self::Hosts)
+    pub fn configured_or_default(access: &Access) -> Self {
+        Self::configured(access).unwrap_or(Self::Hosts)
     }
 }
 

@@ -15,7 +15,8 @@ debug trace ready health pprof shed prometheus errors log dnstap local dns64 sii
 autopath acl cache header dnssec tls minimal template transfer dynupdate hosts route53 azure clouddns k8s_external \
 kubernetes file auto secondary etcd loop forward grpc erratic whoami on sign view nomad";
 
-/// The plugins that are common in Kubernetes, each followed by its options.
+/// The options of the plugins that are common in Kubernetes. Each string is a plugin name followed by its options,
+/// separated by spaces.
 pub const OPTIONS: [&str; 10] = [
     "kubernetes endpoint_pod_names pods namespaces endpoint tls labels namespace_labels fallthrough ttl noendpoints \
      zonal ignore kubeconfig multicluster startup_timeout apiserver_qps apiserver_burst apiserver_max_inflight",
@@ -60,16 +61,16 @@ pub fn option(plugin: &str, name: &str) -> Option<Diagnostic> {
     check_name(name, &format!("{plugin} {name}"), &msg!("option `{}` in `{}`", name, plugin), known)
 }
 
-fn check_name(name: &str, full: &str, subject: &Message, known: &str) -> Option<Diagnostic> {
-    let known = || known.split(' ');
-    if known().any(|known| known == name) {
+fn check_name(name: &str, qualified_name: &str, subject: &Message, known_names: &str) -> Option<Diagnostic> {
+    let known_names = || known_names.split(' ');
+    if known_names().any(|known_names| known_names == name) {
         return None;
     }
-    if let Some((_, since, help)) = REMOVED_FEATURES.iter().find(|(removed, ..)| *removed == full) {
+    if let Some((_, since, help)) = REMOVED_FEATURES.iter().find(|(removed, ..)| *removed == qualified_name) {
         let message = msg!("CoreDNS {} and later do not load this Corefile: the {} is gone", since, subject);
         return Some(Diagnostic::warning(code::COREFILE_SYNTAX, message).help(*help));
     }
-    let Some(suggestion) = nearest(name, known()) else {
+    let Some(suggestion) = nearest(name, known_names()) else {
         let message = msg!("CoreDNS itself has no {}: only one that was built with it loads this Corefile", subject);
         let help = "leave it if the cluster DNS runs with it, else take it out";
         return Some(Diagnostic::info(code::COREFILE_SYNTAX, message).help(help));

@@ -30,9 +30,9 @@ pub struct Record {
 /// # Errors
 ///
 /// RMQ029 if the cluster does not advertise names.
-pub fn records(cluster: &Access) -> Result<Vec<Record>, Diagnostics> {
-    let all: Vec<Record> = cluster.endpoints.iter().filter_map(|endpoint| endpoint_record(cluster, endpoint)).collect();
-    if all.is_empty() { Err(no_names_error(cluster)) } else { Ok(all) }
+pub fn records(access: &Access) -> Result<Vec<Record>, Diagnostics> {
+    let all_records: Vec<Record> = access.endpoints.iter().filter_map(|endpoint| endpoint_record(access, endpoint)).collect();
+    if all_records.is_empty() { Err(no_names_error(access)) } else { Ok(all_records) }
 }
 
 /// Returns the records of a cluster, each with the IPv4 address of its node.
@@ -40,22 +40,22 @@ pub fn records(cluster: &Access) -> Result<Vec<Record>, Diagnostics> {
 /// # Errors
 ///
 /// RMQ029 as in [`records`]; RMQ030 if a node's address is a host name, or is missing from the manifests.
-pub fn records_with_addresses(cluster: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
-    let all = records(cluster)?;
+pub fn records_with_addresses(access: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
+    let all_records = records(access)?;
     let is_unknown = |endpoint: &Endpoint| {
         endpoint.outside.as_ref().is_some_and(|outside| outside.name.is_some() && outside.is_placeholder())
     };
-    if let Some(endpoint) = cluster.endpoints.iter().find(|endpoint| is_unknown(endpoint)) {
+    if let Some(endpoint) = access.endpoints.iter().find(|endpoint| is_unknown(endpoint)) {
         let message = msg!("the input does not contain the external IP address of `{}`", endpoint.pod);
         let help = "pass the values, which list the addresses of nodes and load balancers";
         return Err(Diagnostic::error(code::NODE_WITHOUT_ADDRESS, message).help(help).into());
     }
     let errors: Diagnostics =
-        cluster.nodes.iter().filter(|node| node.address.parse::<Ipv4Addr>().is_err()).map(host_name_error).collect();
+        access.nodes.iter().filter(|node| node.address.parse::<Ipv4Addr>().is_err()).map(host_name_error).collect();
     if !errors.is_empty() {
         return Err(errors);
     }
-    Ok(all.into_iter().filter_map(|record| Some((record.address?, record))).collect())
+    Ok(all_records.into_iter().filter_map(|record| Some((record.address?, record))).collect())
 }
 
 fn host_name_error(node: &ClusterNode) -> Diagnostic {
@@ -65,9 +65,9 @@ fn host_name_error(node: &ClusterNode) -> Diagnostic {
     node.address.error(code::NODE_WITHOUT_ADDRESS, message).help(help)
 }
 
-fn endpoint_record(cluster: &Access, endpoint: &Endpoint) -> Option<Record> {
+fn endpoint_record(access: &Access, endpoint: &Endpoint) -> Option<Record> {
     let ExternalEndpoint { name, address, port, .. } = endpoint.outside.clone()?;
-    let service = naming::service_fqdn(&endpoint.service, &cluster.release.namespace, &cluster.cluster_domain);
+    let service = naming::service_fqdn(&endpoint.service, &access.release.namespace, &access.cluster_domain);
     Some(Record {
         role: endpoint.role,
         name: name?,
@@ -79,8 +79,8 @@ fn endpoint_record(cluster: &Access, endpoint: &Endpoint) -> Option<Record> {
     })
 }
 
-fn no_names_error(cluster: &Access) -> Diagnostics {
-    let advertise = &cluster.external.advertise;
+fn no_names_error(access: &Access) -> Diagnostics {
+    let advertise = &access.external.advertise;
     let message = msg!("there is no name to resolve: brokers are advertised by `{}`", advertise.as_str());
     let help = "clients need no change of DNS or hosts files; for names set `external.type: nodePort` and `external.advertise: name`";
     advertise.error(code::NOTHING_TO_RESOLVE, message).help(help).into()

@@ -11,17 +11,17 @@ const PUBLIC_SUFFIXES: [&str; 24] = [
 ];
 
 /// Returns diagnostics about a cluster's names, for the commands that configure the cluster DNS.
-pub fn check_names(cluster: &Access, strategy: Strategy) -> Diagnostics {
-    let domain = &cluster.external.domain;
-    let diagnostics = if domain.is_empty() { Some(no_domain_info(cluster)) } else { check_domain(cluster, strategy) };
+pub fn check_names(access: &Access, strategy: Strategy) -> Diagnostics {
+    let domain = &access.external.domain;
+    let diagnostics = if domain.is_empty() { Some(no_domain_info(access)) } else { check_domain(access, strategy) };
     diagnostics.into_iter().collect()
 }
 
-/// Like [`check_names`], and adds the reminder from [`node_local`].
-pub fn with_node_local(cluster: &Access, strategy: Strategy) -> Diagnostics {
-    let mut diagnostics = check_names(cluster, strategy);
+/// Like [`check_names`], but also adds the `NodeLocal DNSCache` reminder from [`node_local`] if there is no error.
+pub fn with_node_local(access: &Access, strategy: Strategy) -> Diagnostics {
+    let mut diagnostics = check_names(access, strategy);
     if !diagnostics.has_errors() {
-        diagnostics.push(node_local(cluster, "merge"));
+        diagnostics.push(node_local(access, "merge"));
     }
     diagnostics
 }
@@ -34,27 +34,29 @@ Afterwards:
   Pods with hostNetwork: true ask CoreDNS only with dnsPolicy: ClusterFirstWithHostNet.
 ";
 
-/// Returns a reminder that `NodeLocal DNSCache` must also resolve the advertised names, using the subcommand `command`.
-pub fn node_local(cluster: &Access, command: &str) -> Diagnostic {
+/// Returns a reminder that `NodeLocal DNSCache` must also resolve the advertised names.
+///
+/// `subcommand` is the `rmq coredns` subcommand to suggest in the help text.
+pub fn node_local(access: &Access, subcommand: &str) -> Diagnostic {
     let message = msg!(
         "NodeLocal DNSCache would not ask CoreDNS for these names, as they lie outside of `{}`",
-        cluster.cluster_domain
+        access.cluster_domain
     );
     let help =
-        msg!("if the nodes run it, add the names to its configuration too: `rmq coredns {} --nodelocaldns`", command);
+        msg!("if the nodes run it, add the names to its configuration too: `rmq coredns {} --nodelocaldns`", subcommand);
     Diagnostic::info(code::NODE_LOCAL_BYPASS, message).help(help)
 }
 
-fn check_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
-    let (domain, services) = (&cluster.external.domain, cluster.cluster_domain.as_str());
-    if is_within_domain(domain, services) {
+fn check_domain(access: &Access, strategy: Strategy) -> Option<Diagnostic> {
+    let (domain, cluster_domain) = (&access.external.domain, access.cluster_domain.as_str());
+    if is_within_domain(domain, cluster_domain) {
         let message =
-            msg!("the domain `{}` lies in `{}`, where CoreDNS knows the names of Services", **domain, services);
+            msg!("the domain `{}` lies in `{}`, where CoreDNS knows the names of Services", **domain, cluster_domain);
         let help = "choose a domain outside of it; Services have their names without anybody's help";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
-    if strategy == Strategy::Zone && is_within_domain(services, domain) {
-        let message = msg!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, services);
+    if strategy == Strategy::Zone && is_within_domain(cluster_domain, domain) {
+        let message = msg!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, cluster_domain);
         let help = "choose a longer domain, or another strategy";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
@@ -85,9 +87,9 @@ fn is_within_domain(domain: &str, parent: &str) -> bool {
     domain.strip_suffix(&parent).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
 }
 
-fn no_domain_info(cluster: &Access) -> Diagnostic {
+fn no_domain_info(access: &Access) -> Diagnostic {
     let message =
         "names of one label are looked for in the namespace of the client first: a Service of the same name there wins";
     let help = "set `external.domain` if other namespaces have Services with such names";
-    cluster.external.advertise.info(code::SINGLE_LABEL, message).help(help)
+    access.external.advertise.info(code::SINGLE_LABEL, message).help(help)
 }

@@ -40,18 +40,18 @@ pub struct Snippet {
 /// # Errors
 ///
 /// RMQ029 when there is no name to resolve; RMQ030 when a line needs an address that the values do not give.
-pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippet, Diagnostics> {
+pub fn snippet(access: &Access, strategy: Strategy, port: u16) -> Result<Snippet, Diagnostics> {
     if strategy == Strategy::Rewrite {
         let rule = |Record { name, service, .. }| format!("rewrite name exact {name} {service} answer auto");
-        return Ok(Snippet { lines: records(cluster)?.into_iter().map(rule).collect(), entries: Vec::new() });
+        return Ok(Snippet { lines: records(access)?.into_iter().map(rule).collect(), entries: Vec::new() });
     }
     let entries: Vec<String> =
-        records_with_addresses(cluster)?.iter().map(|(address, record)| format!("{address} {}", record.name)).collect();
+        records_with_addresses(access)?.iter().map(|(address, record)| format!("{address} {}", record.name)).collect();
     let mut lines = hosts_block(&entries);
     if strategy == Strategy::Zone {
-        // Other names in the domain are forwarded to the node's resolver, as they are without this block.
+        // Forward other names in the domain to the node's resolver, so that they resolve as before.
         let body = ["errors", "cache 30"].map(str::to_owned).into_iter().chain(lines);
-        lines = server_block(cluster, port, body.chain(["forward . /etc/resolv.conf".to_owned()]).collect())?;
+        lines = server_block(access, port, body.chain(["forward . /etc/resolv.conf".to_owned()]).collect())?;
     }
     Ok(Snippet { lines, entries })
 }
@@ -62,20 +62,20 @@ pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippe
 ///
 /// Returns the errors of [`snippet`].
 pub fn snippet_with_comments(
-    cluster: &Access,
+    access: &Access,
     strategy: Strategy,
     port: u16,
     language: Language,
 ) -> Result<String, Diagnostics> {
-    let Snippet { lines, .. } = snippet(cluster, strategy, port)?;
+    let Snippet { lines, .. } = snippet(access, strategy, port)?;
     let instructions = match strategy {
         Strategy::Hosts => HOSTS_INSTRUCTIONS,
         Strategy::Zone => ZONE_INSTRUCTIONS,
         Strategy::Rewrite => REWRITE_INSTRUCTIONS,
     };
-    let name_server = records(cluster)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
+    let name_server = records(access)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
     let comments = format_as_comments(&[
-        title_comment(&cluster.release, language),
+        title_comment(&access.release, language),
         instructions.format(language, &[&name_server]),
     ]);
     Ok(lines.iter().fold(comments, |text, line| text + line + "\n"))
@@ -88,7 +88,7 @@ fn hosts_block(entries: &[String]) -> Vec<String> {
 
 /// Returns the server block that makes `NodeLocal DNSCache` forward the advertised names to CoreDNS at `servers`.
 pub(super) fn forwarding_block(
-    cluster: &Access,
+    access: &Access,
     port: u16,
     bind: &str,
     servers: &str,
@@ -96,23 +96,23 @@ pub(super) fn forwarding_block(
     let bind = Some(bind).filter(|bind| !bind.is_empty()).map(|bind| format!("bind {bind}"));
     let before = ["errors", "cache 30", "reload"].map(str::to_owned);
     let after = [format!("forward . {servers} {{"), "    force_tcp".to_owned(), "}".to_owned()];
-    server_block(cluster, port, before.into_iter().chain(bind).chain(after).collect())
+    server_block(access, port, before.into_iter().chain(bind).chain(after).collect())
 }
 
 /// Returns a server block for `external.domain`. Without a domain, each advertised name is a zone, one per line.
-fn server_block(cluster: &Access, port: u16, body: Vec<String>) -> Result<Vec<String>, Diagnostics> {
-    let keys: Vec<String> = zones(cluster)?.iter().map(|zone| format!("{zone}:{port}")).collect();
+fn server_block(access: &Access, port: u16, body: Vec<String>) -> Result<Vec<String>, Diagnostics> {
+    let keys: Vec<String> = zones(access)?.iter().map(|zone| format!("{zone}:{port}")).collect();
     Ok(braced_block(&keys.join(",\n"), body))
 }
 
 /// Returns the zones to serve: the domain, or each name if there is no domain.
-pub(super) fn zones(cluster: &Access) -> Result<Vec<String>, Diagnostics> {
-    let domain = &cluster.external.domain;
-    let names = records(cluster)?.into_iter().map(|record| record.name);
+pub(super) fn zones(access: &Access) -> Result<Vec<String>, Diagnostics> {
+    let domain = &access.external.domain;
+    let names = records(access)?.into_iter().map(|record| record.name);
     Ok(if domain.is_empty() { names.collect() } else { vec![domain.value.clone()] })
 }
 
-fn braced_block(head: &str, body: impl IntoIterator<Item = String>) -> Vec<String> {
+fn braced_block(header: &str, body: impl IntoIterator<Item = String>) -> Vec<String> {
     let body = body.into_iter().map(|line| format!("    {line}"));
-    format!("{head} {{").split('\n').map(str::to_owned).chain(body).chain(["}".to_owned()]).collect()
+    format!("{header} {{").split('\n').map(str::to_owned).chain(body).chain(["}".to_owned()]).collect()
 }

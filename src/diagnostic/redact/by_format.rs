@@ -45,7 +45,7 @@ fn private_key_length(rest: &str) -> Option<usize> {
     Some(end.unwrap_or(rest.len()))
 }
 
-/// Returns the length of the base64 text at the start of `rest`. Only complete lines count as continuation lines.
+/// Returns the length of the base64 text at the start of `rest`. A following line counts only if it is entirely base64.
 fn base64_length(rest: &str) -> usize {
     let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || ch.is_whitespace() || "+/=".contains(ch);
     let Some(end) = rest.find(|ch| !is_allowed(ch)) else { return rest.len() };
@@ -71,8 +71,8 @@ fn find_url_password(rest: &str) -> Option<Range<usize>> {
     if !rest.starts_with(':') {
         return None;
     }
-    let near = rest.get(..rest.floor_char_boundary(MAX_PASSWORD_LENGTH))?;
-    let word = near.split(|ch: char| ch.is_whitespace() || "\"'`".contains(ch)).next()?;
+    let prefix = rest.get(..rest.floor_char_boundary(MAX_PASSWORD_LENGTH))?;
+    let word = prefix.split(|ch: char| ch.is_whitespace() || "\"'`".contains(ch)).next()?;
     let (user, host) = word.rsplit_once('@')?;
     let start = match user.find("://") {
         Some(scheme) => scheme + 3 + user.get(scheme + 3..)?.find(':')? + 1,

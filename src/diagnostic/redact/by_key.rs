@@ -26,7 +26,8 @@ pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: TextKind) -> Op
     (!is_public).then_some(secret)
 }
 
-/// Returns true if the value has only JVM options. Secrets in them are detected by the names of the options.
+/// Returns true if the value consists only of JVM options. Such a value is not masked as a whole: each option is
+/// checked by its own name.
 fn is_jvm_options(value: &str) -> bool {
     let is_option = |word: &str| {
         let is_known = ["-Xm", "-Xs", "-XX:", "-Xlog"].iter().any(|start| word.starts_with(start));
@@ -63,28 +64,30 @@ fn is_collection(value: &str) -> bool {
         || is_below && first.lines().next().is_some_and(|line| line.contains(':'))
 }
 
-/// Returns the end of the quoted string that starts at `from`. Its quotes are escaped with `depth` backslashes.
-fn find_closing_quote(text: &str, from: usize, depth: usize, quote: char) -> usize {
-    let rest = text.get(from..).unwrap_or_default();
+/// Returns the offset of the quote that closes the string at `value_start`.
+///
+/// `escape_depth` is the number of backslashes before the opening quote, as in JSON embedded in a string.
+fn find_closing_quote(text: &str, value_start: usize, escape_depth: usize, quote: char) -> usize {
+    let rest = text.get(value_start..).unwrap_or_default();
     let is_closing = |at: &usize| {
         let (inside, after) = rest.split_at_checked(*at).unwrap_or_default();
         let slashes = inside.len() - inside.trim_end_matches('\\').len();
         let next = after.chars().nth(1);
         let is_inside =
             |next: char| next == quote || !next.is_ascii() || next.is_ascii_alphanumeric() || "_-./:=".contains(next);
-        !next.is_some_and(is_inside) && if depth == 0 { slashes % 2 == 0 } else { slashes == depth }
+        !next.is_some_and(is_inside) && if escape_depth == 0 { slashes % 2 == 0 } else { slashes == escape_depth }
     };
     let end = rest.match_indices(quote).map(|(at, _)| at).find(is_closing);
-    end.map_or(text.len(), |end| from + end - depth)
+    end.map_or(text.len(), |end| value_start + end - escape_depth)
 }
 
-/// Returns the end of an unquoted value, including the following lines that are nested under the key at offset `key`.
-fn unquoted_value_end(text: &str, key: usize, from: usize) -> usize {
-    let before = text.get(..key).unwrap_or_default().trim_end_matches(QUOTES);
+/// Returns the end of an unquoted value, including any following lines nested under the key at `key_start`.
+fn unquoted_value_end(text: &str, key_start: usize, value_start: usize) -> usize {
+    let before = text.get(..key_start).unwrap_or_default().trim_end_matches(QUOTES);
     let column = before.len() - before.rfind('\n').map_or(0, |newline| newline + 1);
-    let mut lines = text.get(from..).unwrap_or_default().split_inclusive('\n');
-    let mut at = from + lines.next().map_or(0, str::len);
-    let mut end = from + text.get(from..at).unwrap_or_default().trim_end_matches(['\r', '\n']).len();
+    let mut lines = text.get(value_start..).unwrap_or_default().split_inclusive('\n');
+    let mut at = value_start + lines.next().map_or(0, str::len);
+    let mut end = value_start + text.get(value_start..at).unwrap_or_default().trim_end_matches(['\r', '\n']).len();
     for below in lines {
         let content = below.trim_start_matches(' ');
         let indent = below.len() - content.len();

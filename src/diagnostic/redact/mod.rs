@@ -21,7 +21,7 @@ pub const MASK: &str = "********";
 
 /// Substrings that mark a key as secret. They are matched in lower case and without separators.
 ///
-/// The last three do not look secret, but RocketMQ and Kubernetes keep secrets there.
+/// The last three are RocketMQ and Kubernetes keys that hold secrets although their names do not say so.
 const SECRET_WORDS: [&str; 12] = [
     "password",
     "passwd",

@@ -1,4 +1,5 @@
-//! The Kubernetes fields whose values may be printed. Other text is masked: key names do not identify every secret.
+//! An allowlist of Kubernetes fields that are safe to print. All other values are masked, because key names alone do
+//! not identify every secret.
 
 /// Fields that are safe to print, because they hold names, references, addresses, enumerations or quantities.
 const NON_SECRET_FIELDS: &str = "\
@@ -45,7 +46,7 @@ pub(crate) fn is_non_secret_map(name: &str) -> bool {
     NON_SECRET_MAP_FIELDS.contains(&name)
 }
 
-/// Returns true for a field that can hold a password which neither its name nor its format reveals.
+/// Returns true for a free-text field, which can contain a password that pattern matching would miss.
 pub(crate) fn is_free_text_field(name: &str) -> bool {
     FREE_TEXT_FIELDS.contains(&name)
 }

@@ -30,7 +30,7 @@ fn secret_names_are_recognised() {
     }
 }
 
-/// In these inputs, every `X` and any text between two of them is secret.
+/// `X` stands for secret text. Everything from the first `X` of a value to its last must be masked.
 #[test]
 fn secrets_are_found_in_values() {
     for (text, want) in [
@@ -72,7 +72,7 @@ fn secrets_are_found_in_values() {
 }
 
 #[test]
-fn ordinary_settings_stay_readable() {
+fn non_secret_values_are_not_masked() {
     for text in [
         "apache/rocketmq:5.3.3@sha256:0123",
         "oci://registry:5000/a/b@c",
@@ -96,7 +96,7 @@ fn ordinary_settings_stay_readable() {
 }
 
 #[test]
-fn file_lines_use_stricter_rules() {
+fn lines_mode_masks_more_than_value_mode() {
     for (text, want) in [
         ("- name: A\n  value: X\n", "- name: A\n  value: ********\n"),
         ("{name: A, value: X}", "{name: A, value: ********"),

@@ -11,9 +11,9 @@ const NON_SECRET_COMMAND_WORDS: &str = "bash cat cd cp echo exec export java mqa
 
 /// Decides which words of free text may be shown.
 pub(crate) struct FreeTextMasker<'a> {
-    /// Words that the output already shows elsewhere, or that `rmq` generated.
+    /// Words that are safe to show, because `rmq` generated them or the output already contains them.
     pub(crate) public: Vec<&'a str>,
-    /// Matches the config keys whose values are not secret.
+    /// Returns true for a RocketMQ config key whose value is safe to show.
     pub(crate) is_setting: fn(&str) -> bool,
 }
 
@@ -24,47 +24,47 @@ enum WordContext {
     /// The next word is the value of a field or option that is never secret.
     PublicValue,
     /// The words are the value of a known config key, up to the end of its line or command.
-    Setting,
+    ConfigValue,
 }
 
 impl FreeTextMasker<'_> {
     /// Returns a text with a mask in place of the words that may be secret.
     pub(crate) fn mask_text(&self, text: &str) -> String {
-        let (mut shown, mut end) = (String::new(), 0);
+        let (mut masked, mut end) = (String::new(), 0);
         for range in self.ranges_to_mask(text, 0) {
-            shown.extend([text.get(end..range.start).unwrap_or_default(), MASK]);
+            masked.extend([text.get(end..range.start).unwrap_or_default(), MASK]);
             end = range.end;
         }
-        shown + text.get(end..).unwrap_or_default()
+        masked + text.get(end..).unwrap_or_default()
     }
 
     /// Returns the ranges to mask from an offset on, in order.
     pub(crate) fn ranges_to_mask(&self, line: &str, start: usize) -> Vec<Range<usize>> {
-        let (mut hidden, mut context, mut end) = (Vec::<Range<usize>>::new(), WordContext::Unknown, start);
+        let (mut masked_ranges, mut context, mut end) = (Vec::<Range<usize>>::new(), WordContext::Unknown, start);
         for range in word_ranges(line).into_iter().filter(|word| word.start >= start) {
             let text = |range| line.get(range).unwrap_or_default();
             let (separator, word, rest) = (text(end..range.start), text(range.clone()), text(range.end..line.len()));
             let is_new_command =
                 word.starts_with(['&', '|', '>']) || word.len() > 1 && word.starts_with('-') && !is_number(word);
-            if context == WordContext::Setting && (ends_config_value(separator) || is_new_command) {
+            if context == WordContext::ConfigValue && (ends_config_value(separator) || is_new_command) {
                 context = WordContext::Unknown;
             }
-            let shown;
-            (shown, context) = self.classify_word(word, rest, context);
-            match hidden.last_mut() {
-                _ if shown == word.len() => {}
-                Some(last) if shown == 0 && last.end == end && separator.trim().is_empty() => last.end = range.end,
-                _ => hidden.push(range.start + shown..range.end),
+            let visible_len;
+            (visible_len, context) = self.classify_word(word, rest, context);
+            match masked_ranges.last_mut() {
+                _ if visible_len == word.len() => {}
+                Some(last) if visible_len == 0 && last.end == end && separator.trim().is_empty() => last.end = range.end,
+                _ => masked_ranges.push(range.start + visible_len..range.end),
             }
             end = range.end;
         }
-        hidden
+        masked_ranges
     }
 
     /// Returns how many leading bytes of a word may be shown, and the context for the next word.
     fn classify_word(&self, word: &str, rest: &str, context: WordContext) -> (usize, WordContext) {
         let all = word.len();
-        if context == WordContext::Setting {
+        if context == WordContext::ConfigValue {
             return (all, if word.ends_with(';') { WordContext::Unknown } else { context });
         }
         if let Some(key) = parse_yaml_key(word, rest) {
@@ -76,7 +76,7 @@ impl FreeTextMasker<'_> {
         }
         let (name, value) = word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)));
         if (self.is_setting)(name.trim_start_matches("-D")) && (value.is_some() || rest.trim_start().starts_with('=')) {
-            return (all, if word.ends_with(';') { WordContext::Unknown } else { WordContext::Setting });
+            return (all, if word.ends_with(';') { WordContext::Unknown } else { WordContext::ConfigValue });
         }
         let is_public = |word: &str| self.public.contains(&word);
         if context == WordContext::PublicValue || is_public(word) || is_non_secret_word(word) {
@@ -86,7 +86,7 @@ impl FreeTextMasker<'_> {
             );
         }
         let is_variable = name.len() > 3 && name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_');
-        let shown = match value {
+        let visible_len = match value {
             Some(value) if is_public(name) || is_variable || name.starts_with("-D") || is_option(name) => {
                 if is_public(value)
                     || matches!(value, "" | "true" | "false")
@@ -100,7 +100,7 @@ impl FreeTextMasker<'_> {
             }
             _ => 0,
         };
-        (shown, WordContext::Unknown)
+        (visible_len, WordContext::Unknown)
     }
 }
 

@@ -34,8 +34,8 @@ const TRANSLATION_TABLES: [&str; 6] = [
     include_str!("manifest_rules.txt"),
 ];
 
-/// Translations of templates that only join other messages. They are kept separate from the other translations,
-/// because almost any formatted text would match them.
+/// Translations of templates that only join other messages, such as `{}: {}`. They are not in `TRANSLATION_TABLES`,
+/// because the matcher would match them against almost any text.
 const CONNECTOR_TRANSLATIONS: &str = include_str!("connectors.txt");
 
 /// Translations of the diagnostic code descriptions. They are kept separate from the other translations, so that the
@@ -68,7 +68,7 @@ fn translate_diagnostic(mut diagnostic: Diagnostic) -> Diagnostic {
     diagnostic
 }
 
-/// Translates a diagnostic's message. If it has lost its template, its text is matched against all templates.
+/// Translates a message by its template, and falls back to matching its text against all templates.
 ///
 /// A message loses its template if it is built from a formatted string, or if a masked secret spans two arguments.
 pub(crate) fn translate_or_match(message: &Message) -> Option<String> {
@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_code_is_described_once() {
+    fn code_translations_match_code_descriptions() {
         let descriptions: Vec<&str> = INPUT_CODES.iter().chain(MANIFEST_CODES).map(|(_, text)| text.trim()).collect();
         assert_eq!(descriptions, parse_entries(CODE_TRANSLATIONS).map(|(english, _)| english).collect::<Vec<_>>());
     }

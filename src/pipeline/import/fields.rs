@@ -7,54 +7,54 @@ use super::item::{Content, Item};
 use super::reasons::Reason;
 use super::warnings::{Warnings, first_word};
 
-/// A mapping that is being read. Dropping it reports the remaining entries and the duplicated keys.
-pub(super) struct Fields<'a> {
+/// Consumes the entries of a mapping. On drop, it reports unconsumed entries and duplicate keys as warnings.
+pub(super) struct MappingReader<'a> {
     /// The name of the mapping in messages.
-    pub(super) owner: String,
+    pub(super) label: String,
     pub(super) warnings: &'a mut Warnings,
     entries: BTreeMap<String, Item>,
     overridden: Vec<(String, Item)>,
 }
 
-impl<'a> Fields<'a> {
+impl<'a> MappingReader<'a> {
     /// Opens a mapping, or reports that the item is not one. The last of two equal keys wins, as in RocketMQ.
-    pub(super) fn open(item: Item, owner: &str, warnings: &'a mut Warnings) -> Option<Self> {
+    pub(super) fn open(item: Item, label: &str, warnings: &'a mut Warnings) -> Option<Self> {
         let Content::Map(written) = item.content else {
-            warnings.add_with_detail(Reason::WrongShape, owner, &item.location.to_string());
+            warnings.add_with_detail(Reason::WrongType, label, &item.location.to_string());
             return None;
         };
         let (mut entries, mut overridden) = (BTreeMap::new(), Vec::new());
         for (key, value) in written {
             overridden.extend(entries.insert(key.clone(), value).map(|earlier| (key, earlier)));
         }
-        Some(Self { owner: owner.to_owned(), warnings, entries, overridden })
+        Some(Self { label: label.to_owned(), warnings, entries, overridden })
     }
 
-    /// Takes an entry. The caller must import it or report it.
+    /// Removes and returns an entry. The caller must import it or report it.
     pub(super) fn take(&mut self, key: &str) -> Option<Item> {
         self.entries.remove(key)
     }
 
-    /// Takes an entry for which null, `""`, `[]` and `{}` all mean that it is unset.
+    /// Like [`Self::take`], but treats null, `""`, `[]` and `{}` as unset.
     pub(super) fn take_non_empty(&mut self, key: &str) -> Option<Item> {
         self.take(key).filter(|item| !item.is_empty())
     }
 
-    /// Takes an entry that is a mapping itself, and returns all entries of that mapping.
-    pub(super) fn take_table(&mut self, key: &str) -> BTreeMap<String, Item> {
+    /// Removes an entry whose value is a mapping, and returns the entries of that mapping.
+    pub(super) fn take_mapping(&mut self, key: &str) -> BTreeMap<String, Item> {
         let Some(item) = self.take_non_empty(key) else { return BTreeMap::new() };
-        let table = Fields::open(item, &format!("{}: {key}", self.owner), self.warnings);
+        let table = MappingReader::open(item, &format!("{}: {key}", self.label), self.warnings);
         table.map(|mut table| mem::take(&mut table.entries)).unwrap_or_default()
     }
 
-    /// Takes a setting that the values cannot express, and reports it unless it has RocketMQ's default.
+    /// Removes a setting that the values cannot express, and reports it unless it equals RocketMQ's default.
     pub(super) fn report_unless_default(&mut self, key: &str, default: &str, reason: Reason) {
         if let Some(item) = self.take(key).filter(|item| !item.is_equivalent_to(default)) {
             self.report(reason, &format!("{key}: {}", item.display_value()));
         }
     }
 
-    /// Takes a boolean that is false by default. Any other value is reported.
+    /// Removes and returns a boolean entry, which defaults to false. A non-boolean value is reported.
     pub(super) fn take_bool(&mut self, key: &str, reason: Reason) -> bool {
         let Some(item) = self.take(key) else { return false };
         item.as_bool().unwrap_or_else(|| {
@@ -64,16 +64,16 @@ impl<'a> Fields<'a> {
     }
 
     pub(super) fn report(&mut self, reason: Reason, detail: &str) {
-        self.warnings.add_with_detail(reason, &self.owner, detail);
+        self.warnings.add_with_detail(reason, &self.label, detail);
     }
 }
 
-impl Drop for Fields<'_> {
+impl Drop for MappingReader<'_> {
     fn drop(&mut self) {
         let unknown = mem::take(&mut self.entries).into_iter().map(|entry| (Reason::UnknownField, entry));
         let overridden = mem::take(&mut self.overridden).into_iter().map(|entry| (Reason::DuplicateKey, entry));
         for (reason, (key, item)) in unknown.chain(overridden) {
-            // In `{secretKey: ab,cd}`, the end of the password is a key without a value.
+            // Do not print a key that has no value: in `{secretKey: ab,cd}`, the key `cd` is the end of a password.
             let key = if item.is_null() { String::new() } else { first_word(&key) + ", " };
             self.report(reason, &format!("{key}{}", item.location));
         }

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::fields::Fields;
+use super::fields::MappingReader;
 use super::item::{Content, Item};
 use super::reasons::Reason;
 use super::system;
@@ -27,21 +27,23 @@ const UNSUPPORTED_SETTING_DEFAULTS: [(&str, &str); 8] = [
 #[derive(Default)]
 pub(super) struct Groups {
     /// `consumeMessageOrderly` of each group, on the first broker that has the group.
-    ordered: BTreeMap<String, bool>,
-    /// The groups that some broker forbids to consume. They are not imported, because the values would lift the ban.
-    blocked: BTreeSet<String>,
+    is_ordered_by_group: BTreeMap<String, bool>,
+    /// The groups whose consumption is disabled on some broker. They are not imported, because that would re-enable
+    /// them.
+    blocked_groups: BTreeSet<String>,
 }
 
 impl Groups {
-    /// Takes the groups from the top level of a document. `is_export` is true for the output of
-    /// `mqadmin exportMetadata`.
-    pub(super) fn read(&mut self, document: &mut Fields<'_>, is_export: bool) {
-        for (name, item) in document.take_table("subscriptionGroupTable") {
-            if !system::is_group(&name) {
+    /// Reads and removes the consumer groups from the top level of a document.
+    ///
+    /// `is_export` is true for the output of `mqadmin exportMetadata`.
+    pub(super) fn read(&mut self, document: &mut MappingReader<'_>, is_export: bool) {
+        for (name, item) in document.take_mapping("subscriptionGroupTable") {
+            if !system::is_system_group(&name) {
                 self.add(&name, item, is_export, document.warnings);
             }
         }
-        for (name, topics) in document.take_table("forbiddenTable").into_iter().filter(|(_, item)| !item.is_empty()) {
+        for (name, topics) in document.take_mapping("forbiddenTable").into_iter().filter(|(_, item)| !item.is_empty()) {
             let topics = match &topics.content {
                 Content::Map(bans) => {
                     bans.iter().filter(|(_, bits)| bits.as_non_negative_int() != Some(0)).map(|ban| &*ban.0).collect()
@@ -50,13 +52,13 @@ impl Groups {
             };
             for topic in topics {
                 document.warnings.add_with_detail(Reason::GroupBlocked, &name, &format!("forbiddenTable: {topic}"));
-                self.blocked.insert(name.clone());
+                self.blocked_groups.insert(name.clone());
             }
         }
     }
 
     fn add(&mut self, name: &str, item: Item, is_export: bool, warnings: &mut Warnings) {
-        let Some(mut fields) = Fields::open(item, name, warnings) else { return };
+        let Some(mut fields) = MappingReader::open(item, name, warnings) else { return };
         for (key, default) in UNSUPPORTED_SETTING_DEFAULTS.into_iter().chain([("groupName", name)]) {
             fields.report_unless_default(key, default, Reason::GroupSetting);
         }
@@ -67,34 +69,34 @@ impl Groups {
         );
         if let Some(item) = fields.take("consumeEnable").filter(|item| item.as_bool() != Some(true)) {
             fields.report(Reason::GroupBlocked, &format!("consumeEnable: {}", item.display_value()));
-            self.blocked.insert(name.to_owned());
+            self.blocked_groups.insert(name.to_owned());
         }
-        for (key, item) in fields.take_table("groupRetryPolicy") {
+        for (key, item) in fields.take_mapping("groupRetryPolicy") {
             let is_default = item.is_null() || key == "type" && item.text() == Some("CUSTOMIZED");
             if !is_default {
                 fields.report(Reason::GroupSetting, &format!("groupRetryPolicy.{key}: {}", item.display_value()));
             }
         }
-        for (key, item) in fields.take_table("attributes") {
+        for (key, item) in fields.take_mapping("attributes") {
             fields.report(Reason::GroupSetting, &format!("{key}={}", item.display_value()));
         }
         if fields.take_non_empty("subscriptionDataSet").is_some() {
             fields.report(Reason::GroupSetting, "subscriptionDataSet");
         }
         let is_ordered = fields.take_bool("consumeMessageOrderly", Reason::GroupSetting);
-        if *self.ordered.entry(name.to_owned()).or_insert(is_ordered) != is_ordered {
+        if *self.is_ordered_by_group.entry(name.to_owned()).or_insert(is_ordered) != is_ordered {
             fields.report(Reason::BrokersDiffer, "consumeMessageOrderly");
         }
     }
 
     pub(super) fn into_values(self, warnings: &mut Warnings) -> Vec<Value> {
         let mut items = Vec::new();
-        for (name, is_ordered) in self.ordered.into_iter().filter(|(name, _)| !self.blocked.contains(name)) {
+        for (name, is_ordered) in self.is_ordered_by_group.into_iter().filter(|(name, _)| !self.blocked_groups.contains(name)) {
             if format::CONSUMER_GROUP.accepts(&name) {
                 let ordered = if is_ordered { true.into() } else { Value::Null };
                 items.push(mapping([("name", name.into()), ("ordered", ordered)]));
             } else {
-                warnings.add(Reason::GroupName, &name);
+                warnings.add(Reason::InvalidGroupName, &name);
             }
         }
         items

@@ -16,7 +16,7 @@ impl fmt::Display for FileLine {
     }
 }
 
-/// A value, with the line of its key if it has one.
+/// A parsed JSON or YAML value. For a mapping entry, `location` is the line of the key.
 #[derive(Clone, Debug)]
 pub(super) struct Item {
     pub(super) location: FileLine,

@@ -5,7 +5,7 @@
 //!
 //! **Invariants:**
 //!
-//! - Every input entry is imported or reported. `fields::Fields` reports each entry that the importer has not consumed.
+//! - Every input entry is imported or reported. `fields::MappingReader` reports each unconsumed entry.
 //! - No account gains a permission. Permissions that the values cannot express are reduced and reported.
 //! - Passwords are written only to Secrets, never to the values or to a diagnostic.
 
@@ -25,7 +25,7 @@ use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::yaml::{Node, Value, list, mapping, write};
 use accounts::Accounts;
-use fields::Fields;
+use fields::MappingReader;
 use groups::Groups;
 use item::{Content, Item};
 use reasons::Reason;
@@ -71,7 +71,7 @@ pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Im
             diagnostics.extend(errors);
         }
     }
-    if let Err(error) = accounts::check_release(release) {
+    if let Err(error) = accounts::check_release_name(release) {
         diagnostics.extend(error);
     }
     if diagnostics.has_errors() {
@@ -84,7 +84,7 @@ pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Im
     let sections = [("topics", list_or_null(topics)), ("groups", list_or_null(groups)), ("acl", acl)];
     let is_empty = sections.iter().all(|(_, section)| *section == Value::Null);
     let values = if is_empty { String::new() } else { write::document(&Node::generated(mapping(sections))) };
-    Report::ok(Imported { values: values + &warnings.long_lists_as_comments(), secrets }).prepend(warnings.findings())
+    Report::ok(Imported { values: values + &warnings.long_lists_as_comments(), secrets }).prepend(warnings.to_diagnostics())
 }
 
 #[derive(Default)]
@@ -93,7 +93,7 @@ struct Importer<'a> {
     groups: Groups,
     accounts: Accounts,
     /// The text of each document with topics that was read so far, to detect a file that is passed twice.
-    seen: BTreeSet<&'a str>,
+    seen_documents: BTreeSet<&'a str>,
 }
 
 impl<'a> Importer<'a> {
@@ -105,11 +105,11 @@ impl<'a> Importer<'a> {
         for (document, text) in documents.into_iter().filter(|(document, _)| !document.is_null()) {
             let location = document.location.clone();
             let text = text.trim().trim_start_matches("---").trim_start();
-            if has_key(&document, "topicConfigTable") && !self.seen.insert(text) {
+            if has_key(&document, "topicConfigTable") && !self.seen_documents.insert(text) {
                 warnings.add(Reason::RepeatedInput, &location.to_string());
             }
             let is_export = has_key(&document, "exportTime");
-            let Some(mut fields) = Fields::open(document, &location.file, warnings) else { continue };
+            let Some(mut fields) = MappingReader::open(document, &location.file, warnings) else { continue };
             for key in IGNORED_METADATA_KEYS {
                 fields.take(key);
             }

@@ -35,10 +35,10 @@ reasons! {
     AccountAllowlist:
         "`whiteRemoteAddress` is not imported, so clients at these addresses now need the password and matching rules",
         "check the password and the rules of these clients: the old brokers skip both checks for them";
-    AccountName:
+    InvalidAccountName:
         "accounts are left out because their name is missing or unsupported",
         "use up to 64 letters, digits, `-`, `_` and `.`; the name `admin` is reserved for the administrator";
-    Password:
+    InvalidPassword:
         "accounts are left out because their password is missing or unsupported",
         "use 1 to 64 ASCII characters without spaces, quotes or backslashes";
     ImplicitlyTyped:
@@ -56,10 +56,10 @@ reasons! {
     RestrictedAdmin:
         "accounts lose `admin: true` because their rules restrict them in RocketMQ 4, and the new administrator is unrestricted",
         "to make one of them the administrator, remove its `topicPerms` and `groupPerms`, and import again";
-    DefaultReduced:
+    DefaultPermissionReduced:
         "the values cannot express exceptions to a default permission, so the default is reduced to what these rules allow",
         "add `rules` for the other topics and groups that these accounts use, before you apply the values";
-    DefaultListed:
+    DefaultPermissionExpanded:
         "the values cannot express exceptions to a default permission, so the full default covers only the imported topics and groups",
         "grant these accounts access to any other topic or group with `mqadmin updateAcl`";
     MalformedRule:
@@ -74,10 +74,10 @@ reasons! {
     DuplicateRule:
         "these rules override an earlier rule for the same resource, as in the old brokers",
         "keep one rule for each topic or group";
-    RuleName:
+    InvalidRuleName:
         "rules are left out because the values do not support their resource name",
         "add them with `mqadmin updateAcl` after the new brokers have started";
-    TopicName:
+    InvalidTopicName:
         "topics are left out because their name is unsupported or reserved in the new cluster",
         "create them with `mqadmin updateTopic`, or rename them in your applications";
     TopicInaccessible:
@@ -116,7 +116,7 @@ reasons! {
     GroupBlocked:
         "consumer groups are left out because the values cannot express their ban on consuming",
         "set `autoCreateSubscriptionGroup: false` in `broker.config`, or the new brokers create these groups without the ban";
-    GroupName:
+    InvalidGroupName:
         "consumer groups are left out because the values do not support their name",
         "brokers create them when their consumers connect, unless `autoCreateSubscriptionGroup` is off";
     GroupSetting:
@@ -131,7 +131,7 @@ reasons! {
     RepeatedInput:
         "documents repeat an earlier one, so the queues of their topics are counted again",
         "pass the files of each master once, and no files of slaves";
-    WrongShape:
+    WrongType:
         "entries are left out because they are not the mapping or list that RocketMQ expects",
         "correct the file at these lines, and import again";
     DuplicateKey:

@@ -51,7 +51,7 @@ const SYSTEM_GROUPS: [&str; 13] = [
     "__MONITOR_CONSUMER",
 ];
 
-pub(super) fn is_group(name: &str) -> bool {
+pub(super) fn is_system_group(name: &str) -> bool {
     SYSTEM_GROUPS.contains(&name)
 }
 
@@ -59,7 +59,7 @@ pub(super) fn is_group(name: &str) -> bool {
 ///
 /// A broker also creates topics named after its cluster and itself. The file does not state these names, so they are
 /// inferred from the other system topics. An ambiguous topic counts as a user topic.
-pub(super) fn find_topics(table: &BTreeMap<String, Item>) -> BTreeSet<String> {
+pub(super) fn find_system_topics(table: &BTreeMap<String, Item>) -> BTreeSet<String> {
     let is_fixed = |name: &&String| {
         SYSTEM_TOPICS.contains(&name.as_str())
             || name.starts_with(REVIVE_TOPIC_PREFIX)
@@ -90,8 +90,9 @@ pub(super) fn find_topics(table: &BTreeMap<String, Item>) -> BTreeSet<String> {
     system
 }
 
-/// Returns the names that `is_certain` accepts.
-/// If there are none, as in RocketMQ 4, returns the name that `is_likely` accepts, provided that it is the only one.
+/// Returns the names that match `is_certain`.
+///
+/// If none match, as in RocketMQ 4, falls back to the name that matches `is_likely`, but only if exactly one does.
 fn select_certain_or_likely<'a>(
     names: &[&'a str],
     is_certain: impl Fn(&str) -> bool,

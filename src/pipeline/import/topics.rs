@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use super::fields::Fields;
+use super::fields::MappingReader;
 use super::item::Item;
 use super::reasons::Reason;
 use super::system::{self, DEFAULT_CLUSTER, REPLY_TOPIC_SUFFIX, RETRY_PREFIX};
@@ -32,14 +32,14 @@ struct Topic {
     write_queues: Option<i64>,
     /// The bits `READ` and `WRITE` of `perm`.
     permission: i64,
-    kind: MessageType,
+    message_type: MessageType,
 }
 
 impl Topics {
-    /// Takes the topics from the top level of a document.
-    pub(super) fn read(&mut self, document: &mut Fields<'_>) {
-        let table = document.take_table("topicConfigTable");
-        let system = system::find_topics(&table);
+    /// Reads and removes the topics from the top level of a document.
+    pub(super) fn read(&mut self, document: &mut MappingReader<'_>) {
+        let table = document.take_mapping("topicConfigTable");
+        let system = system::find_system_topics(&table);
         for (name, item) in table.into_iter().filter(|(name, _)| !system.contains(name)) {
             if let Some(group) = name.strip_prefix("%DLQ%") {
                 document.warnings.add(Reason::DeadLetters, group);
@@ -50,7 +50,7 @@ impl Topics {
             }
         }
         for key in ["topicQueueMappingDetailMap", "topicQueueMappingInfoMap"] {
-            for name in document.take_table(key).keys() {
+            for name in document.take_mapping(key).keys() {
                 document.warnings.add(Reason::StaticTopic, name);
             }
         }
@@ -67,7 +67,7 @@ impl Topics {
                     warnings.add_with_detail(Reason::TopicSetting, name, &format!("perm: {}", topic.permission));
                 }
             } else if !format::TOPIC.accepts(name) || reserved.contains(&name.as_str()) {
-                warnings.add(Reason::TopicName, name);
+                warnings.add(Reason::InvalidTopicName, name);
             } else {
                 items.extend(to_value(name, brokers, warnings));
             }
@@ -78,7 +78,7 @@ impl Topics {
 
 impl Topic {
     fn read(name: &str, item: Item, warnings: &mut Warnings) -> Option<Self> {
-        let mut fields = Fields::open(item, name, warnings)?;
+        let mut fields = MappingReader::open(item, name, warnings)?;
         for (key, default) in [("topicName", name), ("topicFilterType", "SINGLE_TAG"), ("topicSysFlag", "0")] {
             fields.report_unless_default(key, default, Reason::TopicSetting);
         }
@@ -90,12 +90,12 @@ impl Topic {
             read_queues: take_queue_count(&mut fields, "readQueueNums"),
             write_queues: take_queue_count(&mut fields, "writeQueueNums"),
             permission: take_permission_bits(&mut fields),
-            kind: take_message_type(&mut fields),
+            message_type: take_message_type(&mut fields),
         })
     }
 }
 
-fn take_queue_count(fields: &mut Fields<'_>, key: &str) -> Option<i64> {
+fn take_queue_count(fields: &mut MappingReader<'_>, key: &str) -> Option<i64> {
     let item = fields.take(key)?;
     if item.as_non_negative_int().is_none() {
         fields.report(Reason::TopicSetting, &format!("{key}: {}", item.display_value()));
@@ -104,7 +104,7 @@ fn take_queue_count(fields: &mut Fields<'_>, key: &str) -> Option<i64> {
 }
 
 /// Returns the read and write bits of `perm`. An unreadable value permits nothing.
-fn take_permission_bits(fields: &mut Fields<'_>) -> i64 {
+fn take_permission_bits(fields: &mut MappingReader<'_>) -> i64 {
     let Some(item) = fields.take("perm") else { return PERM_READ_WRITE };
     let detail = format!("perm: {}", item.display_value());
     let Some(bits) = item.as_non_negative_int().filter(|bits| *bits < 16) else {
@@ -118,30 +118,30 @@ fn take_permission_bits(fields: &mut Fields<'_>) -> i64 {
 }
 
 /// Returns the message type, and reports every other attribute that is not at its default.
-fn take_message_type(fields: &mut Fields<'_>) -> MessageType {
-    let mut kind = MessageType::Normal;
-    for (key, item) in fields.take_table("attributes") {
+fn take_message_type(fields: &mut MappingReader<'_>) -> MessageType {
+    let mut message_type = MessageType::Normal;
+    for (key, item) in fields.take_mapping("attributes") {
         let detail = format!("{key}={}", item.display_value());
         if key == "message.type" {
             match MessageType::parse(&item.display_value().to_ascii_lowercase()) {
-                Some(known) => kind = known,
+                Some(known) => message_type = known,
                 None => fields.report(Reason::MessageType, &detail),
             }
         } else if !DEFAULT_ATTRIBUTES.contains(&(&key, item.display_value())) {
             fields.report(Reason::TopicSetting, &detail);
         }
     }
-    kind
+    message_type
 }
 
-/// Returns the values of a topic. It gets the queues of all brokers, and the permissions that all of them grant.
+/// Returns the `topics` entry for one topic: queue counts are summed over all brokers, and permissions are intersected.
 fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Value> {
     let first = brokers.first()?;
     for other in brokers {
         if other.permission != first.permission {
             warnings.add_with_detail(Reason::BrokersDiffer, name, "perm");
         }
-        if other.kind != first.kind {
+        if other.message_type != first.message_type {
             warnings.add_with_detail(Reason::BrokersDiffer, name, "message.type");
         }
     }
@@ -172,10 +172,10 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
     if let Some(queues) = queues.filter(|queues| *queues > MAX_QUEUES) {
         warnings.add_with_detail(Reason::TooManyQueues, name, &queues.to_string());
     }
-    if brokers.iter().any(|topic| topic.kind == MessageType::Fifo) {
+    if brokers.iter().any(|topic| topic.message_type == MessageType::Fifo) {
         warnings.add(Reason::MessageOrder, name);
     }
-    let kind = if first.kind == MessageType::Normal { Value::Null } else { first.kind.as_str().into() };
+    let message_type = if first.message_type == MessageType::Normal { Value::Null } else { first.message_type.as_str().into() };
     let queues = queues.map_or(Value::Null, |queues| queues.clamp(1, MAX_QUEUES).into());
-    Some(mapping([("name", name.into()), ("queues", queues), ("type", kind), ("allow", allow)]))
+    Some(mapping([("name", name.into()), ("queues", queues), ("type", message_type), ("allow", allow)]))
 }

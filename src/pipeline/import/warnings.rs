@@ -28,7 +28,7 @@ impl Warnings {
         ));
     }
 
-    pub(super) fn findings(&self) -> Diagnostics {
+    pub(super) fn to_diagnostics(&self) -> Diagnostics {
         self.0.iter().map(|(reason, entries)| build_warning(*reason, entries)).collect()
     }
 
@@ -68,7 +68,7 @@ fn escape_and_truncate(text: &str) -> String {
     if text.chars().nth(MAX_TEXT_CHARS).is_some() { line + "…" } else { line }
 }
 
-/// Returns the name at the start of a text. In a malformed ACL file, a password may follow it.
+/// Truncates a text after its first word. In a malformed ACL file, the rest may be a password.
 pub(super) fn first_word(text: &str) -> String {
     match text.trim_start().split_once(|ch: char| ch.is_whitespace() || ":=,;：，".contains(ch)) {
         Some((word, _)) => format!("{word}…"),

@@ -48,7 +48,7 @@ pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) ->
     let (connections, closed) = connectivity::denied_traffic(inventory, trees);
     for connection in connections.iter().filter(|connection| connection.is_certain) {
         if let Some(blocked) = policies.get_mut(&connection.policy.key()) {
-            blocked.add(connection.port, describe(connection));
+            blocked.add(connection.port, describe_connection(connection));
         }
     }
     for closed_port in closed {
@@ -62,7 +62,7 @@ pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) ->
     policies.into_values().filter(|blocked| !blocked.ports.is_empty()).map(blocked_ports_warning).collect()
 }
 
-fn describe(connection: &BlockedConnection) -> Message {
+fn describe_connection(connection: &BlockedConnection) -> Message {
     let BlockedConnection { from_role, to_role, port, .. } = *connection;
     match (from_role, to_role) {
         _ if port == DNS_PORT => msg!("the {} cannot send DNS queries to port {}", from_role.as_str(), port),

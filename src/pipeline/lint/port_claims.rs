@@ -17,10 +17,10 @@ pub(super) struct PortClaim {
     pub(super) placement: Placement,
     /// The Service or the workload that occupies the port.
     pub(super) object: Identity,
-    /// What a finding names: the object, or the `RocketMQCluster` document that renders it.
+    /// The object to name in findings: `object` itself, or the `RocketMQCluster` that renders it.
     pub(super) owner: Identity,
     pub(super) location: Option<Location>,
-    /// The same key for all objects of one RocketMQ cluster; `None` for a Service of another application.
+    /// Identifies the RocketMQ cluster that the object belongs to; `None` for a Service of another application.
     pub(super) cluster: Option<String>,
     /// The index of the workload in the manifests.
     pub(super) workload: Option<usize>,
@@ -38,7 +38,7 @@ pub(super) enum Placement {
 }
 
 /// Returns the ports that the manifests occupy on nodes, followed by those of the `RocketMQCluster` documents.
-pub(super) fn collect(
+pub(super) fn collect_port_claims(
     sources: &Sources,
     inventory: &Inventory,
     documents: &[Document<'_>],
@@ -148,7 +148,8 @@ fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, tree
         .map_or(Placement::AnyNode, Placement::Matching)
 }
 
-/// Returns the cluster of each workload: by its release, by the name servers that it uses, or by its cluster name.
+/// Returns a key for each workload that identifies its cluster. The key is the release name, or else the group of
+/// workloads that share name servers, or else `brokerClusterName`.
 fn cluster_keys(inventory: &Inventory, trees: &[Node]) -> Vec<String> {
     let mut connected = BTreeMap::new();
     for (number, workloads) in connectivity::clusters(inventory, trees).into_iter().enumerate() {

@@ -13,15 +13,15 @@ const MAX_LISTED_PORTS: usize = 8;
 /// Each use of a port is compared with at most this many earlier uses on the same nodes, which keeps the check linear.
 const MAX_COMPARED_CLAIMS: usize = 8;
 
-/// Returns one finding for each pair of clusters, unless `existing` already reports the clash.
-pub(super) fn report_clashes(inventory: &Inventory, claims: &[PortClaim], existing: &Diagnostics) -> Diagnostics {
+/// Returns one finding for each pair of clusters, unless `existing_findings` already reports the clash.
+pub(super) fn report_clashes(inventory: &Inventory, claims: &[PortClaim], existing_findings: &Diagnostics) -> Diagnostics {
     let [_, node_port_clash] = code_sets::REJECTED_NODE_PORT_CODES;
     let mut reported = BTreeSet::new();
-    for finding in existing.iter().filter(|finding| code_sets::REJECTED_NODE_PORT_CODES.contains(&finding.code)) {
+    for finding in existing_findings.iter().filter(|finding| code_sets::REJECTED_NODE_PORT_CODES.contains(&finding.code)) {
         let labels = finding.labels.iter().map(|label| Some(label.location));
         reported.extend(labels.chain([finding.location]));
     }
-    // The earlier uses of each port, by the nodes that they occupy. The placement `None` lists all uses of a port.
+    // The claims seen so far, by port and placement. The key `(port, None)` lists the claims of all placements.
     let mut earlier: BTreeMap<(u16, Option<&Placement>), Vec<&PortClaim>> = BTreeMap::new();
     let mut clashes: BTreeMap<String, (&PortClaim, &PortClaim, BTreeSet<u16>)> = BTreeMap::new();
     for claim in claims {
@@ -46,7 +46,7 @@ pub(super) fn report_clashes(inventory: &Inventory, claims: &[PortClaim], existi
         let mut listed: Vec<String> = ports.iter().take(MAX_LISTED_PORTS).map(u16::to_string).collect();
         listed.extend((ports.len() > MAX_LISTED_PORTS).then(|| "…".to_owned()));
         let diagnostic = if are_both_node_ports(claim, other) {
-            // Separate files can be meant for separate Kubernetes clusters.
+            // Across files this is only a warning, because the files may target different Kubernetes clusters.
             let is_one_file = claim.location.map(|at| at.source) == other.location.map(|at| at.source);
             let message = msg!("the API server rejects node ports that are already in use: {}", listed.join(", "));
             Diagnostic::new(if is_one_file { Severity::Error } else { Severity::Warning }, node_port_clash, message)

@@ -1,4 +1,4 @@
-//! Lints values by the manifests that they render, so that both get the same findings.
+//! Lints values by rendering them and linting the result, so that values and manifests get the same findings.
 
 use std::collections::BTreeSet;
 
@@ -11,8 +11,9 @@ use crate::render::{self, Rendered};
 use crate::values::Input;
 use crate::yaml::{Node, Value};
 
-/// Returns the findings of values, and those of their rendered manifests with errors lowered to warnings.
-/// `tree` is the parsed input.
+/// Lints values and the manifests that they render. Errors in the manifests are lowered to warnings.
+///
+/// `tree` is the parsed `input`, used to locate findings in the values.
 pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) -> Diagnostics {
     let Report { value, diagnostics: mut findings } =
         pipeline::render(sources, &[input], &RequestedRelease::default(), &[]);
@@ -23,15 +24,15 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
     if let Some(before) = &unpatched {
         let before: BTreeSet<u16> = before.iter().map(|(code, ..)| *code).collect();
         let after: BTreeSet<u16> = patched.findings.iter().map(|finding| finding.code.number).collect();
-        // Drop the findings about the values that a patch fixes in the rendered manifests.
+        // Drop a finding about the values if a user patch fixes the problem in the rendered manifests.
         findings.retain(|finding| !before.contains(&finding.code.number) || after.contains(&finding.code.number));
     }
     let codes: BTreeSet<u16> = findings.iter().map(|finding| finding.code.number).collect();
     let locations: BTreeSet<_> = findings.iter().map(|finding| (finding.code.number, finding.location)).collect();
     let (values, mut added) = (OriginFinder { cluster: &cluster, tree }, BTreeSet::new());
     for finding in patched.findings.iter() {
-        let object = finding.location.and_then(|location| objects.get(patched.stream.object_at(location)));
-        let text = finding.location.and_then(|location| patched.stream.sources.slice(location));
+        let object = finding.location.and_then(|location| objects.get(patched.yaml.object_at(location)));
+        let text = finding.location.and_then(|location| patched.yaml.sources.slice(location));
         let origin = if unpatched.as_ref().is_some_and(|before| !before.contains(&patched.key(finding))) {
             values.locate_patch(object)
         } else if let Some((origin, value)) = text.and_then(|line| values.locate_config_key(line)) {
@@ -55,22 +56,22 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
 
 /// The findings of rendered objects.
 struct RenderedFindings {
-    stream: MultiDocumentYaml,
+    yaml: MultiDocumentYaml,
     findings: Diagnostics,
 }
 
-/// Identifies a finding with and without patches: its code, its message and the index of its object.
+/// Identifies a finding across the patched and unpatched manifests: (code, message, object index).
 type FindingKey = (u16, String, Option<usize>);
 
 impl RenderedFindings {
     fn new(objects: &[Rendered]) -> Self {
-        let stream = MultiDocumentYaml::new(objects);
-        let findings = super::lint(&stream.sources, &[stream.file]).findings;
-        Self { stream, findings }
+        let yaml = MultiDocumentYaml::new(objects);
+        let findings = super::lint(&yaml.sources, &[yaml.file]).findings;
+        Self { yaml, findings }
     }
 
     fn key(&self, finding: &Diagnostic) -> FindingKey {
-        (finding.code.number, finding.message.clone(), finding.location.map(|location| self.stream.object_at(location)))
+        (finding.code.number, finding.message.clone(), finding.location.map(|location| self.yaml.object_at(location)))
     }
 
     fn keys(&self) -> BTreeSet<FindingKey> {
@@ -84,7 +85,9 @@ struct Origin {
     path: Option<String>,
 }
 
-/// Moves a finding to its origin in the values. An error becomes a warning, because values that render must pass lint.
+/// Relocates a finding from a rendered manifest to the values field that caused it.
+///
+/// Errors become warnings, because values that render successfully must also pass lint.
 fn move_to_origin(finding: &Diagnostic, Origin { location, path }: Origin, object: Option<&Rendered>) -> Diagnostic {
     let severity = finding.severity.min(Severity::Warning);
     let relocated = Diagnostic { severity, location, path: None, labels: Vec::new(), ..finding.clone() };

@@ -19,7 +19,7 @@ pub struct ChangedObject {
     pub changes: Vec<PlannedChange>,
     /// The objects that the passes added after this object.
     pub added: Vec<AddedObject>,
-    /// What the passes skipped, with the reasons.
+    /// The changes that the passes skipped, each with the reason.
     pub left: Vec<Skipped>,
     /// Why the object's document was reserialized instead of edited in place; `None` if it was not reserialized.
     pub anew: Option<CannotEdit>,
@@ -31,18 +31,18 @@ impl ChangedObject {
         identity: Identity,
         origin: Origin,
         plan: ObjectPlan,
-        anew: Option<CannotEdit>,
+        reserialize_reason: Option<CannotEdit>,
     ) -> Option<Self> {
-        let (is_empty, anew) = (plan.is_empty(), anew.filter(|_| !plan.planned.is_empty()));
+        let (is_empty, anew) = (plan.is_empty(), reserialize_reason.filter(|_| !plan.planned.is_empty()));
         let ObjectPlan { planned: changes, added, left, .. } = plan;
         (!is_empty).then_some(Self { identity, origin, changes, added, left, anew })
     }
 }
 
 /// The result for one document.
-pub(super) struct Outcome<'a> {
+pub(super) struct DocumentResult<'a> {
     /// The edits; `None` if the document is unchanged.
-    pub(super) written: Option<EditedDocument<'a>>,
+    pub(super) edited: Option<EditedDocument<'a>>,
     /// The added documents, each with a leading separator line.
     pub(super) added: String,
     /// The entries for the report.
@@ -59,7 +59,7 @@ pub(super) fn apply_passes<'a>(
     context: &Context<'_>,
     document: &Document<'a>,
     node: &Node,
-) -> Result<Outcome<'a>, Diagnostics> {
+) -> Result<DocumentResult<'a>, Diagnostics> {
     let objects = documents::objects(node);
     let plans: Vec<ObjectPlan> = objects.iter().map(|object| post_render::plan(passes, context, object)).collect();
     let origin = Origin::from_document(document, node);
@@ -74,13 +74,13 @@ pub(super) fn apply_passes<'a>(
             changes.extend(append_to_list(node, object, plan.new_objects(), &mut appended));
         }
     }
-    let written = write_changes(document, node, &changes)?;
-    let anew = written.as_ref().and_then(|written| written.anew);
+    let edited = write_changes(document, node, &changes)?;
+    let reserialize_reason = edited.as_ref().and_then(|edited| edited.anew);
     let report = |(object, plan): (&Object<'_>, ObjectPlan)| {
-        ChangedObject::from_plan(object.identity.clone(), origin.clone(), plan, anew)
+        ChangedObject::from_plan(object.identity.clone(), origin.clone(), plan, reserialize_reason)
     };
     let objects = objects.iter().zip(plans).filter_map(report).collect();
-    Ok(Outcome { written, added, objects })
+    Ok(DocumentResult { edited, added, objects })
 }
 
 /// Writes the changes to a document. Returns `None` if there are none.
@@ -101,34 +101,34 @@ pub(super) fn write_changes<'a>(
 
 /// Appends new objects to the list that contains `object`, so that one document stays one document.
 ///
-/// `appended` holds the current length of each list.
+/// `list_lengths` tracks the length of each list, including objects appended by earlier calls.
 fn append_to_list(
     document: &Node,
     object: &Object<'_>,
-    new: &[Node],
-    appended: &mut BTreeMap<String, usize>,
+    new_objects: &[Node],
+    list_lengths: &mut BTreeMap<String, usize>,
 ) -> Vec<Change> {
     let mut list = object.path.clone();
     list.pop();
     let before = document.at(&list).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
-    let end = appended.entry(list.to_string()).or_insert(before);
+    let end = list_lengths.entry(list.to_string()).or_insert(before);
     let append = |node: &Node| {
         *end += 1;
         Change::Set(list.clone().index(*end - 1), node.clone())
     };
-    new.iter().map(append).collect()
+    new_objects.iter().map(append).collect()
 }
 
 /// Serializes a new object so that Helm attributes it to the same template as `document`.
-fn serialize_added_object(document: &Document<'_>, origin: &Origin, new: &Node) -> String {
-    let mut new = new.clone();
+fn serialize_added_object(document: &Document<'_>, origin: &Origin, object: &Node) -> String {
+    let mut object = object.clone();
     if let Some(filename) = &origin.filename {
         let path = FieldPath::from(["metadata", "annotations", Origin::FILENAME]);
         // The object is a mapping with metadata, so this cannot fail.
-        let _ = Change::Set(path, Node::generated(filename.as_str())).apply(&mut new);
+        let _ = Change::Set(path, Node::generated(filename.as_str())).apply(&mut object);
     }
     let source = origin.source.as_ref().map(|source| format!("# Source: {source}\n")).unwrap_or_default();
-    write::with_line_ends_of(document.content(), format!("---\n{source}{}", write::document(&new)))
+    write::with_line_ends_of(document.content(), format!("---\n{source}{}", write::document(&object)))
 }
 
 fn cannot_write_error(document: &Document<'_>, error: CannotWrite) -> Diagnostics {

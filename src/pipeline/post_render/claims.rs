@@ -6,7 +6,7 @@ use super::findings::with_template_note;
 use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents::{Identity, Origin};
-use crate::pipeline::expand::Expanded;
+use crate::pipeline::expand::ExpandedCluster;
 use crate::render::Rendered;
 use crate::yaml::{FieldPath, Node};
 
@@ -31,8 +31,8 @@ impl UsedNamesAndPorts {
     /// # Diagnostics
     ///
     /// `CONTRADICTION` for the first name, or else the first node port, that another cluster already uses.
-    pub(super) fn register(&mut self, node: &Node, origin: &Origin, expanded: &Expanded) -> Diagnostics {
-        let claimant = ClusterDocument {
+    pub(super) fn register(&mut self, node: &Node, origin: &Origin, expanded: &ExpandedCluster) -> Diagnostics {
+        let current = ClusterDocument {
             identity: Identity::from_object(node),
             origin: origin.clone(),
             location: node
@@ -46,42 +46,42 @@ impl UsedNamesAndPorts {
             let key = [object.kind, object.namespace.as_deref().unwrap_or_default(), &object.name].join("/");
             let owner = *self.owners.entry(key).or_insert(index);
             if owner != index && error.is_none() {
-                error = self.clusters.get(owner).map(|other| duplicate_name_error(&claimant, other, object));
+                error = self.clusters.get(owner).map(|other| duplicate_name_error(&current, other, object));
             }
         }
         for (port, field) in &expanded.node_ports {
             let owner = *self.owners.entry(port.to_string()).or_insert(index);
             if owner != index && error.is_none() {
-                error = self.clusters.get(owner).map(|other| duplicate_node_port_error(&claimant, other, *port, field));
+                error = self.clusters.get(owner).map(|other| duplicate_node_port_error(&current, other, *port, field));
             }
         }
-        self.clusters.push(claimant);
+        self.clusters.push(current);
         error.into_iter().collect()
     }
 }
 
-fn duplicate_name_error(this: &ClusterDocument, other: &ClusterDocument, object: &Rendered) -> Diagnostic {
+fn duplicate_name_error(current: &ClusterDocument, other: &ClusterDocument, object: &Rendered) -> Diagnostic {
     let Rendered { kind, name, .. } = object;
     cluster_conflict_error(
-        this,
+        current,
         other,
-        msg!("`{}` makes the {} `{}` that another cluster of the stream makes", this.identity, kind, name),
+        msg!("`{}` makes the {} `{}` that another cluster of the stream makes", current.identity, kind, name),
     )
     .help("give the cluster another `metadata.name`, or take one of the two documents out")
 }
 
-fn duplicate_node_port_error(this: &ClusterDocument, other: &ClusterDocument, port: u16, field: &str) -> Diagnostic {
+fn duplicate_node_port_error(current: &ClusterDocument, other: &ClusterDocument, port: u16, field: &str) -> Diagnostic {
     cluster_conflict_error(
-        this,
+        current,
         other,
-        msg!("`{}` takes the node port {} of another cluster of the stream", this.identity, port),
+        msg!("`{}` takes the node port {} of another cluster of the stream", current.identity, port),
     )
     .note("a node port belongs to one Service in all of Kubernetes: the API server refuses the second")
     .help(msg!("change `{}` of one of them so that their rows of ports do not meet", field))
 }
 
-fn cluster_conflict_error(this: &ClusterDocument, other: &ClusterDocument, message: Message) -> Diagnostic {
-    let error = Diagnostic::error(code::CONTRADICTION, message).at(this.location);
+fn cluster_conflict_error(current: &ClusterDocument, other: &ClusterDocument, message: Message) -> Diagnostic {
+    let error = Diagnostic::error(code::CONTRADICTION, message).at(current.location);
     let error = error.label(other.location, "the other cluster");
-    with_template_note(with_template_note(error, "the document", &this.origin), "the other one", &other.origin)
+    with_template_note(with_template_note(error, "the document", &current.origin), "the other one", &other.origin)
 }

@@ -3,7 +3,8 @@
 use crate::diagnostic::{Diagnostic, Severity, code, msg};
 use crate::k8s::documents::{self, Document, Object, Origin};
 
-/// Adds a note with the source template, if Helm names one. Users never see the input, so a location is not enough.
+/// Adds a note that names the Helm template, if known. Users never see a post-renderer's input, so a line number alone
+/// does not help them.
 pub(super) fn with_template_note(diagnostic: Diagnostic, subject: &str, origin: &Origin) -> Diagnostic {
     match origin.template() {
         Some(template) => diagnostic.note(msg!("{} comes from {}", subject, template.escape_debug())),
@@ -11,10 +12,10 @@ pub(super) fn with_template_note(diagnostic: Diagnostic, subject: &str, origin: 
     }
 }
 
-/// Lowers a syntax error in a document that is unrelated to RocketMQ to a warning. Kubernetes will report it too.
+/// Lowers a syntax error to a warning if the document is unrelated to RocketMQ. Kubernetes will report the error later.
 ///
-/// It stays an error if a pass may change the document. A warning is easily missed, and an image that is not
-/// rewritten cannot be pulled in an air-gapped cluster.
+/// The error is kept if a pass may change the document. Otherwise an image could silently stay unrewritten, and fail to
+/// pull in an air-gapped cluster.
 pub(super) fn downgrade_if_unrelated(document: &Document<'_>, diagnostic: &Diagnostic, may_change: bool) -> Diagnostic {
     let diagnostic = diagnostic.clone().secret();
     if may_change {
@@ -28,7 +29,8 @@ pub(super) fn downgrade_if_unrelated(document: &Document<'_>, diagnostic: &Diagn
     warning.note("nothing in the document looks like RocketMQ, so it passes as it is")
 }
 
-/// Empty input means that the previous command failed. Helm would silently install nothing.
+/// Returns the error for empty input, which usually means that the previous command failed. Without this error, Helm
+/// would silently install nothing.
 pub(super) fn empty_input_error() -> Diagnostic {
     Diagnostic::error(code::EMPTY_STREAM, "there is no object in the stream")
         .note("what should have written it failed, or has nothing to say")

@@ -12,7 +12,7 @@ mod walk;
 
 pub use change::ChangedObject;
 use findings::empty_input_error;
-use outcome::Piece;
+use outcome::OutputSegment;
 pub use outcome::{Expansion, PostRendered};
 pub use resource_list::post_render_config;
 use walk::{ParseMode, is_unrelated, walk};
@@ -31,16 +31,16 @@ use crate::values::Input;
 ///
 /// Reports `EMPTY_STREAM` for empty input, unless the configuration allows it.
 #[doc(hidden)]
-pub fn try_pass_through(stream: &[u8], config: &Config) -> Option<Report<PostRendered>> {
-    let text = documents::searchable(stream);
+pub fn try_pass_through(input: &[u8], config: &Config) -> Option<Report<PostRendered>> {
+    let text = documents::searchable(input);
     if !config.allow_empty && documents::is_without_objects(&text) {
         return documents::is_empty(&text).then(|| Report::failed(empty_input_error()));
     }
     let passes = post_render::enabled(config);
     let is_hardening_only = passes.iter().all(|pass| pass.extent.is_hardening());
     (is_hardening_only && is_unrelated(&text, &passes)).then(|| {
-        let pieces = vec![Piece::Kept(Span::new(0, stream.len()))];
-        Report { value: Some(PostRendered { pieces, ..PostRendered::default() }), diagnostics: Diagnostics::new() }
+        let segments = vec![OutputSegment::Unchanged(Span::new(0, input.len()))];
+        Report { value: Some(PostRendered { segments, ..PostRendered::default() }), diagnostics: Diagnostics::new() }
     })
 }
 
@@ -68,15 +68,15 @@ pub fn try_pass_through(stream: &[u8], config: &Config) -> Option<Report<PostRen
 /// ```
 pub fn post_render(
     sources: &Sources,
-    stream: SourceId,
+    input: SourceId,
     config: &Config,
     release: &RequestedRelease,
 ) -> Report<PostRendered> {
-    let text = sources.text(stream);
+    let text = sources.text(input);
     if let Some(result) = try_pass_through(text.as_bytes(), config) {
         return result;
     }
-    run(sources, stream, config, release, ParseMode::Lazy)
+    run(sources, input, config, release, ParseMode::Lazy)
 }
 
 /// Words that mark a line as an error message, which is safe to show.
@@ -101,33 +101,33 @@ fn no_object_error(source: SourceId, text: &str) -> Diagnostic {
 #[doc(hidden)]
 pub fn post_render_in_full(
     sources: &Sources,
-    stream: SourceId,
+    input: SourceId,
     config: &Config,
     release: &RequestedRelease,
 ) -> Report<PostRendered> {
-    run(sources, stream, config, release, ParseMode::Full)
+    run(sources, input, config, release, ParseMode::Full)
 }
 
 fn run(
     sources: &Sources,
-    stream: SourceId,
+    input: SourceId,
     config: &Config,
     release: &RequestedRelease,
     parse_mode: ParseMode,
 ) -> Report<PostRendered> {
-    let text = sources.text(stream);
+    let text = sources.text(input);
     if !config.allow_empty && documents::is_without_objects(text.as_bytes()) {
-        return Report::failed(no_object_error(stream, text));
+        return Report::failed(no_object_error(input, text));
     }
-    walk(sources, stream, config, release, parse_mode)
+    walk(sources, input, config, release, parse_mode)
 }
 
 /// Returns the documents that can contain a `RocketMQCluster` as inputs, so that diagnostics can mask their secrets.
 #[doc(hidden)]
-pub fn cluster_documents(sources: &Sources, stream: SourceId) -> Vec<Input> {
-    let text = sources.text(stream);
-    if let Some(list) = documents::resource_list(stream, text) {
+pub fn cluster_documents(sources: &Sources, input: SourceId) -> Vec<Input> {
+    let text = sources.text(input);
+    if let Some(list) = documents::resource_list(input, text) {
         return resource_list::cluster_inputs(&list);
     }
-    expand::candidate_documents(sources, stream).iter().map(expand::document_input).collect()
+    expand::candidate_documents(sources, input).iter().map(expand::document_input).collect()
 }

@@ -13,7 +13,7 @@ use crate::yaml::edit::{CannotEdit, Edit};
 #[derive(Clone, Debug, Default)]
 pub struct PostRendered {
     /// The output, as ranges of the input and new text.
-    pub(super) pieces: Vec<Piece>,
+    pub(super) segments: Vec<OutputSegment>,
     /// The RocketMQ components in the input, before any change.
     pub found: Inventory,
     /// The clusters that were expanded.
@@ -25,11 +25,11 @@ pub struct PostRendered {
 }
 
 impl PostRendered {
-    /// Returns the pieces of the output in order. `stream` is the input.
-    pub fn texts<'a>(&'a self, stream: &'a str) -> impl DoubleEndedIterator<Item = &'a str> {
-        self.pieces.iter().map(|piece| match piece {
-            Piece::Kept(span) => stream.get(span.range()).unwrap_or_default(),
-            Piece::New(text) => text,
+    /// Returns the segments of the output in order. `input` must be the text that was post-rendered.
+    pub fn texts<'a>(&'a self, input: &'a str) -> impl DoubleEndedIterator<Item = &'a str> {
+        self.segments.iter().map(|segment| match segment {
+            OutputSegment::Unchanged(span) => input.get(span.range()).unwrap_or_default(),
+            OutputSegment::Generated(text) => text,
         })
     }
 
@@ -44,11 +44,11 @@ impl PostRendered {
 
 /// A piece of the output.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Piece {
+pub(super) enum OutputSegment {
     /// Bytes of the input.
-    Kept(Span),
+    Unchanged(Span),
     /// New text.
-    New(String),
+    Generated(String),
 }
 
 /// A `RocketMQCluster` document and the objects that it expanded to.

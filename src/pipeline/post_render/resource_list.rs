@@ -1,14 +1,14 @@
 //! Post-renders a `ResourceList`, the input that kustomize and kpt pass to a KRM function.
 //!
-//! Its items are treated like documents. A cluster that is marked as local config stays in the list, followed by its
-//! objects. Otherwise kustomize or kpt would delete the file that the cluster was read from.
+//! Each item is processed like a YAML document. A `RocketMQCluster` that is marked as local config stays in the list,
+//! followed by its objects. If it were removed, kustomize or kpt would delete its source file.
 
 use std::collections::BTreeMap;
 
 use super::change::{self, ChangedObject};
 use super::findings::nested_in_list_error;
 use super::outcome::Expansion;
-use super::walk::Walk;
+use super::walk::PostRenderer;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::k8s::documents::{self, Document, Identity, Object, Origin, ResourceList};
@@ -26,10 +26,10 @@ use crate::yaml::{self, Entry, FieldPath, Mapping, Node, Value};
 /// Reports the diagnostics of [`config::load`], `CONTRADICTION` if the file and the `functionConfig` differ, and
 /// `WRONG_KIND` for a `functionConfig` that is not for `rmq`.
 #[doc(hidden)]
-pub fn post_render_config(sources: &Sources, stream: SourceId, file: Option<SourceId>) -> Report<Config> {
+pub fn post_render_config(sources: &Sources, input: SourceId, file: Option<SourceId>) -> Report<Config> {
     let mut diagnostics = Diagnostics::new();
     let from_file = file.map(|file| (file, config::load(sources, file).take(&mut diagnostics)));
-    let (location, listed) = config_in_list(sources, stream);
+    let (location, listed) = read_function_config(sources, input);
     let listed = listed.map(|listed| listed.take(&mut diagnostics));
     if let (Some((file, Some(from_file))), Some(Some(from_list))) = (&from_file, &listed)
         && from_file != from_list
@@ -44,9 +44,9 @@ pub fn post_render_config(sources: &Sources, stream: SourceId, file: Option<Sour
 }
 
 /// Returns the location of the `functionConfig` and the configuration in it, if any.
-fn config_in_list(sources: &Sources, stream: SourceId) -> (Option<Location>, Option<Report<Config>>) {
-    let text = sources.text(stream);
-    let list = documents::resource_list(stream, text);
+fn read_function_config(sources: &Sources, input: SourceId) -> (Option<Location>, Option<Report<Config>>) {
+    let text = sources.text(input);
+    let list = documents::resource_list(input, text);
     let node = list.as_ref().and_then(ResourceList::function_config);
     let Some(node) = node else { return (None, None) };
     let identity = Identity::from_object(node);
@@ -105,14 +105,14 @@ fn function_config_cluster<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
 #[derive(Default)]
 struct ItemChanges {
     /// The items that are removed, replaced or expanded as a whole, by index. The passes skip these items.
-    whole: BTreeMap<usize, Option<Change>>,
+    replaced: BTreeMap<usize, Option<Change>>,
     /// The objects to append to the list.
-    last: Vec<Node>,
+    appended: Vec<Node>,
     /// The passes' plans, by item.
     plans: Vec<(FieldPath, Identity, ObjectPlan)>,
 }
 
-impl Walk<'_> {
+impl PostRenderer<'_> {
     /// Post-renders the items of a `ResourceList`.
     pub(super) fn process_resource_list(&mut self, documents: &[Document<'_>], list: &ResourceList<'_>) {
         for document in documents {
@@ -126,7 +126,7 @@ impl Walk<'_> {
             match self.classify_item(item) {
                 None => {}
                 Some(RmqResource::Sentinel) => {
-                    items.whole.insert(index, Some(Change::Remove(ResourceList::item_path(index))));
+                    items.replaced.insert(index, Some(Change::Remove(ResourceList::item_path(index))));
                 }
                 Some(RmqResource::Cluster) => self.expand_item(list, Some(index), item, &mut items),
             }
@@ -135,8 +135,8 @@ impl Walk<'_> {
             self.expand_item(list, None, node, &mut items);
         }
         for (index, item) in list.items().iter().enumerate() {
-            if !items.whole.contains_key(&index) {
-                self.plan_third_party(index, item, &mut items);
+            if !items.replaced.contains_key(&index) {
+                self.plan_item_changes(index, item, &mut items);
             }
         }
         self.write_list(list, items);
@@ -158,7 +158,8 @@ impl Walk<'_> {
         None
     }
 
-    /// Renders a `RocketMQCluster`. The objects replace its item, follow its item, or go to the end of the list.
+    /// Renders a `RocketMQCluster`, and plans where its objects go: in place of its item, after its item (local
+    /// config), or at the end of the list (`functionConfig`).
     ///
     /// `index` is the cluster's position among the items, or `None` for the `functionConfig`.
     fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut ItemChanges) {
@@ -166,7 +167,7 @@ impl Walk<'_> {
             expand::expand(self.sources, to_values_input(list, node), self.release, false).take(&mut self.diagnostics);
         let expanded = expanded.unwrap_or_default();
         let (identity, origin) = (Identity::from_object(node), Origin::default());
-        self.diagnostics.extend(self.claims.register(node, &origin, &expanded));
+        self.diagnostics.extend(self.used_names_and_ports.register(node, &origin, &expanded));
         self.result.expanded.push(Expansion {
             identity,
             origin,
@@ -175,19 +176,19 @@ impl Walk<'_> {
         });
         let trees = expanded.objects.iter().filter_map(|object| patch::parse_without_locations(&object.text));
         let mut objects: Vec<Node> =
-            self.without_hardening(|work| trees.flat_map(|object| work.apply_passes_to_object(object)).collect());
+            self.without_hardening(|renderer| trees.flat_map(|object| renderer.apply_passes_to_object(object)).collect());
         let is_kept = index.is_none() || documents::is_local_config(node);
         if is_kept {
-            objects.retain(|object| !update_existing(list, object, items));
+            objects.retain(|object| !update_existing_item(list, object, items));
         }
-        let Some(index) = index else { return items.last.append(&mut objects) };
+        let Some(index) = index else { return items.appended.append(&mut objects) };
         let path = ResourceList::item_path(index);
         let change = match is_kept {
             true if objects.is_empty() => None,
             true => Some(Change::Follow(path, objects)),
             false => Some(Change::Replace(path, objects)),
         };
-        items.whole.insert(index, change);
+        items.replaced.insert(index, change);
     }
 
     /// Runs the passes on a rendered object. Returns it with the objects that they add.
@@ -203,54 +204,54 @@ impl Walk<'_> {
     }
 
     /// Plans the changes to a third-party item.
-    fn plan_third_party(&self, index: usize, item: &Node, items: &mut ItemChanges) {
+    fn plan_item_changes(&self, index: usize, item: &Node, items: &mut ItemChanges) {
         for object in documents::objects(item) {
-            // The passes find the object in the inventory by its path in the list.
+            // Use the object's path within the `ResourceList`, because the inventory is keyed by that path.
             let object = Object { path: ResourceList::item_path(index).join(&object.path), ..object };
             let plan = self.plan(&object);
-            items.last.extend_from_slice(plan.new_objects());
+            items.appended.extend_from_slice(plan.new_objects());
             items.plans.push((object.path, object.identity, plan));
         }
     }
 
     fn write_list(&mut self, list: &ResourceList<'_>, items: ItemChanges) {
-        let ItemChanges { whole, last, plans } = items;
+        let ItemChanges { replaced, appended, plans } = items;
         let mut changes: Vec<Change> = plans.iter().flat_map(|(path, _, plan)| plan.in_document(path)).collect();
         // Apply changes in descending index order, so that the remaining indices stay valid.
         let count = list.items().len();
         match count.checked_sub(1) {
-            _ if last.is_empty() => {}
-            Some(end) if whole.get(&end).is_none_or(Option::is_none) => {
-                changes.push(Change::Follow(ResourceList::item_path(end), last));
+            _ if appended.is_empty() => {}
+            Some(end) if replaced.get(&end).is_none_or(Option::is_none) => {
+                changes.push(Change::Follow(ResourceList::item_path(end), appended));
             }
             Some(_) => {
                 changes.extend(
-                    last.into_iter().rev().map(|object| Change::Insert(ResourceList::item_path(count), object)),
+                    appended.into_iter().rev().map(|object| Change::Insert(ResourceList::item_path(count), object)),
                 );
             }
-            None => changes.push(Change::Set(FieldPath::root().key("items"), Node::generated(last))),
+            None => changes.push(Change::Set(FieldPath::root().key("items"), Node::generated(appended))),
         }
-        changes.extend(whole.into_values().rev().flatten());
-        let written = change::write_changes(&list.document, &list.node, &changes);
-        let written = written.map_err(|error| self.diagnostics.extend(error)).unwrap_or_default();
-        let anew = written.as_ref().and_then(|written| written.anew);
-        self.result.expanded.iter_mut().for_each(|expansion| expansion.anew = anew);
+        changes.extend(replaced.into_values().rev().flatten());
+        let edited = change::write_changes(&list.document, &list.node, &changes);
+        let edited = edited.map_err(|error| self.diagnostics.extend(error)).unwrap_or_default();
+        let reserialize_reason = edited.as_ref().and_then(|edited| edited.anew);
+        self.result.expanded.iter_mut().for_each(|expansion| expansion.anew = reserialize_reason);
         for (_, identity, plan) in plans {
-            self.record_changed_object(identity, plan, anew);
+            self.record_changed_object(identity, plan, reserialize_reason);
         }
         self.copy_input(Span { start: 0, end: list.document.span().start });
-        self.append_edited(&list.document, written);
+        self.append_edited(&list.document, edited);
         let text = self.sources.text(list.document.source);
         self.copy_input(Span::new(list.document.span().range().end, text.len()));
     }
 
-    fn record_changed_object(&mut self, identity: Identity, plan: ObjectPlan, anew: Option<yaml::edit::CannotEdit>) {
-        self.result.objects.extend(ChangedObject::from_plan(identity, Origin::default(), plan, anew));
+    fn record_changed_object(&mut self, identity: Identity, plan: ObjectPlan, reserialize_reason: Option<yaml::edit::CannotEdit>) {
+        self.result.objects.extend(ChangedObject::from_plan(identity, Origin::default(), plan, reserialize_reason));
     }
 }
 
 /// Updates the item that an earlier run of `rmq` rendered for this object. Returns false if there is no such item.
-fn update_existing(list: &ResourceList<'_>, object: &Node, items: &mut ItemChanges) -> bool {
+fn update_existing_item(list: &ResourceList<'_>, object: &Node, items: &mut ItemChanges) -> bool {
     let expected = Identity::from_object(object);
     let is_same_object = |item: &Node| {
         let actual = Identity::from_object(item);
@@ -262,7 +263,7 @@ fn update_existing(list: &ResourceList<'_>, object: &Node, items: &mut ItemChang
     let Some(item) = list.items().get(index) else { return false };
     let new = with_tool_annotations(object, item);
     let change = (!new.is_same(item)).then(|| Change::Set(ResourceList::item_path(index), new));
-    items.whole.insert(index, change);
+    items.replaced.insert(index, change);
     true
 }
 

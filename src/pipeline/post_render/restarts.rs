@@ -14,28 +14,28 @@ const MAX_LISTED_WORKLOADS: usize = 6;
 
 /// Marks changes as `FullRestart` if they restart several workloads of one broker group at the same time.
 /// Returns warnings about these restarts, and about the number of nodes that the added anti-affinity needs.
-pub(super) fn check(inventory: &Inventory, objects: &mut [ChangedObject]) -> Diagnostics {
+pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject]) -> Diagnostics {
     let is_restart = |change: &PlannedChange| matches!(change.effect, Effect::RollingRestart | Effect::FullRestart);
     let restarted = objects_with_change(objects, is_restart);
     let placed = objects_with_change(objects, |change| change.pass == post_render::PLACEMENT && is_restart(change));
-    let spread = inventory.split_groups(|workload| restarted.contains(&workload.identity.key()));
+    let split_groups = inventory.split_groups(|workload| restarted.contains(&workload.identity.key()));
     let mut warnings = Diagnostics::new();
-    for group in &spread {
+    for group in &split_groups {
         warnings.push(simultaneous_restart_warning(group));
     }
     warnings.extend(
         node_count_warning(inventory, |workload| placed.contains(&workload.identity.key())).into_iter().collect(),
     );
-    let mut members = BTreeSet::new();
-    members.extend(spread.iter().flat_map(|group| &group.workloads).map(|workload| workload.identity.key()));
-    if members.is_empty() {
+    let mut group_workloads = BTreeSet::new();
+    group_workloads.extend(split_groups.iter().flat_map(|group| &group.workloads).map(|workload| workload.identity.key()));
+    if group_workloads.is_empty() {
         return warnings;
     }
     for object in objects {
         let is_map = object.identity.is_kind("", "ConfigMap");
         let is_read =
-            || inventory.mounting(&object.identity).any(|workload| members.contains(&workload.identity.key()));
-        if members.contains(&object.identity.key()) || (is_map && is_read()) {
+            || inventory.mounting(&object.identity).any(|workload| group_workloads.contains(&workload.identity.key()));
+        if group_workloads.contains(&object.identity.key()) || (is_map && is_read()) {
             let changes = object.changes.iter_mut().filter(|change| change.effect == Effect::RollingRestart);
             changes.for_each(|change| change.effect = Effect::FullRestart);
         }
@@ -103,15 +103,15 @@ fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workl
         if let Some(large_group) = inventory.large_group(workload) {
             return large_group.pods;
         }
-        let members = inventory.group_of(workload).unwrap_or_default();
-        members.iter().map(|member| member.count()).sum::<u32>()
+        let group_workloads = inventory.group_of(workload).unwrap_or_default();
+        group_workloads.iter().map(|member| member.count()).sum::<u32>()
     };
     let placed = inventory.workloads.iter().filter(|workload| gains_anti_affinity(workload));
     // If several workloads need the same number of nodes, the first one is reported.
     let (needed, workload) =
         placed.rev().map(|workload| (count(&workload), workload)).max_by_key(|(needed, _)| *needed)?;
-    let members = inventory.group_of(workload).unwrap_or_default();
-    let names: Vec<String> = members.iter().map(|member| member.identity.to_string()).collect();
+    let group_workloads = inventory.group_of(workload).unwrap_or_default();
+    let names: Vec<String> = group_workloads.iter().map(|member| member.identity.to_string()).collect();
     let names = if let [name] = names.as_slice() { name.into() } else { join_names(&names) };
     let message =
         msg!("`{}` needs {} nodes: each Pod of {} gets one of its own", post_render::PLACEMENT, needed, names);

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::change::{self, Outcome};
+use super::change::{self, DocumentResult};
 use super::claims::UsedNamesAndPorts;
 use super::findings::{downgrade_if_unrelated, nested_in_list_error, with_template_note};
-use super::outcome::{Expansion, Piece, PostRendered};
+use super::outcome::{Expansion, OutputSegment, PostRendered};
 use super::restarts;
 use crate::analysis::discovery::Finder;
 use crate::cluster::RequestedRelease;
@@ -28,13 +28,13 @@ pub(super) enum ParseMode {
 
 pub(super) fn walk(
     sources: &Sources,
-    stream: SourceId,
+    input: SourceId,
     config: &Config,
     release: &RequestedRelease,
     parse_mode: ParseMode,
 ) -> Report<PostRendered> {
-    Report::from(documents::split(stream, sources.text(stream))).and_then(|documents| {
-        let mut walk = Walk::new(sources, stream, config, release, parse_mode, &documents);
+    Report::from(documents::split(input, sources.text(input))).and_then(|documents| {
+        let mut walk = PostRenderer::new(sources, input, config, release, parse_mode, &documents);
         match documents::resource_list_of(&documents) {
             Some(list) => walk.process_resource_list(&documents, &list),
             None => walk.process_documents(&documents),
@@ -44,12 +44,13 @@ pub(super) fn walk(
 }
 
 /// Returns true if a text search finds no RocketMQ content in the input that these passes could act on.
-pub(super) fn is_unrelated(stream: &[u8], passes: &[&'static Pass]) -> bool {
+pub(super) fn is_unrelated(input: &[u8], passes: &[&'static Pass]) -> bool {
     let is_hardened = passes.iter().any(|pass| pass.extent.is_hardening());
-    documents::is_unrelated(stream) && !(is_hardened && documents::may_contain_config_file(stream))
+    documents::is_unrelated(input) && !(is_hardened && documents::may_contain_config_file(input))
 }
 
-pub(super) struct Walk<'a> {
+/// The state for post-rendering one input.
+pub(super) struct PostRenderer<'a> {
     pub(super) sources: &'a Sources,
     config: &'a Config,
     pub(super) release: &'a RequestedRelease,
@@ -59,15 +60,15 @@ pub(super) struct Walk<'a> {
     parse_mode: ParseMode,
     /// True if nothing in the input relates to RocketMQ.
     is_unrelated: bool,
-    /// For each document, whether it needs no parsing: it has no `rmq` resource and cannot cause a diagnostic.
+    /// For each document, true if parsing can be skipped: it has no `rmq` resource and cannot cause a diagnostic.
     skippable: Vec<bool>,
     /// True if the passes need the inventory of the whole input, so that discovery runs first.
-    discovers_first: bool,
+    needs_inventory: bool,
     pub(super) finder: Finder,
     /// The index of the current document.
-    current: usize,
+    current_document: usize,
     /// The object names and node ports of the clusters expanded so far.
-    pub(super) claims: UsedNamesAndPorts,
+    pub(super) used_names_and_ports: UsedNamesAndPorts,
     checksums: Checksums,
     pub(super) result: PostRendered,
     pub(super) diagnostics: Diagnostics,
@@ -86,29 +87,29 @@ fn not_a_mapping_finding(document: &Document<'_>, node: &Node, value: &Value) ->
 }
 
 /// What to do with a document.
-enum Action {
+enum DocumentAction {
     Keep,
     Drop,
     Expand(Origin),
-    Change(Node),
+    RunPasses(Node),
 }
 
-impl<'a> Walk<'a> {
+impl<'a> PostRenderer<'a> {
     fn new(
         sources: &'a Sources,
-        stream: SourceId,
+        input: SourceId,
         config: &'a Config,
         release: &'a RequestedRelease,
         parse_mode: ParseMode,
         documents: &[Document<'_>],
     ) -> Self {
         let passes = post_render::enabled(config);
-        let is_needed = parse_mode == ParseMode::Lazy;
-        let is_unrelated = is_needed && is_unrelated(sources.text(stream).as_bytes(), &passes);
+        let is_lazy = parse_mode == ParseMode::Lazy;
+        let is_unrelated = is_lazy && is_unrelated(sources.text(input).as_bytes(), &passes);
         let is_skippable = |document: &Document<'_>| {
             let text = document.content();
             let is_definition = || documents::is_crd(text) && documents::is_unrelated(text.as_bytes());
-            is_unrelated || is_needed && is_definition()
+            is_unrelated || is_lazy && is_definition()
         };
         Self {
             sources,
@@ -118,11 +119,11 @@ impl<'a> Walk<'a> {
             parse_mode,
             is_unrelated,
             skippable: documents.iter().map(is_skippable).collect(),
-            discovers_first: !is_unrelated && passes.iter().any(|pass| pass.extent.is_hardening()),
+            needs_inventory: !is_unrelated && passes.iter().any(|pass| pass.extent.is_hardening()),
             passes,
             finder: Finder::default(),
-            current: 0,
-            claims: UsedNamesAndPorts::default(),
+            current_document: 0,
+            used_names_and_ports: UsedNamesAndPorts::default(),
             checksums: Checksums::default(),
             result: PostRendered::default(),
             diagnostics: Diagnostics::new(),
@@ -131,23 +132,23 @@ impl<'a> Walk<'a> {
 
     /// Runs the checks that need the whole result.
     fn finish(mut self) -> Report<PostRendered> {
-        if self.discovers_first {
-            self.diagnostics.extend(restarts::check(&self.result.found, &mut self.result.objects));
+        if self.needs_inventory {
+            self.diagnostics.extend(restarts::check_restarts(&self.result.found, &mut self.result.objects));
         }
         self.diagnostics.sort();
         Report::ok(self.result).prepend(self.diagnostics).fail_on_errors()
     }
 }
 
-impl Walk<'_> {
+impl PostRenderer<'_> {
     fn process_documents(&mut self, documents: &[Document<'_>]) {
-        if self.discovers_first {
+        if self.needs_inventory {
             self.discover(documents);
         }
         for (index, document) in documents.iter().enumerate() {
             self.process_document(document, documents.get(index + 1));
         }
-        if !self.discovers_first && !self.is_unrelated {
+        if !self.needs_inventory && !self.is_unrelated {
             self.finish_discovery(documents);
         }
     }
@@ -186,12 +187,12 @@ impl Walk<'_> {
     fn may_change(&self, document: &Document<'_>) -> bool {
         let text = document.content();
         let has_global_pass = self.passes.iter().any(|pass| !pass.extent.is_hardening());
-        // YAML escapes can hide a pass's keyword from a text search, so documents that may hide text are parsed.
+        // YAML escapes can hide a keyword from the text search, so also parse any document not proven unrelated.
         let may_conceal = || has_global_pass && !self.is_unrelated && !documents::is_unrelated(text.as_bytes());
         match self.parse_mode {
             ParseMode::Full => !self.passes.is_empty(),
             ParseMode::Lazy => {
-                self.result.found.has_document(self.current)
+                self.result.found.has_document(self.current_document)
                     || post_render::may_change(&self.passes, text)
                     || may_conceal()
             }
@@ -199,37 +200,37 @@ impl Walk<'_> {
     }
 
     fn process_document(&mut self, document: &Document<'_>, next: Option<&Document<'_>>) {
-        self.current = document.index;
+        self.current_document = document.index;
         let may_change = self.may_change(document);
         let is_skipped = self.is_skippable(document) && !may_change;
         let read = (!is_skipped).then(|| self.read(document, may_change));
-        if !self.discovers_first
+        if !self.needs_inventory
             && !self.is_unrelated
             && let Some(Ok(node)) = read.as_ref()
         {
             self.finder.add_document(document.index, document, node);
         }
         let action = match read {
-            None => Action::Keep,
+            None => DocumentAction::Keep,
             Some(Ok(node)) => self.choose_action(document, node, may_change),
             Some(Err(errors)) => {
                 let may_change = post_render::may_change(&self.passes, document.content());
                 self.diagnostics
                     .extend(errors.iter().map(|error| downgrade_if_unrelated(document, error, may_change)).collect());
-                Action::Keep
+                DocumentAction::Keep
             }
         };
         match action {
-            Action::Keep => self.copy_input(document.span()),
-            Action::Drop => {}
-            Action::Change(node) => {
+            DocumentAction::Keep => self.copy_input(document.span()),
+            DocumentAction::Drop => {}
+            DocumentAction::RunPasses(node) => {
                 if self.edit_document(document, &node) && next.is_some_and(|next| !next.is_separated()) {
                     self.append("---\n".to_owned());
                     let end = document.span().range().end;
                     self.result.edits.push((end..end, "---\n".to_owned()));
                 }
             }
-            Action::Expand(origin) => {
+            DocumentAction::Expand(origin) => {
                 self.expand(document, origin);
                 if next.is_some_and(|next| !next.is_separated()) {
                     self.append("---\n".to_owned());
@@ -238,13 +239,13 @@ impl Walk<'_> {
         }
     }
 
-    fn choose_action(&mut self, document: &Document<'_>, node: Node, may_change: bool) -> Action {
+    fn choose_action(&mut self, document: &Document<'_>, node: Node, may_change: bool) -> DocumentAction {
         match &node.value {
-            Value::Null => return Action::Keep,
+            Value::Null => return DocumentAction::Keep,
             Value::Mapping(_) => {}
             other => {
                 self.diagnostics.push(not_a_mapping_finding(document, &node, other));
-                return Action::Keep;
+                return DocumentAction::Keep;
             }
         }
         let objects = documents::objects(&node);
@@ -253,19 +254,19 @@ impl Walk<'_> {
                 Err(error) => self.diagnostics.extend(error),
                 Ok(None) => {}
                 Ok(Some(_)) if !object.path.steps().is_empty() => self.diagnostics.push(nested_in_list_error(object)),
-                Ok(Some(RmqResource::Sentinel)) => return Action::Drop,
-                Ok(Some(RmqResource::Cluster)) => return Action::Expand(Origin::from_document(document, &node)),
+                Ok(Some(RmqResource::Sentinel)) => return DocumentAction::Drop,
+                Ok(Some(RmqResource::Cluster)) => return DocumentAction::Expand(Origin::from_document(document, &node)),
             }
         }
-        if may_change { Action::Change(node) } else { Action::Keep }
+        if may_change { DocumentAction::RunPasses(node) } else { DocumentAction::Keep }
     }
 
     fn expand(&mut self, document: &Document<'_>, origin: Origin) {
         // Only Helm 4 passes the file name, and only Helm 4 accepts hooks from a post-renderer.
-        let test_hook =
+        let add_test_hook =
             origin.filename.is_some() && origin.chart().is_none_or(|chart| !self.charts_with_hooks.contains(chart));
         let input = expand::document_input(document);
-        let Report { value, diagnostics } = expand::expand(self.sources, input, self.release, test_hook);
+        let Report { value, diagnostics } = expand::expand(self.sources, input, self.release, add_test_hook);
         let named =
             diagnostics.iter().map(|diagnostic| with_template_note(diagnostic.clone(), "the document", &origin));
         self.diagnostics.extend(named.collect());
@@ -273,34 +274,34 @@ impl Walk<'_> {
         let text = expand::to_documents(document, &origin, &expanded.objects);
         let node = document.read().unwrap_or_else(|_| Node::generated(Value::Null));
         let (identity, objects) = (Identity::from_object(&node), expand::qualified_names(&expanded.objects));
-        self.diagnostics.extend(self.claims.register(&node, &origin, &expanded));
+        self.diagnostics.extend(self.used_names_and_ports.register(&node, &origin, &expanded));
         self.result.expanded.push(Expansion { identity, origin, objects, anew: None });
-        self.separate_line(document);
-        self.without_hardening(|work| {
-            if work.passes.is_empty() {
-                return work.append(text);
+        self.start_document_on_new_line(document);
+        self.without_hardening(|renderer| {
+            if renderer.passes.is_empty() {
+                return renderer.append(text);
             }
             let documents = documents::split(document.source, &text);
             let changed = documents
-                .and_then(|documents| documents.iter().try_for_each(|document| work.change_expanded(document)));
-            work.diagnostics.extend(changed.err().unwrap_or_default());
+                .and_then(|documents| documents.iter().try_for_each(|document| renderer.run_passes_on_expanded(document)));
+            renderer.diagnostics.extend(changed.err().unwrap_or_default());
         });
     }
 
-    /// Runs `work` without the hardening passes.
+    /// Runs `action` without the hardening passes.
     /// Those passes are for third-party manifests; the objects that `rmq` renders are configured through values.
-    pub(super) fn without_hardening<T>(&mut self, work: impl FnOnce(&mut Self) -> T) -> T {
+    pub(super) fn without_hardening<T>(&mut self, action: impl FnOnce(&mut Self) -> T) -> T {
         let hardening = self.passes.extract_if(.., |pass| pass.extent.is_hardening()).collect::<Vec<_>>();
-        let output = work(self);
+        let output = action(self);
         self.passes.extend(hardening);
         output
     }
 
     /// Runs the passes on a document rendered from a `RocketMQCluster`. The changes are not recorded as input edits.
-    fn change_expanded(&mut self, document: &Document<'_>) -> Result<(), Diagnostics> {
-        if let Some(Outcome { written, added, .. }) = self.run_passes(document, &document.read()?) {
-            self.append(match written {
-                Some(written) => document.separator().to_owned() + &written.content(),
+    fn run_passes_on_expanded(&mut self, document: &Document<'_>) -> Result<(), Diagnostics> {
+        if let Some(DocumentResult { edited, added, .. }) = self.run_passes(document, &document.read()?) {
+            self.append(match edited {
+                Some(edited) => document.separator().to_owned() + &edited.content(),
                 None => document.full_text().to_owned(),
             });
             self.append(added);
@@ -310,12 +311,12 @@ impl Walk<'_> {
 
     /// Runs the passes on a document. Returns true if they added documents after it.
     fn edit_document(&mut self, document: &Document<'_>, node: &Node) -> bool {
-        let Some(Outcome { written, added, .. }) = self.run_passes(document, node) else { return false };
-        self.append_edited(document, written);
+        let Some(DocumentResult { edited, added, .. }) = self.run_passes(document, node) else { return false };
+        self.append_edited(document, edited);
         let has_new = !added.is_empty();
         if has_new {
             let end = document.span().range().end;
-            let first = self.result.pieces.len();
+            let first = self.result.segments.len();
             self.ensure_newline(document.source);
             self.append(added);
             let new = self.result.texts(self.sources.text(document.source)).skip(first).collect();
@@ -325,9 +326,9 @@ impl Walk<'_> {
     }
 
     /// Appends a document to the output, with its edits.
-    pub(super) fn append_edited(&mut self, document: &Document<'_>, written: Option<EditedDocument<'_>>) {
+    pub(super) fn append_edited(&mut self, document: &Document<'_>, edited: Option<EditedDocument<'_>>) {
         let mut start = document.span().range().start;
-        for (range, text) in written.map(EditedDocument::into_edits).unwrap_or_default() {
+        for (range, text) in edited.map(EditedDocument::into_edits).unwrap_or_default() {
             self.copy_input(Span::new(start, range.start));
             self.append(text.clone());
             start = range.end;
@@ -337,7 +338,7 @@ impl Walk<'_> {
     }
 
     /// Runs the passes on a document, and records their changes for the report.
-    fn run_passes<'d>(&mut self, document: &Document<'d>, node: &Node) -> Option<Outcome<'d>> {
+    fn run_passes<'d>(&mut self, document: &Document<'d>, node: &Node) -> Option<DocumentResult<'d>> {
         match change::apply_passes(&self.passes, &self.context(), document, node) {
             Ok(mut outcome) => {
                 self.result.objects.append(&mut outcome.objects);
@@ -360,35 +361,35 @@ impl Walk<'_> {
             config: self.config,
             found: &self.result.found,
             checksums: &self.checksums,
-            document: self.current,
+            document: self.current_document,
             namespace: self.release.known_namespace(),
         }
     }
 
     pub(super) fn copy_input(&mut self, span: Span) {
-        match self.result.pieces.last_mut() {
-            Some(Piece::Kept(last)) if last.end == span.start => last.end = span.end,
+        match self.result.segments.last_mut() {
+            Some(OutputSegment::Unchanged(last)) if last.end == span.start => last.end = span.end,
             _ if span.start >= span.end => {}
-            _ => self.result.pieces.push(Piece::Kept(span)),
+            _ => self.result.segments.push(OutputSegment::Unchanged(span)),
         }
     }
 
     fn append(&mut self, text: String) {
         if !text.is_empty() {
-            self.result.pieces.push(Piece::New(text));
+            self.result.segments.push(OutputSegment::Generated(text));
         }
     }
 
     /// Appends a newline if the output does not end with one.
-    fn ensure_newline(&mut self, stream: SourceId) {
-        let text = self.sources.text(stream);
+    fn ensure_newline(&mut self, input: SourceId) {
+        let text = self.sources.text(input);
         if self.result.texts(text).next_back().is_some_and(|last| !last.ends_with('\n')) {
             self.append("\n".to_owned());
         }
     }
 
     /// Appends a newline before a document that starts on the previous one's line, as in concatenated JSON.
-    fn separate_line(&mut self, document: &Document<'_>) {
+    fn start_document_on_new_line(&mut self, document: &Document<'_>) {
         if document.index > 0 && !document.is_separated() {
             self.append("\n".to_owned());
         }

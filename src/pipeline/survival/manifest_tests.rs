@@ -7,10 +7,10 @@ use crate::analysis::survival::{Messages, Sending};
 type OutcomeSummary = (Sending, Messages, Vec<(u32, u32)>);
 
 /// Returns the outcome of a failure, or the error message.
-fn outcome_of(stream: &str, loss: &Failure) -> Result<OutcomeSummary, String> {
+fn outcome_of(manifests: &str, failure: &Failure) -> Result<OutcomeSummary, String> {
     let mut sources = Sources::default();
-    let file = sources.add("all.yaml", stream);
-    let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(loss));
+    let file = sources.add("all.yaml", manifests);
+    let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(failure));
     let Some(outcome) = report.value.and_then(|all| all.into_iter().next()) else {
         let error = report.diagnostics.iter().next().unwrap();
         return Err(format!("{}: {}", error.message, error.notes.join(", ")));
@@ -19,12 +19,12 @@ fn outcome_of(stream: &str, loss: &Failure) -> Result<OutcomeSummary, String> {
     Ok((outcome.sending, outcome.messages, left))
 }
 
-fn failure_of(names: &[&str]) -> Failure {
+fn named_failure(names: &[&str]) -> Failure {
     Failure::Named(names.iter().map(|name| (*name).to_owned()).collect())
 }
 
 /// A broker StatefulSet that stores its messages in a PVC, with optional Pod anti-affinity.
-struct Brokers {
+struct BrokerFixture {
     name: &'static str,
     replicas: &'static str,
     /// The contents of `broker.conf`; `None` if the command names no config file.
@@ -34,10 +34,10 @@ struct Brokers {
     has_anti_affinity: bool,
 }
 
-const DEFAULT_BROKERS: Brokers =
-    Brokers { name: "b", replicas: "2", conf: None, container: "", has_anti_affinity: true };
+const DEFAULT_BROKERS: BrokerFixture =
+    BrokerFixture { name: "b", replicas: "2", conf: None, container: "", has_anti_affinity: true };
 
-impl Brokers {
+impl BrokerFixture {
     fn to_yaml(&self) -> String {
         let Self { name, replicas, conf, container, has_anti_affinity } = self;
         let lines = conf.unwrap_or_default().replace(' ', "\n    ");
@@ -83,59 +83,59 @@ spec:
 fn independent_masters_accept_messages_when_one_fails() {
     use Messages::{Lost, Wait};
     use Sending::{GoesOn, Stops};
-    let brokers = |name, replicas, conf| Brokers { name, replicas, conf, ..DEFAULT_BROKERS }.to_yaml();
+    let brokers = |name, replicas, conf| BrokerFixture { name, replicas, conf, ..DEFAULT_BROKERS }.to_yaml();
     let two = brokers("a", "1", Some("brokerName=a")) + &brokers("b", "1", Some("brokerName=b"));
-    for (stream, loss, sending, messages, left) in [
+    for (manifests, failure, sending, messages, left) in [
         (DEFAULT_BROKERS.to_yaml(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)][..]),
         (DEFAULT_BROKERS.to_yaml(), Failure::TwoNodes, Stops, Lost, &[(0, 1)]),
-        (DEFAULT_BROKERS.to_yaml(), failure_of(&["node1"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (DEFAULT_BROKERS.to_yaml(), failure_of(&["b-1"]), GoesOn, Wait, &[(1, 1), (0, 1)]),
-        (DEFAULT_BROKERS.to_yaml(), failure_of(&["b-1", "node1"]), Stops, Lost, &[(0, 1), (0, 1)]),
-        (Brokers { replicas: "3", ..DEFAULT_BROKERS }.to_yaml(), Failure::TwoNodes, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (Brokers { has_anti_affinity: false, ..DEFAULT_BROKERS }.to_yaml(), Failure::OneNode, Stops, Lost, &[(0, 1)]),
+        (DEFAULT_BROKERS.to_yaml(), named_failure(&["node1"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (DEFAULT_BROKERS.to_yaml(), named_failure(&["b-1"]), GoesOn, Wait, &[(1, 1), (0, 1)]),
+        (DEFAULT_BROKERS.to_yaml(), named_failure(&["b-1", "node1"]), Stops, Lost, &[(0, 1), (0, 1)]),
+        (BrokerFixture { replicas: "3", ..DEFAULT_BROKERS }.to_yaml(), Failure::TwoNodes, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (BrokerFixture { has_anti_affinity: false, ..DEFAULT_BROKERS }.to_yaml(), Failure::OneNode, Stops, Lost, &[(0, 1)]),
         (brokers("b", "2", Some("brokerRole=ASYNC_MASTER")), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
         (two.clone(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (two, failure_of(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (two, named_failure(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
         (brokers("b", "1", None), Failure::OneNode, Stops, Lost, &[(0, 1)]),
         // A quoted `replicas` is accepted. Three Pods that share one config file register as the same broker.
         (brokers("b", "'2'", None), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
         (brokers("b", "'3'", Some("brokerName=a")), Failure::OneNode, Stops, Lost, &[(2, 3)]),
-        (brokers("b", "2", None), failure_of(&["other-pod-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (brokers("b", "2", None), named_failure(&["other-pod-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
     ] {
-        assert_eq!(outcome_of(&stream, &loss), Ok((sending, messages, left.to_vec())), "without {loss:?}: {stream}");
+        assert_eq!(outcome_of(&manifests, &failure), Ok((sending, messages, left.to_vec())), "without {failure:?}: {manifests}");
     }
 }
 
 #[test]
-fn a_group_can_be_in_several_stateful_sets_in_any_order() {
+fn broker_group_can_span_stateful_sets_in_any_order() {
     use Messages::Kept;
     use Sending::{GoesOn, Stops};
-    let brokers = |name, conf| Brokers { name, replicas: "1", conf: Some(conf), ..DEFAULT_BROKERS }.to_yaml();
+    let brokers = |name, conf| BrokerFixture { name, replicas: "1", conf: Some(conf), ..DEFAULT_BROKERS }.to_yaml();
     let (master, replica) = (
         brokers("m", "brokerName=a brokerRole=SYNC_MASTER brokerId=0 inSyncReplicas=2"),
         brokers("r", "brokerName=a brokerRole=SLAVE brokerId=1"),
     );
-    for stream in [format!("{master}{replica}"), format!("{replica}{master}")] {
-        assert_eq!(outcome_of(&stream, &failure_of(&["m-0"])), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
-        assert_eq!(outcome_of(&stream, &Failure::OneNode), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
+    for manifests in [format!("{master}{replica}"), format!("{replica}{master}")] {
+        assert_eq!(outcome_of(&manifests, &named_failure(&["m-0"])), Ok((Stops, Kept, vec![(1, 2)])), "{manifests}");
+        assert_eq!(outcome_of(&manifests, &Failure::OneNode), Ok((Stops, Kept, vec![(1, 2)])), "{manifests}");
     }
     let asynchronous = single_broker_yaml("m", "brokerName=a brokerId=0")
         + &single_broker_yaml("r", "brokerName=a brokerId=1 brokerRole=SLAVE");
-    assert_eq!(outcome_of(&asynchronous, &failure_of(&["r-0"])), Ok((GoesOn, Kept, vec![(1, 2)])));
+    assert_eq!(outcome_of(&asynchronous, &named_failure(&["r-0"])), Ok((GoesOn, Kept, vec![(1, 2)])));
 }
 
 fn single_broker_yaml(name: &'static str, conf: &'static str) -> String {
-    Brokers { name, replicas: "1", conf: Some(conf), ..DEFAULT_BROKERS }.to_yaml()
+    BrokerFixture { name, replicas: "1", conf: Some(conf), ..DEFAULT_BROKERS }.to_yaml()
 }
 
-/// Returns brokers whose `brokerName` a script sets. The manifest has only the role of the whole StatefulSet.
+/// Returns a StatefulSet whose `brokerName` is set by a start script, so the manifest reveals only the broker role.
 fn script_named_brokers_yaml(name: &'static str, replicas: &'static str, env: &str) -> String {
-    let stream =
-        Brokers { name, replicas, conf: Some("brokerClusterName=c flushDiskType=ASYNC_FLUSH"), ..DEFAULT_BROKERS }
+    let manifests =
+        BrokerFixture { name, replicas, conf: Some("brokerClusterName=c flushDiskType=ASYNC_FLUSH"), ..DEFAULT_BROKERS }
             .to_yaml();
-    let stream = stream.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
+    let manifests = manifests.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
     // All StatefulSets share one ConfigMap.
-    stream.replace("configMap: {name: r}", "configMap: {name: m}").replace(
+    manifests.replace("configMap: {name: r}", "configMap: {name: m}").replace(
         "        volumeMounts:",
         &format!("        ports: [{{containerPort: 10911}}]\n        env: [{env}]\n        volumeMounts:"),
     )
@@ -152,8 +152,8 @@ fn brokers_named_by_a_script_are_grouped_by_broker_id() {
         script_named_brokers_yaml("m", count, &env(0, "ASYNC_MASTER"))
             + &script_named_brokers_yaml("r", count, &env(1, "SLAVE"))
     };
-    assert_eq!(outcome_of(&both("1"), &failure_of(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
-    assert_eq!(outcome_of(&both("2"), &failure_of(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
+    assert_eq!(outcome_of(&both("1"), &named_failure(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
+    assert_eq!(outcome_of(&both("2"), &named_failure(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
     let without_env = script_named_brokers_yaml("m", "2", "");
     let why = outcome_of(&without_env, &Failure::OneNode).unwrap_err();
     assert!(why.contains("the config file with `brokerName` is not known: its command starts no program"), "{why}");
@@ -166,28 +166,28 @@ fn operator_resources_are_assessed_from_their_spec() {
     let resource = |spec: &str| {
         format!("apiVersion: rocketmq.apache.org/v1alpha1\nkind: Broker\nmetadata: {{name: b}}\nspec: {{{spec}}}\n")
     };
-    for (spec, loss, want) in [
+    for (spec, failure, want) in [
         ("size: 1, replicaPerGroup: 0, storageMode: EmptyDir", Failure::OneNode, (Stops, Lost, vec![(0, 1)])),
         (
             "size: 1, replicaPerGroup: 1, storageMode: EmptyDir",
-            failure_of(&["b-0-master-0"]),
+            named_failure(&["b-0-master-0"]),
             (Stops, Lost, vec![(1, 2)]),
         ),
-        ("size: 2, storageMode: StorageClass", failure_of(&["b-1-master-0"]), (GoesOn, Wait, vec![(1, 1), (0, 1)])),
+        ("size: 2, storageMode: StorageClass", named_failure(&["b-1-master-0"]), (GoesOn, Wait, vec![(1, 1), (0, 1)])),
     ] {
-        assert_eq!(outcome_of(&resource(spec), &loss), Ok(want), "{spec}");
+        assert_eq!(outcome_of(&resource(spec), &failure), Ok(want), "{spec}");
     }
 }
 
 #[test]
-fn store_outside_a_volume_is_lost() {
-    let stored = Brokers { replicas: "1", ..DEFAULT_BROKERS }.to_yaml();
-    let lost = |stream: &str| outcome_of(stream, &failure_of(&["b-0"])).map(|(_, messages, _)| messages);
+fn messages_are_lost_if_store_is_not_on_a_volume() {
+    let stored = BrokerFixture { replicas: "1", ..DEFAULT_BROKERS }.to_yaml();
+    let lost = |manifests: &str| outcome_of(manifests, &named_failure(&["b-0"])).map(|(_, messages, _)| messages);
     let misplaced = stored.replace("mountPath: /home/rocketmq/store", "mountPath: /data");
     assert_eq!(lost(&stored), Ok(Messages::Wait));
     assert_eq!(lost(&misplaced), Ok(Messages::Lost));
-    // The image's default config does not use /data, regardless of the mounted file.
-    let unread = Brokers { replicas: "1", conf: Some("storePathRootDir=/data"), ..DEFAULT_BROKERS }.to_yaml();
+    // This command does not read the mounted config file, so the broker does not store its messages in /data.
+    let unread = BrokerFixture { replicas: "1", conf: Some("storePathRootDir=/data"), ..DEFAULT_BROKERS }.to_yaml();
     let unread = unread.replace("/home/rocketmq/store", "/data").replace("-c, /conf/", "-c, ../conf/");
     assert_eq!(lost(&unread), Ok(Messages::Lost));
     // A mirror of the official image has the same home directory.

@@ -37,13 +37,13 @@ fn define(command: Command) -> Command {
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // clap has already validated `--distribution`.
     let Some(distribution) = string_arg(matches, "distribution").and_then(Distribution::parse) else { return Ok(()) };
-    let cluster = inputs::load_access(matches, session)?;
+    let access = inputs::load_access(matches, session)?;
     let strategy = string_arg(matches, "strategy").and_then(Strategy::parse);
     let node_local = matches.get_flag("nodelocaldns");
-    let printed = cluster.and_then(|cluster| distribution.custom(&cluster, strategy, node_local, io::language()));
-    let printed = session.report_to_result(printed)?;
-    session.print_hint(&printed.beside);
-    io::write_stdout(&printed.text)?;
-    session.hint_on_terminal(&language::translate_lines(POST_CHANGE_NOTES));
+    let config = access.and_then(|access| distribution.custom(&access, strategy, node_local, io::language()));
+    let config = session.report_to_result(config)?;
+    session.print_hint(&config.beside);
+    io::write_stdout(&config.text)?;
+    session.print_hint_if_terminal(&language::translate_lines(POST_CHANGE_NOTES));
     Ok(())
 }

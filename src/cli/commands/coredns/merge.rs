@@ -70,26 +70,26 @@ fn name_and_file_args(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)>
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // `validate` has already rejected a command line without a file.
     let Some((name, path)) = name_and_file_args(matches) else { return Ok(()) };
-    inputs::load(matches, session)?;
+    inputs::load_values(matches, session)?;
     let release = RequestedRelease { name, ..inputs::requested_release(matches, session) };
-    let (file, corefile, encoding) = inputs::read_for_editing(&path)?;
+    let (file, corefile, encoding) = inputs::read_with_encoding(&path)?;
     let source = session.sources.add(file.clone(), corefile);
-    let job = match (matches.get_flag("remove"), matches.get_flag("nodelocaldns")) {
+    let action = match (matches.get_flag("remove"), matches.get_flag("nodelocaldns")) {
         (true, _) => Some(MergeAction::Remove),
         (false, true) => Some(MergeAction::AskCoreDns),
         (false, false) => string_arg(matches, "strategy").and_then(Strategy::parse).map(MergeAction::Put),
     };
     let port = matches.get_one::<u16>("port").copied();
-    let cluster = pipeline::access(&session.sources, &session.inputs, &release);
-    let merged = cluster.and_then(|cluster| pipeline::merge_corefile(&cluster, &session.sources, source, job, port));
+    let access = pipeline::access(&session.sources, &session.inputs, &release);
+    let merged = access.and_then(|access| pipeline::merge_corefile(&access, &session.sources, source, action, port));
     let merged = session.report_to_result(inputs::with_pasted_text_hint(session, source, merged))?;
     if matches.get_flag("diff") {
         let (before, after) = &merged.compared;
-        return io::write_stdout_as(encoding.for_embedded_lines(), [diff::unified(&file, before, after).as_str()]);
+        return io::write_stdout_encoded(encoding.for_embedded_lines(), [diff::unified(&file, before, after).as_str()]);
     }
-    io::write_stdout_as(encoding, [merged.text.as_str()])?;
-    if job != Some(MergeAction::Remove) {
-        session.hint_on_terminal(&language::translate_lines(POST_CHANGE_NOTES));
+    io::write_stdout_encoded(encoding, [merged.text.as_str()])?;
+    if action != Some(MergeAction::Remove) {
+        session.print_hint_if_terminal(&language::translate_lines(POST_CHANGE_NOTES));
     }
     Ok(())
 }

@@ -56,9 +56,9 @@ fn print_snippet(
     strategy: Strategy,
     port: u16,
 ) -> Result<(), Diagnostics> {
-    let cluster = inputs::load_access(matches, session)?;
-    let lines = cluster.and_then(|cluster| pipeline::coredns(&cluster, Some(strategy), port, io::language()));
+    let access = inputs::load_access(matches, session)?;
+    let lines = access.and_then(|access| pipeline::coredns(&access, Some(strategy), port, io::language()));
     io::write_stdout(&session.report_to_result(lines)?)?;
-    session.hint_on_terminal(&language::translate_lines(POST_CHANGE_NOTES));
+    session.print_hint_if_terminal(&language::translate_lines(POST_CHANGE_NOTES));
     Ok(())
 }

@@ -16,7 +16,8 @@ pub(in crate::cli::commands) struct InvalidAnswer {
 
 impl From<InvalidAnswer> for Diagnostics {
     fn from(InvalidAnswer { message, help }: InvalidAnswer) -> Self {
-        // Pass plain text: a `Message` would add its template to the JSON output, as a `sentences` field.
+        // Convert to a plain string. Otherwise the JSON output would include the message template in a `sentences`
+        // field.
         Diagnostic::error(code::INVALID_VALUE, message.as_str()).help(help).into()
     }
 }
@@ -69,13 +70,13 @@ pub(super) fn missing_nodes_error(mode: Mode) -> Diagnostics {
     Diagnostic::error(code::INVALID_VALUE, message).help("name each with `--node NAME=ADDRESS`").into()
 }
 
-/// Parses `NAME=ADDRESS`, and rejects a name that is already in `known`.
-pub(super) fn parse_node(answer: &str, known: &[(String, String)]) -> Result<(String, String), InvalidAnswer> {
+/// Parses `NAME=ADDRESS`, and rejects a name that is already in `existing_nodes`.
+pub(super) fn parse_node(answer: &str, existing_nodes: &[(String, String)]) -> Result<(String, String), InvalidAnswer> {
     let Some((node, address)) = answer.split_once('=') else {
         return reject(msg!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
     };
     let (node, address) = (validate_format(node.trim(), &NAME)?, validate_format(address.trim(), &ADDRESS)?);
-    if known.iter().any(|(other, _)| *other == node) {
+    if existing_nodes.iter().any(|(other, _)| *other == node) {
         return reject(msg!("the node `{}` is given twice", node), "give each node once");
     }
     Ok((node, address))

@@ -18,7 +18,7 @@ use super::{Subcommand, inputs, paths, string_arg, string_args};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use answer::InvalidAnswer;
-use prompt::{Dialogue, Terminal};
+use prompt::{Prompter, Terminal};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "init",
@@ -74,14 +74,14 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         io::ensure_absent(path, "give another name, or `--force` to overwrite it")?;
     }
     let mut terminal = Terminal;
-    let dialogue = io::is_interactive().then_some(&mut terminal as &mut dyn Dialogue);
-    let starter = collect_answers(matches, dialogue, session)?;
+    let prompter = io::is_interactive().then_some(&mut terminal as &mut dyn Prompter);
+    let starter = collect_answers(matches, prompter, session)?;
     let text = values::starter(&starter);
-    verify_renders(&text, &starter, session)?;
+    check_values_render(&text, &starter, session)?;
     let Some(path) = file else { return io::write_stdout(&text) };
     if is_forced { io::overwrite_file(path, &text) } else { io::write_new_file(path, &text) }?;
     let next = format!("{} {}", session.caller.program, starter.render());
-    session.hint_message_on_terminal(&msg!("{} is written; next: {}", path.display(), next));
+    session.print_hint_message_if_terminal(&msg!("{} is written; next: {}", path.display(), next));
     Ok(())
 }
 
@@ -91,7 +91,7 @@ fn output_file(matches: &ArgMatches) -> Option<&PathBuf> {
 }
 
 /// Renders the generated values, so that contradictory answers fail before the file is written.
-fn verify_renders(text: &str, starter: &Starter, session: &mut Session) -> Result<(), Diagnostics> {
+fn check_values_render(text: &str, starter: &Starter, session: &mut Session) -> Result<(), Diagnostics> {
     let source = session.sources.add(starter.file.as_str(), text);
     let release = RequestedRelease {
         name: Some(starter.name.clone()),
@@ -105,31 +105,31 @@ fn verify_renders(text: &str, starter: &Starter, session: &mut Session) -> Resul
 
 fn collect_answers(
     matches: &ArgMatches,
-    mut dialogue: Option<&mut dyn Dialogue>,
+    mut prompter: Option<&mut dyn Prompter>,
     session: &Session,
 ) -> Result<Starter, Diagnostics> {
     let owned = |name| string_arg(matches, name).unwrap_or_default().to_owned();
     let name = answer::parse_name(&owned("name"))?;
     let namespace = string_arg(matches, "namespace").or(session.caller.helm_namespace.as_deref());
     let namespace = answer::parse_name(namespace.unwrap_or("default"))?;
-    let mode = match (string_arg(matches, "mode").and_then(Mode::parse), dialogue.as_deref_mut()) {
-        (None, Some(dialogue)) => prompt::ask_mode(dialogue)?,
+    let mode = match (string_arg(matches, "mode").and_then(Mode::parse), prompter.as_deref_mut()) {
+        (None, Some(prompter)) => prompt::ask_mode(prompter)?,
         (given, _) => given.unwrap_or(Mode::Controller),
     };
     let given = answer::parse_nodes(&string_args(matches, "node"), mode)?;
-    let nodes = match dialogue.as_deref_mut() {
-        Some(dialogue) if given.is_empty() => prompt::ask_nodes(dialogue, mode)?,
+    let nodes = match prompter.as_deref_mut() {
+        Some(prompter) if given.is_empty() => prompt::ask_nodes(prompter, mode)?,
         _ => given,
     };
-    let registry = match (string_arg(matches, "registry"), dialogue.as_deref_mut()) {
-        (None, Some(dialogue)) => prompt::ask_registry(dialogue)?,
+    let registry = match (string_arg(matches, "registry"), prompter.as_deref_mut()) {
+        (None, Some(prompter)) => prompt::ask_registry(prompter)?,
         (given, _) => answer::parse_registry(given.unwrap_or_default())?,
     };
     // External clients connect to a node's address, so default to local storage, which pins each broker to its node.
-    let storage = match (storage_from_flags(matches)?, dialogue) {
+    let storage = match (storage_from_flags(matches)?, prompter) {
         (Some(Storage::Local(_)), _) if nodes.is_empty() => return Err(answer::missing_nodes_error(mode)),
         (Some(given), _) => given,
-        (None, Some(dialogue)) => prompt::ask_storage(dialogue, !nodes.is_empty())?,
+        (None, Some(prompter)) => prompt::ask_storage(prompter, !nodes.is_empty())?,
         (None, None) if nodes.is_empty() => Storage::Claim(String::new()),
         (None, None) => answer::parse_local_path("")?,
     };

@@ -6,25 +6,25 @@ use crate::values::{Mode, Storage};
 use super::answer::{self, InvalidAnswer};
 use crate::cli::{io, language};
 
-/// Prints prompts and reads answers: on the user's terminal, or from prepared answers in tests.
-pub(super) trait Dialogue {
+/// The I/O for interactive prompts. Implemented by the terminal, and by scripted answers in tests.
+pub(super) trait Prompter {
     /// Translates a message; `None` keeps the English text.
     fn translate(&self, message: &Message) -> Option<String>;
     fn print(&mut self, text: &str);
     /// Reads one trimmed line; `None` at the end of the input.
     fn read_line(&mut self) -> Result<Option<String>, Diagnostics>;
 
-    /// Prints a translated message between the untranslated strings `before` and `after`, such as indentation.
-    fn print_message(&mut self, before: &str, message: &Message, after: &str) {
+    /// Prints a translated message between the untranslated strings `prefix` and `suffix`, such as indentation.
+    fn print_message(&mut self, prefix: &str, message: &Message, suffix: &str) {
         let text = self.translate(message).unwrap_or_else(|| message.to_string());
-        self.print(&[before, &text, after].concat());
+        self.print(&[prefix, &text, suffix].concat());
     }
 }
 
 /// Prompts on stderr, and reads the answers from stdin.
 pub(super) struct Terminal;
 
-impl Dialogue for Terminal {
+impl Prompter for Terminal {
     fn translate(&self, message: &Message) -> Option<String> {
         language::try_translate_message(message)
     }
@@ -34,32 +34,32 @@ impl Dialogue for Terminal {
     }
 
     fn read_line(&mut self) -> Result<Option<String>, Diagnostics> {
-        io::read_answer()
+        io::read_stdin_line()
     }
 }
 
 /// Asks whether message loss is acceptable, and returns the matching mode: `standalone` or `controller`.
-pub(super) fn ask_mode(dialogue: &mut dyn Dialogue) -> Result<Mode, Diagnostics> {
+pub(super) fn ask_mode(prompter: &mut dyn Prompter) -> Result<Mode, Diagnostics> {
     let no = msg!("three brokers hold each message, and another one takes over within seconds");
     let yes = msg!("one broker holds it: cheaper, but its messages wait while it is down");
-    dialogue.print_message("\n", &msg!("May a message be lost when one machine dies?"), "\n");
-    dialogue.print_message("  no   ", &no, "\n");
-    dialogue.print_message("  yes  ", &yes, "\n");
-    ask_until_valid(dialogue, "", &msg!("no or yes [no]:"), answer::parse_mode)
+    prompter.print_message("\n", &msg!("May a message be lost when one machine dies?"), "\n");
+    prompter.print_message("  no   ", &no, "\n");
+    prompter.print_message("  yes  ", &yes, "\n");
+    ask_until_valid(prompter, "", &msg!("no or yes [no]:"), answer::parse_mode)
 }
 
 /// Asks for the nodes, one per line, until the user enters an empty line.
-pub(super) fn ask_nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
+pub(super) fn ask_nodes(prompter: &mut dyn Prompter, mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
     let question = msg!("Will clients outside of the Kubernetes cluster connect? If not, press Enter.");
     let instruction = msg!(
         "If so, name a node for each of the {} brokers, and the address at which clients reach it: NAME=ADDRESS.",
         answer::default_broker_count(mode)
     );
-    dialogue.print_message("\n", &question, "\n");
-    dialogue.print_message("", &instruction, "\n");
+    prompter.print_message("\n", &question, "\n");
+    prompter.print_message("", &instruction, "\n");
     let mut nodes = Vec::new();
     loop {
-        let next = ask_until_valid(dialogue, "", &msg!("node {}:", nodes.len() + 1), |line| match line {
+        let next = ask_until_valid(prompter, "", &msg!("node {}:", nodes.len() + 1), |line| match line {
             "" => answer::check_node_count(&nodes, mode).map(|()| None),
             line => answer::parse_node(line, &nodes).map(Some),
         })?;
@@ -70,9 +70,9 @@ pub(super) fn ask_nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(
     }
 }
 
-pub(super) fn ask_registry(dialogue: &mut dyn Dialogue) -> Result<String, Diagnostics> {
+pub(super) fn ask_registry(prompter: &mut dyn Prompter) -> Result<String, Diagnostics> {
     ask_until_valid(
-        dialogue,
+        prompter,
         "\n",
         &msg!("Registry that every image is pulled from, empty for Docker Hub:"),
         answer::parse_registry,
@@ -80,46 +80,46 @@ pub(super) fn ask_registry(dialogue: &mut dyn Dialogue) -> Result<String, Diagno
 }
 
 /// Asks for the storage. Local storage is offered only if the user has named nodes.
-pub(super) fn ask_storage(dialogue: &mut dyn Dialogue, has_nodes: bool) -> Result<Storage, Diagnostics> {
+pub(super) fn ask_storage(prompter: &mut dyn Prompter, has_nodes: bool) -> Result<Storage, Diagnostics> {
     let prompt =
         msg!("Storage, `claim` (a storage class makes the volumes) or `local` (folders of the nodes) [local]:");
     let is_local = |line: &str| answer::parse_is_local(if line.is_empty() { "local" } else { line });
-    if has_nodes && ask_until_valid(dialogue, "\n", &prompt, is_local)? {
+    if has_nodes && ask_until_valid(prompter, "\n", &prompt, is_local)? {
         return ask_until_valid(
-            dialogue,
+            prompter,
             "",
             &msg!("Folder on every node [/var/lib/rocketmq]:"),
             answer::parse_local_path,
         );
     }
     ask_until_valid(
-        dialogue,
+        prompter,
         "\n",
         &msg!("Storage class, empty for the default of the cluster:"),
         answer::parse_storage_class,
     )
 }
 
-/// Prompts until `parse` accepts an answer. `before` is printed before each prompt.
+/// Prompts until `parse` accepts an answer. `prefix` is printed before each prompt.
 fn ask_until_valid<T>(
-    dialogue: &mut dyn Dialogue,
-    before: &str,
+    prompter: &mut dyn Prompter,
+    prefix: &str,
     prompt: &Message,
     parse: impl Fn(&str) -> Result<T, InvalidAnswer>,
 ) -> Result<T, Diagnostics> {
     // A Chinese prompt ends in a full-width colon, which needs no space after it.
-    let prompt = dialogue.translate(prompt).unwrap_or_else(|| format!("{prompt} "));
+    let prompt = prompter.translate(prompt).unwrap_or_else(|| format!("{prompt} "));
     loop {
-        dialogue.print(&[before, &prompt].concat());
-        let Some(line) = dialogue.read_line()? else {
-            dialogue.print("\n");
+        prompter.print(&[prefix, &prompt].concat());
+        let Some(line) = prompter.read_line()? else {
+            prompter.print("\n");
             return Err(end_of_input_error());
         };
         match parse(&line) {
             Ok(value) => return Ok(value),
             Err(InvalidAnswer { message, help }) => {
-                dialogue.print_message("  ", &message, "");
-                dialogue.print_message("", &msg!("; {}", help), "\n");
+                prompter.print_message("  ", &message, "");
+                prompter.print_message("", &msg!("; {}", help), "\n");
             }
         }
     }

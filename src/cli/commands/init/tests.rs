@@ -5,12 +5,12 @@ use crate::cli::Caller;
 use crate::output::MessageFormat;
 
 #[derive(Default)]
-struct ScriptedDialogue {
+struct ScriptedPrompter {
     answers: VecDeque<&'static str>,
     output: String,
 }
 
-impl Dialogue for ScriptedDialogue {
+impl Prompter for ScriptedPrompter {
     fn translate(&self, _: &Message) -> Option<String> {
         None
     }
@@ -25,11 +25,11 @@ impl Dialogue for ScriptedDialogue {
 }
 
 fn run_with_answers(flags: &[&str], answers: &[&'static str]) -> (Result<Starter, Diagnostics>, String) {
-    let mut dialogue = ScriptedDialogue { answers: answers.iter().copied().collect(), output: String::new() };
+    let mut prompter = ScriptedPrompter { answers: answers.iter().copied().collect(), output: String::new() };
     let matches = define(Command::new("init")).try_get_matches_from([&["init"], flags].concat()).expect("flags");
     let session = Session::new(Caller::default(), MessageFormat::Text, false);
-    let starter = collect_answers(&matches, Some(&mut dialogue), &session);
-    (starter, dialogue.output)
+    let starter = collect_answers(&matches, Some(&mut prompter), &session);
+    (starter, prompter.output)
 }
 
 #[test]

@@ -23,22 +23,22 @@ pub(super) fn lint(
     root: &Path,
     skipped: &mut SkippedPaths,
 ) -> Result<Vec<LintReport>, Diagnostics> {
-    let tree = io::search(root)?;
-    let charts = tree.files.iter().chain(&tree.linked_files).filter(|path| is_third_party_chart(path));
-    let charts = charts.filter_map(|path| path.parent()).collect();
+    let listing = io::search_directory(root)?;
+    let chart_dirs = listing.files.iter().chain(&listing.linked_files).filter(|path| is_third_party_chart(path));
+    let chart_dirs = chart_dirs.filter_map(|path| path.parent()).collect();
     let mut reader =
-        DirectoryReader { root, charts, skipped, files: Vec::new(), findings: Diagnostics::new(), digests: None };
-    for path in &tree.files {
+        DirectoryReader { root, chart_dirs, skipped, files: Vec::new(), findings: Diagnostics::new(), digests: None };
+    for path in &listing.files {
         reader.read(&mut session.sources, path);
     }
-    if !tree.linked_files.is_empty() {
+    if !listing.linked_files.is_empty() {
         let texts = reader.files.iter().map(|file| session.sources.text(*file));
         reader.digests = Some(texts.map(digest).collect());
     }
-    for path in &tree.linked_files {
+    for path in &listing.linked_files {
         reader.read(&mut session.sources, path);
     }
-    for (path, reason) in &tree.failed_links {
+    for (path, reason) in &listing.failed_links {
         let message = msg!("the symbolic link `{}` is not checked: {}", path.display(), reason);
         let error = Diagnostic::error(code::FILE_NOT_CHECKED, message);
         reader.report_unreadable(
@@ -48,10 +48,10 @@ pub(super) fn lint(
     }
     let DirectoryReader { files, findings, .. } = reader;
     for (reason, paths) in [
-        (SkipReason::OtherExtension, &tree.other_extensions),
-        (SkipReason::ExcludedDirectory, &tree.excluded),
-        (SkipReason::NestedLink, &tree.nested_links),
-        (SkipReason::SpecialFile, &tree.special),
+        (SkipReason::OtherExtension, &listing.other_extensions),
+        (SkipReason::ExcludedDirectory, &listing.excluded_dirs),
+        (SkipReason::NestedLink, &listing.nested_links),
+        (SkipReason::SpecialFile, &listing.special_files),
     ] {
         for path in paths {
             skipped.add(reason, path.display().to_string());
@@ -60,18 +60,18 @@ pub(super) fn lint(
     if files.is_empty() && findings.is_empty() {
         let message = msg!("nothing below `{}` describes RocketMQ", root.display());
         let help = "name a folder with manifests, values or config files; of a chart, lint what it renders: `helm template . | rmq lint -`";
-        session.print_details(&skipped.lines(io::language()));
+        session.print_escaped_lines(&skipped.lines(io::language()));
         return Err(Diagnostic::error(code::NOTHING_TO_LINT, message).help(help).into());
     }
-    let mut linted = lint_together(&session.sources, &files);
-    linted.push(LintReport { findings, ..LintReport::default() });
-    Ok(linted)
+    let mut reports = lint_together(&session.sources, &files);
+    reports.push(LintReport { findings, ..LintReport::default() });
+    Ok(reports)
 }
 
 /// Returns true for the `Chart.yaml` of a chart that does not use `rmq` values.
 fn is_third_party_chart(path: &Path) -> bool {
     let uses_rmq_values = || {
-        let templates = io::search(&path.with_file_name("templates")).unwrap_or_default().files;
+        let templates = io::search_directory(&path.with_file_name("templates")).unwrap_or_default().files;
         templates.iter().filter_map(|file| io::read_file(file).ok()).any(|text| text.contains("\"rmq.values\""))
     };
     path.ends_with("Chart.yaml") && !uses_rmq_values()
@@ -84,11 +84,12 @@ fn digest(text: &str) -> String {
 struct DirectoryReader<'a> {
     root: &'a Path,
     /// The directories of third-party charts.
-    charts: BTreeSet<&'a Path>,
+    chart_dirs: BTreeSet<&'a Path>,
     skipped: &'a mut SkippedPaths,
     files: Vec<SourceId>,
     findings: Diagnostics,
-    /// The content digests of `files`, set while symlinks are read. A symlink with a known digest is skipped.
+    /// The content digests of `files`, used to skip symlinks to files that were already read. `None` until the regular
+    /// files are done.
     digests: Option<BTreeSet<String>>,
 }
 
@@ -105,7 +106,7 @@ impl DirectoryReader<'_> {
         // For a file that is not UTF-8, use its ASCII characters to decide whether it concerns RocketMQ.
         let ascii = std::str::from_utf8(&bytes).is_err() || bytes.contains(&0);
         let ascii = ascii.then(|| String::from_utf8_lossy(&documents::searchable(&bytes)).replace('\u{fffd}', "?"));
-        let pasted = match lint::decode_file(&name, bytes) {
+        let cleaned = match lint::decode_file(&name, bytes) {
             Ok(text) => CleanedText::new(text),
             Err(error) if lint::classify_relevance(&name, &ascii.unwrap_or_default()) == Relevance::RocketMq => {
                 self.findings.extend(error);
@@ -113,18 +114,18 @@ impl DirectoryReader<'_> {
             }
             Err(_) => return self.skipped.add(SkipReason::NotText, name),
         };
-        let is_failed_export = pasted.has_tool_error() && self.path_suggests_rocketmq(path);
-        match if is_failed_export { Relevance::RocketMq } else { lint::classify_relevance(&name, &pasted.text) } {
+        let is_failed_export = cleaned.has_tool_error() && self.path_suggests_rocketmq(path);
+        match if is_failed_export { Relevance::RocketMq } else { lint::classify_relevance(&name, &cleaned.text) } {
             Relevance::Empty => self.skipped.add(SkipReason::Empty, name),
             Relevance::Unrelated => self.skipped.add(SkipReason::Unrelated, name),
             Relevance::Invalid => self.skipped.add(SkipReason::InvalidYaml, name),
-            _ if self.digests.as_mut().is_some_and(|known| !known.insert(digest(&pasted.text))) => {
+            _ if self.digests.as_mut().is_some_and(|known| !known.insert(digest(&cleaned.text))) => {
                 self.skipped.add(SkipReason::DuplicateLink, name);
             }
             Relevance::RocketMq | Relevance::Context => {
-                let is_template = lint::SkippedFile::classify(&pasted.text, None).is_some();
-                let (file, notices) = pasted.add_to_sources(sources, name);
-                // The `if` and `else` branches of a Helm template repeat keys, so drop the diagnostics for templates.
+                let is_template = lint::SkippedFile::classify(&cleaned.text, None).is_some();
+                let (file, notices) = cleaned.add_to_sources(sources, name);
+                // A Helm template repeats keys in its `if` and `else` branches, so ignore the notices about templates.
                 self.findings.extend(if is_template { Diagnostics::new() } else { notices });
                 self.files.push(file);
             }
@@ -133,7 +134,7 @@ impl DirectoryReader<'_> {
 
     /// Matches `values*.yaml` next to a third-party `Chart.yaml`, and the files in that chart's `ci` directory.
     fn is_chart_values(&self, path: &Path) -> bool {
-        let is_in_chart = |path: &Path| path.parent().is_some_and(|directory| self.charts.contains(directory));
+        let is_in_chart = |path: &Path| path.parent().is_some_and(|directory| self.chart_dirs.contains(directory));
         let is_values = path.file_name().is_some_and(|name| name.to_string_lossy().contains("values"));
         is_values && is_in_chart(path)
             || path.parent().is_some_and(|parent| parent.ends_with("ci") && is_in_chart(parent))

@@ -16,7 +16,7 @@ use clap::{Arg, ArgAction, ArgMatches, Command};
 use super::{Subcommand, flags, inputs, paths, string_arg, string_args};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
-use summary::{Counts, SkippedPaths};
+use summary::{LintCounts, SkippedPaths};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "lint",
@@ -57,32 +57,32 @@ fn define(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let (mut named, mut results, mut skipped) = (Vec::new(), Vec::new(), SkippedPaths::default());
-    let mut all = LintReport::default();
+    let (mut explicit_files, mut results, mut skipped) = (Vec::new(), Vec::new(), SkippedPaths::default());
+    let mut report = LintReport::default();
     for path in ["file", "values"].into_iter().filter_map(|name| matches.get_many::<PathBuf>(name)).flatten() {
         if !inputs::is_stdin(path) && io::is_directory(path) {
             results.extend(directory::lint(session, path, &mut skipped)?);
         } else {
             let (file, notices) = inputs::read_manifests(session, path)?;
-            named.push(file);
+            explicit_files.push(file);
             if SkippedFile::classify(session.sources.text(file), None).is_none() {
-                all.findings.extend(notices);
+                report.findings.extend(notices);
             }
         }
     }
-    results.extend(lint_together(&session.sources, &named));
+    results.extend(lint_together(&session.sources, &explicit_files));
     for result in results {
-        all.findings.extend(result.findings);
-        all.seen += result.seen;
-        all.unseen_said.extend(result.unseen_said);
-        all.left.extend(result.left);
+        report.findings.extend(result.findings);
+        report.seen += result.seen;
+        report.unseen_said.extend(result.unseen_said);
+        report.left.extend(result.left);
     }
     let files: Vec<SourceId> = session.sources.ids().collect();
-    let (findings, ignored) = filter_findings(matches, &session.sources, &all, &named);
-    for (file, skip) in &all.left {
+    let (findings, ignored) = filter_findings(matches, &session.sources, &report, &explicit_files);
+    for (file, skip) in &report.left {
         skipped.add((*skip).into(), session.sources.get(*file).map(|source| source.name.clone()).unwrap_or_default());
     }
-    // Register each file with a finding as an input, because the session masks secrets only in its inputs.
+    // The session masks secrets only in its inputs, so register every file that has a finding as an input.
     let locations = findings
         .iter()
         .flat_map(|finding| finding.location.into_iter().chain(finding.labels.iter().map(|label| label.location)));
@@ -91,16 +91,18 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         session.inputs.extend(pipeline::cluster_documents(&session.sources, file));
     }
     let denied = string_arg(matches, "deny").and_then(Severity::parse);
-    session.is_denied = findings.iter().any(|finding| Some(finding.severity) >= denied);
+    session.has_failing_findings = findings.iter().any(|finding| Some(finding.severity) >= denied);
     io::write_stdout(&session.format_lint_report(&findings))?;
     let counts =
-        Counts { checked: files.len() - all.left.len(), skipped: skipped.count(), ignored, findings: &findings };
-    session.print_details(&summary_lines(&all, &skipped, &counts));
+        LintCounts { checked: files.len() - report.left.len(), skipped: skipped.count(), ignored, findings: &findings };
+    session.print_escaped_lines(&summary_lines(&report, &skipped, &counts));
     Ok(())
 }
 
-/// Lints files together. If two files define the same workload, as overlays do, each directory is linted separately.
-/// If the two files are in the same directory, each file there is linted separately.
+/// Lints files as one deployment, so that rules can follow references between files.
+///
+/// If two files define the same workload, as kustomize overlays do, each directory is linted separately. If the
+/// duplicates are in one directory, each file in that directory is linted separately.
 fn lint_together(sources: &Sources, files: &[SourceId]) -> Vec<LintReport> {
     let mut directories: BTreeMap<Option<&Path>, Vec<SourceId>> = BTreeMap::new();
     for file in files {
@@ -119,14 +121,14 @@ fn lint_together(sources: &Sources, files: &[SourceId]) -> Vec<LintReport> {
 fn filter_findings(
     matches: &ArgMatches,
     sources: &Sources,
-    all: &LintReport,
-    named: &[SourceId],
+    report: &LintReport,
+    explicit_files: &[SourceId],
 ) -> (Diagnostics, usize) {
-    let named: BTreeSet<&SourceId> = named.iter().collect();
-    let mut reported = all.findings.clone();
-    for (file, skip) in &all.left {
+    let explicit_files: BTreeSet<&SourceId> = explicit_files.iter().collect();
+    let mut reported = report.findings.clone();
+    for (file, skip) in &report.left {
         let at = Location { source: *file, span: Span::new(0, 0) };
-        if !named.contains(file) && *skip == SkippedFile::ChartValues && lint::is_ambiguous_values(sources.text(*file))
+        if !explicit_files.contains(file) && *skip == SkippedFile::ChartValues && lint::is_ambiguous_values(sources.text(*file))
         {
             let message =
                 msg!("this file is not checked: it has several unknown keys, like the values of another chart");
@@ -136,21 +138,21 @@ fn filter_findings(
     }
     let mut kept = lint::apply_ignores(sources, &sources.ids().collect::<Vec<_>>(), &reported);
     let lists = string_args(matches, "ignore");
-    let words = lists.iter().flat_map(|list| list.split(|ch: char| ch.is_whitespace() || ",;，".contains(ch)));
-    for word in words.filter(|word| !word.is_empty()) {
-        match lint::find_code(word) {
+    let names = lists.iter().flat_map(|list| list.split(|ch: char| ch.is_whitespace() || ",;，".contains(ch)));
+    for name in names.filter(|name| !name.is_empty()) {
+        match lint::find_code(name) {
             Some(code) => kept.retain(|finding| finding.code != code),
-            None => kept.push(lint::unknown_code_warning(word)),
+            None => kept.push(lint::unknown_code_warning(name)),
         }
     }
     let count =
         |findings: &Diagnostics| findings.iter().filter(|finding| finding.code != code::IGNORE_WITHOUT_EFFECT).count();
     let ignored = count(&reported) - count(&kept);
     let templates: Vec<SourceId> =
-        all.left.iter().filter(|(_, skip)| *skip == SkippedFile::Template).map(|(file, _)| *file).collect();
+        report.left.iter().filter(|(_, skip)| *skip == SkippedFile::Template).map(|(file, _)| *file).collect();
     let mut kept = pipeline::add_chart_origins(sources, &kept, &templates);
     // A file that was given explicitly but cannot be checked is an error.
-    for (file, skip) in all.left.iter().filter(|(file, _)| named.contains(file)) {
+    for (file, skip) in report.left.iter().filter(|(file, _)| explicit_files.contains(file)) {
         kept.push(skip.to_error(sources, Location { source: *file, span: Span::new(0, 0) }));
     }
     // If a file contains pasted terminal output, report only that cause, and drop the resulting syntax errors.
@@ -163,14 +165,14 @@ fn filter_findings(
     (kept, ignored)
 }
 
-fn summary_lines(all: &LintReport, skipped: &SkippedPaths, counts: &Counts<'_>) -> Vec<String> {
-    let mut seen = BTreeSet::new();
-    let unchecked = all.unseen_said.iter().filter(|object| seen.insert(object.as_str()));
+fn summary_lines(report: &LintReport, skipped: &SkippedPaths, counts: &LintCounts<'_>) -> Vec<String> {
+    let mut printed = BTreeSet::new();
+    let unchecked = report.unseen_said.iter().filter(|object| printed.insert(object.as_str()));
     let mut lines: Vec<String> = unchecked
         .map(|object| language::translate_message(&msg!("Config keys are not checked in {}.", object)))
         .collect();
     lines.extend(skipped.lines(io::language()));
-    lines.push(if all.seen == 0 && counts.findings.is_empty() {
+    lines.push(if report.seen == 0 && counts.findings.is_empty() {
         language::translate_message(&msg!("No RocketMQ found in these files, so nothing was checked."))
     } else {
         counts.summary_line(io::language())

@@ -42,7 +42,7 @@ impl From<SkippedFile> for SkipReason {
 }
 
 impl SkipReason {
-    fn text(self) -> Localized {
+    fn description(self) -> Localized {
         match self {
             Self::Unreadable => Localized("cannot be read", "无法读取"),
             Self::InvalidYaml => {
@@ -87,14 +87,14 @@ impl SkippedPaths {
     /// Returns one `Skipped (REASON): PATHS` line for each reason.
     pub(super) fn lines(&self, language: Language) -> Vec<String> {
         let line = |(reason, paths): (&SkipReason, &Vec<String>)| {
-            let named: Vec<&str> = paths.iter().take(MAX_LISTED_PATHS).map(String::as_str).collect();
-            let (named, rest) =
-                (named.join(Localized(", ", "、").text(language)), paths.len().saturating_sub(MAX_LISTED_PATHS));
+            let listed: Vec<&str> = paths.iter().take(MAX_LISTED_PATHS).map(String::as_str).collect();
+            let (listed, rest) =
+                (listed.join(Localized(", ", "、").text(language)), paths.len().saturating_sub(MAX_LISTED_PATHS));
             let template = match rest {
                 0 => Localized("Skipped ({}): {}", "已跳过（{}）：{}"),
                 _ => Localized("Skipped ({}): {} and {} more", "已跳过（{}）：{}，另有 {} 个"),
             };
-            template.format(language, &[reason.text().text(language), &named, &rest.to_string()])
+            template.format(language, &[reason.description().text(language), &listed, &rest.to_string()])
         };
         self.0.iter().map(line).collect()
     }
@@ -105,14 +105,14 @@ impl SkippedPaths {
 }
 
 /// The file and finding counts for the last line of the lint report.
-pub(super) struct Counts<'a> {
+pub(super) struct LintCounts<'a> {
     pub(super) checked: usize,
     pub(super) skipped: usize,
     pub(super) ignored: usize,
     pub(super) findings: &'a Diagnostics,
 }
 
-impl Counts<'_> {
+impl LintCounts<'_> {
     /// Returns a line such as `Checked 3 files, skipped 1: 1 error, 2 warnings, at 7 locations.`
     pub(super) fn summary_line(&self, language: Language) -> String {
         let count = |number: usize, singular: Localized, plural: &'static str| {

@@ -47,7 +47,7 @@ fn append_command_args(list: &mut String, name: &str, command: &Command) {
         if arg.is_positional() {
             position += 1;
         }
-        // Earlier positional arguments are optional, so the launcher identifies the final one as the last argument.
+        // The index of the final positional argument varies, because earlier ones are optional. List it as `last`.
         if arg.is_positional() && position > 1 && position == positions {
             writeln!(list, "{name} last {}", path_usage(arg)).expect("a line");
             continue;
@@ -88,12 +88,12 @@ fn path_usage(arg: &Arg) -> &'static str {
 
 #[test]
 #[expect(clippy::disallowed_methods, reason = "the test reads and writes a file")]
-fn the_launcher_knows_every_argument_that_names_a_file() {
+fn launcher_arg_list_is_up_to_date() {
     let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(ARG_LIST_PATH);
     let list = generate_arg_list();
     if std::env::var("RMQ_BLESS").is_ok() {
         std::fs::write(&path, &list).expect("the list is written");
     }
-    let kept = std::fs::read_to_string(&path).expect("the list of the launcher");
-    assert_eq!(kept, list, "{ARG_LIST_PATH} is old: RMQ_BLESS=1 cargo test --lib");
+    let committed = std::fs::read_to_string(&path).expect("the list of the launcher");
+    assert_eq!(committed, list, "{ARG_LIST_PATH} is old: RMQ_BLESS=1 cargo test --lib");
 }

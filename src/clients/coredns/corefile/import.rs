@@ -42,8 +42,9 @@ pub(super) fn validate_pattern(pattern: &Token) -> Result<(), ParseError> {
     Ok(())
 }
 
-/// Returns true if a glob pattern has an unclosed `[` or a trailing backslash before its first `*`. After a `*`,
-/// CoreDNS detects such errors only if there are files to match.
+/// Returns true if a glob pattern has an unclosed `[` or a trailing backslash before its first `*`.
+///
+/// Errors after a `*` are ignored: CoreDNS detects them only if the directory has files to match.
 fn is_malformed(pattern: &str) -> bool {
     let mut chars = pattern.trim_end_matches('/').chars();
     loop {

@@ -43,7 +43,7 @@ const MAX_NAME_BYTES: usize = 255;
 const MAX_LABEL_BYTES: usize = 63;
 
 impl Key {
-    /// Returns a key that is not parsed yet.
+    /// Creates a key with placeholder fields, which [`Self::parse_token`] fills in later.
     pub(super) fn unparsed(token: Token) -> Self {
         Self { token, zone: Zone::Domain(String::new()), port: String::new(), transport: "dns" }
     }

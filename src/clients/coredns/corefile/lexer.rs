@@ -46,7 +46,7 @@ impl Lexer<'_> {
     /// A `#` starts a comment that runs to the end of the line. If the `#` is attached to a token, the comment ends at
     /// the next whitespace instead.
     fn next_token(&mut self) -> Option<Token> {
-        let (mut word, mut start, mut line) = (String::new(), 0, self.line);
+        let (mut buffer, mut start, mut line) = (String::new(), 0, self.line);
         let mut is_comment = false;
         let mut end = 0;
         while let Some((offset, c)) = self.chars.next() {
@@ -57,28 +57,28 @@ impl Lexer<'_> {
                         self.line += 1;
                         is_comment = false;
                     }
-                    if !word.is_empty() {
+                    if !buffer.is_empty() {
                         break;
                     }
                 }
                 '#' => is_comment = true,
                 _ if is_comment => {}
-                '"' if word.is_empty() => return self.read_quoted(offset),
+                '"' if buffer.is_empty() => return self.read_quoted(offset),
                 c => {
-                    if word.is_empty() {
+                    if buffer.is_empty() {
                         (start, line) = (offset, self.line);
                     }
-                    word.push(c);
+                    buffer.push(c);
                     end = offset + c.len_utf8();
                 }
             }
         }
-        (!word.is_empty()).then(|| new_token(word, line, Span::new(start, end)))
+        (!buffer.is_empty()).then(|| new_token(buffer, line, Span::new(start, end)))
     }
 
     /// Reads a token up to its closing quote. Only a quote can be escaped.
     fn read_quoted(&mut self, start: usize) -> Option<Token> {
-        let (mut word, line) = (String::new(), self.line);
+        let (mut buffer, line) = (String::new(), self.line);
         let mut is_escaped = false;
         for (offset, c) in self.chars.by_ref() {
             match c {
@@ -86,17 +86,17 @@ impl Lexer<'_> {
                     is_escaped = true;
                     continue;
                 }
-                '"' if !is_escaped => return Some(new_token(word, line, Span::new(start, offset + 1))),
+                '"' if !is_escaped => return Some(new_token(buffer, line, Span::new(start, offset + 1))),
                 '\n' => self.line += 1,
                 _ => {}
             }
             if is_escaped && c != '"' {
-                word.push('\\');
+                buffer.push('\\');
             }
-            word.push(c);
+            buffer.push(c);
             is_escaped = false;
         }
-        (!word.is_empty()).then(|| new_token(word, line, Span::new(start, self.text.len())))
+        (!buffer.is_empty()).then(|| new_token(buffer, line, Span::new(start, self.text.len())))
     }
 }
 
@@ -127,7 +127,7 @@ mod tests {
             ("a\u{a0}b\u{2003}c", &[(1, "a"), (1, "b"), (1, "c")]),
         ] {
             let expected: Vec<(usize, String)> =
-                expected.iter().map(|(line, word)| (*line, (*word).to_owned())).collect();
+                expected.iter().map(|(line, buffer)| (*line, (*buffer).to_owned())).collect();
             assert_eq!(lines_and_texts(text), expected, "{text:?}");
         }
     }

@@ -32,7 +32,8 @@ pub struct ServerBlock {
     pub keys: Vec<Key>,
     /// The opening brace; `None` if the file's only server block has no braces.
     pub open: Option<Token>,
-    /// The closing brace; `None` without an opening one, or if CoreDNS uses a directive's brace instead.
+    /// The closing brace. `None` if the block has no opening brace, or if CoreDNS takes a directive's `}` as the end of
+    /// the block.
     pub close: Option<Token>,
     /// The directives in order, with snippet imports expanded.
     pub directives: Vec<Directive>,
@@ -82,7 +83,8 @@ impl Corefile {
     }
 }
 
-/// Returns the first `{` at the end of a line that has no space before it. CoreDNS reads it as part of a word.
+/// Returns an error for the first line-ending `{` with no space before it, as in `.:53{`. CoreDNS treats such a brace
+/// as part of the preceding token.
 pub(crate) fn find_unspaced_brace(text: &str) -> Option<ParseError> {
     let tokens = lexer::tokenize(text);
     let next_lines = tokens.iter().skip(1).map(|next| Some(next.line)).chain([None]);
@@ -128,7 +130,7 @@ impl ServerBlock {
         Some(ParseError::new(first.token.span, "`//` begins no comment in a Corefile", "use `#`"))
     }
 
-    /// Returns the directives of this name.
+    /// Returns the directives for the plugin `name`.
     pub fn directives_of(&self, name: &str) -> impl Iterator<Item = &Directive> {
         self.directives.iter().filter(move |directive| directive.name == name)
     }

@@ -1,7 +1,7 @@
 //! Groups tokens into server blocks, as CoreDNS does.
 //!
-//! CoreDNS detects line breaks by comparing line numbers, even for tokens that `import` copied from elsewhere in the
-//! file. Such quirks are deliberate: the tests compare this parser with the real one.
+//! This parser deliberately reproduces the quirks of CoreDNS, and tests compare the two. For example, it detects line
+//! breaks by comparing line numbers, even for tokens that `import` copied from elsewhere in the file.
 
 use crate::diagnostic::{Message, msg};
 use std::collections::BTreeMap;
@@ -18,10 +18,10 @@ const MAX_TOKENS: usize = 500_000;
 
 /// Parses the server blocks of a Corefile.
 pub(super) fn parse(text: &str) -> Result<Corefile, ParseError> {
-    let mut rest = lexer::tokenize(text);
+    let mut remaining_tokens = lexer::tokenize(text);
 
-    rest.reverse();
-    let mut parser = Parser { rest, end: text.len(), ..Parser::default() };
+    remaining_tokens.reverse();
+    let mut parser = Parser { remaining_tokens, text_len: text.len(), ..Parser::default() };
     while parser.advance() {
         parser.parse_server_block()?;
     }
@@ -31,23 +31,22 @@ pub(super) fn parse(text: &str) -> Result<Corefile, ParseError> {
 #[derive(Default)]
 struct Parser {
     /// The remaining tokens, in reverse order.
-    rest: Vec<Token>,
-    /// The length of the text.
-    end: usize,
+    remaining_tokens: Vec<Token>,
+    text_len: usize,
     /// The current token. At the end of the file, this stays the file's last token.
     current: Option<Token>,
     previous: Option<Token>,
     snippets: BTreeMap<String, Vec<Token>>,
-    expansions: usize,
+    import_count: usize,
     /// The number of tokens that imports have added.
-    imported_tokens: usize,
+    imported_token_count: usize,
     corefile: Corefile,
     block: ServerBlock,
 }
 
 impl Parser {
     fn advance(&mut self) -> bool {
-        let Some(next) = self.rest.pop() else { return false };
+        let Some(next) = self.remaining_tokens.pop() else { return false };
         self.previous = self.current.replace(next);
         true
     }
@@ -55,12 +54,12 @@ impl Parser {
     /// Advances to the next token if it is on the same line.
     fn advance_on_line(&mut self) -> bool {
         let here = self.current.as_ref().map(Token::last_line);
-        here == self.rest.last().map(|next| next.line) && self.advance()
+        here == self.remaining_tokens.last().map(|next| next.line) && self.advance()
     }
 
     /// Undoes the last advance.
     fn step_back(&mut self) {
-        self.rest.extend(self.current.take());
+        self.remaining_tokens.extend(self.current.take());
         self.current = self.previous.take();
     }
 
@@ -71,12 +70,12 @@ impl Parser {
         }
     }
 
-    fn is_at(&self, word: &str) -> bool {
-        self.current.as_ref().is_some_and(|token| token.text == word)
+    fn current_is(&self, text: &str) -> bool {
+        self.current.as_ref().is_some_and(|token| token.text == text)
     }
 
     fn span(&self) -> Span {
-        self.current.as_ref().map_or(Span::new(self.end, self.end), |token| token.span)
+        self.current.as_ref().map_or(Span::new(self.text_len, self.text_len), |token| token.span)
     }
 
     fn error<T>(&self, message: impl Into<Message>, help: impl Into<Message>) -> Result<T, ParseError> {
@@ -146,7 +145,7 @@ impl Parser {
         if expects_key {
             let message = "the file ends behind a comma";
             let help = "write the name that is missing, or take the comma away";
-            return Err(ParseError::new(Span::new(self.end, self.end), message, help));
+            return Err(ParseError::new(Span::new(self.text_len, self.text_len), message, help));
         }
         Ok(false)
     }
@@ -161,8 +160,8 @@ impl Parser {
         if self.snippets.contains_key(&name) {
             return self.error(msg!("the snippet `({})` is there twice", name), "give one of them another name");
         }
-        let opening = self.span();
-        if !self.is_at("{") {
+        let open_brace = self.span();
+        if !self.current_is("{") {
             let help = "begin its body on the same line: `(name) {`";
             return self.error(format!("expected `{{` behind the snippet `({name})`"), help);
         }
@@ -180,7 +179,7 @@ impl Parser {
             body.extend(self.current.clone());
         }
         if depth > 0 {
-            return Err(unclosed_error(opening, msg!("the snippet `({})`", name)));
+            return Err(unclosed_error(open_brace, msg!("the snippet `({})`", name)));
         }
         reject_self_import(&name, &body)?;
         for token in &mut body {
@@ -191,27 +190,27 @@ impl Parser {
     }
 
     fn parse_block_body(&mut self) -> Result<(), ParseError> {
-        if !self.is_at("{") {
+        if !self.current_is("{") {
             // A file with a single server block needs no braces: this token is the first directive.
             self.step_back();
             return self.parse_directives();
         }
-        let opening = self.span();
+        let open_brace = self.span();
         self.block.open = self.current.clone();
         self.parse_directives()?;
-        if !self.is_at("}") {
-            return Err(unclosed_error(opening, "the server block"));
+        if !self.current_is("}") {
+            return Err(unclosed_error(open_brace, "the server block"));
         }
         Ok(())
     }
 
     fn parse_directives(&mut self) -> Result<(), ParseError> {
         while self.advance() {
-            if self.is_at("}") {
+            if self.current_is("}") {
                 self.block.close = self.current.clone();
                 break;
             }
-            if self.is_at("import") {
+            if self.current_is("import") {
                 self.expand_import(ImportPlace::Block(self.block_index()))?;
                 continue;
             }
@@ -222,22 +221,22 @@ impl Parser {
 
     fn parse_directive(&mut self) -> Result<(), ParseError> {
         let Some(first) = self.current.clone() else { return Ok(()) };
-        let mut directive = Directive { name: variables::strip(&first.text), tokens: vec![first] };
+        let mut directive = Directive { name: variables::strip_variables(&first.text), tokens: vec![first] };
         let mut open: Vec<Span> = Vec::new();
         while self.advance() {
-            if self.is_at("{") {
+            if self.current_is("{") {
                 open.push(self.span());
             } else if self.is_new_line() && open.is_empty() {
                 self.step_back();
                 break;
-            } else if self.is_at("}") {
+            } else if self.current_is("}") {
                 if open.pop().is_none() {
                     return self.error(
                         "there is no `{` for this `}`",
                         "put it on a line of its own if it ends the server block, or take it away",
                     );
                 }
-            } else if self.is_at("import") && self.is_new_line() {
+            } else if self.current_is("import") && self.is_new_line() {
                 self.expand_import(ImportPlace::Directive(self.block_index()))?;
                 continue;
             }
@@ -246,15 +245,15 @@ impl Parser {
                 directive.tokens.push(token.clone());
             }
         }
-        if let Some(opening) = open.pop() {
-            return Err(unclosed_error(opening, format!("`{}`", directive.name)));
+        if let Some(open_brace) = open.pop() {
+            return Err(unclosed_error(open_brace, format!("`{}`", directive.name)));
         }
         self.block.directives.push(directive);
         Ok(())
     }
 
     /// Replaces `import` and its argument with the imported tokens, and makes the preceding token current.
-    fn expand_import(&mut self, place: ImportPlace) -> Result<(), ParseError> {
+    fn expand_import(&mut self, level: ImportPlace) -> Result<(), ParseError> {
         let (before, import) = (self.previous.clone(), self.span());
         if !self.advance_on_line() {
             return self.error("`import` names nothing", "name a snippet or a file on the same line, or take it away");
@@ -269,25 +268,25 @@ impl Parser {
                 .error("`import` takes one name only", "write an `import` of its own for each, on its own line");
         }
         if let Some(body) = self.snippets.get(&pattern.text) {
-            self.expansions += 1;
-            self.imported_tokens += body.len();
-            if self.expansions > MAX_IMPORTS || self.imported_tokens > MAX_TOKENS {
+            self.import_count += 1;
+            self.imported_token_count += body.len();
+            if self.import_count > MAX_IMPORTS || self.imported_token_count > MAX_TOKENS {
                 let help = "take out the `import` by which a snippet leads back to itself";
                 return self.error("the imports of snippets do not end", help);
             }
-            self.rest.extend(body.iter().rev().cloned());
+            self.remaining_tokens.extend(body.iter().rev().cloned());
         } else {
             import::validate_pattern(&pattern)?;
             let span = Span { start: import.start, end: pattern.span.end.max(import.start) };
-            self.corefile.imports.push(Import { pattern: pattern.text, span, place });
+            self.corefile.imports.push(Import { pattern: pattern.text, span, place: level });
         }
         self.current = before;
         Ok(())
     }
 }
 
-fn unclosed_error(opening: Span, what: impl Into<Message>) -> ParseError {
-    ParseError::new(opening, msg!("{} is not closed", what.into()), "add the `}` that is missing")
+fn unclosed_error(open_brace: Span, subject: impl Into<Message>) -> ParseError {
+    ParseError::new(open_brace, msg!("{} is not closed", subject.into()), "add the `}` that is missing")
 }
 
 /// Rejects a snippet that imports itself.
@@ -296,7 +295,7 @@ fn reject_self_import(name: &str, body: &[Token]) -> Result<(), ParseError> {
     for pair in body.windows(2) {
         let [import, argument] = pair else { continue };
         let is_first = before.is_none_or(|before| before.line != import.line);
-        if import.text == "import" && is_first && variables::strip(&argument.text) == name {
+        if import.text == "import" && is_first && variables::strip_variables(&argument.text) == name {
             let message = msg!("the snippet `({})` imports itself", name);
             return Err(ParseError::new(import.span, message, "take the `import` out of it"));
         }

@@ -3,13 +3,13 @@
 use super::Token;
 
 /// Removes all variable references, as CoreDNS does if the variables are unset.
-pub(super) fn strip(word: &str) -> String {
-    strip_references(&strip_references(word, "{%", "%}"), "{$", "}")
+pub(super) fn strip_variables(text: &str) -> String {
+    strip_references(&strip_references(text, "{%", "%}"), "{$", "}")
 }
 
 /// Removes variable references from a token, and sets `has_variable` if there were any.
 pub(super) fn strip_from_token(token: &mut Token) {
-    let text = strip(&token.text);
+    let text = strip_variables(&token.text);
     token.has_variable |= text != token.text;
     token.text = text;
 }
@@ -18,16 +18,16 @@ pub(super) fn strip_from_token(token: &mut Token) {
 const MAX_REFERENCES: usize = 100;
 
 /// Removes references of one syntax. As in CoreDNS, a reference with an empty name ends the search.
-fn strip_references(word: &str, open: &str, close: &str) -> String {
-    let mut word = word.to_owned();
+fn strip_references(text: &str, open: &str, close: &str) -> String {
+    let mut text = text.to_owned();
     for _ in 0..MAX_REFERENCES {
-        let Some(rest) = word.find(open).and_then(|start| word.get(start..)) else { break };
+        let Some(rest) = text.find(open).and_then(|start| text.get(start..)) else { break };
         match rest.find(close).and_then(|end| rest.get(..end + close.len())) {
-            Some(reference) if reference.len() > open.len() + close.len() => word = word.replace(reference, ""),
-            _ => return word,
+            Some(reference) if reference.len() > open.len() + close.len() => text = text.replace(reference, ""),
+            _ => return text,
         }
     }
-    word
+    text
 }
 
 #[cfg(test)]
@@ -35,8 +35,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn references_are_found_as_coredns_finds_them() {
-        for (word, expected) in [
+    fn variable_stripping_matches_coredns() {
+        for (text, expected) in [
             ("{$A}:53", ":53"),
             ("a{%B%}c", "ac"),
             ("{$}{$A}", "{$}{$A}"),
@@ -47,7 +47,7 @@ mod tests {
             ("{$A}{$A}x", "x"),
             ("$A {", "$A {"),
         ] {
-            assert_eq!(strip(word), expected, "{word}");
+            assert_eq!(strip_variables(text), expected, "{text}");
         }
     }
 }

@@ -11,7 +11,7 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     word: "ack",
     title: "ACK",
     default_strategy: Strategy::Zone,
-    unsupported: &[(Strategy::Hosts, ZONES_ONLY_REASON), (Strategy::Rewrite, ZONES_ONLY_REASON)],
+    unsupported_strategies: &[(Strategy::Hosts, ZONES_ONLY_REASON), (Strategy::Rewrite, ZONES_ONLY_REASON)],
     node_local: NodeLocalDnsMode::ForwardsToCoreDns(Localized(
         "ACK documents it as a cache before CoreDNS, which is the place to configure",
         "按 ACK 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
@@ -32,11 +32,11 @@ const UNTESTED_NOTE: Localized = Localized(
 );
 
 fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
-    let records = records_with_addresses(context.cluster)?;
+    let records = records_with_addresses(context.access)?;
     let hosts = records.iter().map(|(address, record)| {
         mapping([("hostName", Value::from(record.name.as_str())), ("ipAddress", Value::from(address.to_string()))])
     });
-    let domain = &context.cluster.external.domain;
+    let domain = &context.access.external.domain;
     let zone = if domain.is_empty() { "." } else { domain.as_str() };
     let zone = mapping([("name", Value::from(zone)), ("hosts", list(hosts))]);
     let spec = mapping([("zones", list([zone]))]);

@@ -12,7 +12,7 @@ pub(super) const K3S: Distribution = Distribution {
     word: "k3s",
     title: "k3s",
     default_strategy: Strategy::Zone,
-    unsupported: &[(Strategy::Hosts, "its server block `.:53` has a hosts block, and CoreDNS takes only one")],
+    unsupported_strategies: &[(Strategy::Hosts, "its server block `.:53` has a hosts block, and CoreDNS takes only one")],
     node_local: NodeLocalDnsMode::Bypasses,
     generate: |context| generate(context, &[RELOAD_NOTE]),
 };
@@ -22,7 +22,7 @@ pub(super) const AKS: Distribution = Distribution {
     word: "aks",
     title: "AKS",
     default_strategy: Strategy::Zone,
-    unsupported: &[],
+    unsupported_strategies: &[],
     node_local: NodeLocalDnsMode::ForwardsToCoreDns(Localized(
         "LocalDNS, `kubeDNSOverrides`: the zone `.` is forwarded to ClusterCoreDNS unless you changed it",
         "LocalDNS 的 `kubeDNSOverrides`：除非你修改过，zone `.` 会转发给 ClusterCoreDNS",

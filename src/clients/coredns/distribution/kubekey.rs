@@ -11,7 +11,7 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     word: "kubekey",
     title: "KubeKey",
     default_strategy: Strategy::Hosts,
-    unsupported: &[(Strategy::Zone, "its `externalZones` can only forward to other DNS servers")],
+    unsupported_strategies: &[(Strategy::Zone, "its `externalZones` can only forward to other DNS servers")],
     node_local: NodeLocalDnsMode::ServesHosts,
     generate,
 };
@@ -50,11 +50,11 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     } else {
         comments.push(context.localized_comment(REWRITE_NOTE, &[]));
         fields.push(("coredns", mapping([("rewriteBlock", object::multiline_string(&lines))])));
-        if context.has_node_local {
+        if context.has_node_local_dns {
             comments.push(context.localized_comment(PLACEHOLDER_NOTE, &[]));
             fields.push((
                 "nodelocaldns",
-                mapping([("externalZones", node_local::external_zones(context.cluster, "COREDNS", "")?)]),
+                mapping([("externalZones", node_local::external_zones(context.access, "COREDNS", "")?)]),
             ));
         }
     }

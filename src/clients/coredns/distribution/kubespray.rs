@@ -10,7 +10,7 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     word: "kubespray",
     title: "kubespray",
     default_strategy: Strategy::Hosts,
-    unsupported: &[(Strategy::Zone, "its `coredns_external_zones` can only forward to other DNS servers")],
+    unsupported_strategies: &[(Strategy::Zone, "its `coredns_external_zones` can only forward to other DNS servers")],
     node_local: NodeLocalDnsMode::ServesHosts,
     generate,
 };
@@ -41,9 +41,9 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
         variables.push(("dns_etchosts", object::multiline_string(&entries)));
     } else {
         variables.push(("coredns_rewrite_block", object::multiline_string(&lines)));
-        if context.has_node_local {
+        if context.has_node_local_dns {
             comments.push(context.localized_comment(FORWARDING_NOTE, &[]));
-            let zones = node_local::external_zones(context.cluster, "{{ skydns_server }}", ":53")?;
+            let zones = node_local::external_zones(context.access, "{{ skydns_server }}", ":53")?;
             variables.push(("nodelocaldns_external_zones", zones));
         }
     }

@@ -1,7 +1,7 @@
 //! How each Kubernetes distribution accepts extra DNS names: the object or file, ready to apply.
 //!
-//! A distribution that regenerates its Corefile has its own mechanism for extra names. The Corefile is edited only
-//! where there is none. tests/data/coredns/README.md lists the sources, with dates.
+//! Distributions that regenerate their Corefile provide their own way to add DNS names. For the others, the output
+//! edits the Corefile directly. tests/data/coredns/README.md lists the sources, with dates.
 //!
 //! **Invariant:** the output is comments followed by YAML that the API server or the distribution's tool accepts. An
 //! unsupported strategy is rejected, never silently replaced.
@@ -24,14 +24,13 @@ use crate::values::schema::display::format_alternatives;
 /// A Kubernetes distribution.
 #[derive(Debug)]
 pub struct Distribution {
-    /// The value of `--distribution`.
+    /// The name of the distribution, as passed to `--distribution`.
     pub word: &'static str,
     /// The display name.
     pub title: &'static str,
-    /// The default strategy.
     default_strategy: Strategy,
     /// The unsupported strategies, each with the reason.
-    unsupported: &'static [(Strategy, &'static str)],
+    unsupported_strategies: &'static [(Strategy, &'static str)],
     /// How the distribution's `NodeLocal DNSCache` resolves names outside the cluster domain.
     node_local: NodeLocalDnsMode,
     generate: fn(&Context<'_>) -> Result<DnsConfig, Diagnostics>,
@@ -65,14 +64,14 @@ pub const ALL: [&Distribution; 10] = [
 /// The inputs for generating a distribution's DNS configuration.
 struct Context<'a> {
     name: &'static str,
-    cluster: &'a Access,
+    access: &'a Access,
     strategy: Strategy,
-    has_node_local: bool,
+    has_node_local_dns: bool,
     node_local: NodeLocalDnsMode,
     language: Language,
 }
 
-/// The default end of the heading comment, which names the DNS server that the output configures.
+/// The default target in the heading comment, such as "the CoreDNS of k3s".
 const COREDNS_HEADING: Localized = Localized("the CoreDNS of {}", "{} 的 CoreDNS");
 const APPLY_COMMAND: &str = "kubectl apply --server-side --field-manager=rmq -f -";
 
@@ -83,12 +82,12 @@ impl Distribution {
     }
 
     /// Looks up a distribution by name.
-    pub fn parse(word: &str) -> Option<&'static Self> {
-        ALL.into_iter().find(|distribution| distribution.word == word)
+    pub fn parse(name: &str) -> Option<&'static Self> {
+        ALL.into_iter().find(|distribution| distribution.word == name)
     }
 
     /// Returns the configuration that makes this distribution's DNS resolve a cluster's names, with comments in
-    /// `language`. `requested` overrides the strategy in the values.
+    /// `language`. `strategy_override` takes precedence over the strategy in the values.
     ///
     /// # Diagnostics
     ///
@@ -96,23 +95,23 @@ impl Distribution {
     /// [`remarks::check_names`].
     pub fn custom(
         &self,
-        cluster: &Access,
-        requested: Option<Strategy>,
-        has_node_local: bool,
+        access: &Access,
+        strategy_override: Option<Strategy>,
+        has_node_local_dns: bool,
         language: Language,
     ) -> Report<DnsConfig> {
-        let strategy = requested.or_else(|| Strategy::configured(cluster)).unwrap_or(self.default_strategy);
-        if let Some((_, reason)) = self.unsupported.iter().find(|(unsupported, _)| *unsupported == strategy) {
+        let strategy = strategy_override.or_else(|| Strategy::configured(access)).unwrap_or(self.default_strategy);
+        if let Some((_, reason)) = self.unsupported_strategies.iter().find(|(unsupported, _)| *unsupported == strategy) {
             let error = self.unsupported_error(strategy, reason);
-            let location = if requested.is_none() { cluster.dns_strategy.location } else { None };
+            let location = if strategy_override.is_none() { access.dns_strategy.location } else { None };
             return Report::failed(error.at(location));
         }
         let node_local = self.node_local;
-        let mut diagnostics = remarks::check_names(cluster, strategy);
-        if !diagnostics.has_errors() && !has_node_local && node_local.bypasses_entries(strategy) {
-            diagnostics.push(remarks::node_local(cluster, "custom"));
+        let mut diagnostics = remarks::check_names(access, strategy);
+        if !diagnostics.has_errors() && !has_node_local_dns && node_local.bypasses_entries(strategy) {
+            diagnostics.push(remarks::node_local(access, "custom"));
         }
-        let context = Context { name: self.title, cluster, strategy, has_node_local, node_local, language };
+        let context = Context { name: self.title, access, strategy, has_node_local_dns, node_local, language };
         Report::from((self.generate)(&context)).prepend(diagnostics)
     }
 
@@ -121,14 +120,14 @@ impl Distribution {
         let supported = Strategy::ALL
             .iter()
             .copied()
-            .filter(|strategy| self.unsupported.iter().all(|(unsupported, _)| unsupported != strategy));
+            .filter(|strategy| self.unsupported_strategies.iter().all(|(unsupported, _)| unsupported != strategy));
         let supported: Vec<String> = supported.map(|strategy| format!("--strategy {}", strategy.as_str())).collect();
         Diagnostic::error(code::STRATEGY_NOT_SUPPORTED, message).help(msg!("take {}", format_alternatives(&supported)))
     }
 }
 
 impl NodeLocalDnsMode {
-    /// Returns true if queries for names outside the cluster domain never reach the generated entries.
+    /// Returns true if the cache bypasses the DNS entries that `strategy` generates, so the names would not resolve.
     fn bypasses_entries(self, strategy: Strategy) -> bool {
         match self {
             Self::Bypasses => true,
@@ -141,7 +140,7 @@ impl NodeLocalDnsMode {
 impl Context<'_> {
     /// Returns the lines for the Corefile.
     fn snippet(&self) -> Result<Snippet, Diagnostics> {
-        snippet(self.cluster, self.strategy, PORT)
+        snippet(self.access, self.strategy, PORT)
     }
 
     /// Returns a localized comment with its placeholders filled in.
@@ -151,7 +150,7 @@ impl Context<'_> {
 
     /// Returns the first comment, which says what the output is for.
     fn heading(&self, target: Localized) -> String {
-        let title = title_comment(&self.cluster.release, self.language);
+        let title = title_comment(&self.access.release, self.language);
         self.localized_comment(
             Localized("{}, for {}", "{}，用于 {}"),
             &[&title, &self.localized_comment(target, &[self.name])],
@@ -165,12 +164,12 @@ impl Context<'_> {
 
     /// Returns a ConfigMap key that is unique to the cluster.
     fn config_map_key(&self, extension: &str) -> String {
-        format!("rmq-{}.{}.{extension}", self.cluster.release.namespace, self.cluster.release.name)
+        format!("rmq-{}.{}.{extension}", self.access.release.namespace, self.access.release.name)
     }
 
     /// Returns the `rmq` arguments that identify the cluster. `values.yaml` stands for the user's file.
     fn release_arguments(&self) -> String {
-        let release = &self.cluster.release;
+        let release = &self.access.release;
         format!("{} -n {} -f values.yaml", release.name, release.namespace)
     }
 }
@@ -180,7 +179,7 @@ impl Context<'_> {
 pub struct DnsConfig {
     /// The text to apply or save, starting with comments.
     pub text: String,
-    /// The comments, if the format of `text` does not allow any.
+    /// Instructions to print separately, because the format of `text` (JSON) has no comments. Otherwise empty.
     pub beside: String,
 }
 

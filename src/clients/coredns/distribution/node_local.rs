@@ -24,16 +24,16 @@ const SERVER_BLOCK_NOTE: Localized = Localized(
 impl Context<'_> {
     /// Returns instructions for the upstream `NodeLocal DNSCache` manifest, if the cluster uses the cache.
     pub(super) fn node_local_instructions(&self) -> Result<Vec<String>, Diagnostics> {
-        if !self.has_node_local {
+        if !self.has_node_local_dns {
             return Ok(Vec::new());
         }
         if let NodeLocalDnsMode::ForwardsToCoreDns(source) = self.node_local {
             return Ok(vec![String::new(), self.localized_comment(NO_CHANGE_NOTE, &[source.text(self.language)])]);
         }
         // NodeLocal DNSCache replaces these placeholders with its listen addresses and the address of CoreDNS.
-        let lines = forwarding_block(self.cluster, PORT, "__PILLAR__LOCAL__DNS__", "__PILLAR__CLUSTER__DNS__")?;
+        let lines = forwarding_block(self.access, PORT, "__PILLAR__LOCAL__DNS__", "__PILLAR__CLUSTER__DNS__")?;
         let mut comments =
-            vec![String::new(), self.localized_comment(FORWARDING_NOTE, &[&self.cluster.cluster_domain])];
+            vec![String::new(), self.localized_comment(FORWARDING_NOTE, &[&self.access.cluster_domain])];
         comments.extend(stock::edit_commands(self, "node-local-dns", " --nodelocaldns"));
         comments.push(self.localized_comment(SERVER_BLOCK_NOTE, &[]));
         comments.extend(lines.iter().map(|line| format!("  {line}")));
@@ -42,8 +42,8 @@ impl Context<'_> {
 }
 
 /// Returns the external zones setting with which kubespray and `KubeKey` forward the advertised names to `server`.
-pub(super) fn external_zones(cluster: &Access, server: &str, port: &str) -> Result<Value, Diagnostics> {
-    let zones = list(zones(cluster)?.into_iter().map(|zone| Value::from(zone + port)));
+pub(super) fn external_zones(access: &Access, server: &str, port_suffix: &str) -> Result<Value, Diagnostics> {
+    let zones = list(zones(access)?.into_iter().map(|zone| Value::from(zone + port_suffix)));
     let servers = list([Value::from(server)]);
     Ok(list([mapping([("zones", zones), ("nameservers", servers), ("cache", Value::from(30_i64))])]))
 }

@@ -12,7 +12,7 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     word: "rke2",
     title: "RKE2",
     default_strategy: Strategy::Zone,
-    unsupported: &[],
+    unsupported_strategies: &[],
     node_local: NodeLocalDnsMode::Bypasses,
     generate,
 };
@@ -58,9 +58,9 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
             values.push(("servers", list([server_block(context)?])));
         }
     }
-    if context.has_node_local {
+    if context.has_node_local_dns {
         comments.extend([String::new(), context.localized_comment(FORWARDING_NOTE, &[])]);
-        let zones = zones(context.cluster)?.into_iter().map(Value::from);
+        let zones = zones(context.access)?.into_iter().map(Value::from);
         values.push(("nodelocal", mapping([("enabled", Value::Bool(true)), ("extraClusterDomains", list(zones))])));
     }
     let spec = mapping([("valuesContent", Value::from(to_yaml_document(mapping(values))))]);
@@ -87,7 +87,7 @@ fn chart_import_values() -> [(&'static str, Value); 3] {
 
 /// Returns the chart's default server block, with the strategy's plugins added.
 fn server_block(context: &Context<'_>) -> Result<Value, Diagnostics> {
-    let kubernetes = format!("{} in-addr.arpa ip6.arpa", context.cluster.cluster_domain);
+    let kubernetes = format!("{} in-addr.arpa ip6.arpa", context.access.cluster_domain);
     let plugin = |name: &str, parameters: &str, block: &str| {
         let fields = [("name", name), ("parameters", parameters), ("configBlock", block)];
         mapping(fields.into_iter().filter(|(_, text)| !text.is_empty()).map(|(key, text)| (key, Value::from(text))))

@@ -1,4 +1,4 @@
-//! Distributions in which you edit the Corefile itself, and the Corefile that each of them installs.
+//! Distributions whose Corefile is edited directly, and their default Corefiles.
 
 use super::object::{config_map, to_yaml_document};
 use super::{COREDNS_HEADING, Context, Distribution, DnsConfig, NodeLocalDnsMode};
@@ -14,7 +14,7 @@ pub(super) const KUBEADM: Distribution = Distribution {
     word: "kubeadm",
     title: "kubeadm",
     default_strategy: Strategy::Hosts,
-    unsupported: &[],
+    unsupported_strategies: &[],
     node_local: NodeLocalDnsMode::Bypasses,
     generate: |context| generate(context, KUBEADM_COREFILE),
 };
@@ -27,7 +27,7 @@ pub(super) const TKE: Distribution = Distribution {
     word: "tke",
     title: "TKE",
     default_strategy: Strategy::Hosts,
-    unsupported: &[],
+    unsupported_strategies: &[],
     node_local: NodeLocalDnsMode::ForwardsToCoreDns(Localized(
         "TKE documents it as a cache before CoreDNS, which is the place to configure",
         "按 TKE 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
@@ -40,7 +40,7 @@ pub(super) const EKS: Distribution = Distribution {
     word: "eks",
     title: "EKS",
     default_strategy: Strategy::Hosts,
-    unsupported: &[],
+    unsupported_strategies: &[],
     node_local: NodeLocalDnsMode::Bypasses,
     generate: generate_eks_add_on,
 };
@@ -122,10 +122,10 @@ const EKS_COREFILE: &str = "\
 const DOMAIN_PLACEHOLDER: &str = "CLUSTER_DOMAIN";
 
 /// Returns a default Corefile with the cluster's advertised DNS names added, as `rmq coredns merge` would add them.
-fn merged_corefile(context: &Context<'_>, stock: &str) -> Result<String, Diagnostics> {
-    let stock = stock.replace(DOMAIN_PLACEHOLDER, &context.cluster.cluster_domain);
-    let source_map = SourceMap::from_plain_text(Sources::new().add(context.name, stock.as_str()));
-    let merged = merge(context.cluster, &stock, &source_map, MergeAction::Put(context.strategy), None);
+fn merged_corefile(context: &Context<'_>, default_corefile: &str) -> Result<String, Diagnostics> {
+    let default_corefile = default_corefile.replace(DOMAIN_PLACEHOLDER, &context.access.cluster_domain);
+    let source_map = SourceMap::from_plain_text(Sources::new().add(context.name, default_corefile.as_str()));
+    let merged = merge(context.access, &default_corefile, &source_map, MergeAction::Put(context.strategy), None);
     merged.value.ok_or(merged.diagnostics)
 }
 
@@ -142,20 +142,20 @@ const REPLACE_NOTE: Localized = Localized(
 );
 
 /// Returns the commands that edit the live Corefile, and the default Corefile with the advertised DNS names added.
-fn generate(context: &Context<'_>, stock: &str) -> Result<DnsConfig, Diagnostics> {
+fn generate(context: &Context<'_>, default_corefile: &str) -> Result<DnsConfig, Diagnostics> {
     let mut comments = vec![context.heading(COREDNS_HEADING), context.localized_comment(EDIT_NOTE, &[])];
     comments.extend(edit_commands(context, "coredns", ""));
     comments.push(context.localized_comment(REPLACE_NOTE, &[context.name]));
     comments.extend(context.node_local_instructions()?);
-    let object = config_map("coredns", "Corefile", merged_corefile(context, stock)?.into());
+    let object = config_map("coredns", "Corefile", merged_corefile(context, default_corefile)?.into());
     Ok(DnsConfig::with_comments(&comments, &to_yaml_document(object)))
 }
 
 /// Returns the commands that edit the Corefile in a `ConfigMap`.
-pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, option: &str) -> [String; 2] {
-    let strategy = match (option, context.strategy) {
+pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, extra_flag: &str) -> [String; 2] {
+    let strategy = match (extra_flag, context.strategy) {
         ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", context.strategy.as_str()),
-        _ => option.to_owned(),
+        _ => extra_flag.to_owned(),
     };
     [
         format!("  kubectl -n kube-system get configmap {config_map} -o yaml |"),

@@ -10,35 +10,35 @@ use crate::diagnostic::source::Span;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// Returns an error for each line that resolves a name differently, and an info for each redundant line.
-pub(super) fn check(block: &ServerBlock, source_map: &SourceMap, records: &[Record]) -> Diagnostics {
+pub(super) fn check_name_conflicts(block: &ServerBlock, source_map: &SourceMap, records: &[Record]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for directive in block.directives_of("hosts") {
-        let Ok(hosts) = Hosts::read(directive) else { continue };
+        let Ok(hosts) = Hosts::parse(directive) else { continue };
         for (name, address, span) in hosts.names() {
             for record in records.iter().filter(|record| super::lowercase_fqdn(&record.name) == name) {
-                let is_same = Some(address) == record.address.map(IpAddr::V4);
-                diagnostics.push(conflict_diagnostic(source_map, span, record, &address.to_string(), is_same));
+                let is_redundant = Some(address) == record.address.map(IpAddr::V4);
+                diagnostics.push(conflict_diagnostic(source_map, span, record, &address.to_string(), is_redundant));
             }
         }
     }
     for directive in block.directives_of("rewrite") {
-        let Some((name, to, span)) = parse_exact_rewrite(directive) else { continue };
+        let Some((name, target, span)) = parse_exact_rewrite(directive) else { continue };
         for record in records.iter().filter(|record| super::lowercase_fqdn(&record.name) == name) {
             diagnostics.push(conflict_diagnostic(
                 source_map,
                 span,
                 record,
-                &to,
-                to == super::lowercase_fqdn(&record.service),
+                &target,
+                target == super::lowercase_fqdn(&record.service),
             ));
         }
     }
     diagnostics
 }
 
-fn conflict_diagnostic(source_map: &SourceMap, span: Span, record: &Record, to: &str, is_same: bool) -> Diagnostic {
+fn conflict_diagnostic(source_map: &SourceMap, span: Span, record: &Record, target: &str, is_redundant: bool) -> Diagnostic {
     let name = &record.name;
-    if is_same {
+    if is_redundant {
         let message = msg!("a line that is not of this cluster leads `{}` to the same place already", name);
         let info = Diagnostic::info(code::NAME_TAKEN, message);
         return source_map.locate_diagnostic(
@@ -46,7 +46,7 @@ fn conflict_diagnostic(source_map: &SourceMap, span: Span, record: &Record, to: 
             info.help("it stays as it is; take it out, so that only the marked lines have to be kept"),
         );
     }
-    let message = msg!("another line leads `{}` to {}", name, to);
+    let message = msg!("another line leads `{}` to {}", name, target);
     let error = Diagnostic::error(code::NAME_TAKEN, message);
     source_map
         .locate_diagnostic(span, error.help("take the line out, or give the cluster another name or `external.domain`"))

@@ -22,10 +22,10 @@ pub(super) struct Hosts<'a> {
 #[derive(Debug)]
 pub(super) struct Entry<'a> {
     pub(super) first: &'a Token,
-    rest: Vec<&'a Token>,
+    arguments: Vec<&'a Token>,
 }
 
-/// The message and help for a layout that the plugin parses differently than a reader would expect.
+/// The message and help for a `hosts` block that CoreDNS parses differently than its formatting suggests.
 pub(super) type LayoutError = (&'static str, &'static str);
 
 pub(super) const MISPLACED_BRACE: LayoutError = (
@@ -44,7 +44,7 @@ impl<'a> Hosts<'a> {
     /// # Errors
     ///
     /// The span and description of a misleading layout.
-    pub(super) fn read(directive: &'a Directive) -> Result<Self, (Span, LayoutError)> {
+    pub(super) fn parse(directive: &'a Directive) -> Result<Self, (Span, LayoutError)> {
         let mut tokens = directive.tokens.iter();
         let Some(mut last) = tokens.next() else { return Ok(Self::default()) };
         let mut hosts = Self::default();
@@ -77,13 +77,13 @@ impl<'a> Hosts<'a> {
     }
 
     fn last_line(&self) -> Option<usize> {
-        self.entries.last().map(|entry| entry.rest.last().map_or(entry.first.line, |token| token.line))
+        self.entries.last().map(|entry| entry.arguments.last().map_or(entry.first.line, |token| token.line))
     }
 
     fn push_token(&mut self, token: &'a Token) {
         match self.entries.last_mut() {
-            Some(entry) if entry.first.line == token.line => entry.rest.push(token),
-            _ => self.entries.push(Entry { first: token, rest: Vec::new() }),
+            Some(entry) if entry.first.line == token.line => entry.arguments.push(token),
+            _ => self.entries.push(Entry { first: token, arguments: Vec::new() }),
         }
     }
 
@@ -111,7 +111,7 @@ impl Entry<'_> {
 
     /// Returns the whitespace-separated fields of the line. A quoted token may contain several.
     fn fields(&self) -> impl Iterator<Item = (&str, Span)> {
-        let tokens = std::iter::once(self.first).chain(self.rest.iter().copied());
+        let tokens = std::iter::once(self.first).chain(self.arguments.iter().copied());
         tokens.flat_map(|token| token.text.split_whitespace().map(|field| (field, token.span)))
     }
 

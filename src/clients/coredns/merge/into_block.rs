@@ -14,15 +14,15 @@ pub(super) fn plan_rewrite_rules<'a>(context: &MergeContext<'a>) -> Result<Inser
         let help = "use `--strategy hosts`, or give the Corefile of the CoreDNS that answers for the Services";
         return Err(context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help));
     }
-    let lines = snippet(context.cluster, Strategy::Rewrite, context.port())?.lines;
+    let lines = snippet(context.access, Strategy::Rewrite, context.port())?.lines;
     let first = context.target.block.directives_of("rewrite").filter_map(|directive| directive.tokens.first());
     let local = first.filter(|token| !token.is_imported).map(|token| token.span.range().start).next();
-    let (at, indent) = match local.and_then(|start| Some((start, splice::indent_before(context.text, start)?))) {
+    let (offset, indent) = match local.and_then(|start| Some((start, splice::indent_before(context.text, start)?))) {
         Some((start, indent)) => (splice::line_start(context.text, start), indent.to_owned()),
         None => append_position(context)?,
     };
     let expected = ExpectedChange::Directives(context.target.index, lines.len());
-    Ok(Insertion { lines: context.markers.around(&lines, &indent, context.line_end), at, expected })
+    Ok(Insertion { lines: context.markers.around(&lines, &indent, context.line_end), offset, expected })
 }
 
 /// Plans the insertion of a server block that resolves the cluster's advertised DNS names.
@@ -30,7 +30,7 @@ pub(super) fn plan_zone_block<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
 ) -> Result<Insertion<'a>, Diagnostics> {
-    let (mut lines, bind) = (snippet(context.cluster, Strategy::Zone, context.port())?.lines, bind_addresses(context));
+    let (mut lines, bind) = (snippet(context.access, Strategy::Zone, context.port())?.lines, bind_addresses(context));
     if !bind.is_empty()
         && let Some(open) = lines.iter().position(|line| line.ends_with('{'))
     {
@@ -44,7 +44,7 @@ pub(super) fn plan_forwarding_block<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
 ) -> Result<Insertion<'a>, Diagnostics> {
-    let domain = super::lowercase_fqdn(&context.cluster.cluster_domain);
+    let domain = super::lowercase_fqdn(&context.access.cluster_domain);
     let serves_cluster_domain =
         |block: &&ServerBlock| block.keys.iter().any(|key| matches!(&key.zone, Zone::Domain(zone) if *zone == domain));
     let block = context.corefile.blocks.iter().find(serves_cluster_domain);
@@ -53,12 +53,12 @@ pub(super) fn plan_forwarding_block<'a>(
     if servers.is_empty() {
         let message = msg!(
             "no server block forwards the names of `{}`, so this is not the Corefile of NodeLocal DNSCache",
-            context.cluster.cluster_domain
+            context.access.cluster_domain
         );
         let help = "give its ConfigMap, often node-local-dns or nodelocaldns";
         return Err(context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help));
     }
-    let lines = forwarding_block(context.cluster, context.port(), &bind_addresses(context), &servers.join(" "))?;
+    let lines = forwarding_block(context.access, context.port(), &bind_addresses(context), &servers.join(" "))?;
     plan_server_block(context, &lines, diagnostics)
 }
 
@@ -86,7 +86,7 @@ fn plan_server_block<'a>(
         diagnostics.push(context.source_map.locate_diagnostic(import.span, warning.help(help)));
     }
     let lines = context.markers.around(lines, "", context.line_end);
-    Ok(Insertion { lines, at: context.text.len(), expected: ExpectedChange::Block })
+    Ok(Insertion { lines, offset: context.text.len(), expected: ExpectedChange::Block })
 }
 
 /// Rejects a second server block for the same zone and port, with which CoreDNS does not start.

@@ -17,20 +17,20 @@ pub(super) fn plan_insertion<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
 ) -> Result<Insertion<'a>, Diagnostics> {
-    let lines = snippet(context.cluster, Strategy::Hosts, context.port())?.entries;
+    let lines = snippet(context.access, Strategy::Hosts, context.port())?.entries;
     diagnostics.extend(shadow::shadowing_warnings(context.target.block, context.source_map, context.records));
     let expected = ExpectedChange::Hosts(context.target.index, context.records);
     let mut all = context.target.block.directives_of("hosts");
     match (all.next(), all.next()) {
         (Some(first), Some(second)) => Err(duplicate_hosts_error(context, first, second)),
         (Some(hosts), None) => {
-            let (at, indent) = insert_position(context, hosts, diagnostics)?;
-            Ok(Insertion { lines: context.markers.around(&lines, &indent, context.line_end), at, expected })
+            let (offset, indent) = insert_position(context, hosts, diagnostics)?;
+            Ok(Insertion { lines: context.markers.around(&lines, &indent, context.line_end), offset, expected })
         }
         (None, _) => {
             reject_block_imports(context)?;
-            let (at, indent) = into_block::append_position(context)?;
-            Ok(Insertion { lines: new_hosts_block(context, &lines, &indent), at, expected })
+            let (offset, indent) = into_block::append_position(context)?;
+            Ok(Insertion { lines: new_hosts_block(context, &lines, &indent), offset, expected })
         }
     }
 }
@@ -54,13 +54,13 @@ fn insert_position(
     directive: &Directive,
     diagnostics: &mut Diagnostics,
 ) -> Result<(usize, String), Diagnostics> {
-    let start = directive.span();
+    let directive_span = directive.span();
     if directive.tokens.iter().any(|token| token.is_imported) {
         let message = "the `hosts` of this server block stands in a snippet, which others may import too";
-        return Err(context.source_map.error(start, code::HOSTS_UNFIT, message, "move it into the server block"));
+        return Err(context.source_map.error(directive_span, code::HOSTS_UNFIT, message, "move it into the server block"));
     }
-    reject_nested_import(context, start)?;
-    let hosts = Hosts::read(directive).map_err(|(span, error)| layout_error(context, span, error))?;
+    reject_nested_import(context, directive_span)?;
+    let hosts = Hosts::parse(directive).map_err(|(span, error)| layout_error(context, span, error))?;
     if let Some(file) = hosts.file.filter(|file| file.text != DEFAULT_HOSTS_FILE || file.has_variable) {
         let message = msg!("`hosts` reads {}, which rmq does not see: a name in it would get two answers", file.text);
         return Err(context.source_map.error(file.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP));
@@ -69,13 +69,13 @@ fn insert_position(
     let Some((open, close)) = hosts.braces else {
         let message = "this `hosts` has no block, so every name that is not in its file gets SERVFAIL";
         return Err(context.source_map.error(
-            start,
+            directive_span,
             code::HOSTS_UNFIT,
             message,
             "give it one: `hosts {`, `fallthrough`, `}`",
         ));
     };
-    diagnostics.extend(hosts_block_warnings(context, &hosts, start));
+    diagnostics.extend(hosts_block_warnings(context, &hosts, directive_span));
     let next = hosts.entries.iter().find(|entry| entry.is_option()).map_or(close, |entry| entry.first);
     let (Some(lead), true) = (splice::indent_before(context.text, next.span.range().start), next.line > open.line)
     else {
@@ -88,7 +88,7 @@ fn insert_position(
     Ok((splice::line_start(context.text, next.span.range().start), inner))
 }
 
-fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, start: Span) -> Diagnostics {
+fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, directive_span: Span) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     if !hosts.has_option("fallthrough") {
         let message = "this `hosts` has no `fallthrough`: every name that is not in it gets SERVFAIL, so it was before";
@@ -96,7 +96,7 @@ fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, start: Sp
         diagnostics.push(
             context
                 .source_map
-                .locate_diagnostic(start, warning.help("add the line `fallthrough` as the last one of the block")),
+                .locate_diagnostic(directive_span, warning.help("add the line `fallthrough` as the last one of the block")),
         );
     }
     for token in hosts.ignored_lines() {
@@ -111,7 +111,7 @@ fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, start: Sp
         let message = "this `hosts` has `no_reverse`: addresses do not lead back to the names";
         let info = Diagnostic::info(code::COREFILE_BEHAVIOUR, message);
         diagnostics
-            .push(context.source_map.locate_diagnostic(start, info.help("RocketMQ does not need it; leave it so")));
+            .push(context.source_map.locate_diagnostic(directive_span, info.help("RocketMQ does not need it; leave it so")));
     }
     diagnostics
 }
@@ -136,11 +136,11 @@ fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
     Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP))
 }
 
-fn reject_nested_import(context: &MergeContext<'_>, start: Span) -> Result<(), Diagnostics> {
+fn reject_nested_import(context: &MergeContext<'_>, directive_span: Span) -> Result<(), Diagnostics> {
     let level = ImportPlace::Directive(context.target.index);
     let next = context.target.block.directives.iter().map(|directive| directive.span().start);
-    let end = next.filter(|next| *next > start.start).min().unwrap_or(u32::MAX);
-    let is_inside = |span: Span| span.start > start.start && span.start < end;
+    let end = next.filter(|next| *next > directive_span.start).min().unwrap_or(u32::MAX);
+    let is_inside = |span: Span| span.start > directive_span.start && span.start < end;
     let inside = context.corefile.imports.iter().find(|import| import.place == level && is_inside(import.span));
     let Some(import) = inside else { return Ok(()) };
     let message = msg!("`import {}` brings lines into this `hosts` that rmq does not see", import.pattern);

@@ -23,7 +23,7 @@ const SERVER_SET_FIELDS: [&str; 6] =
 /// The input Corefile: plain text, or a ConfigMap in a multi-document YAML file.
 #[derive(Clone, Debug)]
 pub struct CorefileInput<'a> {
-    /// The Corefile.
+    /// The Corefile text, extracted from the ConfigMap if there is one.
     pub corefile: String,
     /// Maps offsets in the Corefile to locations in the input.
     pub places: SourceMap,
@@ -70,7 +70,7 @@ pub fn find_corefile(source: SourceId, input: &str) -> Result<CorefileInput<'_>,
         }
     }
     if candidates.is_empty() {
-        Err(not_found::manifests_error(source, input)?.into())
+        Err(not_found::no_corefile_in_manifests_error(source, input)?.into())
     } else {
         select_corefile(candidates)
     }
@@ -99,11 +99,11 @@ fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result
     }
     let names: Vec<String> = candidates.iter().map(|(identity, _)| identity.to_string()).collect();
     let message = msg!("there are {} Corefiles: {}", names.len(), not_found::join_truncated(&names));
-    let several = Diagnostic::error(code::NO_COREFILE, message).help("give the one that Pods ask");
+    let error = Diagnostic::error(code::NO_COREFILE, message).help("give the one that Pods ask");
     match (candidates.pop(), names.as_slice()) {
-        (Some((_, live)), [_]) => Ok(live),
-        (Some((_, last)), _) => Err(last.places.locate_diagnostic(Span::new(0, 0), several).into()),
-        (None, _) => Err(several.into()),
+        (Some((_, selected)), [_]) => Ok(selected),
+        (Some((_, last)), _) => Err(last.places.locate_diagnostic(Span::new(0, 0), error).into()),
+        (None, _) => Err(error.into()),
     }
 }
 
@@ -128,11 +128,11 @@ impl CorefileInput<'_> {
             let value = Node::generated(Value::from(corefile));
             changes.push(Change::Set(path.clone().key("data").key(COREFILE_KEY), value));
         }
-        let written = documents::rewrite(document, tree, &changes).map_err(|reason| edit_error(document, &reason))?;
-        if let Some(reason) = written.anew {
+        let edited = documents::rewrite(document, tree, &changes).map_err(|reason| edit_error(document, &reason))?;
+        if let Some(reason) = edited.anew {
             return Err(edit_error(document, &reason));
         }
-        Ok(edit::apply(self.input, &written.into_edits()))
+        Ok(edit::apply(self.input, &edited.into_edits()))
     }
 
     /// Returns a warning if another controller or tool would revert changes to the ConfigMap.
@@ -142,7 +142,8 @@ impl CorefileInput<'_> {
     }
 }
 
-/// Returns the error for a failed in-place edit. Reserializing the YAML is no fallback: only the Corefile may change.
+/// Returns the error for a failed in-place edit. There is no fallback to reserializing the YAML, because that would
+/// change more than the Corefile.
 fn edit_error(document: &Document<'_>, reason: &dyn fmt::Display) -> Diagnostics {
     let message = msg!("the Corefile cannot be changed where it stands: {}", reason);
     let help = "give the Corefile alone: kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'";

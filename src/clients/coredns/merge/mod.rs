@@ -21,7 +21,7 @@ use std::ops::Range;
 pub use manifest::{CorefileInput, find_corefile};
 pub use source_map::SourceMap;
 
-use super::corefile::{Corefile, ParseError, ServerBlock, Token, find_unspaced_brace, with_trailing_dot as with_dot};
+use super::corefile::{Corefile, ParseError, ServerBlock, Token, find_unspaced_brace, with_trailing_dot};
 use super::{PORT, Record, Strategy, plugins, records};
 use crate::clients::managed_block::{self, Markers};
 use crate::cluster::reach::Access;
@@ -57,14 +57,14 @@ const MAX_COREFILE_BYTES: usize = 1 << 20;
 /// RMQ023 if the Corefile exceeds the size of a ConfigMap, RMQ029 if the cluster advertises no names, RMQ031 if CoreDNS
 /// cannot load the Corefile, RMQ032 if the text is not a Corefile, RMQ033 to RMQ038 if the merge would break something.
 pub fn merge(
-    cluster: &Access,
+    access: &Access,
     text: &str,
     source_map: &SourceMap,
-    job: MergeAction,
+    action: MergeAction,
     port: Option<u16>,
 ) -> Report<String> {
     let mut diagnostics = Diagnostics::new();
-    let merged = try_merge(cluster, text, source_map, job, port, &mut diagnostics);
+    let merged = try_merge(access, text, source_map, action, port, &mut diagnostics);
     let merged = merged
         .and_then(|text| if text.len() > MAX_COREFILE_BYTES { Err(too_large_error(source_map)) } else { Ok(text) });
     let brace = (text.len() <= MAX_COREFILE_BYTES).then(|| find_unspaced_brace(text)).flatten();
@@ -83,10 +83,10 @@ pub fn merge(
 }
 
 fn try_merge(
-    cluster: &Access,
+    access: &Access,
     text: &str,
     source_map: &SourceMap,
-    job: MergeAction,
+    action: MergeAction,
     port: Option<u16>,
     diagnostics: &mut Diagnostics,
 ) -> Result<String, Diagnostics> {
@@ -94,40 +94,40 @@ fn try_merge(
         return Err(too_large_error(source_map));
     }
     parse(text, source_map)?;
-    let markers = Markers::new(&cluster.release);
+    let markers = Markers::new(&access.release);
     let old = splice::find_managed_block(text, &markers).map_err(|span| broken_marker_error(source_map, span))?;
-    let without = managed_block::remove_range(text, old.clone());
+    let base_text = managed_block::remove_range(text, old.clone());
     let source_map = &source_map.with_removed_range(old.clone());
-    if job == MergeAction::Remove {
+    if action == MergeAction::Remove {
         if old.is_none() {
             diagnostics.push(markers.nothing_to_remove());
         }
-        return Ok(without);
+        return Ok(base_text);
     }
-    let corefile = parse(&without, source_map)?;
-    let records = records(cluster)?;
+    let corefile = parse(&base_text, source_map)?;
+    let records = records(access)?;
     let names: Vec<String> = records.iter().map(|record| lowercase_fqdn(&record.name)).collect();
     let context = MergeContext {
-        cluster,
+        access,
         corefile: &corefile,
-        text: &without,
+        text: &base_text,
         source_map,
         records: &records,
-        target: target::find(&corefile, source_map, &names, port)?,
+        target: target::find_block(&corefile, source_map, &names, port)?,
         line_end: managed_block::line_end(text),
         markers: &markers,
     };
     diagnostics.extend(check_plugins(&corefile, source_map));
-    diagnostics.extend(conflicts::check(context.target.block, source_map, &records));
+    diagnostics.extend(conflicts::check_name_conflicts(context.target.block, source_map, &records));
     diagnostics.extend(k3s_overwrite_warning(&context).into_iter().collect());
-    let plan = match job {
+    let plan = match action {
         MergeAction::Put(Strategy::Hosts) => into_hosts::plan_insertion(&context, diagnostics)?,
         MergeAction::Put(Strategy::Zone) => into_block::plan_zone_block(&context, diagnostics)?,
         MergeAction::Put(Strategy::Rewrite) => into_block::plan_rewrite_rules(&context)?,
         MergeAction::AskCoreDns | MergeAction::Remove => into_block::plan_forwarding_block(&context, diagnostics)?,
     };
     let previous_offset = old.map(|old| old.start);
-    if let Some(owner) = splice::enclosing_block_marker(&without, plan.at) {
+    if let Some(owner) = splice::enclosing_block_marker(&base_text, plan.offset) {
         return Err(other_cluster_error(&context, owner));
     }
     plan.apply(&context, previous_offset).ok_or_else(|| verification_error(&context))
@@ -135,7 +135,7 @@ fn try_merge(
 
 /// The inputs of a merge. `corefile` and `text` exclude the cluster's managed block.
 struct MergeContext<'a> {
-    cluster: &'a Access,
+    access: &'a Access,
     corefile: &'a Corefile,
     text: &'a str,
     source_map: &'a SourceMap,
@@ -155,18 +155,18 @@ impl MergeContext<'_> {
 /// The lines to insert, their offset, and the expected result.
 struct Insertion<'a> {
     lines: String,
-    at: usize,
+    offset: usize,
     expected: ExpectedChange<'a>,
 }
 
 impl Insertion<'_> {
-    /// Inserts the lines where an earlier merge put them if they are still valid there, or else at the planned offset.
+    /// Inserts the lines at the offset of the previous managed block if the result is valid, and otherwise at `offset`.
     fn apply(&self, context: &MergeContext<'_>, previous_offset: Option<usize>) -> Option<String> {
         let offsets = previous_offset
             .into_iter()
-            .chain([self.at])
-            .filter(|at| splice::enclosing_block_marker(context.text, *at).is_none());
-        let mut candidates = offsets.filter_map(|at| splice::insert(context.text, at, &self.lines, context.line_end));
+            .chain([self.offset])
+            .filter(|offset| splice::enclosing_block_marker(context.text, *offset).is_none());
+        let mut candidates = offsets.filter_map(|offset| splice::insert(context.text, offset, &self.lines, context.line_end));
         candidates.find_map(|(text, inserted)| self.is_valid(context, &text, &inserted).then_some(text))
     }
 
@@ -175,13 +175,13 @@ impl Insertion<'_> {
             splice::find_managed_block(text, context.markers)
                 .is_ok_and(|old| old.is_some() && managed_block::remove_range(text, old) == context.text)
         };
-        verify::is_as_expected(context.corefile, text, inserted, &self.expected) && is_removable()
+        verify::verify_insertion(context.corefile, text, inserted, &self.expected) && is_removable()
     }
 }
 
 /// Returns a name in lower case with a trailing dot.
 fn lowercase_fqdn(name: &str) -> String {
-    with_dot(name).to_ascii_lowercase()
+    with_trailing_dot(name).to_ascii_lowercase()
 }
 
 /// Returns a name without the trailing dot, for diagnostics.

@@ -27,7 +27,7 @@ const HELP_BY_OBJECT_NAME: [(&str, &str); 2] = [
 /// # Errors
 ///
 /// RMQ001 if the manifests cannot be parsed.
-pub(super) fn manifests_error(source: SourceId, input: &str) -> Result<Diagnostic, Diagnostics> {
+pub(super) fn no_corefile_in_manifests_error(source: SourceId, input: &str) -> Result<Diagnostic, Diagnostics> {
     let start = Location { source, span: Span::new(0, 0) };
     let (mut descriptions, mut location, mut help) = (Vec::new(), Some(start), EXPECTED_INPUT_HELP);
     for document in documents::split(source, input)? {
@@ -76,10 +76,10 @@ fn describe_object(identity: &Identity, node: &Node) -> String {
 }
 
 /// Lists the first few items, and the number of remaining ones.
-pub(super) fn join_truncated(all: &[String]) -> String {
+pub(super) fn join_truncated(items: &[String]) -> String {
     const MAX_LISTED: usize = 5;
-    let listed = all.get(..MAX_LISTED.min(all.len())).unwrap_or_default().join("; ");
-    match all.len() {
+    let listed = items.get(..MAX_LISTED.min(items.len())).unwrap_or_default().join("; ");
+    match items.len() {
         0 => "nothing".to_owned(),
         count if count > MAX_LISTED => format!("{listed}; and {} more", count - MAX_LISTED),
         _ => listed,

@@ -7,7 +7,7 @@ use crate::yaml::Node;
 
 const GITOPS_HELP: &str = "commit the printed ConfigMap to the repository from which it comes";
 
-/// Each row has a label or annotation, a prefix of its value, the managing tool, and how to make a change persist.
+/// Tools that manage the ConfigMap, as (label or annotation key, value prefix, tool name, help text).
 const MANAGING_TOOLS: [(&str, &str, &str, &str); 7] = [
     (
         "eks.amazonaws.com/component",

@@ -10,8 +10,8 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 pub struct SourceMap {
     source: SourceId,
     layout: Layout,
-    /// The byte range that was removed from the Corefile.
-    removed: Range<usize>,
+    /// The byte range of the managed block, which is cut out of the Corefile before parsing.
+    removed_range: Range<usize>,
 }
 
 #[derive(Clone, Debug)]
@@ -19,35 +19,35 @@ enum Layout {
     /// The whole input is the Corefile.
     Plain,
     /// A YAML block scalar, with the start offset of each line in the Corefile and in the input.
-    Lines(Vec<(usize, usize)>),
+    BlockScalar(Vec<(usize, usize)>),
     /// A quoted string, with the start offset of each line in the Corefile.
-    Quoted(Span, Vec<usize>),
+    QuotedScalar(Span, Vec<usize>),
 }
 
 impl SourceMap {
     /// Returns the source map for an input that is a plain Corefile.
     pub fn from_plain_text(source: SourceId) -> Self {
-        Self { source, layout: Layout::Plain, removed: 0..0 }
+        Self { source, layout: Layout::Plain, removed_range: 0..0 }
     }
 
-    /// Returns the source map for a Corefile in a YAML string. `written` is the span of that string in `stream`.
-    pub fn from_yaml_string(source: SourceId, stream: &str, written: Span, corefile: &str) -> Self {
+    /// Returns the source map for a Corefile in a YAML string. `scalar_span` is the span of that string in `input`.
+    pub fn from_yaml_string(source: SourceId, input: &str, scalar_span: Span, corefile: &str) -> Self {
         let quoted = || {
             let starts = corefile.match_indices('\n').map(|(end, _)| end + 1);
-            Layout::Quoted(written, std::iter::once(0).chain(starts).collect())
+            Layout::QuotedScalar(scalar_span, std::iter::once(0).chain(starts).collect())
         };
-        let layout = block_line_starts(stream, written, corefile).map_or_else(quoted, Layout::Lines);
-        Self { source, layout, removed: 0..0 }
+        let layout = block_line_starts(input, scalar_span, corefile).map_or_else(quoted, Layout::BlockScalar);
+        Self { source, layout, removed_range: 0..0 }
     }
 
     /// Returns true if the Corefile is a quoted YAML string, so that its lines do not correspond to lines of the input.
     pub(super) fn is_quoted(&self) -> bool {
-        matches!(self.layout, Layout::Quoted(..))
+        matches!(self.layout, Layout::QuotedScalar(..))
     }
 
     /// Returns the source map for the Corefile with this byte range removed.
-    pub(super) fn with_removed_range(&self, removed: Option<Range<usize>>) -> Self {
-        Self { removed: removed.unwrap_or(0..0), ..self.clone() }
+    pub(super) fn with_removed_range(&self, removed_range: Option<Range<usize>>) -> Self {
+        Self { removed_range: removed_range.unwrap_or(0..0), ..self.clone() }
     }
 
     /// Points a diagnostic at a span of the Corefile.
@@ -55,7 +55,7 @@ impl SourceMap {
         let span = self.original_span(span);
         let diagnostic = diagnostic.at(self.location(span));
         match &self.layout {
-            Layout::Quoted(_, starts) => {
+            Layout::QuotedScalar(_, starts) => {
                 let line = starts.partition_point(|start| *start <= span.range().start);
                 diagnostic.note(msg!("it is line {} of the Corefile", line))
             }
@@ -75,7 +75,7 @@ impl SourceMap {
 
     /// Maps a span back to the Corefile as it was before the range was removed.
     fn original_span(&self, span: Span) -> Span {
-        let moved = |offset: usize| if offset >= self.removed.start { offset + self.removed.len() } else { offset };
+        let moved = |offset: usize| if offset >= self.removed_range.start { offset + self.removed_range.len() } else { offset };
         let Range { start, end } = span.range();
         let start = moved(start);
         Span::new(start, moved(end.saturating_sub(1)).saturating_add(1).max(start))
@@ -85,8 +85,8 @@ impl SourceMap {
         let Range { start, end } = span.range();
         let span = match &self.layout {
             Layout::Plain => span,
-            Layout::Quoted(written, _) => *written,
-            Layout::Lines(lines) => {
+            Layout::QuotedScalar(scalar_span, _) => *scalar_span,
+            Layout::BlockScalar(lines) => {
                 let line = lines.partition_point(|(line, _)| *line <= start).checked_sub(1);
                 let (line, input_offset) = line.and_then(|line| lines.get(line)).copied().unwrap_or_default();
                 let input_offset = input_offset + (start - line);
@@ -98,10 +98,10 @@ impl SourceMap {
 }
 
 /// Returns the start offsets of the lines of a `|` block scalar, in the Corefile and in the input.
-fn block_line_starts(stream: &str, written: Span, corefile: &str) -> Option<Vec<(usize, usize)>> {
-    let text = stream.get(written.range())?;
+fn block_line_starts(input: &str, scalar_span: Span, corefile: &str) -> Option<Vec<(usize, usize)>> {
+    let text = input.get(scalar_span.range())?;
     let (header, body) = text.strip_prefix('|')?.split_once('\n')?;
-    let mut input_offset = written.range().start + '|'.len_utf8() + header.len() + '\n'.len_utf8();
+    let mut input_offset = scalar_span.range().start + '|'.len_utf8() + header.len() + '\n'.len_utf8();
     let mut start = 0;
     let mut lines = Vec::new();
     let mut raw = body.split_inclusive('\n');

@@ -44,19 +44,19 @@ fn generated_hosts_range(text: &str, lines: &Range<usize>) -> Option<Range<usize
 /// Inserts whole lines at the start of a line, or after a last line that has no line break.
 ///
 /// Returns the new text and the range of the inserted lines.
-pub(super) fn insert(text: &str, at: usize, lines: &str, line_end: &str) -> Option<(String, Range<usize>)> {
-    let (head, tail) = (text.get(..at)?, text.get(at..)?);
+pub(super) fn insert(text: &str, offset: usize, lines: &str, line_end: &str) -> Option<(String, Range<usize>)> {
+    let (head, tail) = (text.get(..offset)?, text.get(offset..)?);
     let needs_line_break = tail.is_empty() && !head.is_empty() && !head.ends_with('\n');
     let lines =
         if needs_line_break { format!("{line_end}{}", lines.strip_suffix(line_end)?) } else { lines.to_owned() };
     let is_line_start = needs_line_break || head.is_empty() || head.ends_with('\n');
-    is_line_start.then(|| (format!("{head}{lines}{tail}"), at..at + lines.len()))
+    is_line_start.then(|| (format!("{head}{lines}{tail}"), offset..offset + lines.len()))
 }
 
 /// Returns the `# BEGIN` marker of another cluster, if the offset is inside its managed block.
-pub(super) fn enclosing_block_marker(text: &str, at: usize) -> Option<&str> {
+pub(super) fn enclosing_block_marker(text: &str, offset: usize) -> Option<&str> {
     let mut open = None;
-    for line in text.get(..at)?.split_inclusive('\n').map(str::trim) {
+    for line in text.get(..offset)?.split_inclusive('\n').map(str::trim) {
         if line.starts_with(BEGIN_MARKER_PREFIX) {
             open = Some(line);
         } else if line.starts_with(END_MARKER_PREFIX) {
@@ -64,16 +64,16 @@ pub(super) fn enclosing_block_marker(text: &str, at: usize) -> Option<&str> {
         }
     }
     let end = open?.replacen(BEGIN_MARKER_PREFIX, END_MARKER_PREFIX, 1);
-    text.get(at..)?.lines().any(|line| line.trim() == end).then_some(open).flatten()
+    text.get(offset..)?.lines().any(|line| line.trim() == end).then_some(open).flatten()
 }
 
 /// Returns the start of the line that contains an offset.
-pub(super) fn line_start(text: &str, at: usize) -> usize {
-    text.get(..at).and_then(|before| before.rfind('\n')).map_or(0, |newline| newline + 1)
+pub(super) fn line_start(text: &str, offset: usize) -> usize {
+    text.get(..offset).and_then(|before| before.rfind('\n')).map_or(0, |newline| newline + 1)
 }
 
 /// Returns the indentation before an offset, if only whitespace precedes it on its line.
-pub(super) fn indent_before(text: &str, at: usize) -> Option<&str> {
-    let before = text.get(line_start(text, at)..at)?;
+pub(super) fn indent_before(text: &str, offset: usize) -> Option<&str> {
+    let before = text.get(line_start(text, offset)..offset)?;
     before.trim_matches([' ', '\t']).is_empty().then_some(before)
 }

@@ -28,7 +28,7 @@ impl TargetBlock<'_> {
 /// # Diagnostics
 ///
 /// RMQ033 if no server block or more than one matches; RMQ034 if a block's key contains an environment variable.
-pub(super) fn find<'a>(
+pub(super) fn find_block<'a>(
     corefile: &'a Corefile,
     source_map: &SourceMap,
     names: &[String],
@@ -44,7 +44,7 @@ pub(super) fn find<'a>(
         let (index, block, key) = match matching.as_slice() {
             [only] => *only,
             [] => return Err(no_block_error(corefile, source_map, name, &port)),
-            several => return Err(ambiguous_error(source_map, name, several)),
+            candidates => return Err(ambiguous_error(source_map, name, candidates)),
         };
         match target {
             Some((other, _, first)) if other != index => return Err(multiple_blocks_error(source_map, first, key)),
@@ -122,11 +122,11 @@ fn no_block_error(corefile: &Corefile, source_map: &SourceMap, name: &str, port:
     error_with_labels(source_map, &all, message).help(help).into()
 }
 
-fn ambiguous_error(source_map: &SourceMap, name: &str, several: &[CandidateBlock<'_>]) -> Diagnostics {
-    let message = msg!("{} server blocks answer `{}` on one port", several.len(), display_name(name));
+fn ambiguous_error(source_map: &SourceMap, name: &str, candidates: &[CandidateBlock<'_>]) -> Diagnostics {
+    let message = msg!("{} server blocks answer `{}` on one port", candidates.len(), display_name(name));
     let help =
         "only `view` or `bind` tells them apart: put the lines of `rmq coredns hosts` into the right one yourself";
-    error_with_labels(source_map, &several.iter().map(|(.., key)| *key).collect::<Vec<_>>(), message).help(help).into()
+    error_with_labels(source_map, &candidates.iter().map(|(.., key)| *key).collect::<Vec<_>>(), message).help(help).into()
 }
 
 fn multiple_blocks_error(source_map: &SourceMap, first: &Key, other: &Key) -> Diagnostics {

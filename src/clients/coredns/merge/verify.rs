@@ -18,7 +18,7 @@ pub(super) enum ExpectedChange<'a> {
 }
 
 /// Returns true if the lines in `inserted` have the expected effect and everything else parses as before.
-pub(super) fn is_as_expected(
+pub(super) fn verify_insertion(
     before: &Corefile,
     text: &str,
     inserted: &Range<usize>,
@@ -34,7 +34,7 @@ pub(super) fn is_as_expected(
     match expected {
         ExpectedChange::Hosts(index, records) => {
             let Some(block) = after.blocks.get(*index) else { return false };
-            let mut all = block.directives_of("hosts").map(Hosts::read);
+            let mut all = block.directives_of("hosts").map(Hosts::parse);
             match (all.next(), all.next()) {
                 (Some(Ok(hosts)), None) => records.iter().all(|record| resolves_record(&hosts, record)),
                 _ => false,

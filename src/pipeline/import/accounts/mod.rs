@@ -9,7 +9,7 @@ mod secrets;
 
 use std::collections::BTreeMap;
 
-use super::fields::Fields;
+use super::fields::MappingReader;
 use super::item::{Content, FileLine, Item};
 use super::list_or_null;
 use super::reasons::Reason;
@@ -19,7 +19,7 @@ use crate::yaml::{Value, mapping};
 use permissions::Permissions;
 use rules::RuleConverter;
 use secrets::Secrets;
-pub(super) use secrets::check_release;
+pub(super) use secrets::check_release_name;
 
 #[derive(Default)]
 pub(super) struct Accounts {
@@ -27,7 +27,7 @@ pub(super) struct Accounts {
     is_enabled: bool,
     /// The definitions of each account, in input order.
     definitions: Vec<Vec<Account>>,
-    positions: BTreeMap<String, usize>,
+    index_by_name: BTreeMap<String, usize>,
 }
 
 /// One entry of `accounts`.
@@ -40,16 +40,16 @@ struct Account {
 }
 
 impl Accounts {
-    /// Takes the accounts from the top level of a document.
-    pub(super) fn read(&mut self, document: &mut Fields<'_>) {
+    /// Reads and removes the ACL entries from the top level of a document.
+    pub(super) fn read(&mut self, document: &mut MappingReader<'_>) {
         for address in
             self.take_list_field(document, "globalWhiteRemoteAddresses").iter().filter(|item| !item.is_empty())
         {
-            document.warnings.add(Reason::GlobalAllowlist, &scalars::printable_ip_pattern(address));
+            document.warnings.add(Reason::GlobalAllowlist, &scalars::ip_pattern_or_location(address));
         }
         for item in self.take_list_field(document, "accounts") {
             let Some(account) = Account::read(item, document.warnings) else { continue };
-            let position = *self.positions.entry(account.name.clone()).or_insert(self.definitions.len());
+            let position = *self.index_by_name.entry(account.name.clone()).or_insert(self.definitions.len());
             match self.definitions.get_mut(position) {
                 Some(definitions) => definitions.push(account),
                 None => self.definitions.push(vec![account]),
@@ -57,28 +57,29 @@ impl Accounts {
         }
     }
 
-    fn take_list_field(&mut self, document: &mut Fields<'_>, key: &str) -> Vec<Item> {
+    fn take_list_field(&mut self, document: &mut MappingReader<'_>, key: &str) -> Vec<Item> {
         let Some(item) = document.take(key) else { return Vec::new() };
         self.is_enabled = true;
         match item.content {
             Content::List(items) => return items,
             Content::Null => {}
-            _ => document.warnings.add_with_detail(Reason::WrongShape, key, &item.location.to_string()),
+            _ => document.warnings.add_with_detail(Reason::WrongType, key, &item.location.to_string()),
         }
         Vec::new()
     }
 
-    /// Returns the section `acl` and its Secrets. `imported` has the names of the imported topics and consumer groups.
+    /// Returns the `acl` section of the values, and the Secrets as YAML. `imported_names` is `[topics, consumer
+    /// groups]`.
     pub(super) fn into_values_and_secrets(
         self,
         release: &str,
-        imported: [Vec<&str>; 2],
+        imported_names: [Vec<&str>; 2],
         warnings: &mut Warnings,
     ) -> (Value, String) {
         if !self.is_enabled {
             return (Value::Null, String::new());
         }
-        let (mut secrets, mut rules) = (Secrets::new(release), RuleConverter::new(imported));
+        let (mut secrets, mut rules) = (Secrets::new(release), RuleConverter::new(imported_names));
         let (mut users, mut has_admin) = (Vec::new(), false);
         for definitions in self.definitions {
             let Some(account) = Account::merge(definitions, warnings) else { continue };
@@ -86,9 +87,9 @@ impl Accounts {
             let is_superuser = account.is_admin && account.permissions.is_unrestricted();
             let is_primary_admin = is_superuser && !has_admin;
             if !format::USER_NAME.accepts(name) || !is_primary_admin && secrets::is_invalid_mount_name(name) {
-                warnings.add_with_detail(Reason::AccountName, &first_word(name), &account.location.to_string());
+                warnings.add_with_detail(Reason::InvalidAccountName, &first_word(name), &account.location.to_string());
             } else if !secrets::is_valid_password(&account.password) {
-                warnings.add(Reason::Password, name);
+                warnings.add(Reason::InvalidPassword, name);
             } else if is_primary_admin {
                 has_admin = true;
                 secrets.add_admin(name, &account.password);
@@ -112,7 +113,7 @@ impl Accounts {
 impl Account {
     fn read(item: Item, warnings: &mut Warnings) -> Option<Self> {
         let location = item.location.clone();
-        let mut fields = Fields::open(item, "accounts", warnings)?;
+        let mut fields = MappingReader::open(item, "accounts", warnings)?;
         let [name, password] = ["accessKey", "secretKey"].map(|key| fields.take(key));
         let text = |item: Option<&Item>| item.and_then(Item::text).unwrap_or_default().to_owned();
         let (is_name_typed, is_password_typed) = (
@@ -121,9 +122,9 @@ impl Account {
         );
         let (name, password) = (text(name.as_ref()), text(password.as_ref()));
         if name.is_empty() {
-            fields.report(Reason::AccountName, &location.to_string());
+            fields.report(Reason::InvalidAccountName, &location.to_string());
         } else {
-            fields.owner = first_word(&name);
+            fields.label = first_word(&name);
         }
         for (is_implicitly_typed, key) in [(is_name_typed, "accessKey"), (is_password_typed, "secretKey")] {
             if is_implicitly_typed {
@@ -131,7 +132,7 @@ impl Account {
             }
         }
         if let Some(address) = fields.take_non_empty("whiteRemoteAddress") {
-            fields.report(Reason::AccountAllowlist, &scalars::printable_ip_pattern(&address));
+            fields.report(Reason::AccountAllowlist, &scalars::ip_pattern_or_location(&address));
         }
         let admin = fields.take_non_empty("admin");
         if let Some(item) = admin.as_ref().filter(|item| item.as_bool().is_none()) {

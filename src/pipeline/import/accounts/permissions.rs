@@ -1,16 +1,16 @@
-//! What an account may do in the old cluster, where a named rule replaces the default permission.
+//! The ACL 1.0 permissions of an account. A rule for a named resource overrides the default permission.
 //!
 //! Sources: `Permission` and `PlainPermissionManager.checkPerm` of RocketMQ 4.9.7.
 
 use std::collections::BTreeMap;
 
-use crate::pipeline::import::fields::Fields;
+use crate::pipeline::import::fields::MappingReader;
 use crate::pipeline::import::item::{Content, Item};
 use crate::pipeline::import::reasons::Reason;
 use crate::pipeline::import::system::RETRY_PREFIX;
 use crate::pipeline::import::warnings::first_word;
 
-/// A set of `PUB` and `SUB`.
+/// A bit set of the actions `PUB` and `SUB`.
 pub(super) type Actions = u8;
 pub(super) const DENY: Actions = 0;
 pub(super) const PUB: Actions = 1;
@@ -21,7 +21,7 @@ pub(super) const PUB_SUB: Actions = PUB | SUB;
 #[derive(Default, PartialEq)]
 pub(super) struct ResourcePermissions {
     pub(super) default: Actions,
-    pub(super) named: BTreeMap<String, Actions>,
+    pub(super) by_name: BTreeMap<String, Actions>,
 }
 
 #[derive(Default, PartialEq)]
@@ -31,7 +31,7 @@ pub(super) struct Permissions {
 }
 
 impl Permissions {
-    pub(super) fn read(fields: &mut Fields<'_>, is_admin: bool) -> Self {
+    pub(super) fn read(fields: &mut MappingReader<'_>, is_admin: bool) -> Self {
         let mut permissions = Self::default();
         permissions.topics.default = take_default_permission(fields, "defaultTopicPerm");
         permissions.groups.default = take_default_permission(fields, "defaultGroupPerm");
@@ -52,11 +52,11 @@ impl Permissions {
         permissions
     }
 
-    fn access_mut(&mut self, key: &str) -> &mut ResourcePermissions {
+    fn resource_permissions_mut(&mut self, key: &str) -> &mut ResourcePermissions {
         if key == "groupPerms" { &mut self.groups } else { &mut self.topics }
     }
 
-    fn add_rule(&mut self, key: &str, rule: &Item, fields: &mut Fields<'_>) {
+    fn add_rule(&mut self, key: &str, rule: &Item, fields: &mut MappingReader<'_>) {
         let parts: Vec<&str> = rule.text().unwrap_or_default().split('=').filter(|part| !part.is_empty()).collect();
         let [name, permission] = parts[..] else { return self.report_malformed(key, rule, fields) };
         let name = trim_like_java(name);
@@ -69,24 +69,25 @@ impl Permissions {
             return fields.report(Reason::WildcardRule, &detail());
         }
         // ACL 1.0 stores the rule for a group as a rule for its retry topic.
-        let (access, resource) = match name.strip_prefix(RETRY_PREFIX) {
+        let (resources, resource) = match name.strip_prefix(RETRY_PREFIX) {
             Some(group) if key == "topicPerms" => (&mut self.groups, group),
-            _ => (self.access_mut(key), name),
+            _ => (self.resource_permissions_mut(key), name),
         };
-        if access.named.insert(resource.to_owned(), actions).is_some_and(|earlier| earlier != actions) {
+        if resources.by_name.insert(resource.to_owned(), actions).is_some_and(|earlier| earlier != actions) {
             fields.report(Reason::DuplicateRule, &detail());
         }
     }
 
-    /// Reports a malformed rule. It may be a restriction, so the default permission no longer applies.
-    fn report_malformed(&mut self, key: &str, rule: &Item, fields: &mut Fields<'_>) {
+    /// Reports a malformed rule, and sets the default permission to `DENY`, because the rule may have been a
+    /// restriction.
+    fn report_malformed(&mut self, key: &str, rule: &Item, fields: &mut MappingReader<'_>) {
         let start = match &rule.content {
             Content::Map(entries) => entries.first().map(|(name, _)| name.as_str()),
             _ => rule.text(),
         };
         let start = start.map_or_else(|| "…".to_owned(), first_word);
         fields.report(Reason::MalformedRule, &format!("{key}: {start}, {}", rule.location));
-        self.access_mut(key).default = DENY;
+        self.resource_permissions_mut(key).default = DENY;
     }
 
     /// Returns true if the account may use every topic and every consumer group.
@@ -95,10 +96,10 @@ impl Permissions {
     }
 
     /// Returns the intersection of the given permissions.
-    pub(super) fn intersect(all: &[&Self]) -> Self {
+    pub(super) fn intersect(definitions: &[&Self]) -> Self {
         Self {
-            topics: ResourcePermissions::intersect(all.iter().map(|permissions| &permissions.topics)),
-            groups: ResourcePermissions::intersect(all.iter().map(|permissions| &permissions.groups)),
+            topics: ResourcePermissions::intersect(definitions.iter().map(|permissions| &permissions.topics)),
+            groups: ResourcePermissions::intersect(definitions.iter().map(|permissions| &permissions.groups)),
         }
     }
 }
@@ -106,27 +107,27 @@ impl Permissions {
 impl ResourcePermissions {
     /// Returns the actions that are allowed on every resource.
     pub(super) fn allowed_everywhere(&self) -> Actions {
-        self.named.values().fold(self.default, |actions, named| actions & named)
+        self.by_name.values().fold(self.default, |actions, by_name| actions & by_name)
     }
 
-    fn intersect<'a>(all: impl ExactSizeIterator<Item = &'a Self>) -> Self {
-        let (total, mut default) = (all.len(), PUB_SUB);
-        let mut named: BTreeMap<&str, (Actions, usize)> = BTreeMap::new();
-        for access in all {
-            default &= access.default;
-            for (name, actions) in &access.named {
-                let (common, count) = named.entry(name).or_insert((PUB_SUB, 0));
+    fn intersect<'a>(definitions: impl ExactSizeIterator<Item = &'a Self>) -> Self {
+        let (total, mut default) = (definitions.len(), PUB_SUB);
+        let mut by_name: BTreeMap<&str, (Actions, usize)> = BTreeMap::new();
+        for resources in definitions {
+            default &= resources.default;
+            for (name, actions) in &resources.by_name {
+                let (common, count) = by_name.entry(name).or_insert((PUB_SUB, 0));
                 *common &= actions;
                 *count += 1;
             }
         }
         // If a definition of the account has no rule for a resource, that definition's default permission applies.
         let limited = |(actions, count)| if count == total { actions } else { actions & default };
-        Self { default, named: named.into_iter().map(|(name, entry)| (name.to_owned(), limited(entry))).collect() }
+        Self { default, by_name: by_name.into_iter().map(|(name, entry)| (name.to_owned(), limited(entry))).collect() }
     }
 }
 
-fn take_default_permission(fields: &mut Fields<'_>, key: &str) -> Actions {
+fn take_default_permission(fields: &mut MappingReader<'_>, key: &str) -> Actions {
     let Some(item) = fields.take_non_empty(key) else { return DENY };
     item.text().and_then(parse).unwrap_or_else(|| {
         fields.report(Reason::UnknownPermission, &format!("{key}, {}", item.location));

@@ -10,21 +10,21 @@ use crate::values::Permission;
 use crate::values::schema::format;
 use crate::yaml::{Value, mapping};
 
-/// How many bytes the added rules may take in the brokers' ConfigMap, which is limited to 1 MiB. This also keeps the
-/// output from growing with accounts times topics.
+/// The size budget for per-resource rules that replace a default permission. They are stored in the brokers' ConfigMap,
+/// which is limited to 1 MiB. Without a budget, the output would grow as accounts × topics.
 const MAX_ADDED_RULE_BYTES: usize = 128 << 10;
 /// The size of one rule in the brokers' ConfigMap, in bytes, without the resource name.
 const RULE_OVERHEAD_BYTES: usize = 16;
 
 /// The resource type that a rule applies to: topics or consumer groups.
 struct ResourceKind<'a> {
-    field: &'static str,
-    old_field: &'static str,
+    values_key: &'static str,
+    acl_v1_key: &'static str,
     /// The actions that RocketMQ checks for this kind.
-    checked: Actions,
-    imported: Vec<&'a str>,
-    /// The size of one rule for each imported resource.
-    bytes: usize,
+    checked_actions: Actions,
+    imported_names: Vec<&'a str>,
+    /// The bytes needed to add one rule for every imported resource of this kind.
+    total_rule_bytes: usize,
 }
 
 pub(super) struct RuleConverter<'a> {
@@ -34,9 +34,9 @@ pub(super) struct RuleConverter<'a> {
 
 impl<'a> RuleConverter<'a> {
     pub(super) fn new([topics, groups]: [Vec<&'a str>; 2]) -> Self {
-        let kind = |field, old_field, checked, imported: Vec<&'a str>| {
-            let bytes = imported.iter().map(|name| name.len() + RULE_OVERHEAD_BYTES).sum();
-            ResourceKind { field, old_field, checked, imported, bytes }
+        let kind = |values_key, acl_v1_key, checked_actions, imported_names: Vec<&'a str>| {
+            let total_rule_bytes = imported_names.iter().map(|name| name.len() + RULE_OVERHEAD_BYTES).sum();
+            ResourceKind { values_key, acl_v1_key, checked_actions, imported_names, total_rule_bytes }
         };
         let kinds = [kind("topic", "topicPerms", PUB_SUB, topics), kind("group", "groupPerms", SUB, groups)];
         Self { kinds, bytes_left: MAX_ADDED_RULE_BYTES }
@@ -46,17 +46,17 @@ impl<'a> RuleConverter<'a> {
     pub(super) fn convert(&mut self, account: &str, permissions: &Permissions, warnings: &mut Warnings) -> Vec<Value> {
         let both = || self.kinds.iter().zip([&permissions.topics, &permissions.groups]);
         let mut rules: Vec<Value> =
-            both().filter_map(|(kind, access)| kind.build_rule("*", access.allowed_everywhere())).collect();
-        for (kind, access) in both() {
-            rules.extend(kind.convert_named_rules(account, access, warnings));
-            let is_restriction = |(_, actions): &(&String, &Actions)| kind.grants_more_than(access.default, **actions);
-            let mut restrictions = access.named.iter().filter(is_restriction).peekable();
-            let mut reason = Reason::DefaultReduced;
-            if restrictions.peek().is_some() && (1..=self.bytes_left).contains(&kind.bytes) {
-                self.bytes_left -= kind.bytes;
-                reason = Reason::DefaultListed;
-                let unnamed = kind.imported.iter().filter(|name| !access.named.contains_key(**name));
-                rules.extend(unnamed.filter_map(|name| kind.build_rule(name, access.default)));
+            both().filter_map(|(kind, resources)| kind.build_rule("*", resources.allowed_everywhere())).collect();
+        for (kind, resources) in both() {
+            rules.extend(kind.convert_named_rules(account, resources, warnings));
+            let is_restriction = |(_, actions): &(&String, &Actions)| kind.grants_more_than(resources.default, **actions);
+            let mut restrictions = resources.by_name.iter().filter(is_restriction).peekable();
+            let mut reason = Reason::DefaultPermissionReduced;
+            if restrictions.peek().is_some() && (1..=self.bytes_left).contains(&kind.total_rule_bytes) {
+                self.bytes_left -= kind.total_rule_bytes;
+                reason = Reason::DefaultPermissionExpanded;
+                let unnamed = kind.imported_names.iter().filter(|name| !resources.by_name.contains_key(**name));
+                rules.extend(unnamed.filter_map(|name| kind.build_rule(name, resources.default)));
             }
             for (name, actions) in restrictions {
                 warnings.add_with_detail(reason, account, &kind.format_old_rule(name, *actions));
@@ -67,20 +67,20 @@ impl<'a> RuleConverter<'a> {
 }
 
 impl ResourceKind<'_> {
-    fn convert_named_rules(&self, account: &str, access: &ResourcePermissions, warnings: &mut Warnings) -> Vec<Value> {
-        let (everywhere, mut rules) = (access.allowed_everywhere(), Vec::new());
-        for (name, actions) in &access.named {
+    fn convert_named_rules(&self, account: &str, resources: &ResourcePermissions, warnings: &mut Warnings) -> Vec<Value> {
+        let (everywhere, mut rules) = (resources.allowed_everywhere(), Vec::new());
+        for (name, actions) in &resources.by_name {
             if !name.is_empty() && format::RESOURCE.accepts(name) {
                 rules.extend(self.build_rule(name, *actions));
             } else if self.grants_more_than(*actions, everywhere) {
-                warnings.add_with_detail(Reason::RuleName, account, &self.format_old_rule(name, *actions));
+                warnings.add_with_detail(Reason::InvalidRuleName, account, &self.format_old_rule(name, *actions));
             }
         }
         rules
     }
 
     fn grants_more_than(&self, actions: Actions, other: Actions) -> bool {
-        actions & !other & self.checked != 0
+        actions & !other & self.checked_actions != 0
     }
 
     fn build_rule(&self, name: &str, actions: Actions) -> Option<Value> {
@@ -90,7 +90,7 @@ impl ResourceKind<'_> {
             SUB => Permission::Subscribe,
             _ => return None,
         };
-        Some(mapping([(self.field, name.into()), ("allow", allow.as_str().into())]))
+        Some(mapping([(self.values_key, name.into()), ("allow", allow.as_str().into())]))
     }
 
     fn format_old_rule(&self, name: &str, actions: Actions) -> String {
@@ -100,6 +100,6 @@ impl ResourceKind<'_> {
             SUB => "SUB",
             _ => "DENY",
         };
-        format!("{}: {}={permission}", self.old_field, first_word(name))
+        format!("{}: {}={permission}", self.acl_v1_key, first_word(name))
     }
 }

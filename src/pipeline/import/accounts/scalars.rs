@@ -41,7 +41,7 @@ fn is_date(text: &str) -> bool {
 }
 
 /// Returns an IP allowlist pattern for a warning. Any other text may be a password, so only its location is returned.
-pub(super) fn printable_ip_pattern(item: &Item) -> String {
+pub(super) fn ip_pattern_or_location(item: &Item) -> String {
     let is_pattern = |text: &&str| {
         let is_ipv4 = consists_of(text, "0123456789.*,-{}/ ") && text.matches('.').count() >= 3;
         let is_ipv6 = consists_of(text, "0123456789abcdefABCDEF:*,-{}/ ") && text.matches(':').count() >= 2;

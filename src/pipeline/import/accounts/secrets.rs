@@ -13,14 +13,14 @@ const MAX_RELEASE_NAME_BYTES: usize = 170;
 pub(super) struct Secrets<'a> {
     release: &'a str,
     manifests: Vec<String>,
-    taken: BTreeSet<String>,
+    used_names: BTreeSet<String>,
     /// For each Secret name, the last numeric suffix that was appended to make it unique.
-    numbers: BTreeMap<String, usize>,
+    last_suffixes: BTreeMap<String, usize>,
 }
 
 impl<'a> Secrets<'a> {
     pub(super) fn new(release: &'a str) -> Self {
-        Self { release, manifests: Vec::new(), taken: BTreeSet::new(), numbers: BTreeMap::new() }
+        Self { release, manifests: Vec::new(), used_names: BTreeSet::new(), last_suffixes: BTreeMap::new() }
     }
 
     pub(super) fn admin_name(&self) -> String {
@@ -31,15 +31,16 @@ impl<'a> Secrets<'a> {
         self.add(&self.admin_name(), &[("username", account), ("password", password)]);
     }
 
-    /// Adds the Secret of an account and returns its name. `a_b` and `A.b` both give `a-b`, so the second gets a
-    /// number.
+    /// Adds the Secret of an account and returns its name.
+    ///
+    /// Different account names can normalize to the same Secret name, such as `a_b` and `A.b`. Later ones get a suffix.
     pub(super) fn add_user(&mut self, account: &str, password: &str) -> String {
         let normalized = account.to_ascii_lowercase().replace(['_', '.'], "-");
         let base_name = format!("{}-account-{}", self.release, normalized.trim_matches('-'));
         let base_name = base_name.trim_end_matches('-');
         let mut name = base_name.to_owned();
-        while !self.taken.insert(name.clone()) {
-            let number = self.numbers.entry(base_name.to_owned()).or_insert(1);
+        while !self.used_names.insert(name.clone()) {
+            let number = self.last_suffixes.entry(base_name.to_owned()).or_insert(1);
             *number += 1;
             name = format!("{base_name}-{number}");
         }
@@ -68,14 +69,15 @@ pub(super) fn is_valid_password(text: &str) -> bool {
     (1..=MAX_PASSWORD_BYTES).contains(&text.len()) && text.bytes().all(is_allowed)
 }
 
-/// Returns true if a broker Pod cannot mount the Secret of a user. It is mounted at `NAME/password`, next to the
-/// administrator's `admin/password`, and Kubernetes rejects paths that start with `..`.
+/// Returns true if the account name cannot be used in the Secret's mount path, `NAME/password`.
+///
+/// `admin/password` is reserved for the administrator, and Kubernetes rejects paths that start with `..`.
 pub(super) fn is_invalid_mount_name(account: &str) -> bool {
     matches!(account, "admin" | ".") || account.starts_with("..")
 }
 
 /// Checks that a release name can start the name of a Secret.
-pub(in crate::pipeline::import) fn check_release(release: &str) -> Result<(), Diagnostics> {
+pub(in crate::pipeline::import) fn check_release_name(release: &str) -> Result<(), Diagnostics> {
     if release.len() <= MAX_RELEASE_NAME_BYTES && format::SECRET_NAME.accepts(&Secrets::new(release).admin_name()) {
         return Ok(());
     }

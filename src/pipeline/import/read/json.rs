@@ -7,22 +7,22 @@ const MAX_DEPTH: usize = 32;
 
 /// Returns the objects in a text, each with its source, or `None` if the text is not a sequence of JSON objects.
 pub(super) fn parse_objects(text: &str, location: FileLine) -> Option<Vec<(Item, &str)>> {
-    let mut reader = Reader { rest: text, location };
+    let mut parser = JsonParser { rest: text, location };
     let mut objects = Vec::new();
-    while reader.peek() == Some('{') {
-        let start = reader.rest;
-        let object = reader.parse_value(0)?;
-        objects.push((object, start.get(..start.len() - reader.rest.len())?));
+    while parser.peek() == Some('{') {
+        let start = parser.rest;
+        let object = parser.parse_value(0)?;
+        objects.push((object, start.get(..start.len() - parser.rest.len())?));
     }
-    reader.rest.is_empty().then_some(objects)
+    parser.rest.is_empty().then_some(objects)
 }
 
-struct Reader<'a> {
+struct JsonParser<'a> {
     rest: &'a str,
     location: FileLine,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> JsonParser<'a> {
     fn advance(&mut self, length: usize) -> Option<&'a str> {
         let (taken, rest) = self.rest.split_at_checked(length)?;
         self.rest = rest;
@@ -50,8 +50,8 @@ impl<'a> Reader<'a> {
         let first = self.peek().filter(|_| depth < MAX_DEPTH)?;
         let location = self.location.clone();
         let content = match first {
-            '{' => Content::Map(self.parse_members('}', |reader| reader.parse_entry(depth + 1))?),
-            '[' => Content::List(self.parse_members(']', |reader| reader.parse_value(depth + 1))?),
+            '{' => Content::Map(self.parse_members('}', |parser| parser.parse_entry(depth + 1))?),
+            '[' => Content::List(self.parse_members(']', |parser| parser.parse_value(depth + 1))?),
             '"' => Content::Quoted(self.parse_string()?),
             _ => Content::unquoted(self.parse_bare_token()?),
         };

@@ -14,7 +14,7 @@ use crate::pipeline::import::item::{Content, FileLine, Item};
 /// `crate::yaml` stops checking at a `...` line, so any content after that line is returned as an opaque item.
 pub(super) fn parse_documents(text: &str, start: &FileLine) -> Vec<Item> {
     let options = granit_parser::options! { emit_comments: false, flow_nesting_limit: 1000, block_nesting_limit: 1000 };
-    let mut builder = Builder::default();
+    let mut builder = TreeBuilder::default();
     let mut location = start.clone();
     for event in Parser::new_from_str_with_options(text, options) {
         let is_read = event.is_ok_and(|(event, span)| {
@@ -29,14 +29,14 @@ pub(super) fn parse_documents(text: &str, start: &FileLine) -> Vec<Item> {
 }
 
 #[derive(Default)]
-struct Builder {
+struct TreeBuilder {
     /// The unfinished collections: anchor, location and children. A mapping's children alternate key and value.
-    open: Vec<(usize, FileLine, Vec<Item>)>,
+    open_collections: Vec<(usize, FileLine, Vec<Item>)>,
     anchors: BTreeMap<usize, Item>,
     root: Option<Item>,
 }
 
-impl Builder {
+impl TreeBuilder {
     /// Returns false if the event starts content that is not read.
     fn handle_event(&mut self, event: Event<'_>, location: FileLine) -> bool {
         match event {
@@ -47,7 +47,7 @@ impl Builder {
                 self.add(anchor, location, resolve_scalar(&text, style, tag.as_deref()));
             }
             Event::SequenceStart(_, anchor, _) | Event::MappingStart(_, anchor, _) => {
-                self.open.push((anchor, location, Vec::new()));
+                self.open_collections.push((anchor, location, Vec::new()));
             }
             Event::SequenceEnd => self.close_collection(Content::List),
             Event::MappingEnd => self.close_collection(build_mapping),
@@ -61,7 +61,7 @@ impl Builder {
     }
 
     fn close_collection(&mut self, content: fn(Vec<Item>) -> Content) {
-        if let Some((anchor, location, children)) = self.open.pop() {
+        if let Some((anchor, location, children)) = self.open_collections.pop() {
             self.add(anchor, location, content(children));
         }
     }
@@ -71,7 +71,7 @@ impl Builder {
         if anchor != 0 {
             self.anchors.insert(anchor, item.clone());
         }
-        match self.open.last_mut() {
+        match self.open_collections.last_mut() {
             Some((_, _, children)) => children.push(item),
             None => self.root = Some(item),
         }
