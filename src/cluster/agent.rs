@@ -11,20 +11,21 @@ pub(crate) const JVM_OVERHEAD_MIB: u64 = 48;
 pub(crate) const MIN_HEAP_MIB: u64 = 16;
 
 impl Cluster {
-    /// Returns true when the Pods of a role mount the agent.
+    /// Returns true if the Pods of a role mount the Java agent's ConfigMap.
     pub(crate) fn mounts_agent(&self, role: Role) -> bool {
-        let is_joined = !self.name_servers.joined.is_empty();
+        let joins_other_cluster = !self.name_servers.joined.is_empty();
         match role {
-            Role::Broker => self.has_broker_agent() || is_joined,
+            Role::Broker => self.has_broker_agent() || joins_other_cluster,
             Role::Proxy => self.proxies.is_some(),
             Role::Topics => self.topics.is_some(),
-            // The toolbox uses the agent to make a broker group read-only, which requires another group for clients.
-            Role::Toolbox => self.toolbox.is_some() && (is_joined || self.groups.len() > 1),
+            // The toolbox uses the agent to make a broker group read-only. That is only useful if clients can
+            // switch to another group, in this cluster or in the joined one.
+            Role::Toolbox => self.toolbox.is_some() && (joins_other_cluster || self.groups.len() > 1),
             Role::NameServer | Role::Controller | Role::Console | Role::Exporter | Role::SmokeTest => false,
         }
     }
 
-    /// Returns true when the agent runs inside the JVM of each broker.
+    /// Returns true if brokers load the `rmq` Java agent (`-javaagent`).
     pub(crate) fn has_broker_agent(&self) -> bool {
         matches!(*self.mode, Mode::Controller | Mode::Replicated)
     }
@@ -46,8 +47,8 @@ impl Cluster {
             .filter(|process| process.role == role)
             .flat_map(|process| &process.workload.extra_volume_mounts);
         let stores = self.groups.iter().filter(|_| role == Role::Broker).map(|group| group.store_path.as_str());
-        let taken: Vec<&str> = mounts.filter_map(|mount| string_field(mount, "mountPath")).chain(stores).collect();
-        unique_name(naming::AGENT_DIR, &taken)
+        let in_use: Vec<&str> = mounts.filter_map(|mount| string_field(mount, "mountPath")).chain(stores).collect();
+        unique_name(naming::AGENT_DIR, &in_use)
     }
 }
 
@@ -56,12 +57,12 @@ fn string_field<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
 }
 
 /// Returns `name`, with a numeric suffix if it is in use. A path also counts as in use if one of its subpaths is.
-fn unique_name(name: &str, taken: &[&str]) -> String {
-    let is_taken = |name: &str| {
-        taken.iter().filter_map(|other| other.strip_prefix(name)).any(|rest| rest.is_empty() || rest.starts_with('/'))
+fn unique_name(name: &str, in_use: &[&str]) -> String {
+    let is_in_use = |name: &str| {
+        in_use.iter().filter_map(|other| other.strip_prefix(name)).any(|rest| rest.is_empty() || rest.starts_with('/'))
     };
     let (mut candidate, mut number) = (name.to_owned(), 1);
-    while is_taken(&candidate) {
+    while is_in_use(&candidate) {
         number += 1;
         candidate = format!("{name}-{number}");
     }

@@ -30,13 +30,13 @@ impl Console {
         self.ingress.is_some() || *self.service != ServiceType::ClusterIp
     }
 
-    /// Returns true if the console needs session affinity: replicas do not share login sessions.
+    /// Returns true if RocketMQ Dashboard needs session affinity, because its replicas do not share login sessions.
     pub fn has_sessions(&self) -> bool {
         self.login != Login::Nobody && *self.replicas > 1
     }
 }
 
-/// How the console authenticates users.
+/// How RocketMQ Dashboard authenticates users.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Login {
     /// No authentication: anyone who can reach the console has full access.

@@ -37,7 +37,8 @@ impl External {
         }
     }
 
-    /// Returns the address of a Service's load balancer, if the values determine it.
+    /// Returns the external address of a `LoadBalancer` Service: the one in the values, else its name under
+    /// `external.domain`. Returns `None` if neither is set.
     pub fn load_balancer_at(&self, service: &str) -> Option<ExternalAddress> {
         let dns_name = || (!self.domain.is_empty()).then(|| naming::external_name(service, &self.domain));
         let address = self.load_balancer.addresses.get(service).cloned().or_else(dns_name)?;
@@ -48,7 +49,7 @@ impl External {
 /// An address that external clients connect to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExternalAddress {
-    /// The name of the node, the `LoadBalancer` Service or the Ingress.
+    /// The name of the object that owns the address: a node, a `LoadBalancer` Service or an Ingress.
     pub at: String,
     /// An IPv4 address or a DNS name.
     pub address: String,

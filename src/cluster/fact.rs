@@ -39,7 +39,7 @@ impl<T> Fact<T> {
         self.finding(Severity::Info, code, message)
     }
 
-    /// Returns a different value with the same field path and location.
+    /// Returns a `Fact` that holds `value` and keeps this one's field path and location.
     pub fn with<U>(&self, value: U) -> Fact<U> {
         Fact { value, field: self.field.clone(), location: self.location, section: self.section }
     }

@@ -32,7 +32,7 @@ pub struct BrokerGroup {
     pub store_path: String,
     /// The UID and GID that the containers run as.
     pub uid: i64,
-    /// The replication or Raft port; unused in standalone mode. A `u32`, like [`Member::port`].
+    /// The replication or Raft port; unused in standalone mode. It is a `u32` so that overflow can be reported.
     pub copy_port: u32,
     /// The replicas, ordered by ordinal.
     pub members: Vec<Member>,
@@ -51,7 +51,7 @@ pub enum Replication {
     Standalone,
 }
 
-/// One broker of a group.
+/// One broker (replica) of a broker group.
 #[derive(Clone, Debug)]
 pub struct Member {
     /// The ordinal in the StatefulSet.
@@ -60,13 +60,13 @@ pub struct Member {
     pub pod: String,
     /// The FQDN inside the Kubernetes cluster.
     pub fqdn: String,
-    /// The advertised host.
+    /// The host that the broker advertises to clients (`brokerIP1`).
     pub advertised: String,
-    /// The main port. A `u32`, so that a check can report a number above 65535.
+    /// The main port (`listenPort`). It is a `u32` so that a lint rule can report a number above 65535.
     pub port: u32,
     /// The index of the broker's node in `Cluster::nodes`; `None` if the values list too few nodes.
     pub node: Option<usize>,
-    /// The address for external clients, if the values determine it.
+    /// The address that external clients connect to; `None` if the broker is not exposed or the address is unknown.
     pub entrance: Option<ExternalAddress>,
 }
 

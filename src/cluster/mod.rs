@@ -1,6 +1,7 @@
 //! The description of one RocketMQ cluster: values resolve to a [`Cluster`], from which all manifests are rendered.
 //!
-//! Third-party manifests never become a `Cluster`. Checks read a [`model::Model`], which both kinds of input produce.
+//! Third-party manifests are never converted to a `Cluster`. Lint rules read a [`model::Model`] instead, which is built
+//! from either values or manifests.
 //!
 //! **Invariant:** no field is specific to a template or an output format. Every value that a diagnostic may point at is
 //! a [`Fact`].
@@ -138,7 +139,7 @@ impl Cluster {
         Some(u32::from(*port) + if self.external.is_on_host_network() { group.index } else { 0 })
     }
 
-    /// Returns the settings of every enabled component.
+    /// Returns the image, resources and Pod settings of every enabled component.
     pub fn processes(&self) -> impl Iterator<Item = &Process> {
         let exporter = match &self.metrics {
             Metrics::Exporter(exporter) => Some(&exporter.process),
@@ -161,7 +162,7 @@ pub struct Process {
     pub role: Role,
     /// The full image reference.
     pub image: String,
-    /// The image reference without the mirror registry.
+    /// The upstream image reference, before `image.registry` is applied.
     pub origin: String,
     /// The container resources and JVM settings.
     pub memory: Memory,
@@ -183,7 +184,7 @@ pub struct Memory {
 pub struct Image {
     /// The full reference, mirror registry included.
     pub reference: String,
-    /// The reference without the mirror registry.
+    /// The upstream reference, before `image.registry` is applied.
     pub origin: String,
     /// `ROCKETMQ_HOME` in the image.
     pub home: String,
@@ -242,7 +243,7 @@ pub struct NameServers {
     pub first_node_port: Option<Fact<u16>>,
     /// The in-cluster addresses of all name servers, as `host:port;host:port`.
     pub address_list: Arc<str>,
-    /// The name servers of another cluster, as `host:port`, with which the brokers also register.
+    /// The name servers of another cluster (`namesrv.join`), as `host:port`. Brokers also register with them.
     pub joined: Vec<Fact<String>>,
 }
 
@@ -312,7 +313,7 @@ pub struct ConfigEntry {
 pub struct KnownKeys {
     /// The table of keys.
     pub table: Table,
-    /// False if the table is for an older version, so that an unknown key may be a newer one.
+    /// True if the table is for exactly this version. If false, a key missing from the table may still be valid.
     pub exact: bool,
 }
 
@@ -329,7 +330,7 @@ pub struct Proxies {
     pub remoting_port: Fact<u16>,
     /// The type of the Service.
     pub service: Fact<ServiceType>,
-    /// The address for external clients, if there is one.
+    /// The address that external clients connect to; `None` if the proxies are not exposed or it is unknown.
     pub entrance: Option<ExternalAddress>,
     /// The host that proxies advertise to all remoting clients, in-cluster or external.
     pub remoting_host: String,

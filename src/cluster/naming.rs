@@ -27,9 +27,10 @@ pub(crate) const AGENT_VOLUME: &str = "rmq-agent";
 /// The file name of the agent's jar.
 pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";
 
-/// The name suffix that distinguishes current ConfigMaps from those of earlier releases, which held probe scripts.
+/// The name suffix of ConfigMaps for workloads whose probes use the Java agent.
 ///
-/// Running Pods of those releases execute the scripts, so an upgrade must not change their ConfigMap in place.
+/// Earlier `rmq` releases stored probe scripts in the ConfigMap without this suffix. Running Pods still execute those
+/// scripts, so an upgrade must create a new ConfigMap instead of changing the old one.
 pub(crate) const CONFIG_MAP_V2_SUFFIX: &str = "-v2";
 
 /// The length of the content hash in a Job's name.
@@ -86,18 +87,18 @@ pub fn headless(stateful_set: &str) -> String {
     format!("{stateful_set}-headless")
 }
 
-/// Returns the name of a StatefulSet's ConfigMap. `kind` is empty, or a suffix that names the replication mode.
+/// Returns the name of a StatefulSet's ConfigMap. `suffix` is empty, or a suffix that names the replication mode.
 ///
-/// The mode is immutable in the StatefulSet. When the API server rejects a mode change, the new ConfigMap must not have
-/// overwritten the ConfigMap of the running Pods.
-pub fn config(stateful_set: &str, kind: &str) -> String {
-    let separator = if kind.is_empty() { "" } else { "-" };
-    format!("{stateful_set}-config{separator}{kind}")
+/// The mode is part of the StatefulSet's immutable selector, so the API server rejects a mode change. A separate
+/// ConfigMap per mode keeps such a failed apply from overwriting the config of the running Pods.
+pub fn config(stateful_set: &str, suffix: &str) -> String {
+    let separator = if suffix.is_empty() { "" } else { "-" };
+    format!("{stateful_set}-config{separator}{suffix}")
 }
 
-/// Returns the name of the ConfigMap of a workload whose probes use the agent. `kind` is as for [`config`].
-pub(crate) fn config_map_v2(workload: &str, kind: &str) -> String {
-    config(workload, kind) + CONFIG_MAP_V2_SUFFIX
+/// Returns the name of the ConfigMap of a workload whose probes use the agent. `suffix` is as for [`config`].
+pub(crate) fn config_map_v2(workload: &str, suffix: &str) -> String {
+    config(workload, suffix) + CONFIG_MAP_V2_SUFFIX
 }
 
 /// Returns the name of the agent's ConfigMap. The ConfigMap is immutable, so its name includes a content hash.
@@ -116,8 +117,8 @@ pub fn topics(release: &str, content_hash: &str) -> String {
 }
 
 /// Returns the name of the PVC that a StatefulSet creates for one Pod.
-pub fn claim(template: &str, pod: &str) -> String {
-    format!("{template}-{pod}")
+pub fn claim(claim_template: &str, pod: &str) -> String {
+    format!("{claim_template}-{pod}")
 }
 
 /// Returns the name of a Pod's local PV. PVs are cluster-scoped, so the name includes the namespace.
@@ -141,6 +142,6 @@ pub fn external_name(pod: &str, domain: &str) -> String {
 }
 
 /// Returns the path of a Pod's store directory on its node.
-pub fn node_directory(path: &str, namespace: &str, pod: &str) -> String {
-    format!("{}/{namespace}/{pod}", path.trim_end_matches('/'))
+pub fn node_directory(base_dir: &str, namespace: &str, pod: &str) -> String {
+    format!("{}/{namespace}/{pod}", base_dir.trim_end_matches('/'))
 }

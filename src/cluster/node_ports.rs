@@ -7,7 +7,8 @@ use crate::values::ServiceType;
 /// The minimum port offset between two brokers, so that no main port collides with another broker's VIP port.
 pub(crate) const MIN_PORT_STEP: u16 = 3;
 
-/// A node port. It is a `u32`, so that a check can report a number above 65535.
+/// A node port, the name of the Service that uses it (`owner`), and a note on how the number is computed (`rule`).
+/// The number is a `u32` so that a lint rule can report a value above 65535.
 pub(crate) struct NodePort {
     pub(crate) port: Fact<u32>,
     pub(crate) owner: String,
@@ -16,9 +17,9 @@ pub(crate) struct NodePort {
 
 pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
     let (release, brokers) = (&cluster.release.name, &cluster.brokers);
-    let mut all = Vec::new();
+    let mut ports = Vec::new();
     if let Some(first) = &cluster.name_servers.first_node_port {
-        all.extend((0..*cluster.name_servers.replicas).map(|ordinal| NodePort {
+        ports.extend((0..*cluster.name_servers.replicas).map(|ordinal| NodePort {
             port: first.with(u32::from(**first) + ordinal),
             owner: naming::pod(&naming::name_servers(release), ordinal),
             rule: msg!("name server i has {} + i", **first),
@@ -29,23 +30,23 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
     for group in cluster.groups.iter().filter(|_| cluster.external.exposure.has_node_ports()) {
         for member in &group.members {
             for port in [member.port].into_iter().chain(group.vip_port(member)) {
-                all.push(NodePort { port: first.with(port), owner: member.pod.clone(), rule: rule.clone() });
+                ports.push(NodePort { port: first.with(port), owner: member.pod.clone(), rule: rule.clone() });
             }
         }
     }
-    let single =
+    let single_port =
         |port: &Fact<u16>, owner, rule: &str| NodePort { port: port.with(port.value.into()), owner, rule: rule.into() };
     if let Some(proxies) = &cluster.proxies
         && let Some(grpc) = &proxies.node_port
     {
         let rule = "the proxies share two node ports, one for each protocol";
-        all.extend([grpc, &proxies.remoting_port].map(|port| single(port, naming::proxies(release), rule)));
+        ports.extend([grpc, &proxies.remoting_port].map(|port| single_port(port, naming::proxies(release), rule)));
     }
     if let Some(console) = cluster.console.as_ref().filter(|console| *console.service == ServiceType::NodePort) {
         let rule = "the console has a node port of its own";
-        all.extend(console.node_port.as_ref().map(|port| single(port, naming::console(release), rule)));
+        ports.extend(console.node_port.as_ref().map(|port| single_port(port, naming::console(release), rule)));
     }
-    all
+    ports
 }
 
 /// Returns the node ports of a valid cluster, each with the field that sets it.

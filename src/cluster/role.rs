@@ -1,4 +1,4 @@
-//! The roles of a cluster's components. After you add a row, the compiler lists the `match` expressions to update.
+//! The roles of a cluster's components. After you add a role, the compiler lists the `match` expressions to update.
 
 use serde::Serialize;
 

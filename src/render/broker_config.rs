@@ -28,8 +28,8 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
     ];
     match &group.replication {
         // A broker must be a slave until its first election ends. As a master (the default), it would accept new
-        // messages, which an older message not yet in the consume queue would then hide from consumers (4.9.7, after
-        // `kill -9` of a whole group). Any `brokerId` that is valid for a slave works.
+        // messages before older ones are in the consume queue, and consumers would miss some messages (seen on
+        // 4.9.7 after `kill -9` of a whole group). Any valid slave `brokerId` works.
         Replication::Dledger(peers) => derived.extend([
             ("brokerId", "1"),
             ("brokerRole", "SLAVE"),
@@ -46,8 +46,8 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
             derived.extend([("haListenPort", replication_port.as_str()), ("allAckInSyncStateSet", "true")]);
             derived.push(("minInSyncReplicas", &min_replicas));
         }
-        // Acting master mode stays off. It waits for connections from the slaves' addresses, which never match DNS
-        // names, so the master stays offline (observed on 5.5.0).
+        // `enableSlaveActingMaster` stays off. With it, the master waits for connections from the slaves' addresses.
+        // Source IPs never match the slaves' DNS names, so the master stays offline (observed on 5.5.0).
         Replication::Replicated => {
             let role = match member.ordinal {
                 0 if required_replicas > 1 => "SYNC_MASTER",
@@ -82,7 +82,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
     let pool_keys: &[_] = if cluster.version.is_v5() { &THREAD_POOL_SIZES } else { &[] };
     let acl_keys: &[_] = if cluster.acl.is_some() { &ACL_SETTINGS } else { &[] };
     let timer_keys: &[_] = if cluster.version.can_retry_timer_messages() { &TIMER_RETRY_SETTINGS } else { &[] };
-    let defaults = [&COMMON_SETTINGS, mode_keys, flush_keys, idle_keys, pool_keys, acl_keys, timer_keys]
+    let defaults = [&COMMON_BROKER_SETTINGS, mode_keys, flush_keys, idle_keys, pool_keys, acl_keys, timer_keys]
         .into_iter()
         .flatten()
         .copied();
@@ -102,18 +102,18 @@ fn timer_roll_window(cluster: &Cluster) -> Option<u64> {
     timer.safe_roll_window_slots().filter(|_| cluster.version.is_v5() && !timer.rolls_within_retention())
 }
 
-/// Keeps a due timer message until the broker can write it.
+/// Makes a broker retry writing a due timer (delayed) message until it succeeds.
 ///
 /// By default, a broker discards the message after one second of a full or stalled disk. Retries of gRPC consumers are
 /// timer messages too. The cost is duplicates: a demoted master keeps retrying, and writes the message if it is elected
 /// again.
 const TIMER_RETRY_SETTINGS: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess", "true")];
 
-/// The broker.conf keys that every broker gets, because the default is harmful or the value should be visible.
+/// The broker.conf keys that every broker gets, to replace a harmful default or to make a setting explicit.
 ///
-/// A typo must not create a topic. The default send queue timeout of 200 ms rejects sends at every stall. Retention is
-/// three days, and files are deleted at 04:00 in the configured time zone.
-const COMMON_SETTINGS: [(&str, &str); 4] = [
+/// A misspelt topic name must not create a topic. The default send queue timeout of 200 ms rejects sends at every disk
+/// stall. Retention is three days, and files are deleted at 04:00 in the configured time zone.
+const COMMON_BROKER_SETTINGS: [(&str, &str); 4] = [
     ("autoCreateTopicEnable", "false"),
     ("deleteWhen", "04"),
     ("fileReservedTime", "72"),
@@ -129,8 +129,8 @@ const FLUSH_SETTINGS: [(&str, &str); 1] = [("flushCommitLogLeastPages", "0")];
 
 /// Settings for `replicated` mode. Slaves serve reads, because there is no failover while the master is down.
 ///
-/// The master waits as long for a slave as for its disk. The default of 3 s equals the client timeout, so some clients
-/// got an error, and others only a send status that is rarely checked, for a message that was not replicated.
+/// `slaveTimeout` is raised to match the disk flush timeout. Its default of 3 s equals the client timeout. With that
+/// default, an unreplicated message gave some clients an error and others only a rarely checked send status.
 const REPLICATED_SETTINGS: [(&str, &str); 2] = [("slaveReadEnable", "true"), ("slaveTimeout", "5000")];
 
 /// Fixed sizes for the thread pools that store messages, independent of the node's core count.
@@ -143,7 +143,7 @@ const THREAD_POOL_SIZES: [(&str, &str); 3] = [
     ("pullMessageThreadPoolNums", "32"),
 ];
 
-/// Longer flush intervals, which save an idle broker 0.05 cores, and a full core for ten seconds after startup.
+/// Longer flush intervals that reduce CPU usage: by 0.05 cores when idle, and by one core for 10 s after startup.
 ///
 /// After a crash, delayed messages from the last seconds may be redelivered, as they may be with the defaults.
 const IDLE_CPU_SETTINGS: [(&str, &str); 2] =

@@ -15,7 +15,7 @@ impl BuiltinMetrics {
         Self(cluster.metrics_port(group))
     }
 
-    /// Returns the metrics port of proxies.
+    /// Returns the metrics port from `metrics.port`, which proxies use unchanged.
     pub(super) fn new(cluster: &Cluster) -> Self {
         match cluster.metrics {
             Metrics::Brokers(port) => Self(Some(port.into())),

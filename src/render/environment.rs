@@ -54,7 +54,7 @@ templates! {
     "topics-job.yaml.j2",
 }
 
-/// The template engine. It compiles templates on demand, because compiling all of them costs more than a small render.
+/// The template engine. It compiles templates lazily: compiling all of them takes longer than a small render.
 pub(super) struct Templates {
     environment: Environment<'static>,
     compiled: BTreeSet<&'static str>,

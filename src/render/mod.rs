@@ -32,7 +32,7 @@ pub enum Component {
     Shared,
     /// One broker group.
     Broker(u32),
-    /// Any other component, by role.
+    /// Any component other than a broker group, identified by its role.
     Part(Role),
 }
 
@@ -114,7 +114,7 @@ impl Rendered {
         self.name.strip_suffix(naming::CONFIG_MAP_V2_SUFFIX).filter(|_| self.kind == "ConfigMap")
     }
 
-    /// Returns true for the ConfigMap with the agent.
+    /// Returns true for the ConfigMap that holds the Java agent.
     pub(crate) fn is_agent(&self) -> bool {
         self.template == objects::AGENT_TEMPLATE
     }
@@ -140,42 +140,42 @@ impl Rendered {
 /// # Diagnostics
 /// RMQ090 if a template fails, which no input should be able to cause.
 pub fn render(cluster: &Cluster, selectors: &[String]) -> Result<Vec<Rendered>, Diagnostics> {
-    let mut sink = ObjectRenderer { templates: Templates::new()?, rendered: Vec::new() };
-    objects::render_all(cluster, &mut sink)?;
+    let mut renderer = ObjectRenderer { templates: Templates::new()?, rendered: Vec::new() };
+    objects::render_all(cluster, &mut renderer)?;
     let is_smoke_test = |selector: &String| {
         Component::Part(Role::SmokeTest).matches(selector) || selector.to_ascii_lowercase().starts_with("job/")
     };
     if selectors.iter().any(is_smoke_test) {
-        sink.put_job(|content_hash| objects::smoke_test(cluster, content_hash))?;
+        renderer.emit_job(|content_hash| objects::smoke_test(cluster, content_hash))?;
     }
-    Ok(sink.rendered)
+    Ok(renderer.rendered)
 }
 
-/// Renders each object immediately and keeps only its text, so that few contexts are in memory at a time.
+/// Renders each object as soon as it is emitted and keeps only its text, to limit memory usage.
 struct ObjectRenderer {
     templates: Templates,
     rendered: Vec<Rendered>,
 }
 
 impl ObjectRenderer {
-    fn put(&mut self, object: Object) -> Result<(), Diagnostics> {
-        let mut text = self.templates.render(object.head.template, object.context)?;
+    fn emit(&mut self, object: Object) -> Result<(), Diagnostics> {
+        let mut text = self.templates.render(object.header.template, object.context)?;
         text.shrink_to_fit();
-        self.rendered.push(Rendered { text, ..object.head });
+        self.rendered.push(Rendered { text, ..object.header });
         Ok(())
     }
 
     /// Renders a Job. Jobs are immutable, so the name includes a hash of the `spec`.
-    fn put_job(&mut self, job: impl Fn(&str) -> Object) -> Result<(), Diagnostics> {
-        let nameless = job("");
-        let text = self.templates.render(nameless.head.template, nameless.context)?;
-        self.put(job(&content_hash(&text)))
+    fn emit_job(&mut self, build_job: impl Fn(&str) -> Object) -> Result<(), Diagnostics> {
+        let unhashed = build_job("");
+        let text = self.templates.render(unhashed.header.template, unhashed.context)?;
+        self.emit(build_job(&content_hash(&text)))
     }
 }
 
-/// Hashes only the immutable `spec`: labels and annotations can change, and Helm adds its own.
+/// Returns the hash for a Job's name. It covers only the immutable `spec`, because Helm adds labels and annotations.
 ///
-/// Helm sorts the keys of the user's values, so the hash ignores key order and which key follows a list item's dash.
+/// List dashes are stripped and the lines are sorted, so that the hash does not change when Helm reorders keys.
 fn content_hash(text: &str) -> String {
     let spec = text.split_once("\nspec:\n").map_or(text, |(_, spec)| spec);
     let mut lines: Vec<&str> = spec.lines().map(|line| line.trim_start_matches([' ', '-'])).collect();

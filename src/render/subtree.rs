@@ -31,26 +31,26 @@ pub(super) fn text_or_null(text: &str) -> yaml::Value {
 #[derive(Clone, Copy)]
 pub(super) enum ListMerge {
     Replace,
-    Join,
+    Concatenate,
 }
 
-/// Merges `over` into `base`. Mappings are merged recursively, and scalars replace the old value.
-pub(super) fn merge(base: yaml::Value, over: &yaml::Value, lists: ListMerge) -> yaml::Value {
-    match (base, over) {
+/// Merges `overlay` into `base`. Mappings are merged recursively, and scalars replace the old value.
+pub(super) fn merge(base: yaml::Value, overlay: &yaml::Value, list_merge: ListMerge) -> yaml::Value {
+    match (base, overlay) {
         (base, yaml::Value::Null) => base,
-        (yaml::Value::Mapping(mut base), yaml::Value::Mapping(over)) => {
-            for entry in over {
+        (yaml::Value::Mapping(mut base), yaml::Value::Mapping(overlay)) => {
+            for entry in overlay {
                 let old = base.get(&entry.key).map_or(yaml::Value::Null, |entry| entry.value.value.clone());
-                let value = Node::generated(merge(old, &entry.value.value, lists));
+                let value = Node::generated(merge(old, &entry.value.value, list_merge));
                 base.insert(Entry { key: entry.key.clone(), key_location: None, value });
             }
             base.into()
         }
-        (yaml::Value::Sequence(mut base), yaml::Value::Sequence(items)) if matches!(lists, ListMerge::Join) => {
+        (yaml::Value::Sequence(mut base), yaml::Value::Sequence(items)) if matches!(list_merge, ListMerge::Concatenate) => {
             base.extend(items.iter().cloned());
             base.into()
         }
-        (_, over) => over.clone(),
+        (_, overlay) => overlay.clone(),
     }
 }
 
@@ -59,10 +59,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_are_replaced_or_joined() {
+    fn lists_are_replaced_or_concatenated() {
         let list = |item: &str| mapping([("a", mapping([("b", sequence([item.into()]))]))]);
         assert_eq!(merge(list("x"), &list("y"), ListMerge::Replace), list("y"));
         let joined = mapping([("a", mapping([("b", sequence(["x".into(), "y".into()]))]))]);
-        assert_eq!(merge(list("x"), &list("y"), ListMerge::Join), joined);
+        assert_eq!(merge(list("x"), &list("y"), ListMerge::Concatenate), joined);
     }
 }

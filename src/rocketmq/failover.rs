@@ -3,12 +3,12 @@
 /// The broker settings that shorten a failover, in milliseconds.
 ///
 /// A replica joins the `SyncStateSet` at its next heartbeat, and learns of a new master at its next metadata sync or
-/// registration. RocketMQ's defaults for these (5 s and 30 s) add to the pause. The other timers matter when a node
-/// fails silently: they limit how long sends wait for a lost replica, and how long a broker waits for a lost name
-/// server or controller. An idle master counts a lost replica as in sync until housekeeping closes the connection.
+/// registration. RocketMQ's default intervals (5 s and 30 s) prolong a failover. The other timers apply when a node
+/// becomes unreachable: they limit how long sends wait for its replica, and how long brokers wait for its name server
+/// or controller. An idle master counts an unreachable replica as in sync until housekeeping closes the connection.
 ///
-/// The master's heartbeat timeout keeps RocketMQ's default of 10 s. With a shorter one, a master that is only slow
-/// would run beside its successor, and the messages that it accepts meanwhile would be lost.
+/// The master's heartbeat timeout keeps RocketMQ's default of 10 s. With a shorter one, a slow master could be
+/// replaced while it still accepts messages, and those messages would be lost.
 pub(crate) const FAILOVER_TIMERS: [(&str, &str); 7] = [
     ("checkSyncStateSetPeriod", "1000"),
     ("haHousekeepingInterval", "5000"),

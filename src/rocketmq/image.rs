@@ -47,8 +47,8 @@ impl Image {
         variant.is_none_or(is_known).then(|| Version::parse(version)).flatten()
     }
 
-    /// Returns the probable RocketMQ version. Only 4.x and 5.x count, because private images may number their own
-    /// builds. Images of `rocketmqinc` are at most 4.4.0.
+    /// Infers the RocketMQ version from the image. Only 4.x and 5.x tags are trusted, because private images may use
+    /// their own version numbers. `rocketmqinc/` images fall back to 4.4.0, their newest version.
     pub(crate) fn likely_version(&self) -> Option<Version> {
         let fallback = self.reference.contains("rocketmqinc/").then_some(Version::new(4, 4, 0));
         self.version().filter(|version| matches!(version.major, 4 | 5)).or(fallback)

@@ -7,7 +7,7 @@
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TimerConfig {
     /// `timerRollWindowSlot`: the number of slots after which a pending message is appended to the commit log again.
-    slots: u32,
+    roll_window_slots: u32,
     /// `timerPrecisionMs`, the length of a slot.
     slot_ms: u32,
     /// `fileReservedTime`: how long commit log files are retained.
@@ -15,24 +15,24 @@ pub(crate) struct TimerConfig {
 }
 
 impl TimerConfig {
-    /// Reads the settings with the lookup function `number`, using RocketMQ's default where it returns `None`.
-    pub(crate) fn new(number: impl Fn(&str) -> Option<u32>) -> Self {
+    /// Reads the settings from broker.conf through `lookup`. Uses RocketMQ's default for a key that is unset.
+    pub(crate) fn new(lookup: impl Fn(&str) -> Option<u32>) -> Self {
         Self {
-            slots: number("timerRollWindowSlot").unwrap_or(172_800),
-            slot_ms: number("timerPrecisionMs").unwrap_or(1000),
-            retention_hours: number("fileReservedTime").unwrap_or(72),
+            roll_window_slots: lookup("timerRollWindowSlot").unwrap_or(172_800),
+            slot_ms: lookup("timerPrecisionMs").unwrap_or(1000),
+            retention_hours: lookup("fileReservedTime").unwrap_or(72),
         }
     }
 
-    /// Returns true if the roll window is shorter than the retention. RocketMQ treats fewer than two slots as the
-    /// maximum.
+    /// Returns true if the roll window is shorter than the retention. RocketMQ replaces a window of fewer than two
+    /// slots with its maximum window.
     pub(crate) fn rolls_within_retention(self) -> bool {
-        self.slots >= 2 && u64::from(self.slots) * u64::from(self.slot_ms) < self.retention_ms()
+        self.roll_window_slots >= 2 && u64::from(self.roll_window_slots) * u64::from(self.slot_ms) < self.retention_ms()
     }
 
     /// Returns a `timerRollWindowSlot` that spans half of the retention. The other half allows for broker downtime.
     pub(crate) fn safe_roll_window_slots(self) -> Option<u64> {
-        (self.retention_ms() / 2).checked_div(self.slot_ms.into()).filter(|slots| *slots >= 2)
+        (self.retention_ms() / 2).checked_div(self.slot_ms.into()).filter(|roll_window_slots| *roll_window_slots >= 2)
     }
 
     fn retention_ms(self) -> u64 {

@@ -33,7 +33,7 @@ impl Version {
         self.major >= 5
     }
 
-    /// Returns true if `needWaitForService` works, so a name server rejects clients only for a while after it starts.
+    /// Returns true if `needWaitForService` works: a name server then rejects clients only during its startup delay.
     ///
     /// apache/rocketmq#9182: with `needWaitForService`, 5.1.0 to 5.3.1 reject all clients again after the first
     /// response.

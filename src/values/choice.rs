@@ -14,14 +14,14 @@ string_enum! {
         /// DLedger: the commit log is replicated with Raft, and each group elects its own leader.
         Dledger = "dledger",
     }
-    /// When a message is acknowledged to its producer.
+    /// How many replicas must store a message before it is acknowledged to its producer.
     Acknowledge {
-        /// Only after a second broker has stored it.
+        /// Acknowledge a message only after two brokers have stored it.
         TwoCopies = "twoCopies",
-        /// Even while only one broker of the group is available.
+        /// Acknowledge a message even if only one broker of the group is available.
         OneCopy = "oneCopy",
     }
-    /// Where controllers run.
+    /// Whether controllers run in their own Pods or inside the name servers.
     Placement {
         /// In dedicated Pods.
         Own = "own",
@@ -129,7 +129,7 @@ string_enum! {
     }
     /// How the cluster is exposed to clients outside Kubernetes.
     Exposure {
-        /// Not exposed.
+        /// Not exposed: only clients inside the Kubernetes cluster can connect.
         Inside = "none",
         /// Through `NodePort` Services.
         NodePort = "nodePort",
@@ -140,7 +140,7 @@ string_enum! {
     }
     /// The address that a broker advertises to clients.
     Advertise {
-        /// The default for `external.type`.
+        /// Unset: the address is chosen from `external.type`.
         ByType = "",
         /// The Pod's cluster-internal DNS name.
         Service = "service",
@@ -151,7 +151,7 @@ string_enum! {
     }
     /// How CoreDNS is configured to resolve the advertised broker names.
     DnsStrategy {
-        /// `rmq coredns` chooses the strategy.
+        /// Unset: the `rmq coredns` command chooses the strategy.
         ByCommand = "",
         /// With `hosts` entries in the default server block.
         Hosts = "hosts",
@@ -183,7 +183,7 @@ impl Exposure {
         self == Self::NodePort
     }
 
-    /// Returns true if external clients connect to the address of the node that the values assign to a broker.
+    /// Returns true if external clients connect to node addresses (node ports or the host network).
     pub fn uses_node_addresses(self) -> bool {
         match self {
             Self::Inside | Self::LoadBalancer => false,

@@ -2,7 +2,7 @@
 
 use super::Mode::{self, Controller, Dledger, Replicated};
 
-/// The keys that `rmq` sets in every mode, each with the help for a user who tries to set it.
+/// The broker.conf keys that `rmq` sets in every mode, as (key, help shown if the user sets the key).
 pub(crate) const DERIVED_KEYS: &[(&str, &str)] = &[
     ("brokerClusterName", "set `clusterName`"),
     ("brokerIP1", "set `external.advertise`"),

@@ -8,9 +8,9 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg, nea
 use crate::values::schema::display::{clip, quote};
 use crate::yaml::{self, Chunk, Duplicates, Entry, Mapping, Node, Value, typo};
 
-/// The `apiVersion` of a wrapped document.
+/// The `apiVersion` of a `RocketMQCluster` document.
 pub const API_VERSION: &str = "rmq.dev/v1alpha1";
-/// The `kind` of a wrapped document.
+/// The `kind` of a document that holds values under `spec`.
 pub const KIND: &str = "RocketMQCluster";
 
 /// A string with its source location.
@@ -213,17 +213,17 @@ fn unknown_key_error(entry: &Entry, key: &str) -> Diagnostic {
         .help(help)
 }
 
-/// Overwrites a name or namespace with the one from a later file, and reports an error if they differ.
-pub(super) fn merge_metadata_field(current: &mut Option<Located>, new: Option<Located>, path: &str) -> Diagnostics {
-    let Some(new) = new else { return Diagnostics::new() };
-    let conflict = current.as_ref().filter(|old| old.text != new.text).map(|old| {
-        let message = msg!("`{}` is {}, but another file says {}", path, quote(&new.text), quote(&old.text));
+/// Merges `metadata.name` or `metadata.namespace` from a later file. Reports an error if the files disagree.
+pub(super) fn merge_metadata_field(current: &mut Option<Located>, incoming: Option<Located>, path: &str) -> Diagnostics {
+    let Some(incoming) = incoming else { return Diagnostics::new() };
+    let conflict = current.as_ref().filter(|old| old.text != incoming.text).map(|old| {
+        let message = msg!("`{}` is {}, but another file says {}", path, quote(&incoming.text), quote(&old.text));
         Diagnostic::error(code::CONTRADICTION, message)
-            .at(new.location)
+            .at(incoming.location)
             .path(path)
             .label(old.location, "the other one")
             .help("give one cluster at a time, or make both files name the same one")
     });
-    *current = Some(new);
+    *current = Some(incoming);
     conflict.into_iter().collect()
 }

@@ -62,11 +62,11 @@ impl Input {
         }
     }
 
-    /// Returns how to parse the values of a `--set` expression, or `None` if the input is not an expression.
+    /// Returns the value syntax of a `--set*` option, or `None` for a file or document.
     pub(super) fn syntax(&self) -> Option<ValueSyntax<'_>> {
         match self {
             Self::File(_) | Self::Document { .. } | Self::Item { .. } => None,
-            Self::Set(_) => Some(ValueSyntax::Typed),
+            Self::Set(_) => Some(ValueSyntax::Inferred),
             Self::SetString(_) => Some(ValueSyntax::Text),
             Self::SetJson(_) => Some(ValueSyntax::Json),
             Self::SetFile { contents, .. } => Some(ValueSyntax::File(contents)),
@@ -116,7 +116,7 @@ impl Loaded {
     /// Returns true if an input sets this value, even to its default. A `null` counts as unset.
     pub fn is_set(&self, path: &str) -> bool {
         let walk = path::walk(&self.tree, path);
-        walk.is_complete && walk.node.value != crate::yaml::Value::Null
+        walk.is_found && walk.node.value != crate::yaml::Value::Null
     }
 }
 
@@ -160,15 +160,15 @@ pub fn load(sources: &Sources, inputs: &[Input]) -> Report<Loaded> {
 }
 
 /// Returns the values with every unset field filled in with its default for the selected mode.
-pub(super) fn with_defaults(user: &Node) -> Node {
-    let mut values = defaults::section_with_defaults(ROOT, Some(user));
-    let specified = |key: &str| user.get(key).and_then(Node::as_str);
+pub(super) fn with_defaults(user_values: &Node) -> Node {
+    let mut values = defaults::section_with_defaults(ROOT, Some(user_values));
+    let specified = |key: &str| user_values.get(key).and_then(Node::as_str);
     let mode = super::mode_of(specified("mode"), specified("version"));
     let mode_defaults =
         [(FieldPath::from(["mode"]), mode.as_str().into())].into_iter().chain(fields::mode_default(mode));
     for (path, default) in mode_defaults {
         if values.at(&path).is_some_and(|field| field.location.is_none()) {
-            // Cannot fail: every section exists at this point.
+            // Setting the field cannot fail: `section_with_defaults` has created every parent section.
             let _ = Change::Set(path, Node::generated(default)).apply(&mut values);
         }
     }

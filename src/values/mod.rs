@@ -38,7 +38,7 @@ pub fn schema(language: Language) -> String {
     crate::values::schema::schema(ROOT, "rmq values", description, language)
 }
 
-/// Returns the mode that the `mode` and `version` fields select. Either may be missing or partially typed.
+/// Returns the replication mode for the raw `mode` and `version` fields. Either may be missing or incomplete.
 pub fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
     mode.and_then(Mode::parse).unwrap_or_else(|| fields::implied_mode(version))
 }

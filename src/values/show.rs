@@ -114,7 +114,7 @@ mod tests {
         let file = sources.add("values.yaml", text);
         let set = sources.add("--set[0]", "nodes[0].address=10.0.0.1,broker.config.accessKey=marker");
         let inputs = [Input::File(file), Input::Set(set)];
-        let shown = show(&load(&sources, &inputs).value.expect("values"), &sources);
+        let output = show(&load(&sources, &inputs).value.expect("values"), &sources);
         for line in [
             "mode: controller  # default\n",
             "  groups: 2  # values.yaml:2:11\n",
@@ -124,9 +124,9 @@ mod tests {
             "  configUnchecked: {}  # default\n",
             "      memory: 3Gi  # default\n",
         ] {
-            assert!(shown.contains(line), "{line}\n{shown}");
+            assert!(output.contains(line), "{line}\n{output}");
         }
-        assert!(!shown.contains("marker"), "{shown}");
+        assert!(!output.contains("marker"), "{output}");
         let secrets: Vec<_> = secret_locations(&sources, &inputs).iter().map(|at| sources.slice(*at)).collect();
         assert_eq!(secrets, [Some("marker"), Some("marker")]);
     }
@@ -141,8 +141,8 @@ mod tests {
         let annotations = "{a: \"1\", b: \"two\\nlines\"}";
         let file = sources.add("values.yaml", format!("broker: {{affinity: {affinity}, annotations: {annotations}}}"));
         let first = load(&sources, &[Input::File(file)]).value.expect("values");
-        let again = sources.add("shown.yaml", show(&first, &sources));
-        let second = load(&sources, &[Input::File(again)]).value.expect("values");
+        let printed_file = sources.add("shown.yaml", show(&first, &sources));
+        let second = load(&sources, &[Input::File(printed_file)]).value.expect("values");
         assert_eq!(first.values, second.values);
     }
 }

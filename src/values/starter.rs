@@ -9,7 +9,7 @@ use crate::values::schema::display::clip;
 use crate::values::schema::find_path;
 use crate::yaml::{Node, Value, write};
 
-/// The options of `rmq init`.
+/// The options of `rmq init`, from which a starter values file is generated.
 #[derive(Clone, Debug)]
 pub struct Starter {
     /// The language of the comments.
@@ -35,7 +35,7 @@ pub struct Starter {
 }
 
 impl Starter {
-    /// Returns the `rmq` arguments that render the cluster.
+    /// Returns the arguments of the `rmq render` command that the header comment suggests.
     pub fn render(&self) -> String {
         let format_arg = |flag: &str, value: &str, default| {
             if value == default { String::new() } else { format!("{flag}{} ", clip(value)) }
@@ -54,19 +54,19 @@ pub enum Storage {
     Local(String),
 }
 
-/// Generates the values file.
-pub fn starter(starter: &Starter) -> String {
-    let mut writer = StarterWriter { language: starter.language, mode: starter.mode, out: header_comment(starter) };
-    writer.write_string("mode", starter.mode.as_str());
+/// Generates the text of the starter values file.
+pub fn starter(options: &Starter) -> String {
+    let mut writer = StarterWriter { language: options.language, mode: options.mode, out: header_comment(options) };
+    writer.write_string("mode", options.mode.as_str());
     writer.write_default("version");
     writer.write_default("timezone");
-    writer.write_nodes(starter);
+    writer.write_nodes(options);
     writer.write_section("image");
-    writer.write_string("image.registry", &starter.registry);
+    writer.write_string("image.registry", &options.registry);
     writer.write_section("broker");
     writer.write_default("broker.groups");
     writer.write_default("broker.replicas");
-    if matches!(starter.mode, Mode::Controller | Mode::Replicated) {
+    if matches!(options.mode, Mode::Controller | Mode::Replicated) {
         writer.write_default("broker.acknowledge");
     }
     writer.write_field("# ", "broker.config", "{fileReservedTime: 72}");
@@ -74,10 +74,10 @@ pub fn starter(starter: &Starter) -> String {
     writer.write_default("broker.jvm.heap");
     writer.write_default("broker.jvm.direct");
     writer.write_section("broker.persistence");
-    writer.write_storage(&starter.storage);
+    writer.write_storage(&options.storage);
     writer.write_default("broker.persistence.size");
     writer.write_section("external");
-    writer.write_string("external.type", starter.external.as_str());
+    writer.write_string("external.type", options.external.as_str());
     writer.write_section("console");
     writer.write_default("console.enabled");
     writer.out.push('\n');
@@ -85,13 +85,13 @@ pub fn starter(starter: &Starter) -> String {
     writer.out
 }
 
-fn header_comment(starter: &Starter) -> String {
+fn header_comment(options: &Starter) -> String {
     let mut header = String::new();
-    if let Some(schema) = &starter.schema {
+    if let Some(schema) = &options.schema {
         header.extend(["# yaml-language-server: $schema=", &clip(schema), "\n"]);
     }
-    let _ = write!(header, "# rmq {} | kubectl apply --server-side -f -\n#\n", starter.render());
-    write_comment(&mut header, 0, mode_description(starter.mode).text(starter.language));
+    let _ = write!(header, "# rmq {} | kubectl apply --server-side -f -\n#\n", options.render());
+    write_comment(&mut header, 0, mode_description(options.mode).text(options.language));
     header
 }
 
@@ -151,19 +151,19 @@ impl StarterWriter {
         self.write_field("", path, &write::block(&Node::generated(default), 0));
     }
 
-    /// Writes a field below its description. `prefix` is `# ` to comment out an example, and otherwise empty.
-    fn write_field(&mut self, prefix: &str, path: &str, value: &str) {
+    /// Writes a field below its description. `comment_prefix` is `# ` for a commented-out example, else empty.
+    fn write_field(&mut self, comment_prefix: &str, path: &str, value: &str) {
         self.write_description(path);
-        self.write_line(indent_of(path), &format!("{prefix}{}: {value}", last_path_segment(path)));
+        self.write_line(indent_of(path), &format!("{comment_prefix}{}: {value}", last_path_segment(path)));
     }
 
-    fn write_nodes(&mut self, starter: &Starter) {
+    fn write_nodes(&mut self, options: &Starter) {
         self.out.push('\n');
         self.write_description("nodes");
-        let is_used = starter.external != Exposure::Inside || matches!(starter.storage, Storage::Local(_));
-        let prefix = if is_used && !starter.nodes.is_empty() { "" } else { "# " };
+        let needs_nodes = options.external != Exposure::Inside || matches!(options.storage, Storage::Local(_));
+        let prefix = if needs_nodes && !options.nodes.is_empty() { "" } else { "# " };
         let sample = [("node1".to_owned(), "192.168.1.176".to_owned())];
-        let nodes = if starter.nodes.is_empty() { &sample[..] } else { &starter.nodes };
+        let nodes = if options.nodes.is_empty() { &sample[..] } else { &options.nodes };
         self.write_line(0, &format!("{prefix}nodes:"));
         for (name, address) in nodes {
             let line =
@@ -233,7 +233,7 @@ mod tests {
     use crate::diagnostic::source::Sources;
     use crate::values::{Input, PersistenceType, load};
 
-    fn sample_starter(language: Language) -> Starter {
+    fn sample_options(language: Language) -> Starter {
         Starter {
             language,
             name: "rocketmq".into(),
@@ -249,9 +249,9 @@ mod tests {
     }
 
     #[test]
-    fn the_file_loads_cleanly_and_reflects_the_options() {
+    fn generated_file_loads_and_reflects_options() {
         for language in [Language::English, Language::Chinese] {
-            let text = starter(&sample_starter(language));
+            let text = starter(&sample_options(language));
             let mut sources = Sources::new();
             let file = sources.add("values.yaml", text.as_str());
             let report = load(&sources, &[Input::File(file)]);
@@ -272,7 +272,7 @@ mod tests {
         let options = Starter {
             external: Exposure::Inside,
             storage: Storage::Claim(String::new()),
-            ..sample_starter(Language::English)
+            ..sample_options(Language::English)
         };
         assert!(starter(&options).contains("\n# nodes:\n# - {name: "));
     }

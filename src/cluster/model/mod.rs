@@ -1,7 +1,7 @@
-//! The model of a RocketMQ deployment that checks read, built from either values or third-party manifests.
+//! The model of a RocketMQ deployment that lint rules read, built from either values or third-party manifests.
 //!
-//! Values determine everything. Manifests may leave a setting unknown: the model then holds the reason, and checks skip
-//! that setting.
+//! With values, every setting is known. With manifests, a setting may be unknown: the model then holds the reason, and
+//! lint rules skip that setting.
 //!
 //! Client endpoints are modelled separately, in [`Access`](super::reach::Access).
 
@@ -22,13 +22,13 @@ pub type Known<T> = Result<T, Message>;
 /// All RocketMQ components in one input.
 #[derive(Clone, Debug)]
 pub struct Model {
-    /// Whether the input is values or manifests.
+    /// The kind of input that the model was built from: values or manifests.
     pub road: ModelSource,
     /// True when the user accepts configurations that are known to lose acknowledged messages.
     pub accepts_data_loss: bool,
     /// The number of name servers in each cluster.
     pub name_servers: Vec<Fact<u32>>,
-    /// The name server Pods.
+    /// The Pods of each set of name servers.
     pub registries: Vec<PodGroup>,
     /// The controllers that elect masters.
     pub controllers: Vec<Controllers>,
@@ -66,14 +66,14 @@ pub enum ModelSource {
 }
 
 impl ModelSource {
-    /// Returns the text for this kind of input, because values and manifests name the same setting differently.
-    pub fn select_text(self, values: impl Into<String>, manifests: impl Into<String>) -> String {
-        if self == Self::Values { values.into() } else { manifests.into() }
+    /// Returns `for_values` or `for_manifests`, depending on the input kind. The two kinds name settings differently.
+    pub fn select_text(self, for_values: impl Into<String>, for_manifests: impl Into<String>) -> String {
+        if self == Self::Values { for_values.into() } else { for_manifests.into() }
     }
 
     /// Like [`Self::select_text`], for translatable messages.
-    pub(crate) fn select_message(self, values: impl Into<Message>, manifests: impl Into<Message>) -> Message {
-        if self == Self::Values { values.into() } else { manifests.into() }
+    pub(crate) fn select_message(self, for_values: impl Into<Message>, for_manifests: impl Into<Message>) -> Message {
+        if self == Self::Values { for_values.into() } else { for_manifests.into() }
     }
 }
 
@@ -97,19 +97,20 @@ pub struct PodGroup {
     pub pods: Vec<String>,
     /// The node of each Pod, if the Pods are pinned to nodes.
     pub nodes: Vec<String>,
-    /// True if anti-affinity puts the Pods on distinct nodes. For name servers and proxies whose anti-affinity key
-    /// (`circle`) is `None`, the anti-affinity is only preferred.
+    /// True if Pod anti-affinity spreads the Pods across nodes.
+    /// For name servers and proxies, the anti-affinity is only preferred unless `circle` is set.
     pub is_apart: bool,
-    /// An anti-affinity key: the Pods of all groups with the same key run on distinct nodes. `None` if other groups may
-    /// share a node with this one.
+    /// The anti-affinity group: Pods of all `PodGroup`s with the same value run on distinct nodes.
+    /// `None` if these Pods may share a node with those of other groups.
     pub circle: Option<String>,
 }
 
 impl PodGroup {
-    /// Records that the Pods can run only on these nodes, if that determines how many of them share a node.
+    /// Assigns the Pods round-robin to the eligible `nodes` if the placement is forced: there is only one node, or
+    /// anti-affinity spreads the Pods over fewer nodes than Pods. Pods that are already pinned are left unchanged.
     pub(crate) fn restrict_to_nodes(&mut self, nodes: &[String]) {
-        let is_crowded = nodes.len() == 1 || (self.is_apart && nodes.len() < self.pods.len());
-        if self.nodes.is_empty() && is_crowded {
+        let must_share_node = nodes.len() == 1 || (self.is_apart && nodes.len() < self.pods.len());
+        if self.nodes.is_empty() && must_share_node {
             self.nodes = nodes.iter().cycle().take(self.pods.len()).cloned().collect();
         }
     }
@@ -143,7 +144,7 @@ pub struct Brokers {
     pub anti_affinity: Known<Fact<AntiAffinity>>,
     /// The kind of volume that stores the messages.
     pub store: Known<Fact<PersistenceType>>,
-    /// A store volume that is mounted at the wrong path, and the directory that the brokers actually write to.
+    /// Set if the store volume is mounted at the wrong path: (mount path, directory that the brokers write to).
     pub misplaced: Option<(Fact<String>, String)>,
     /// The requested PVC size in bytes.
     pub claim_size: Option<Fact<u64>>,
@@ -151,11 +152,11 @@ pub struct Brokers {
     pub advertised: Known<Fact<Advertised>>,
     /// How the brokers are exposed to external clients.
     pub exposure: Exposure,
-    /// The Pods of each broker group. A group that spans several sets is listed in only one of them.
+    /// The Pods of each broker group. A group that spans several `Brokers` sets is listed in only one of them.
     pub teams: Vec<PodGroup>,
-    /// The reason why the broker groups are unknown. If set, the list of groups (`teams`) is empty.
+    /// The reason why the broker groups could not be determined. If set, `teams` is empty.
     pub unknown_teams: Option<Message>,
-    /// The replicas required to acknowledge a message.
+    /// The write quorum: how many replicas must store a message before it is acknowledged.
     pub acknowledged: Known<WriteQuorum>,
 }
 
@@ -180,12 +181,12 @@ impl Brokers {
     }
 }
 
-/// Brokers with one `brokerName`.
+/// A broker group: the brokers that share one `brokerName`.
 #[derive(Clone, Debug)]
 pub struct Group {
     /// The name of the group in diagnostics: its index, or the name of its workload.
     pub label: String,
-    /// A key for the group's set of name servers. Groups with the same key need distinct broker names.
+    /// Identifies the name servers that the group registers with. Groups with the same value need distinct names.
     pub registry: String,
     /// `brokerName`.
     pub name: Fact<String>,
@@ -193,7 +194,7 @@ pub struct Group {
     pub members: Vec<Member>,
     /// `dLegerPeers`.
     pub peers: Option<Fact<String>>,
-    /// The number of Pods that share one broker ID, if more than one.
+    /// The replica count of a workload whose Pods all have the same broker ID; `None` if IDs are unique.
     pub repeated: Option<Fact<u32>>,
 }
 

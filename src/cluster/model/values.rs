@@ -58,29 +58,29 @@ fn apply_node_selector(mut pod_group: PodGroup, process: &Process) -> PodGroup {
     pod_group
 }
 
-/// Returns the name server Pods. Anti-affinity is preferred, or follows the brokers' if they embed the controllers.
+/// Returns the name server Pods. With embedded controllers they use the brokers' anti-affinity, otherwise `preferred`.
 fn name_server_pods(cluster: &Cluster) -> PodGroup {
     let name = naming::name_servers(&cluster.release.name);
     let pods = pod_names(&name, *cluster.name_servers.replicas);
-    let rule =
+    let anti_affinity =
         if cluster.has_embedded_controllers() { *cluster.brokers.anti_affinity } else { AntiAffinity::Preferred };
-    let circle = (rule == AntiAffinity::Required).then(|| name.clone());
-    let pod_group = PodGroup { name, pods, nodes: Vec::new(), is_apart: rule != AntiAffinity::None, circle };
+    let circle = (anti_affinity == AntiAffinity::Required).then(|| name.clone());
+    let pod_group = PodGroup { name, pods, nodes: Vec::new(), is_apart: anti_affinity != AntiAffinity::None, circle };
     apply_node_selector(pod_group, &cluster.name_servers.process)
 }
 
-/// Models the proxies. They depend on one node only if their external address belongs to exactly one node: an address
-/// that several nodes share fails over.
-fn model_proxies(cluster: &Cluster, resolved: &crate::cluster::Proxies) -> Proxies {
-    let address = resolved.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
+/// Builds the proxy model. External access depends on a single node only if exactly one node has the proxies' address.
+/// An address that several nodes share is assumed to fail over.
+fn model_proxies(cluster: &Cluster, proxies: &crate::cluster::Proxies) -> Proxies {
+    let address = proxies.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);
     let entrance = nodes.next().filter(|_| nodes.next().is_none());
     let name = naming::proxies(&cluster.release.name);
-    let pods = pod_names(&name, *resolved.replicas);
+    let pods = pod_names(&name, *proxies.replicas);
     Proxies {
         team: apply_node_selector(
             PodGroup { name, pods, nodes: Vec::new(), is_apart: true, circle: None },
-            &resolved.process,
+            &proxies.process,
         ),
         entrance: entrance.map(|node| node.name.value.clone()),
     }
@@ -106,43 +106,44 @@ fn broker_pods(cluster: &Cluster, group: &BrokerGroup) -> PodGroup {
 
 impl From<&Cluster> for WriteQuorum {
     fn from(cluster: &Cluster) -> Self {
-        let members = *cluster.brokers.replicas;
+        let replicas = *cluster.brokers.replicas;
         let min_replicas = match *cluster.brokers.acknowledge {
             Acknowledge::TwoCopies => 2,
             Acknowledge::OneCopy => 1,
         };
         match *cluster.mode {
-            Mode::Dledger => Self { needs: members / 2 + 1, holders: members / 2 + 1 },
+            Mode::Dledger => Self { needs: replicas / 2 + 1, holders: replicas / 2 + 1 },
             // Every in-sync replica stores the message.
-            Mode::Controller => Self { needs: min_replicas, holders: members },
+            Mode::Controller => Self { needs: min_replicas, holders: replicas },
             Mode::Replicated => Self { needs: min_replicas, holders: min_replicas },
             Mode::Standalone => Self { needs: 1, holders: 1 },
         }
     }
 }
 
-/// Returns the kind of address that brokers advertise: the in-cluster DNS name while a load balancer has no address.
+/// Returns the kind of address that brokers advertise. Until the load balancer addresses are known, they advertise
+/// their in-cluster DNS names.
 fn advertised_address_kind(cluster: &Cluster) -> Fact<Advertised> {
     let external = &cluster.external;
-    let is_unknown = cluster.groups.iter().flat_map(|group| &group.members).any(|member| member.entrance.is_none());
-    if *external.exposure == Exposure::LoadBalancer && *external.advertise == Advertised::Address && is_unknown {
+    let lacks_address = cluster.groups.iter().flat_map(|group| &group.members).any(|member| member.entrance.is_none());
+    if *external.exposure == Exposure::LoadBalancer && *external.advertise == Advertised::Address && lacks_address {
         return external.exposure.with(Advertised::Service);
     }
     external.advertise.clone()
 }
 
-fn model_controllers(cluster: &Cluster, resolved: &crate::cluster::Controllers) -> Controllers {
+fn model_controllers(cluster: &Cluster, controllers: &crate::cluster::Controllers) -> Controllers {
     let persistence = &cluster.brokers.persistence;
     let pod_group = PodGroup {
-        name: resolved.stateful_set.clone(),
-        pods: pod_names(&resolved.stateful_set, *resolved.replicas),
+        name: controllers.stateful_set.clone(),
+        pods: pod_names(&controllers.stateful_set, *controllers.replicas),
         nodes: Vec::new(),
         is_apart: requires_anti_affinity(cluster),
         circle: None,
     };
-    let pod_group = apply_node_selector(pod_group, resolved.process.as_ref().unwrap_or(&cluster.name_servers.process));
+    let pod_group = apply_node_selector(pod_group, controllers.process.as_ref().unwrap_or(&cluster.name_servers.process));
     Controllers {
-        replicas: resolved.replicas.clone(),
+        replicas: controllers.replicas.clone(),
         store: Ok(persistence.with(persistence.r#type)),
         team: pod_group,
     }

@@ -1,4 +1,4 @@
-//! The client-facing part of a cluster model. Address lists, DNS configuration and sample clients derive from it.
+//! The client-facing view of a cluster, used to generate address lists, DNS configuration and sample clients.
 
 use std::collections::BTreeSet;
 
@@ -61,8 +61,8 @@ impl From<&Cluster> for Access {
         let name_servers = (0..*cluster.name_servers.replicas).map(|ordinal| name_server_endpoint(cluster, ordinal));
         let members = cluster.groups.iter().flat_map(|group| group.members.iter().map(move |member| (group, member)));
         let brokers = members.map(|(group, member)| {
-            let topics = group.vip_port(member).map(|port| (Listener::Vip, port));
-            broker_endpoint(cluster, member, topics.into_iter().chain(group.copy_port()).collect())
+            let vip_port = group.vip_port(member).map(|port| (Listener::Vip, port));
+            broker_endpoint(cluster, member, vip_port.into_iter().chain(group.copy_port()).collect())
         });
         Self {
             road: ModelSource::Values,
@@ -100,8 +100,8 @@ impl Access {
             let in_cluster = format!("{}.{}", endpoint.service, self.release.namespace);
             [endpoint.service.clone(), format!("{in_cluster}.svc"), in_cluster, endpoint.fqdn.clone()]
         };
-        let served = self.endpoints.iter().chain(&self.services);
-        let outside = served.filter_map(|endpoint| endpoint.outside.as_ref()).map(|outside| outside.host().to_owned());
+        let endpoints = self.endpoints.iter().chain(&self.services);
+        let outside = endpoints.filter_map(|endpoint| endpoint.outside.as_ref()).map(|outside| outside.host().to_owned());
         let proxies = self.services.iter().filter(|endpoint| endpoint.role == Role::Proxy);
         self.endpoints.iter().filter_map(wildcard).chain(proxies.flat_map(service_names)).chain(outside).collect()
     }
@@ -121,8 +121,8 @@ fn name_server_endpoint(cluster: &Cluster, ordinal: u32) -> Endpoint {
         Exposure::Inside => (pod.clone(), None),
         Exposure::NodePort | Exposure::HostNetwork => (pod.clone(), name_server_node_endpoint(cluster, &pod, ordinal)),
         Exposure::LoadBalancer => {
-            let entrance = cluster.external.load_balancer_at(&stateful_set);
-            (stateful_set, entrance.map(|entrance| external_address(cluster, &pod, &entrance, port)))
+            let address = cluster.external.load_balancer_at(&stateful_set);
+            (stateful_set, address.map(|address| external_endpoint(cluster, &pod, &address, port)))
         }
     };
     Endpoint {
@@ -144,7 +144,7 @@ fn name_server_endpoint(cluster: &Cluster, ordinal: u32) -> Endpoint {
 fn name_server_node_endpoint(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<ExternalEndpoint> {
     let node = usize::try_from(ordinal).ok().and_then(|ordinal| cluster.nodes.iter().cycle().nth(ordinal))?;
     let first = u32::from(**cluster.name_servers.first_node_port.as_ref()?);
-    Some(external_address(cluster, pod, &node_address(node), first + ordinal))
+    Some(external_endpoint(cluster, pod, &node_address(node), first + ordinal))
 }
 
 fn node_address(node: &ClusterNode) -> ExternalAddress {
@@ -166,7 +166,7 @@ fn controller_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
 }
 
 fn broker_endpoint(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> Endpoint {
-    let outside = |entrance| external_address(cluster, &member.pod, entrance, member.port);
+    let outside = |entrance| external_endpoint(cluster, &member.pod, entrance, member.port);
     Endpoint {
         role: Role::Broker,
         pod: member.pod.clone(),
@@ -178,20 +178,20 @@ fn broker_endpoint(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32
     }
 }
 
-/// Returns the external address of a Pod. It includes the Pod's DNS name if the cluster advertises names.
-fn external_address(cluster: &Cluster, pod: &str, entrance: &ExternalAddress, port: u32) -> ExternalEndpoint {
-    let is_named = *cluster.external.advertise == Advertised::Name;
-    let name = is_named.then(|| naming::external_name(pod, &cluster.external.domain));
-    ExternalEndpoint { name, ..ExternalEndpoint::from_address(entrance.clone(), port) }
+/// Returns the external endpoint of a Pod. It includes the Pod's DNS name if the cluster advertises names.
+fn external_endpoint(cluster: &Cluster, pod: &str, address: &ExternalAddress, port: u32) -> ExternalEndpoint {
+    let advertises_names = *cluster.external.advertise == Advertised::Name;
+    let name = advertises_names.then(|| naming::external_name(pod, &cluster.external.domain));
+    ExternalEndpoint { name, ..ExternalEndpoint::from_address(address.clone(), port) }
 }
 
 /// Returns one endpoint for gRPC and one for the remoting protocol.
 fn proxy_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
     let Some(proxies) = &cluster.proxies else { return Vec::new() };
     let name = naming::proxies(&cluster.release.name);
-    let port_outside = |port: u16| Some(ExternalEndpoint::from_address(proxies.entrance.clone()?, u32::from(port)));
-    let grpc = (ports::PROXY_GRPC, port_outside(proxies.node_port.as_ref().map_or(ports::PROXY_GRPC, |port| **port)));
-    let remoting = (*proxies.remoting_port, port_outside(*proxies.remoting_port));
+    let external_at = |port: u16| Some(ExternalEndpoint::from_address(proxies.entrance.clone()?, u32::from(port)));
+    let grpc = (ports::PROXY_GRPC, external_at(proxies.node_port.as_ref().map_or(ports::PROXY_GRPC, |port| **port)));
+    let remoting = (*proxies.remoting_port, external_at(*proxies.remoting_port));
     let endpoint = |(port, outside): (u16, Option<ExternalEndpoint>)| Endpoint {
         outside,
         ..service_endpoint(cluster, Role::Proxy, name.clone(), port)
@@ -204,18 +204,18 @@ fn console_endpoint(cluster: &Cluster) -> Option<Endpoint> {
     let name = naming::console(&cluster.release.name);
     let outside = match (&console.ingress, *console.service) {
         (Some(ingress), _) => {
-            let entrance = ExternalAddress { at: name.clone(), address: ingress.host.clone(), is_node: false };
-            Some((entrance, ingress.port()))
+            let address = ExternalAddress { at: name.clone(), address: ingress.host.clone(), is_node: false };
+            Some((address, ingress.port()))
         }
         (None, ServiceType::ClusterIp) => None,
         (None, ServiceType::NodePort) => {
             cluster.nodes.first().map(node_address).zip(console.node_port.as_deref().copied())
         }
         (None, ServiceType::LoadBalancer) => {
-            cluster.external.load_balancer_at(&name).map(|entrance| (entrance, console.port))
+            cluster.external.load_balancer_at(&name).map(|address| (address, console.port))
         }
     };
-    let outside = outside.map(|(entrance, port)| ExternalEndpoint::from_address(entrance, u32::from(port)));
+    let outside = outside.map(|(address, port)| ExternalEndpoint::from_address(address, u32::from(port)));
     Some(Endpoint { outside, ..service_endpoint(cluster, Role::Console, name, console.port) })
 }
 

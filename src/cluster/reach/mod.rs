@@ -29,8 +29,8 @@ pub struct Endpoint {
     pub fqdn: String,
     /// The port that the process listens on.
     pub port: u32,
-    /// The ports that only peers in the same group connect to. For a proxy on a non-default port, the first entry
-    /// identifies the protocol.
+    /// The ports for traffic between replicas of the same group, such as replication or Raft.
+    /// For a proxy on a non-default port, the first entry instead says whether the port is gRPC.
     pub inner: Vec<(Listener, u32)>,
     /// The external address; `None` if the endpoint is not exposed.
     pub outside: Option<ExternalEndpoint>,

@@ -1,7 +1,7 @@
-//! Decides whether a client can connect from a given position, and which names and ports it needs.
+//! Decides whether a client can connect from a given network location, and which DNS names and ports it needs.
 //!
 //! A broker advertises the same `brokerIP1:listenPort` to every client. Reachability therefore depends on how that
-//! address resolves and routes at the client's position, and not on any client setting.
+//! address resolves and routes from the client's location, and not on any client setting.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -16,7 +16,7 @@ use crate::macros::string_enum;
 use crate::values::{DnsStrategy, Exposure};
 
 string_enum! {
-    /// Where a client runs, ordered from nearest to farthest.
+    /// The network location of a client, ordered from nearest to farthest from the brokers.
     Position {
         /// In a Pod in the RocketMQ cluster's namespace.
         SameNamespace = "same-namespace",
@@ -41,7 +41,7 @@ pub enum Verdict {
     Fails,
 }
 
-/// The verdict and the connection requirements for a client at one position.
+/// Whether a client at one network location can connect, and the DNS names and connections that it needs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Reach {
@@ -79,13 +79,13 @@ pub struct Reach {
 pub struct Name {
     /// The DNS name.
     pub name: String,
-    /// The target of the name: an address, a Pod or a Service.
+    /// What the name must resolve to: an address, a Pod or a Service.
     pub leads_to: String,
     /// The resolver that is responsible for the name.
     pub by: Resolver,
 }
 
-/// The resolver that is responsible for a name.
+/// The DNS resolver that must resolve a name for the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Resolver {
@@ -99,7 +99,7 @@ pub enum Resolver {
     NetworkDns,
 }
 
-/// A TCP connection that must not be blocked.
+/// A TCP connection that the client opens, which firewalls and NetworkPolicies must allow.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Connection {
@@ -139,7 +139,7 @@ impl Position {
 }
 
 impl Access {
-    /// Returns the requirements of a client at a position. Falls back to a proxy if the brokers are unreachable.
+    /// Returns whether and how a client at `position` can connect. Falls back to a proxy if brokers are unreachable.
     ///
     /// This considers addresses only. `Connectivity::answer` also checks Services and NetworkPolicies.
     pub fn reach(&self, position: Position) -> Reach {
@@ -150,12 +150,12 @@ impl Access {
         Reach { grpc, ..proxy.flatten().unwrap_or(brokers) }
     }
 
-    /// Returns the requirements of a client that connects directly to the brokers.
+    /// Returns whether and how a client at `position` can connect directly to the brokers.
     pub fn reach_brokers(&self, position: Position) -> Reach {
         let endpoints = &self.endpoints;
         let (verdict, reason, remedy) = self.connectivity_verdict(position);
         let reachable: &[Endpoint] = if verdict == Verdict::Fails { &[] } else { endpoints };
-        let known = reachable.iter().filter(|endpoint| position.is_in_cluster() || endpoint.outside.is_some());
+        let addressable = reachable.iter().filter(|endpoint| position.is_in_cluster() || endpoint.outside.is_some());
         // Clients need only one name server, so unexposed name servers are omitted if any is exposed.
         let has_exposed = name_server_endpoints(reachable).any(|server| server.outside.is_some());
         let is_listed = |server: &&Endpoint| position.is_in_cluster() || !has_exposed || server.outside.is_some();
@@ -165,7 +165,7 @@ impl Access {
                 name_server_endpoints(reachable).filter(is_listed).map(|server| name_server_address(server, position)),
             ),
             names: deduplicate(reachable.iter().filter_map(|endpoint| self.required_dns_name(endpoint, position))),
-            connections: deduplicate(known.map(|endpoint| self.required_connection(endpoint, position))),
+            connections: deduplicate(addressable.map(|endpoint| self.required_connection(endpoint, position))),
             ..Reach::new(position, verdict, reason, remedy)
         }
     }
@@ -206,15 +206,15 @@ impl Access {
         }
         let is_unexposed =
             name_server_endpoints(&self.endpoints).map(|server| server.outside.is_none()).min().unwrap_or(false);
-        let needs_port = is_unexposed && !position.is_in_cluster();
-        if needs_port && !self.has_chosen_ports {
+        let lacks_external_port = is_unexposed && !position.is_in_cluster();
+        if lacks_external_port && !self.has_chosen_ports {
             return (Fails, reasons::NAME_SERVERS_NOT_EXPOSED, Some(reasons::EXPOSE_NAME_SERVERS));
         }
         let has_brokers = self.has_brokers();
-        if needs_port || !has_brokers {
+        if lacks_external_port || !has_brokers {
             let reason =
                 if has_brokers { reasons::REPLACE_NODE_PLACEHOLDER } else { reasons::ADVERTISED_ADDRESS_UNKNOWN };
-            return (Works, reason, needs_port.then_some(reasons::LOOK_UP_NODE_PORT));
+            return (Works, reason, lacks_external_port.then_some(reasons::LOOK_UP_NODE_PORT));
         }
         let has_domain = !self.external.domain.is_empty();
         match (advertise, position) {
@@ -285,10 +285,10 @@ impl Access {
     /// directly; for brokers, it depends on the advertised address.
     fn uses_external_address(&self, endpoint: &Endpoint, position: Position) -> bool {
         let is_service = position == Position::SameNamespace && self.external.domain.is_empty();
-        let leads_to_service = is_service || self.uses_dns_rewrite(position);
+        let resolves_to_service = is_service || self.uses_dns_rewrite(position);
         match *self.external.advertise {
             _ if endpoint.role == Role::NameServer => !position.is_in_cluster(),
-            Advertised::Name => !leads_to_service,
+            Advertised::Name => !resolves_to_service,
             Advertised::Address | Advertised::Service => true,
         }
     }
@@ -300,8 +300,8 @@ pub(super) fn cluster_dns_name(name: &str, leads_to: &str) -> Name {
 }
 
 /// Returns the DNS name of a node or load balancer, if the values specify a name instead of an IP address.
-pub(super) fn network_dns_name(outside @ ExternalEndpoint { at, address, .. }: &ExternalEndpoint) -> Option<Name> {
-    let is_name = address.parse::<IpAddr>().is_err() && !outside.is_placeholder();
+pub(super) fn network_dns_name(external @ ExternalEndpoint { at, address, .. }: &ExternalEndpoint) -> Option<Name> {
+    let is_name = address.parse::<IpAddr>().is_err() && !external.is_placeholder();
     is_name.then(|| Name { name: address.clone(), leads_to: at.clone(), by: Resolver::NetworkDns })
 }
 

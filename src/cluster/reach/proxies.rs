@@ -6,7 +6,7 @@ use crate::cluster::Role;
 use crate::i18n::Localized;
 
 impl Access {
-    /// Returns the requirements of a gRPC client at a position. Only proxies support gRPC.
+    /// Returns whether and how a gRPC client at `position` can connect. Only proxies support gRPC.
     pub fn reach_by_grpc(&self, position: Position) -> Reach {
         let unreachable_because =
             |reason: Localized, remedy: Localized| Reach::new(position, Verdict::Fails, reason, Some(remedy));
@@ -17,7 +17,7 @@ impl Access {
             .unwrap_or_else(|| unreachable_because(reasons::PROXIES_NOT_EXPOSED, reasons::EXPOSE_PROXIES))
     }
 
-    /// Returns the requirements of a remoting client that uses a proxy; `None` if no proxy is reachable.
+    /// Returns how a remoting client at `position` connects through a proxy; `None` if no proxy is reachable.
     pub(crate) fn reach_by_proxy(&self, position: Position) -> Option<Reach> {
         let reach = reach_via_proxy(self.find_proxy_endpoint(false)?, position)?;
         let Localized(reason, reason_zh) = reasons::REMOTING_THROUGH_PROXY;

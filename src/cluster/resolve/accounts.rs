@@ -1,18 +1,18 @@
-//! Validates ACL users. This happens during resolution, because only the values have the location of each user.
+//! Validates ACL users. This is not a lint rule, because source locations of users are available only while resolving.
 
 use std::collections::BTreeSet;
 
-use super::Input;
+use super::ResolveInput;
 use crate::diagnostic::{Diagnostics, code, msg};
 use crate::values::{AccessRule, User};
 
-pub(super) fn check(input: &Input<'_>, namespace: &str, diagnostics: &mut Diagnostics) {
+pub(super) fn check_acl_users(input: &ResolveInput<'_>, namespace: &str, diagnostics: &mut Diagnostics) {
     let acl = &input.values.acl;
     if !acl.enabled {
         return;
     }
     if acl.admin_secret.is_empty() {
-        let create = command(namespace, "rocketmq-admin", true);
+        let create = secret_command(namespace, "rocketmq-admin", true);
         let error =
             input.invalid_value("acl.enabled", "`acl.adminSecret` is empty, and there is no account without one");
         let error = error.note("brokers, proxies and tools sign in with it");
@@ -29,10 +29,10 @@ pub(super) fn check(input: &Input<'_>, namespace: &str, diagnostics: &mut Diagno
     }
 }
 
-fn check_acl_rules(input: &Input<'_>, index: usize, user: &User, diagnostics: &mut Diagnostics) {
+fn check_acl_rules(input: &ResolveInput<'_>, user_index: usize, user: &User, diagnostics: &mut Diagnostics) {
     let is_ambiguous = |rule: &AccessRule| rule.topic.is_empty() == rule.group.is_empty();
     for (rule_index, _) in user.rules.iter().enumerate().filter(|(_, rule)| is_ambiguous(rule)) {
-        let field = format!("acl.users[{index}].rules[{rule_index}]");
+        let field = format!("acl.users[{user_index}].rules[{rule_index}]");
         let message = msg!("`{}` names not one of `topic` and `group`", field);
         let help = "write a rule for a topic, and another one for a group of consumers";
         diagnostics.push(input.multiline_fact(&field, ()).error(code::INVALID_VALUE, message).help(help));
@@ -40,12 +40,12 @@ fn check_acl_rules(input: &Input<'_>, index: usize, user: &User, diagnostics: &m
 }
 
 /// Returns the command that creates an ACL user's Secret with a random password.
-pub fn command(namespace: &str, secret: &str, is_admin: bool) -> String {
+pub fn secret_command(namespace: &str, secret: &str, is_admin: bool) -> String {
     let name = if is_admin { " --from-literal=username=admin" } else { "" };
-    format!("kubectl -n {namespace} create secret generic {secret}{name} --from-literal=password={}", password())
+    format!("kubectl -n {namespace} create secret generic {secret}{name} --from-literal=password={}", password_command())
 }
 
 /// Returns a shell expression that generates a random password.
-pub fn password() -> &'static str {
+pub fn password_command() -> &'static str {
     "$(head -c 99 /dev/urandom | base64 -w 0 | tr -d +/= | head -c 32)"
 }

@@ -1,6 +1,6 @@
 //! Resolves broker groups: the name, ports, peers and advertised address of every broker.
 
-use super::{Input, resolve_process};
+use super::{ResolveInput, resolve_process};
 use crate::cluster::{
     Advertised, BrokerGroup, Brokers, ConfigEntry, External, ExternalAddress, Fact, Image, Member, Release,
     Replication, Role, naming,
@@ -14,10 +14,11 @@ pub(super) const ROCKETMQ_UID: i64 = 3000;
 /// The mount path of the `store` PVC. It is fixed, because `volumeClaimTemplates` are immutable.
 pub(super) const STORE_PATH: &str = "/home/rocketmq/store";
 
-/// The first broker port if brokers use node ports. It is in the static band of the default node port range.
+/// The default port of the first broker with `external.type: nodePort`.
+/// It is in the low part of the default node port range, which Kubernetes reserves for static assignment.
 const FIRST_NODE_PORT: u16 = 30011;
 
-pub(super) fn brokers(input: &Input<'_>, image: &Image, external: &External) -> Brokers {
+pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &External) -> Brokers {
     let broker = &input.values.broker;
     let jvm = input.jvm_settings(Role::Broker, &broker.jvm.heap, Some(&broker.jvm.direct), &broker.jvm.options);
     Brokers {
@@ -40,15 +41,15 @@ pub(super) fn brokers(input: &Input<'_>, image: &Image, external: &External) -> 
     }
 }
 
-pub(super) fn groups(input: &Input<'_>, release: &Release, external: &External) -> Vec<BrokerGroup> {
+pub(super) fn groups(input: &ResolveInput<'_>, release: &Release, external: &External) -> Vec<BrokerGroup> {
     let builder = GroupBuilder { input, release, external, first_port: *first_broker_port(input, external) };
     (0..input.values.broker.groups).map(|index| builder.build_group(index)).collect()
 }
 
-fn first_broker_port(input: &Input<'_>, external: &External) -> Fact<u32> {
+fn first_broker_port(input: &ResolveInput<'_>, external: &External) -> Fact<u32> {
     let port = match input.values.broker.port {
         0 => match *external.exposure {
-            // A process cannot listen in the node port range: kube-proxy intercepts those connections.
+            // On the host network, a broker must not listen in the node port range: kube-proxy intercepts it.
             Exposure::Inside | Exposure::LoadBalancer | Exposure::HostNetwork => ports::BROKER,
             Exposure::NodePort => FIRST_NODE_PORT,
         },
@@ -58,7 +59,7 @@ fn first_broker_port(input: &Input<'_>, external: &External) -> Fact<u32> {
 }
 
 fn config_entries<'a>(
-    input: &Input<'_>,
+    input: &ResolveInput<'_>,
     field: &str,
     config: impl IntoIterator<Item = (&'a String, &'a String)>,
 ) -> Vec<ConfigEntry> {
@@ -74,7 +75,7 @@ fn config_entries<'a>(
 
 /// Derives the names, ports and nodes of the brokers.
 struct GroupBuilder<'a> {
-    input: &'a Input<'a>,
+    input: &'a ResolveInput<'a>,
     release: &'a Release,
     external: &'a External,
     first_port: u32,

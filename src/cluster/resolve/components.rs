@@ -1,7 +1,7 @@
 //! Resolves the remaining components: name servers, proxies, console, metrics, toolbox and smoke test.
 
 use super::images::mirrored_reference;
-use super::{Input, pod_addresses, resolve_process};
+use super::{ResolveInput, pod_addresses, resolve_process};
 use crate::cluster::{
     Console, Exporter, External, ExternalAddress, Fact, Image, Login, Logs, Metrics, Monitoring, NameServers, Process,
     Proxies, Release, Role, SmokeTest, naming,
@@ -12,7 +12,7 @@ use crate::values::{Exposure, ServiceType, Values};
 /// The image repository of the official RocketMQ Dashboard.
 const DASHBOARD_REPOSITORY: &str = "apacherocketmq/rocketmq-dashboard";
 
-pub(super) fn name_servers(input: &Input<'_>, image: &Image, release: &Release, external: &External) -> NameServers {
+pub(super) fn name_servers(input: &ResolveInput<'_>, image: &Image, release: &Release, external: &External) -> NameServers {
     let namesrv = &input.values.namesrv;
     let jvm = input.jvm_settings(Role::NameServer, &namesrv.jvm.heap, None, &namesrv.jvm.options);
     let stateful_set = naming::name_servers(&release.name);
@@ -32,7 +32,7 @@ pub(super) fn name_servers(input: &Input<'_>, image: &Image, release: &Release, 
     }
 }
 
-pub(super) fn proxies(input: &Input<'_>, image: &Image, release: &Release, external: &External) -> Option<Proxies> {
+pub(super) fn proxies(input: &ResolveInput<'_>, image: &Image, release: &Release, external: &External) -> Option<Proxies> {
     let proxy = &input.values.proxy;
     let jvm = input.jvm_settings(Role::Proxy, &proxy.jvm.heap, None, &proxy.jvm.options);
     let name = naming::proxies(&release.name);
@@ -60,18 +60,18 @@ pub(super) fn proxies(input: &Input<'_>, image: &Image, release: &Release, exter
 }
 
 /// Returns `address`, or else the address of the first node. Every node serves a node port, so any node will do.
-fn node_port_address(input: &Input<'_>, address: &str) -> Option<ExternalAddress> {
+fn node_port_address(input: &ResolveInput<'_>, address: &str) -> Option<ExternalAddress> {
     let first = input.values.nodes.first().map_or("", |node| &node.address);
     let address = [address, first].into_iter().find(|address| !address.is_empty())?;
     Some(ExternalAddress { at: "any node".to_owned(), address: address.to_owned(), is_node: true })
 }
 
-pub(super) fn logs(input: &Input<'_>) -> Logs {
+pub(super) fn logs(input: &ResolveInput<'_>) -> Logs {
     let logs = &input.values.logs;
     Logs { stdout: logs.stdout, size_limit: input.field_fact("logs.sizeLimit", logs.size_limit.units()) }
 }
 
-pub(super) fn console(input: &Input<'_>, version: &Fact<Version>) -> Option<Console> {
+pub(super) fn console(input: &ResolveInput<'_>, version: &Fact<Version>) -> Option<Console> {
     let console = &input.values.console;
     let dashboard = version.dashboard();
     let origin = if console.image.is_empty() {
@@ -98,8 +98,8 @@ pub(super) fn console(input: &Input<'_>, version: &Fact<Version>) -> Option<Cons
     })
 }
 
-/// Chooses how RocketMQ Dashboard authenticates users. With ACL enabled, it must use the ACL users: it connects as the
-/// administrator, so a separately defined dashboard user could read all ACL passwords.
+/// Chooses how RocketMQ Dashboard authenticates users. With ACL enabled, users must log in as ACL users.
+/// The Dashboard connects to brokers as the administrator, so a Dashboard-only user could read all ACL passwords.
 fn console_login(values: &Values) -> Login {
     let auth = &values.console.auth;
     match auth.existing_secret.as_str() {
@@ -109,7 +109,7 @@ fn console_login(values: &Values) -> Login {
     }
 }
 
-pub(super) fn metrics(input: &Input<'_>, version: &Fact<Version>) -> Metrics {
+pub(super) fn metrics(input: &ResolveInput<'_>, version: &Fact<Version>) -> Metrics {
     let metrics = &input.values.metrics;
     let origin = &metrics.exporter.image;
     match metrics.enabled {
@@ -124,7 +124,7 @@ pub(super) fn metrics(input: &Input<'_>, version: &Fact<Version>) -> Metrics {
     }
 }
 
-pub(super) fn monitoring(input: &Input<'_>) -> Monitoring {
+pub(super) fn monitoring(input: &ResolveInput<'_>) -> Monitoring {
     let metrics = &input.values.metrics;
     Monitoring {
         port: input.field_fact("metrics.port", metrics.port),
@@ -134,14 +134,14 @@ pub(super) fn monitoring(input: &Input<'_>) -> Monitoring {
     }
 }
 
-pub(super) fn toolbox(input: &Input<'_>, image: &Image) -> Option<Process> {
+pub(super) fn toolbox(input: &ResolveInput<'_>, image: &Image) -> Option<Process> {
     let toolbox = &input.values.toolbox;
     toolbox
         .enabled
         .then(|| resolve_process(input, Role::Toolbox, image.mirrored_and_original(), &toolbox.workload, None))
 }
 
-pub(super) fn smoke_test(input: &Input<'_>, image: &Image) -> SmokeTest {
+pub(super) fn smoke_test(input: &ResolveInput<'_>, image: &Image) -> SmokeTest {
     let smoke_test = &input.values.smoke_test;
     let process = resolve_process(input, Role::SmokeTest, image.mirrored_and_original(), &smoke_test.workload, None);
     SmokeTest { process, timeout: smoke_test.timeout }

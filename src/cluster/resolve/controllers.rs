@@ -1,11 +1,11 @@
 //! Resolves the controllers, which run in their own Pods or are embedded in the name servers.
 
-use super::{Input, pod_addresses, resolve_process};
+use super::{ResolveInput, pod_addresses, resolve_process};
 use crate::cluster::{Controllers, Image, Release, Role, naming};
 use crate::rocketmq::ports;
 use crate::values::{Mode, Placement};
 
-pub(super) fn controllers(input: &Input<'_>, image: &Image, release: &Release) -> Option<Controllers> {
+pub(super) fn controllers(input: &ResolveInput<'_>, image: &Image, release: &Release) -> Option<Controllers> {
     let values = &input.values.controller;
     let (stateful_set, replicas, process) = match values.placement {
         _ if input.values.mode != Mode::Controller => return None,

@@ -1,13 +1,13 @@
 //! Resolves image references: the tag and the registry.
 
-use super::Input;
+use super::ResolveInput;
 use crate::cluster::{Fact, Image, image_reference};
 use crate::diagnostic::{Diagnostic, code, msg};
 use crate::rocketmq::{self, Version};
 
 /// Reports an image tag that contradicts `version`. The installation directory is named after the version, so the class
 /// path would be wrong.
-pub(super) fn check_tag_version(input: &Input<'_>, version: &Fact<Version>) -> Option<Diagnostic> {
+pub(super) fn check_tag_version(input: &ResolveInput<'_>, version: &Fact<Version>) -> Option<Diagnostic> {
     let image = &input.values.image;
     let tag_version = rocketmq::Image::from_reference(&format!("{}:{}", image.repository, image.tag)).version()?;
     if tag_version == version.value || !image.home.is_empty() {
@@ -24,7 +24,7 @@ pub(super) fn check_tag_version(input: &Input<'_>, version: &Fact<Version>) -> O
     )
 }
 
-pub(super) fn image(input: &Input<'_>, version: &Fact<Version>) -> Image {
+pub(super) fn image(input: &ResolveInput<'_>, version: &Fact<Version>) -> Image {
     let image = &input.values.image;
     let origin = match image.tag.as_str() {
         "" => format!("{}:{}", image.repository, version.value),
@@ -41,6 +41,6 @@ pub(super) fn image(input: &Input<'_>, version: &Fact<Version>) -> Image {
 }
 
 /// Returns the reference to pull, which uses the mirror registry if one is set.
-pub(super) fn mirrored_reference(input: &Input<'_>, reference: &str) -> String {
+pub(super) fn mirrored_reference(input: &ResolveInput<'_>, reference: &str) -> String {
     image_reference::mirrored(&input.values.image.registry, reference)
 }

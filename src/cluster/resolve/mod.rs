@@ -27,17 +27,17 @@ use crate::k8s::patch;
 use crate::values::{self, Advertise, Exposure, Loaded, Mode, Values};
 use crate::yaml::Node;
 
-pub use accounts::{command as secret_command, password as password_command};
+pub use accounts::{password_command, secret_command};
 pub use release::RequestedRelease;
-pub use tls::command as certificate_command;
+pub use tls::certificate_command;
 
 /// The values and their source locations.
-struct Input<'a> {
+struct ResolveInput<'a> {
     loaded: &'a Loaded,
     values: &'a Values,
 }
 
-impl<'a> Input<'a> {
+impl<'a> ResolveInput<'a> {
     fn field_fact<T>(&self, field: &str, value: T) -> Fact<T> {
         let location = if self.loaded.is_set(field) { self.loaded.location(field) } else { None };
         Fact { value, field: field.to_owned(), location, section: self.nearest_key_location(field) }
@@ -89,9 +89,9 @@ impl Cluster {
         self.needs_coordinator() && self.brokers.coordinator.enabled
     }
 
-    /// Returns true if a broker's startup config is also mounted as a separate file, for its probes to read.
+    /// Returns true if the broker.conf that a broker started with is also mounted as a single file, for probes to read.
     ///
-    /// A config that is merged with a Secret needs no such mount: an init container has already copied it.
+    /// This mount is unnecessary if the config is merged with a Secret, because an init container then copies it.
     pub(crate) fn mounts_startup_config(&self) -> bool {
         let is_merged = self.acl.is_some() || !self.brokers.config_secret.is_empty();
         matches!(*self.mode, Mode::Controller | Mode::Replicated) && !is_merged
@@ -105,7 +105,7 @@ impl Cluster {
 /// for keys without effect, RMQ018 and RMQ019 for the version.
 pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster> {
     let mut diagnostics = Diagnostics::new();
-    let input = Input { loaded, values: &loaded.values };
+    let input = ResolveInput { loaded, values: &loaded.values };
     let release = release::release(&input, requested, &mut diagnostics);
     let version = version::version(&input).take(&mut diagnostics);
     let (Some(release), Some((version, keys))) = (release, version) else {
@@ -153,10 +153,10 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         external,
     };
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
-    accounts::check(&input, &cluster.release.namespace, &mut diagnostics);
-    topics::check(&input, &cluster, &mut diagnostics);
-    reserved::check(&input, &cluster, &mut diagnostics);
-    unused::check(&input, &cluster, &mut diagnostics);
+    accounts::check_acl_users(&input, &cluster.release.namespace, &mut diagnostics);
+    topics::check_topics_and_groups(&input, &cluster, &mut diagnostics);
+    reserved::check_reserved_names(&input, &cluster, &mut diagnostics);
+    unused::check_unused_keys(&input, &cluster, &mut diagnostics);
     Report::ok(cluster).prepend(diagnostics)
 }
 
@@ -168,7 +168,7 @@ fn is_propagated_annotation(annotation: &str) -> bool {
     domain != "kubectl.kubernetes.io" && !kustomize_domains.contains(&domain)
 }
 
-fn resolve_nodes(input: &Input<'_>) -> Fact<Vec<ClusterNode>> {
+fn resolve_nodes(input: &ResolveInput<'_>) -> Fact<Vec<ClusterNode>> {
     let nodes = input.values.nodes.iter().enumerate().map(|(index, node)| ClusterNode {
         name: input.field_fact(&format!("nodes[{index}].name"), node.name.clone()),
         address: input.field_fact(&format!("nodes[{index}].address"), node.address.clone()),
@@ -189,7 +189,7 @@ fn check_node_addresses(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
     })
 }
 
-fn resolve_external(input: &Input<'_>) -> External {
+fn resolve_external(input: &ResolveInput<'_>) -> External {
     let external = &input.values.external;
     let advertised = match external.advertise {
         Advertise::ByType => match external.r#type {
@@ -210,7 +210,7 @@ fn resolve_external(input: &Input<'_>) -> External {
 }
 
 /// Returns the in-cluster `host:port` of every Pod of a StatefulSet.
-fn pod_addresses(input: &Input<'_>, release: &Release, stateful_set: &str, (count, port): (u32, u16)) -> Vec<String> {
+fn pod_addresses(input: &ResolveInput<'_>, release: &Release, stateful_set: &str, (count, port): (u32, u16)) -> Vec<String> {
     let headless = naming::headless(stateful_set);
     let address = |ordinal| {
         let pod = naming::pod(stateful_set, ordinal);
@@ -220,9 +220,9 @@ fn pod_addresses(input: &Input<'_>, release: &Release, stateful_set: &str, (coun
     (0..count).map(address).collect()
 }
 
-/// Resolves the settings of a component. `image` uses the mirror registry and `origin` does not.
+/// Resolves the image, resources and Pod settings of a component. `origin` is `image` without the mirror registry.
 fn resolve_process(
-    input: &Input<'_>,
+    input: &ResolveInput<'_>,
     role: Role,
     (image, origin): (String, String),
     workload: &values::Workload,
@@ -230,14 +230,15 @@ fn resolve_process(
 ) -> Process {
     let mut resources = resolve_resources(input, &format!("{}.resources", role.section()), &workload.resources);
     if matches!(role, Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics) {
-        // Drop the default request if the user sets a limit, which may be lower. Kubernetes then requests the limit.
+        // Drop a default request if the user sets a limit, because the limit may be lower than that request.
+        // Kubernetes then defaults the request to the limit.
         let Resources { requests, limits } = &mut resources;
         requests.retain(|name, request| input.loaded.is_set(&request.field) || !limits.contains_key(name));
     }
     Process { role, image, origin, memory: Memory { resources, jvm }, workload: workload.clone() }
 }
 
-fn resolve_resources(input: &Input<'_>, field: &str, resources: &values::Resources) -> Resources {
+fn resolve_resources(input: &ResolveInput<'_>, field: &str, resources: &values::Resources) -> Resources {
     let amounts = |kind: &str, amounts: &BTreeMap<String, Quantity>| {
         let fact =
             |name: &String, amount: &Quantity| input.field_fact(&format!("{field}.{kind}.{name}"), amount.clone());

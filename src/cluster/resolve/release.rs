@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
-use super::Input;
+use super::ResolveInput;
 use crate::cluster::{Release, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::values::Located;
 
 const DEFAULT_NAMESPACE: &str = "default";
 
-/// The name and namespace that the caller requested, if any.
+/// The release name and namespace from the command line or from Helm.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RequestedRelease {
     /// The release name.
@@ -20,18 +20,18 @@ pub struct RequestedRelease {
     pub helm_namespace: Option<String>,
 }
 
-/// A requested name or namespace, and where the request came from.
-struct RequestedValue<'a> {
+/// A release name or namespace from the command line or Helm, with the text for reporting a conflict with the document.
+struct RequestedName<'a> {
     text: &'a str,
     origin: &'static str,
-    help: Message,
+    conflict_help: Message,
 }
 
 impl RequestedRelease {
     /// The name of a cluster when neither the request nor the values give one.
     pub(crate) const DEFAULT_NAME: &str = "rocketmq";
 
-    /// Returns the namespace for objects that specify none, if the caller determines it.
+    /// Returns the namespace that the user explicitly requested, for objects that specify none.
     pub fn known_namespace(&self) -> Option<&str> {
         self.namespace.as_deref().or_else(|| self.explicit_helm_namespace())
     }
@@ -40,34 +40,34 @@ impl RequestedRelease {
         self.helm_namespace.as_deref().filter(|text| *text != DEFAULT_NAMESPACE)
     }
 
-    fn name_request(&self) -> Option<RequestedValue<'_>> {
-        self.name.as_deref().map(|text| RequestedValue::from_command_line("name", text))
+    fn name_request(&self) -> Option<RequestedName<'_>> {
+        self.name.as_deref().map(|text| RequestedName::from_command_line("name", text))
     }
 
     /// Returns the requested namespace. Helm strips `-n` from a plugin's arguments and always passes a namespace.
     ///
     /// Helm passes `default` if the user specified no namespace, so `default` from Helm is ignored.
-    fn namespace_request(&self) -> Option<RequestedValue<'_>> {
-        let explicit = self.namespace.as_deref().map(|text| RequestedValue::from_command_line("namespace", text));
-        explicit.or_else(|| self.explicit_helm_namespace().map(RequestedValue::from_helm))
+    fn namespace_request(&self) -> Option<RequestedName<'_>> {
+        let explicit = self.namespace.as_deref().map(|text| RequestedName::from_command_line("namespace", text));
+        explicit.or_else(|| self.explicit_helm_namespace().map(RequestedName::from_helm))
     }
 }
 
-impl<'a> RequestedValue<'a> {
+impl<'a> RequestedName<'a> {
     fn from_command_line(field: &str, text: &'a str) -> Self {
-        let help = msg!("leave one of them out, or write the same {} in both", field);
-        Self { text, origin: "on the command line", help }
+        let conflict_help = msg!("leave one of them out, or write the same {} in both", field);
+        Self { text, origin: "on the command line", conflict_help }
     }
 
     fn from_helm(text: &'a str) -> Self {
-        let help = "give the namespace of the document to Helm with `-n`, or leave it out of the document; \
+        let conflict_help = "give the namespace of the document to Helm with `-n`, or leave it out of the document; \
                     without `-n` Helm takes HELM_NAMESPACE or the namespace of the kube context";
-        Self { text, origin: "for Helm", help: help.into() }
+        Self { text, origin: "for Helm", conflict_help: conflict_help.into() }
     }
 }
 
 pub(super) fn release(
-    input: &Input<'_>,
+    input: &ResolveInput<'_>,
     requested: &RequestedRelease,
     diagnostics: &mut Diagnostics,
 ) -> Option<Release> {
@@ -95,24 +95,24 @@ pub(super) fn release(
 
 fn requested_or_declared(
     field: &str,
-    request: Option<RequestedValue<'_>>,
-    in_document: Option<&Located>,
+    request: Option<RequestedName<'_>>,
+    declared: Option<&Located>,
     default: &str,
 ) -> Result<String, Diagnostics> {
-    match (request, in_document) {
-        (Some(request), Some(in_document)) if request.text != in_document.text => {
+    match (request, declared) {
+        (Some(request), Some(declared)) if request.text != declared.text => {
             let message = msg!(
                 "the {} is `{}` {}, but `{}` in the document",
                 field,
                 request.text,
                 request.origin,
-                in_document.text
+                declared.text
             );
-            let error = Diagnostic::error(code::CONTRADICTION, message).at(in_document.location);
-            Err(error.path(format!("metadata.{field}")).help(request.help).into())
+            let error = Diagnostic::error(code::CONTRADICTION, message).at(declared.location);
+            Err(error.path(format!("metadata.{field}")).help(request.conflict_help).into())
         }
         (Some(request), _) => Ok(request.text.to_owned()),
-        (None, Some(in_document)) => Ok(in_document.text.clone()),
+        (None, Some(declared)) => Ok(declared.text.clone()),
         (None, None) => Ok(default.to_owned()),
     }
 }
@@ -121,7 +121,7 @@ fn requested_or_declared(
 fn check_dns_label(
     field: &str,
     value: &str,
-    in_document: Option<&Located>,
+    declared: Option<&Located>,
     must_start_with_letter: bool,
 ) -> Option<Diagnostic> {
     let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
@@ -130,7 +130,7 @@ fn check_dns_label(
     if value.chars().all(allowed) && starts && ends && value.len() <= naming::LABEL_LIMIT {
         return None;
     }
-    let begin = if must_start_with_letter { "a letter" } else { "a letter or digit" };
+    let first_char_help = if must_start_with_letter { "a letter" } else { "a letter or digit" };
     let excerpt: String = value.chars().take(naming::LABEL_LIMIT).flat_map(char::escape_debug).collect();
     let message = match field {
         "name" => msg!("the name `{}` is not a DNS label", excerpt),
@@ -141,16 +141,16 @@ fn check_dns_label(
     let help = if is_file {
         "values are read with `-f FILE`; what stands alone is the name of the cluster".into()
     } else {
-        msg!("use at most 63 lower-case letters, digits and `-`, beginning with {}, not ending with `-`", begin)
+        msg!("use at most 63 lower-case letters, digits and `-`, beginning with {}, not ending with `-`", first_char_help)
     };
     Some(
         Diagnostic::error(code::INVALID_NAME, message)
-            .at(in_document.and_then(|in_document| in_document.location))
+            .at(declared.and_then(|declared| declared.location))
             .help(help),
     )
 }
 
-fn check_name_lengths(input: &Input<'_>, release: &Release) -> Option<Diagnostic> {
+fn check_name_lengths(input: &ResolveInput<'_>, release: &Release) -> Option<Diagnostic> {
     let last_group = naming::broker_group(&release.name, input.values.broker.groups.saturating_sub(1));
     let names = [
         ("StatefulSet", naming::name_servers(&release.name), naming::STATEFUL_SET_NAME_LIMIT),
@@ -159,12 +159,12 @@ fn check_name_lengths(input: &Input<'_>, release: &Release) -> Option<Diagnostic
         ("Job", naming::smoke_test(&release.name, "000000"), naming::LABEL_LIMIT),
     ];
     let (kind, name, limit) = names.iter().max_by_key(|(_, name, limit)| name.len().saturating_sub(*limit))?;
-    let too_long = name.len().checked_sub(*limit).filter(|over| *over > 0)?;
+    let excess = name.len().checked_sub(*limit).filter(|over| *over > 0)?;
     let message = msg!("the name `{}` makes the {} name `{}` too long", release.name, kind, name);
     Some(
         Diagnostic::error(code::INVALID_NAME, message)
-            .at(input.loaded.name.as_ref().and_then(|in_document| in_document.location))
+            .at(input.loaded.name.as_ref().and_then(|declared| declared.location))
             .note(msg!("a {} name may have {} characters here, this one has {}", kind, limit, name.len()))
-            .help(msg!("use a name that is at least {} shorter", too_long)),
+            .help(msg!("use a name that is at least {} shorter", excess)),
     )
 }

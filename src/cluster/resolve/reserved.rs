@@ -5,50 +5,50 @@
 
 use std::collections::BTreeSet;
 
-use super::Input;
+use super::ResolveInput;
 use crate::cluster::{Cluster, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The names that `rmq` uses in the Pods of a component.
 struct ReservedNames {
-    field: &'static str,
+    section: &'static str,
     container: &'static str,
     env: &'static [&'static str],
     volumes: &'static [&'static str],
-    mounts: &'static [&'static str],
+    mount_paths: &'static [&'static str],
 }
 
 const RESERVED_NAMES: [ReservedNames; 9] = [
     ReservedNames {
-        field: "namesrv",
+        section: "namesrv",
         container: "namesrv",
         env: &["TZ", "POD_NAME", "POD_NAMESPACE", "ROCKETMQ_HOME"],
         volumes: &["config", "store", "data", "logs", "tmp"],
-        mounts: &["/etc/rocketmq", "/home/rocketmq/store", "/home/rocketmq/namesrv", "/home/rocketmq/logs", "/tmp"],
+        mount_paths: &["/etc/rocketmq", "/home/rocketmq/store", "/home/rocketmq/namesrv", "/home/rocketmq/logs", "/tmp"],
     },
     ReservedNames {
-        field: "controller",
+        section: "controller",
         container: "controller",
         env: &["TZ", "POD_NAME", "POD_NAMESPACE", "ROCKETMQ_HOME"],
         volumes: &["config", "store", "logs", "tmp"],
-        mounts: &["/etc/rocketmq", "/home/rocketmq/store", "/home/rocketmq/logs", "/tmp"],
+        mount_paths: &["/etc/rocketmq", "/home/rocketmq/store", "/home/rocketmq/logs", "/tmp"],
     },
     ReservedNames {
-        field: "broker",
+        section: "broker",
         container: "broker",
         env: &["TZ", "POD_NAME", "POD_NAMESPACE", "POD_IP", "ROCKETMQ_HOME"],
         volumes: &["config", "store", "logs", "tmp"],
-        mounts: &["/etc/rocketmq", "/home/rocketmq/logs", "/tmp"],
+        mount_paths: &["/etc/rocketmq", "/home/rocketmq/logs", "/tmp"],
     },
     ReservedNames {
-        field: "proxy",
+        section: "proxy",
         container: "proxy",
         env: &["TZ", "ROCKETMQ_HOME", "NAMESRV_ADDR", "CLUSTER_NAME", "REMOTING_PORT"],
         volumes: &["config", "logs", "tmp"],
-        mounts: &["/etc/rocketmq", "/home/rocketmq/logs", "/tmp"],
+        mount_paths: &["/etc/rocketmq", "/home/rocketmq/logs", "/tmp"],
     },
     ReservedNames {
-        field: "console",
+        section: "console",
         container: "console",
         env: &[
             "TZ",
@@ -67,10 +67,10 @@ const RESERVED_NAMES: [ReservedNames; 9] = [
             "ROCKETMQ_CONFIG_SECRETKEY",
         ],
         volumes: &["tmp", "data", "users"],
-        mounts: &["/tmp", "/tmp/rocketmq-console/data", "/tmp/rocketmq-console/data/users.properties"],
+        mount_paths: &["/tmp", "/tmp/rocketmq-console/data", "/tmp/rocketmq-console/data/users.properties"],
     },
     ReservedNames {
-        field: "metrics.exporter",
+        section: "metrics.exporter",
         container: "exporter",
         env: &[
             "TZ",
@@ -80,28 +80,28 @@ const RESERVED_NAMES: [ReservedNames; 9] = [
             "ROCKETMQ_CONFIG_ROCKETMQVERSION",
         ],
         volumes: &["tmp"],
-        mounts: &["/tmp"],
+        mount_paths: &["/tmp"],
     },
     ReservedNames {
-        field: "toolbox",
+        section: "toolbox",
         container: "toolbox",
         env: &["TZ", "ROCKETMQ_HOME", "NAMESRV_ADDR"],
         volumes: &["rmq-scripts", "logs", "tmp"],
-        mounts: &["/home/rocketmq/logs", "/tmp"],
+        mount_paths: &["/home/rocketmq/logs", "/tmp"],
     },
     ReservedNames {
-        field: "smokeTest",
+        section: "smokeTest",
         container: "smoke-test",
         env: &["TZ", "POD_UID", "ROCKETMQ_HOME", "CLASS_PATH", "NAMESRV_ADDR", "CLUSTER_NAME", "TIMEOUT"],
         volumes: &["logs", "tmp"],
-        mounts: &["/home/rocketmq/logs", "/tmp"],
+        mount_paths: &["/home/rocketmq/logs", "/tmp"],
     },
     ReservedNames {
-        field: "topicsJob",
+        section: "topicsJob",
         container: "topics",
         env: &["TZ", "POD_NAME", "POD_NAMESPACE", "BROKERS", "NAMESRV_ADDR"],
         volumes: &["tmp"],
-        mounts: &["/tmp"],
+        mount_paths: &["/tmp"],
     },
 ];
 
@@ -109,30 +109,30 @@ const RESERVED_NAMES: [ReservedNames; 9] = [
 const ACL_RESERVED_NAMES: &[&str] = &["credentials", "secrets"];
 
 /// Returns the extra variables, volumes and mount paths that `rmq` reserves with TLS or a platform-assigned UID.
-fn security_reserved_names(cluster: &Cluster, field: &'static str) -> ReservedNames {
+fn security_reserved_names(cluster: &Cluster, section: &'static str) -> ReservedNames {
     let has_tls = cluster.tls.is_some();
-    let env: &[&str] = match field {
+    let env: &[&str] = match section {
         "toolbox" | "smokeTest" if has_tls || !cluster.has_fixed_ids => &["JAVA_TOOL_OPTIONS"],
         _ if !has_tls => &[],
         "console" => &["ROCKETMQ_CONFIG_USETLS"],
         _ => &["TLS"],
     };
-    let (volumes, mounts): (&[&str], &[&str]) = if has_tls { (&["certificate"], &["/run/tls"]) } else { (&[], &[]) };
-    ReservedNames { field, container: "", env, volumes, mounts }
+    let (volumes, mount_paths): (&[&str], &[&str]) = if has_tls { (&["certificate"], &["/run/tls"]) } else { (&[], &[]) };
+    ReservedNames { section, container: "", env, volumes, mount_paths }
 }
 
 /// Reports names in the values that `rmq` or an earlier item already uses in the same Pod.
-pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for names in RESERVED_NAMES {
-        let security = security_reserved_names(cluster, names.field);
-        let joined: &[&str] = if names.field == "toolbox" && joins_other_cluster(cluster) { &["JOINED"] } else { &[] };
-        let join: &[&str] = if names.field == "broker" && joins_other_cluster(cluster) { &["join"] } else { &[] };
-        let mut check = |lists: &[&str], key: &str, reserved: &[&[&str]]| {
-            check_names(input, names.field, lists, key, &reserved.concat(), diagnostics);
+        let security = security_reserved_names(cluster, names.section);
+        let joined: &[&str] = if names.section == "toolbox" && joins_other_cluster(cluster) { &["JOINED"] } else { &[] };
+        let join: &[&str] = if names.section == "broker" && joins_other_cluster(cluster) { &["join"] } else { &[] };
+        let mut check = |list_fields: &[&str], key: &str, reserved: &[&[&str]]| {
+            check_names(input, names.section, list_fields, key, &reserved.concat(), diagnostics);
         };
         check(&["extraEnv"], "name", &[names.env, security.env, joined]);
         check(&["extraVolumes"], "name", &[names.volumes, security.volumes, ACL_RESERVED_NAMES]);
-        check(&["extraVolumeMounts"], "mountPath", &[&reserved_mount_paths(cluster, &names), security.mounts]);
+        check(&["extraVolumeMounts"], "mountPath", &[&reserved_mount_paths(cluster, &names), security.mount_paths]);
         check(&["initContainers", "sidecars"], "name", &[&[names.container, "own-name"], ACL_RESERVED_NAMES, join]);
     }
     check_store_paths(input, cluster, diagnostics);
@@ -143,33 +143,33 @@ fn joins_other_cluster(cluster: &Cluster) -> bool {
 }
 
 fn reserved_mount_paths<'a>(cluster: &'a Cluster, names: &ReservedNames) -> Vec<&'a str> {
-    let groups = if names.field == "broker" { cluster.groups.as_slice() } else { &[] };
+    let groups = if names.section == "broker" { cluster.groups.as_slice() } else { &[] };
     let stores = groups.iter().map(|group| group.store_path.as_str());
-    let startup_config = (names.field == "broker" && cluster.mounts_startup_config()).then_some("/run/broker.conf");
-    names.mounts.iter().copied().chain(stores).chain(startup_config).chain([naming::MERGED_CONFIG_DIR]).collect()
+    let startup_config = (names.section == "broker" && cluster.mounts_startup_config()).then_some("/run/broker.conf");
+    names.mount_paths.iter().copied().chain(stores).chain(startup_config).chain([naming::MERGED_CONFIG_DIR]).collect()
 }
 
-/// Reports each item of `lists` whose `key` is reserved or duplicates an earlier item.
+/// Reports each item in `list_fields` (such as `extraEnv`) whose `item_key` (such as `name`) is reserved or duplicated.
 fn check_names(
-    input: &Input<'_>,
-    field: &str,
-    lists: &[&str],
-    key: &str,
+    input: &ResolveInput<'_>,
+    section: &str,
+    list_fields: &[&str],
+    item_key: &str,
     reserved: &[&str],
     diagnostics: &mut Diagnostics,
 ) {
     let mut seen = BTreeSet::new();
     seen.extend(reserved.iter().copied());
-    let component = input.yaml_node_at(field);
-    for list in lists {
+    let component = input.yaml_node_at(section);
+    for list in list_fields {
         let items = component.and_then(|node| node.get(list)?.as_sequence()).unwrap_or_default();
         for (index, item) in items.iter().enumerate() {
-            let Some(node) = item.get(key) else { continue };
+            let Some(node) = item.get(item_key) else { continue };
             let Some(name) = node.as_str().map(|name| name.trim_end_matches('/')) else { continue };
             if seen.insert(name) {
                 continue;
             }
-            let path = format!("{field}.{list}[{index}].{key}");
+            let path = format!("{section}.{list}[{index}].{item_key}");
             let owner = if reserved.contains(&name) { "what `rmq` itself uses" } else { "that of an earlier item" };
             let message = msg!("`{}` is `{}`, {}", path, name.escape_debug(), owner);
             let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location).path(path);
@@ -179,13 +179,13 @@ fn check_names(
     }
 }
 
-/// Reports a store path that would hide another mount, or the root file system with the JVM.
-fn check_store_paths(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let broker = RESERVED_NAMES.iter().find(|names| names.field == "broker");
-    let taken = broker.map_or(&[] as &[&str], |names| names.mounts);
+/// Reports a store path that would hide another volume mount or the container's root file system.
+fn check_store_paths(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let broker = RESERVED_NAMES.iter().find(|names| names.section == "broker");
+    let reserved_mounts = broker.map_or(&[] as &[&str], |names| names.mount_paths);
     for group in &cluster.groups {
         let path = group.store_path.trim_end_matches('/');
-        if path.is_empty() || taken.contains(&path) {
+        if path.is_empty() || reserved_mounts.contains(&path) {
             let field = format!("broker.groupOverrides.{}.storePath", group.index);
             let message = msg!("`{}` is `{}`, which the Pod needs itself", field, group.store_path);
             let help = "write the path of a folder that holds the store alone, such as `/home/rocketmq/store`";

@@ -1,11 +1,11 @@
 //! Resolves the source of the TLS certificate.
 
-use super::Input;
+use super::ResolveInput;
 use crate::cluster::{Fact, Release, naming};
 use crate::diagnostic::{Diagnostics, code, msg};
 use crate::values::Tls;
 
-pub(super) fn tls(input: &Input<'_>, release: &Release, diagnostics: &mut Diagnostics) -> Option<Fact<Tls>> {
+pub(super) fn tls(input: &ResolveInput<'_>, release: &Release, diagnostics: &mut Diagnostics) -> Option<Fact<Tls>> {
     let mut tls = input.values.tls.clone();
     let fact = input.field_fact("tls.enabled", ());
     if !tls.enabled {
@@ -14,7 +14,7 @@ pub(super) fn tls(input: &Input<'_>, release: &Release, diagnostics: &mut Diagno
     if tls.secret.is_empty() {
         tls.secret = naming::certificate(&release.name);
         if tls.issuer.is_empty() {
-            let command = command(&release.namespace, &tls.secret);
+            let command = certificate_command(&release.namespace, &tls.secret);
             diagnostics.push(
                 fact.error(code::INVALID_VALUE, "`tls` has neither a `secret` nor an `issuer`, and so no certificate")
                     .note("without one, RocketMQ signs its own, and no client can verify it")
@@ -26,6 +26,6 @@ pub(super) fn tls(input: &Input<'_>, release: &Release, diagnostics: &mut Diagno
 }
 
 /// Returns the command that creates a TLS Secret.
-pub fn command(namespace: &str, secret: &str) -> String {
+pub fn certificate_command(namespace: &str, secret: &str) -> String {
     format!("kubectl -n {namespace} create secret tls {secret} --cert=tls.crt --key=tls.key")
 }

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{Input, resolve_process};
+use super::{ResolveInput, resolve_process};
 use crate::cluster::{Cluster, Image, Role, Topics};
 use crate::diagnostic::{Diagnostics, code, msg, nearest};
 use crate::values::Topic;
 
-pub(super) fn topics(input: &Input<'_>, image: &Image) -> Option<Topics> {
+pub(super) fn topics(input: &ResolveInput<'_>, image: &Image) -> Option<Topics> {
     let (topics, groups) = (&input.values.topics, &input.values.groups);
     let is_needed = !topics.is_empty() || !groups.is_empty();
     is_needed.then(|| Topics {
@@ -23,7 +23,7 @@ pub(super) fn topics(input: &Input<'_>, image: &Image) -> Option<Topics> {
     })
 }
 
-pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(declared) = &cluster.topics else { return };
     let mut names = BTreeSet::new();
     for (index, Topic { name, .. }) in declared.topics.iter().enumerate() {
@@ -46,8 +46,8 @@ pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diag
     }
 }
 
-/// Warns about ACL rules for undeclared topics. A typo in a rule locks a client out, and only that client reports it.
-fn check_acl_topics(input: &Input<'_>, cluster: &Cluster, topics: &[Topic], diagnostics: &mut Diagnostics) {
+/// Warns about ACL rules for undeclared topics. Otherwise a typo in a rule would only show up as a client error.
+fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic], diagnostics: &mut Diagnostics) {
     let users = cluster.acl.iter().flat_map(|acl| acl.users.iter().enumerate());
     let rules = users.flat_map(|(user, account)| account.rules.iter().enumerate().map(move |rule| (user, rule)));
     let is_known = |name: &str| ["", "*"].contains(&name) || topics.iter().any(|topic| topic.name == name);
@@ -63,7 +63,7 @@ fn check_acl_topics(input: &Input<'_>, cluster: &Cluster, topics: &[Topic], diag
     }
 }
 
-/// Returns the kind of object, cluster or broker group, for which RocketMQ itself creates a topic with this name.
+/// Returns "cluster" or "broker group" if RocketMQ creates a topic with this name for one of those.
 fn reserved_topic_owner(cluster: &Cluster, topic: &str) -> Option<&'static str> {
     if topic.strip_suffix("_REPLY_TOPIC").unwrap_or(topic) == cluster.cluster_name {
         return Some("cluster");

@@ -1,13 +1,13 @@
 //! Reports keys that are set but have no effect because of other values.
 
-use super::Input;
+use super::ResolveInput;
 use crate::cluster::{Advertised, Cluster, Metrics};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType, Values};
 
 /// Reports each key that has no effect, and the setting that causes this.
-pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let mut unused = UnusedKeys { input, values: input.values, cluster, diagnostics };
+pub(super) fn check_unused_keys(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let mut unused = UnusedKeyChecker { input, values: input.values, cluster, diagnostics };
     unused.check_external();
     unused.check_components();
     unused.check_console();
@@ -17,14 +17,14 @@ pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diag
     unused.check_storage();
 }
 
-struct UnusedKeys<'a> {
-    input: &'a Input<'a>,
+struct UnusedKeyChecker<'a> {
+    input: &'a ResolveInput<'a>,
     values: &'a Values,
     cluster: &'a Cluster,
     diagnostics: &'a mut Diagnostics,
 }
 
-impl UnusedKeys<'_> {
+impl UnusedKeyChecker<'_> {
     /// Reports each of `fields` that the user set as having no effect.
     fn report(&mut self, fields: &[&str], reason: &str) {
         let loaded = self.input.loaded;
@@ -47,9 +47,9 @@ impl UnusedKeys<'_> {
 
     fn check_external(&mut self) {
         let Values { external, console, proxy, broker, nodes, .. } = self.values;
-        let has = |kind| (console.enabled && console.service == kind) || (proxy.enabled && proxy.service == kind);
-        let no_balancer = external.r#type != Exposure::LoadBalancer && !has(ServiceType::LoadBalancer);
-        let has_no_node_ports = !external.r#type.uses_node_addresses() && !has(ServiceType::NodePort);
+        let has_service_type = |kind| (console.enabled && console.service == kind) || (proxy.enabled && proxy.service == kind);
+        let has_no_load_balancer = external.r#type != Exposure::LoadBalancer && !has_service_type(ServiceType::LoadBalancer);
+        let has_no_node_ports = !external.r#type.uses_node_addresses() && !has_service_type(ServiceType::NodePort);
         if !external.r#type.is_exposed() {
             self.report(&["broker.groupPortStride"], "with `external.type: none` every broker listens on one port");
         }
@@ -65,11 +65,11 @@ impl UnusedKeys<'_> {
         if has_no_node_ports {
             self.report(&["external.nodePortRange"], "no Service has a node port");
         }
-        if no_balancer {
+        if has_no_load_balancer {
             self.report(&["external.loadBalancer"], "no Service has a load balancer");
         }
         if *self.cluster.external.advertise != Advertised::Name {
-            if no_balancer {
+            if has_no_load_balancer {
                 let reason = "only `external.advertise: name` puts a domain behind Pod names, and only load balancers have names in it";
                 self.report(&["external.domain"], reason);
             }
@@ -141,7 +141,7 @@ impl UnusedKeys<'_> {
     fn check_metrics(&mut self) {
         let metrics = &self.values.metrics;
         if !metrics.enabled {
-            // The excepted sections have their own `enabled` key, which a lint check rejects if metrics are disabled.
+            // Skip the sections that have their own `enabled` key: a lint rule rejects enabling them without metrics.
             self.report_section("metrics", &["podMonitor", "alerts", "dashboard"], "`metrics.enabled` is false");
         } else if matches!(self.cluster.metrics, Metrics::Brokers(_)) {
             self.report(

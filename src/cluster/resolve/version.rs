@@ -1,12 +1,12 @@
 //! Resolves the RocketMQ version and its table of config keys.
 
-use super::Input;
+use super::ResolveInput;
 use crate::cluster::{Fact, KnownKeys};
 use crate::diagnostic::{Report, code, msg};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, TableMatch};
 
-pub(super) fn version(input: &Input<'_>) -> Report<(Fact<Version>, KnownKeys)> {
+pub(super) fn version(input: &ResolveInput<'_>) -> Report<(Fact<Version>, KnownKeys)> {
     let requested = input.field_fact("version", input.values.version.as_str());
     let Some(version) = Version::parse(&requested) else {
         let error = requested.error(code::UNKNOWN_VERSION, msg!("`{}` is not a RocketMQ version", requested.value));

@@ -10,8 +10,8 @@ use crate::values::{Exposure, ServiceType};
 
 pub(super) const SMOKE_TEST_TITLE: Localized = Localized("Send a message and read it back", "发送并消费一条消息");
 
-/// Returns the steps that are the same for every tool.
-pub(super) fn steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
+/// Returns the steps that are the same for every installation tool: creating topics and opening the Dashboard.
+pub(super) fn first_use_steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
     let access = Access::from(cluster);
     [wait_for_topics_step(cluster).or_else(|| create_topic_step(&access)), open_console_step(cluster, &access)]
         .into_iter()
@@ -32,14 +32,14 @@ fn job_selector(cluster: &Cluster, role: Role) -> String {
     format!("app.kubernetes.io/instance={},app.kubernetes.io/component={}", cluster.release.name, role.label())
 }
 
-/// Returns the step that runs the smoke test. It first deletes earlier Jobs and their Pods, whose results the other
-/// commands would otherwise include.
-pub(super) fn smoke_test_step(cluster: &Cluster, create: &str) -> Step {
+/// Returns the step that runs the smoke test. It first deletes earlier smoke test Jobs, so that `kubectl wait` and
+/// `kubectl logs` see only the new one.
+pub(super) fn smoke_test_step(cluster: &Cluster, create_command: &str) -> Step {
     let namespace = &cluster.release.namespace;
     let selector = job_selector(cluster, Role::SmokeTest);
     let text = format!(
         "kubectl -n {namespace} delete job --cascade=foreground -l {selector}\n\
-         {create}\n\
+         {create_command}\n\
          kubectl -n {namespace} wait --for=condition=complete --timeout={}s job -l {selector}\n\
          kubectl -n {namespace} logs -l {selector}",
         deadline(cluster)
@@ -124,7 +124,7 @@ fn console_address_step(cluster: &Cluster, console: &Console, access: &Access) -
     let (namespace, name) = (&cluster.release.namespace, naming::console(&cluster.release.name));
     let endpoint = access.services.iter().find(|endpoint| endpoint.role == Role::Console);
     let outside = endpoint.and_then(|endpoint| endpoint.outside.as_ref());
-    let at = |description, address: &str, text: String| step(Phase::Try, description, &[address], text);
+    let make_step = |description, address: &str, text: String| step(Phase::Try, description, &[address], text);
     if let Some(ingress) = &console.ingress {
         let description = Localized(
             "Open the console at {}, when your DNS leads this name to the address that this shows",
@@ -132,16 +132,16 @@ fn console_address_step(cluster: &Cluster, console: &Console, access: &Access) -
         );
         let scheme = if ingress.tls_secret.is_empty() { "http" } else { "https" };
         let text = format!("kubectl -n {namespace} get ingress {name}");
-        return at(description, &format!("{scheme}://{}", ingress.host), text);
+        return make_step(description, &format!("{scheme}://{}", ingress.host), text);
     }
     match (*console.service, outside) {
         (_, Some(outside)) => {
             let address = format!("http://{}:{}", outside.address, outside.port);
-            at(Localized("Open the console: {}", "打开控制台：{}"), &address, String::new())
+            make_step(Localized("Open the console: {}", "打开控制台：{}"), &address, String::new())
         }
         (ServiceType::NodePort | ServiceType::LoadBalancer, None) => {
             let description = Localized("Find the address or node port of the console", "查看控制台的地址或节点端口");
-            at(description, "", format!("kubectl -n {namespace} get service {name}"))
+            make_step(description, "", format!("kubectl -n {namespace} get service {name}"))
         }
         (ServiceType::ClusterIp, None) => {
             let description = Localized(
@@ -149,7 +149,7 @@ fn console_address_step(cluster: &Cluster, console: &Console, access: &Access) -
                 "保持下面的命令运行，然后在浏览器中打开控制台：{}",
             );
             let text = format!("kubectl -n {namespace} port-forward service/{name} {}", console.port);
-            at(description, &format!("http://localhost:{}", console.port), text)
+            make_step(description, &format!("http://localhost:{}", console.port), text)
         }
     }
 }

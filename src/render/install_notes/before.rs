@@ -9,7 +9,7 @@ use crate::i18n::Localized;
 use crate::render::{UID, shell_quote};
 use crate::values::PersistenceType;
 
-pub(super) fn steps(cluster: &Cluster) -> Vec<Step> {
+pub(super) fn prerequisite_steps(cluster: &Cluster) -> Vec<Step> {
     let all = [
         node_port_range_step(cluster),
         namespace_step(cluster),
@@ -24,8 +24,8 @@ pub(super) fn steps(cluster: &Cluster) -> Vec<Step> {
     all.into_iter().flatten().collect()
 }
 
-fn prerequisite(description: Localized, args: &[&str], text: impl Into<String>) -> Step {
-    step(Phase::Before, description, args, text)
+fn prerequisite_step(description: Localized, format_args: &[&str], commands: impl Into<String>) -> Step {
+    step(Phase::Before, description, format_args, commands)
 }
 
 fn node_port_range_step(cluster: &Cluster) -> Option<Step> {
@@ -35,7 +35,7 @@ fn node_port_range_step(cluster: &Cluster) -> Option<Step> {
     );
     let range = &cluster.external.node_port_range;
     let flag = format!("--service-node-port-range={}-{}", range.first, range.last);
-    node_ports::needs_other_range(cluster).then(|| prerequisite(description, &[], flag))
+    node_ports::needs_other_range(cluster).then(|| prerequisite_step(description, &[], flag))
 }
 
 /// Returns the step that creates the namespace, which must exist before the Secrets are created in it.
@@ -43,7 +43,7 @@ fn namespace_step(cluster: &Cluster) -> Option<Step> {
     let namespace = &cluster.release.namespace;
     let description = Localized("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");
     let text = || format!("kubectl create namespace {}", shell_quote(namespace));
-    (namespace != "default").then(|| prerequisite(description, &[], text()))
+    (namespace != "default").then(|| prerequisite_step(description, &[], text()))
 }
 
 fn pull_secrets_step(cluster: &Cluster) -> Option<Step> {
@@ -58,7 +58,7 @@ fn pull_secrets_step(cluster: &Cluster) -> Option<Step> {
         )
     };
     let lines: Vec<String> = cluster.image.pull_secrets.iter().map(line).collect();
-    (!lines.is_empty()).then(|| prerequisite(description, &[], lines.join("\n")))
+    (!lines.is_empty()).then(|| prerequisite_step(description, &[], lines.join("\n")))
 }
 
 /// Returns the step that checks for a default storage class, if the PVCs need one. A new kubeadm cluster has none.
@@ -69,7 +69,7 @@ fn storage_class_step(cluster: &Cluster) -> Option<Step> {
     );
     let persistence = &cluster.brokers.persistence;
     let is_default = persistence.r#type == PersistenceType::Claim && persistence.storage_class.is_empty();
-    is_default.then(|| prerequisite(description, &[], "kubectl get storageclass"))
+    is_default.then(|| prerequisite_step(description, &[], "kubectl get storageclass"))
 }
 
 fn store_directories_step(cluster: &Cluster) -> Option<Step> {
@@ -95,14 +95,14 @@ fn store_directories_step(cluster: &Cluster) -> Option<Step> {
         let command = format!("mkdir -p {directory} && chown {uid}:{uid} {directory}\n");
         // Writing to a String cannot fail.
         let _ = write!(text, "{}: {command}", node.as_deref().unwrap_or("every node"));
-        match machines.iter_mut().find(|machine| machine.node == node) {
-            Some(machine) => machine.text += &command,
+        match machines.iter_mut().find(|commands| commands.node == node) {
+            Some(commands) => commands.text += &command,
             None => machines.push(NodeCommands { node, text: command }),
         }
     }
     let description =
         Localized("Make the folder of each store on its node, as root there", "在各节点上以 root 身份创建存储目录");
-    Some(Step { machines, ..prerequisite(description, &[], text.trim_end()) })
+    Some(Step { machines, ..prerequisite_step(description, &[], text.trim_end()) })
 }
 
 fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
@@ -114,7 +114,7 @@ fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
     let command = |name: &str, is_admin| secret_command(&cluster.release.namespace, name, is_admin);
     let users = acl.users.iter().map(|user| command(&user.secret, false));
     let lines: Vec<String> = std::iter::once(command(&acl.admin_secret, true)).chain(users).collect();
-    Some(prerequisite(description, &[], lines.join("\n")))
+    Some(prerequisite_step(description, &[], lines.join("\n")))
 }
 
 fn certificate_step(cluster: &Cluster) -> Option<Step> {
@@ -126,14 +126,14 @@ fn certificate_step(cluster: &Cluster) -> Option<Step> {
             "确认 cert-manager 的签发者已就绪；Pod 会等待证书",
         );
         let (kind, issuer) = (tls.issuer_kind.as_str().to_lowercase(), &tls.issuer);
-        return Some(prerequisite(description, &[], format!("kubectl -n {namespace} get {kind} {issuer}")));
+        return Some(prerequisite_step(description, &[], format!("kubectl -n {namespace} get {kind} {issuer}")));
     }
     let description = Localized(
         "Make the Secret of the certificate, if it is not there; Pods wait for it. The key must begin with \
          `BEGIN PRIVATE KEY`; `openssl pkcs8 -topk8 -nocrypt` converts others",
         "创建证书的 Secret（若尚不存在）；Pod 会等待它。密钥须以 `BEGIN PRIVATE KEY` 开头；其他格式可用 `openssl pkcs8 -topk8 -nocrypt` 转换",
     );
-    Some(prerequisite(description, &[], certificate_command(namespace, &tls.secret)))
+    Some(prerequisite_step(description, &[], certificate_command(namespace, &tls.secret)))
 }
 
 fn console_users_step(cluster: &Cluster) -> Option<Step> {
@@ -149,7 +149,7 @@ fn console_users_step(cluster: &Cluster) -> Option<Step> {
          kubectl -n {namespace} get secret {secret} -o jsonpath='{{.data.users\\.properties}}' | base64 -d",
         password_command()
     );
-    Some(prerequisite(description, &[], text))
+    Some(prerequisite_step(description, &[], text))
 }
 
 fn console_certificate_step(cluster: &Cluster) -> Option<Step> {
@@ -160,6 +160,6 @@ fn console_certificate_step(cluster: &Cluster) -> Option<Step> {
     );
     let is_issued = ingress.annotations.keys().any(|name| name.starts_with("cert-manager.io/"));
     let (namespace, secret) = (&cluster.release.namespace, &ingress.tls_secret);
-    let make = || prerequisite(description, &[&ingress.host], certificate_command(namespace, secret));
+    let make = || prerequisite_step(description, &[&ingress.host], certificate_command(namespace, secret));
     (!is_issued && !secret.is_empty()).then(make)
 }

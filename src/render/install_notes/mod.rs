@@ -74,7 +74,7 @@ pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
         ("argocd", "Argo CD", tools::argocd_steps(release)),
     ];
     let method = |(word, title, tool_steps): (&'static str, &'static str, Vec<Step>)| {
-        let mut steps = before::steps(cluster);
+        let mut steps = before::prerequisite_steps(cluster);
         let (apply, verify): (Vec<Step>, Vec<Step>) =
             tool_steps.into_iter().partition(|step| step.phase == Phase::Apply);
         steps.extend(
@@ -82,15 +82,15 @@ pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
                 .into_iter()
                 .chain(after::load_balancer_address_step(cluster))
                 .chain(verify)
-                .chain(after::steps(cluster)),
+                .chain(after::first_use_steps(cluster)),
         );
         InstallMethod { word, title, steps }
     };
     methods.map(method).into()
 }
 
-fn step(phase: Phase, about: Localized, args: &[&str], text: impl Into<String>) -> Step {
-    let localize = |language| about.format(language, args);
+fn step(phase: Phase, about: Localized, format_args: &[&str], text: impl Into<String>) -> Step {
+    let localize = |language| about.format(language, format_args);
     Step {
         phase,
         about: localize(Language::English),

@@ -36,9 +36,9 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
         step(Phase::Apply, apply, &[], commands),
         after::smoke_test_step(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render)),
     ];
-    let mut steps = before::steps(cluster);
-    steps.extend(tool_steps.into_iter().chain(after::load_balancer_address_step(cluster)).chain(after::steps(cluster)));
-    let mut text = headline(cluster, language);
+    let mut steps = before::prerequisite_steps(cluster);
+    steps.extend(tool_steps.into_iter().chain(after::load_balancer_address_step(cluster)).chain(after::first_use_steps(cluster)));
+    let mut text = cluster_summary(cluster, language);
     for (index, step) in steps.iter().enumerate() {
         text.push_str(&format_numbered_step(index + 1, step, language));
     }
@@ -52,7 +52,7 @@ fn format_numbered_step(number: usize, step: &Step, language: Language) -> Strin
     format!("\n{number}. {}{colon}{lines}\n", language.pick(&step.about, &step.about_zh))
 }
 
-fn headline(cluster: &Cluster, language: Language) -> String {
+fn cluster_summary(cluster: &Cluster, language: Language) -> String {
     let brokers = cluster.groups.iter().map(|group| group.members.len()).sum::<usize>().to_string();
     let description = match *cluster.mode {
         Mode::Controller | Mode::Replicated => {

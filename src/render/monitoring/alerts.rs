@@ -1,4 +1,4 @@
-//! The Prometheus alerts. There are few, and each needs action. docs/metrics.md has a section for each.
+//! The Prometheus alerts. Each alert is actionable and has a runbook section in docs/metrics.md.
 
 use super::{QueryBuilder, controller_container};
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
@@ -24,28 +24,28 @@ pub(in crate::render) struct Alert {
 }
 
 /// Returns the alerts for a cluster.
-pub(in crate::render) fn all(cluster: &Cluster) -> Vec<Alert> {
-    let series = QueryBuilder::new(cluster);
-    let mut all = vec![not_scraped_alert(cluster, &series)];
+pub(in crate::render) fn for_cluster(cluster: &Cluster) -> Vec<Alert> {
+    let queries = QueryBuilder::new(cluster);
+    let mut alerts = vec![not_scraped_alert(cluster, &queries)];
     for group in &cluster.groups {
-        all.push(no_master_alert(cluster, &series, group));
-        all.extend(replicas_missing_alerts(cluster, &series, group));
+        alerts.push(no_master_alert(cluster, &queries, group));
+        alerts.extend(replicas_missing_alerts(cluster, &queries, group));
     }
-    all.push(sends_rejected_alert(cluster, &series));
-    all.extend(disk_almost_full_alert(cluster));
-    all.extend(consumer_lag_alert(cluster, &series));
-    all.extend(no_consumers_alert(cluster, &series));
-    all.extend(proxies_failing_alert(cluster, &series));
-    all.extend(controllers_missing_alert(cluster, &series));
-    all
+    alerts.push(sends_rejected_alert(cluster, &queries));
+    alerts.extend(disk_almost_full_alert(cluster));
+    alerts.extend(consumer_lag_alert(cluster, &queries));
+    alerts.extend(no_consumers_alert(cluster, &queries));
+    alerts.extend(proxies_failing_alert(cluster, &queries));
+    alerts.extend(controllers_missing_alert(cluster, &queries));
+    alerts
 }
 
 /// Alerts when Prometheus has no series of the cluster. The other alerts would then either all fire or all stay silent.
-fn not_scraped_alert(cluster: &Cluster, series: &QueryBuilder) -> Alert {
+fn not_scraped_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
     Alert {
         name: "RocketMQNotScraped",
         severity: "critical",
-        query: format!("absent({} == 1)", series.select("up", "")),
+        query: format!("absent({} == 1)", queries.select("up", "")),
         duration: "5m".to_owned(),
         summary: "Prometheus gets no metrics of this cluster: it is down, or nobody watches it.".to_owned(),
         summary_zh: "Prometheus 取不到该集群的任何指标：集群已停止，或处于无监控状态。".to_owned(),
@@ -54,13 +54,13 @@ fn not_scraped_alert(cluster: &Cluster, series: &QueryBuilder) -> Alert {
     }
 }
 
-fn no_master_alert(cluster: &Cluster, series: &QueryBuilder, group: &BrokerGroup) -> Alert {
+fn no_master_alert(cluster: &Cluster, queries: &QueryBuilder, group: &BrokerGroup) -> Alert {
     let name = group.broker_name.as_str();
-    let masters = series.masters_query(&format!("node_id=\"{name}\""));
+    let masters = queries.masters_query(&format!("node_id=\"{name}\""));
     Alert {
         name: "RocketMQNoMaster",
         severity: "critical",
-        query: format!("absent({masters})\nand on () group({})", series.select("up", "")),
+        query: format!("absent({masters})\nand on () group({})", queries.select("up", "")),
         duration: "1m".to_owned(),
         summary: format!("Broker group {name} has no master: nobody can send messages to it."),
         summary_zh: format!("Broker 组 {name} 没有主节点：无法向它发送消息。"),
@@ -70,14 +70,14 @@ fn no_master_alert(cluster: &Cluster, series: &QueryBuilder, group: &BrokerGroup
 }
 
 /// Returns the alerts for missing in-sync replicas. A broker Pod is ready while it is the master or in sync.
-fn replicas_missing_alerts(cluster: &Cluster, series: &QueryBuilder, group: &BrokerGroup) -> Vec<Alert> {
-    let (name, members) = (group.broker_name.as_str(), *cluster.brokers.replicas);
+fn replicas_missing_alerts(cluster: &Cluster, queries: &QueryBuilder, group: &BrokerGroup) -> Vec<Alert> {
+    let (name, replicas) = (group.broker_name.as_str(), *cluster.brokers.replicas);
     let pods_of_group = format!("container=\"broker\", pod=~\"{}-[0-9]+\", ready=\"true\"", group.stateful_set);
-    let in_sync = series.count_up(&pods_of_group);
+    let in_sync = queries.count_up(&pods_of_group);
     let alert = |severity, min: u32, duration: &str, summary: String, summary_zh: String| Alert {
         name: "RocketMQCopyMissing",
         severity,
-        query: format!("{in_sync} < {min}\nand on () group({})", series.select("up", "")),
+        query: format!("{in_sync} < {min}\nand on () group({})", queries.select("up", "")),
         duration: duration.to_owned(),
         summary,
         summary_zh,
@@ -89,24 +89,24 @@ fn replicas_missing_alerts(cluster: &Cluster, series: &QueryBuilder, group: &Bro
         alert("critical", 2, "2m", summary, format!("Broker 组 {name} 最多只剩一份完整副本：再坏一个就会丢失消息。"))
     };
     let warning = || {
-        let summary = format!("Only {{{{ $value }}}} of {members} brokers of group {name} have all messages.");
-        let summary_zh = format!("Broker 组 {name} 的 {members} 个副本中只有 {{{{ $value }}}} 个完整。");
-        alert("warning", members, "10m", summary, summary_zh)
+        let summary = format!("Only {{{{ $value }}}} of {replicas} brokers of group {name} have all messages.");
+        let summary_zh = format!("Broker 组 {name} 的 {replicas} 个副本中只有 {{{{ $value }}}} 个完整。");
+        alert("warning", replicas, "10m", summary, summary_zh)
     };
-    match members {
+    match replicas {
         0 | 1 => Vec::new(),
         2 => vec![critical()],
         _ => vec![critical(), warning()],
     }
 }
 
-/// Alerts on the share of send responses with a server-side error. With `flush_…` and `slave_…`, the message is stored
-/// but not replicated or flushed as configured. Client errors (unknown topic, oversized message) have other codes.
-fn sends_rejected_alert(cluster: &Cluster, series: &QueryBuilder) -> Alert {
+/// Alerts when over 5% of send responses are server-side errors. The `flush_…` and `slave_…` response codes mean that a
+/// message was stored, but not flushed or replicated as configured. Client errors (an unknown topic) are ignored.
+fn sends_rejected_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
     let responses = "rocketmq_rpc_latency_milliseconds_count";
     let rejected = "request_code=~\"send_.*\", response_code=~\"system_error|system_busy|service_not_available|\
                    flush_slave_timeout|slave_not_available|flush_disk_timeout\"";
-    let (rejected, sent) = (series.rate(responses, rejected), series.rate(responses, "request_code=~\"send_.*\""));
+    let (rejected, sent) = (queries.rate(responses, rejected), queries.rate(responses, "request_code=~\"send_.*\""));
     Alert {
         name: "RocketMQSendsRefused",
         severity: "critical",
@@ -145,20 +145,20 @@ pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
 
 fn disk_almost_full_alert(cluster: &Cluster) -> Option<Alert> {
     let (default, min, max) = DISK_FULL_PERCENT_BOUNDS;
-    let full_ratio =
+    let full_percent =
         config_number(cluster, "diskSpaceWarningLevelRatio").map_or(default, |ratio| ratio.clamp(min, max));
     let broker = naming::pod(&naming::broker_group(&cluster.release.name, 0), 0);
     let directory = cluster.groups.first().map_or("/", |group| &group.store_path);
     disk_usage_query(cluster).map(|usage| Alert {
         name: "RocketMQDiskAlmostFull",
         severity: "critical",
-        query: format!("{usage}\n> 0.{:02}", full_ratio.saturating_sub(ALERT_MARGIN_PERCENT)),
+        query: format!("{usage}\n> 0.{:02}", full_percent.saturating_sub(ALERT_MARGIN_PERCENT)),
         duration: "5m".to_owned(),
         summary: format!(
-            "{{{{ $value | humanizePercentage }}}} of {{{{ $labels.persistentvolumeclaim }}}} is used: at {full_ratio}% the broker takes no more messages."
+            "{{{{ $value | humanizePercentage }}}} of {{{{ $labels.persistentvolumeclaim }}}} is used: at {full_percent}% the broker takes no more messages."
         ),
         summary_zh: format!(
-            "{{{{ $labels.persistentvolumeclaim }}}} 已用 {{{{ $value | humanizePercentage }}}}：达到 {full_ratio}% 时 Broker 不再接收消息。"
+            "{{{{ $labels.persistentvolumeclaim }}}} 已用 {{{{ $value | humanizePercentage }}}}：达到 {full_percent}% 时 Broker 不再接收消息。"
         ),
         group: None,
         command: format!("{} exec {broker} -- df -h {directory}", kubectl_prefix(cluster)),
@@ -166,16 +166,16 @@ fn disk_almost_full_alert(cluster: &Cluster) -> Option<Alert> {
 }
 
 /// Alerts on consumer lag. A new group that starts with old messages also lags, so it gets five minutes to catch up.
-fn consumer_lag_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert> {
+fn consumer_lag_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
-    let lag = series.select("rocketmq_consumer_lag_latency_milliseconds", "is_retry=\"false\", is_system=\"false\"");
+    let lag = queries.select("rocketmq_consumer_lag_latency_milliseconds", "is_retry=\"false\", is_system=\"false\"");
     let seconds = format::seconds(delay)?;
     Some(Alert {
         name: "RocketMQConsumersBehind",
         severity: "critical",
         query: format!(
             "max by (consumer_group, topic) (\n  {lag}\n  and on (pod) ({})\n) / 1000\n> {seconds}",
-            series.masters_query("")
+            queries.masters_query("")
         ),
         duration: "5m".to_owned(),
         summary: "Messages of {{ $labels.topic }} wait for consumer group {{ $labels.consumer_group }}, the oldest for {{ $value | humanizeDuration }}.".to_owned(),
@@ -185,19 +185,19 @@ fn consumer_lag_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert>
     })
 }
 
-/// Alerts when a consumer group loses all its consumers. Such a group has no series, so no other alert would notice.
-/// Consumers that were connected only for a moment, such as tests, do not trigger the alert.
-fn no_consumers_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert> {
+/// Alerts when a consumer group loses all its consumers. Its series then disappear, so the lag alert cannot fire.
+/// Short-lived consumers, such as tests, do not trigger the alert.
+fn no_consumers_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
-    let lag = series.select("rocketmq_consumer_lag_messages", "is_system=\"false\"");
+    let lag = queries.select("rocketmq_consumer_lag_messages", "is_system=\"false\"");
     let interval = format::seconds(&cluster.monitoring.pod_monitor.interval)?;
     let seconds = format::seconds(delay)?;
-    let (scrapes, since) = (seconds / interval, seconds.saturating_add(3600));
+    let (scrapes, lookback_seconds) = (seconds / interval, seconds.saturating_add(3600));
     Some(Alert {
         name: "RocketMQConsumersGone",
         severity: "critical",
         query: format!(
-            "max by (consumer_group, topic) (count_over_time({lag}[{since}s])) > {scrapes}\nunless on (consumer_group, topic) {lag}"
+            "max by (consumer_group, topic) (count_over_time({lag}[{lookback_seconds}s])) > {scrapes}\nunless on (consumer_group, topic) {lag}"
         ),
         duration: delay.clone(),
         summary: "Consumer group {{ $labels.consumer_group }} has no consumer left: nobody reads {{ $labels.topic }}."
@@ -209,13 +209,13 @@ fn no_consumers_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert>
 }
 
 /// Alerts on unready proxies. A proxy is ready while it can return topic routes.
-fn proxies_failing_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert> {
+fn proxies_failing_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert> {
     let replicas = *cluster.proxies.as_ref()?.replicas;
-    let ready = series.count_up("container=\"proxy\", ready=\"true\"");
+    let ready = queries.count_up("container=\"proxy\", ready=\"true\"");
     Some(Alert {
         name: "RocketMQProxyFailing",
         severity: "critical",
-        query: format!("{ready} < {replicas}\nand on () group({})", series.select("up", "")),
+        query: format!("{ready} < {replicas}\nand on () group({})", queries.select("up", "")),
         duration: "5m".to_owned(),
         summary: format!(
             "{{{{ $value }}}} of {replicas} proxies serve clients; the others are down or find no broker."
@@ -226,13 +226,13 @@ fn proxies_failing_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Ale
     })
 }
 
-fn controllers_missing_alert(cluster: &Cluster, series: &QueryBuilder) -> Option<Alert> {
+fn controllers_missing_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert> {
     let replicas = *cluster.controllers.as_ref()?.replicas;
-    let running = series.count_up(&format!("container=\"{}\"", controller_container(cluster)));
+    let running = queries.count_up(&format!("container=\"{}\"", controller_container(cluster)));
     Some(Alert {
         name: "RocketMQControllerMissing",
         severity: "warning",
-        query: format!("{running} < {replicas}\nand on () group({})", series.select("up", "")),
+        query: format!("{running} < {replicas}\nand on () group({})", queries.select("up", "")),
         duration: "10m".to_owned(),
         summary: format!(
             "{{{{ $value }}}} of {replicas} controllers answer: without a majority no new master is elected."

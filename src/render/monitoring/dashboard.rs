@@ -68,10 +68,10 @@ fn panel_json(index: usize, panel: &Panel) -> Value {
 }
 
 fn panels(cluster: &Cluster) -> Vec<Panel> {
-    let series = QueryBuilder::new(cluster);
-    let mut panels = stat_panels(&series);
-    panels.extend(message_panels(&series));
-    panels.extend(server_panels(&series));
+    let queries = QueryBuilder::new(cluster);
+    let mut panels = stat_panels(&queries);
+    panels.extend(message_panels(&queries));
+    panels.extend(server_panels(&queries));
     let disk = alerts::disk_usage_query(cluster);
     panels.extend(
         disk.map(|query| graph_panel("Disk used", "磁盘使用率", "percentunit", query, "{{persistentvolumeclaim}}")),
@@ -90,48 +90,48 @@ fn graph_panel(
 }
 
 /// Returns the queries for messages produced and consumed per second.
-fn message_rate_queries(series: &QueryBuilder) -> [String; 2] {
-    ["in", "out"].map(|direction| series.rate(&format!("rocketmq_messages_{direction}_total"), "is_system=\"false\""))
+fn message_rate_queries(queries: &QueryBuilder) -> [String; 2] {
+    ["in", "out"].map(|direction| queries.rate(&format!("rocketmq_messages_{direction}_total"), "is_system=\"false\""))
 }
 
-fn stat_panels(series: &QueryBuilder) -> Vec<Panel> {
+fn stat_panels(queries: &QueryBuilder) -> Vec<Panel> {
     let stat = |title, title_zh, unit, query| Panel { title, title_zh, kind: PanelKind::Stat, unit, query, legend: "" };
-    let [sent, read] = message_rate_queries(series);
-    let in_sync = series.count_up("container=\"broker\", ready=\"true\"");
+    let [produced, consumed] = message_rate_queries(queries);
+    let in_sync = queries.count_up("container=\"broker\", ready=\"true\"");
     vec![
-        stat("Masters", "主节点", "none", format!("count({})", series.masters_query(""))),
+        stat("Masters", "主节点", "none", format!("count({})", queries.masters_query(""))),
         stat("Brokers with all messages", "数据完整的 Broker", "none", in_sync),
-        stat("Messages taken", "写入消息", "cps", format!("sum({sent})")),
-        stat("Messages handed out", "投递消息", "cps", format!("sum({read})")),
+        stat("Messages taken", "写入消息", "cps", format!("sum({produced})")),
+        stat("Messages handed out", "投递消息", "cps", format!("sum({consumed})")),
     ]
 }
 
-fn message_panels(series: &QueryBuilder) -> Vec<Panel> {
-    let [sent, read] = message_rate_queries(series).map(|rate| format!("({rate})"));
-    let sent = format!("topk(10, sum by (topic) {sent})");
-    let read = format!("topk(10, sum by (consumer_group) {read})");
+fn message_panels(queries: &QueryBuilder) -> Vec<Panel> {
+    let [produced, consumed] = message_rate_queries(queries).map(|rate| format!("({rate})"));
+    let produced = format!("topk(10, sum by (topic) {produced})");
+    let consumed = format!("topk(10, sum by (consumer_group) {consumed})");
     let lag = |name| {
-        let lag = series.select(name, "is_system=\"false\"");
-        format!("max by (consumer_group, topic) ({lag} and on (pod) ({}))", series.masters_query(""))
+        let lag = queries.select(name, "is_system=\"false\"");
+        format!("max by (consumer_group, topic) ({lag} and on (pod) ({}))", queries.masters_query(""))
     };
     let (oldest, count) = (lag("rocketmq_consumer_lag_latency_milliseconds"), lag("rocketmq_consumer_lag_messages"));
     let legend = "{{consumer_group}} {{topic}}";
     vec![
-        graph_panel("Taken, by topic", "写入，按主题", "cps", sent, "{{topic}}"),
-        graph_panel("Handed out, by consumer group", "投递，按消费组", "cps", read, "{{consumer_group}}"),
+        graph_panel("Taken, by topic", "写入，按主题", "cps", produced, "{{topic}}"),
+        graph_panel("Handed out, by consumer group", "投递，按消费组", "cps", consumed, "{{consumer_group}}"),
         graph_panel("How long the oldest message waits", "最早未消费消息的等待时间", "ms", oldest, legend),
         graph_panel("Messages that wait", "未消费的消息数", "short", count, legend),
     ]
 }
 
-fn server_panels(series: &QueryBuilder) -> Vec<Panel> {
+fn server_panels(queries: &QueryBuilder) -> Vec<Panel> {
     let response_rate =
-        |suffix: &str| series.rate(&format!("rocketmq_rpc_latency_milliseconds_{suffix}"), "request_code=~\"send_.*\"");
+        |suffix: &str| queries.rate(&format!("rocketmq_rpc_latency_milliseconds_{suffix}"), "request_code=~\"send_.*\"");
     let results = format!("sum by (response_code) ({})", response_rate("count"));
     let time = format!("histogram_quantile(0.99, sum by (le, node_id) ({}))", response_rate("bucket"));
-    let queued = format!("max by (processor) ({})", series.select("rocketmq_processor_watermark", ""));
+    let queued = format!("max by (processor) ({})", queries.select("rocketmq_processor_watermark", ""));
     let [producers, consumers] =
-        ["producer", "consumer"].map(|kind| series.select(&format!("rocketmq_{kind}_connections"), ""));
+        ["producer", "consumer"].map(|kind| queries.select(&format!("rocketmq_{kind}_connections"), ""));
     let clients = format!("sum by (language) ({producers} or {consumers})");
     vec![
         graph_panel("Answers to producers", "对生产者的应答", "cps", results, "{{response_code}}"),

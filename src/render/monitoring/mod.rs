@@ -5,8 +5,8 @@
 //!
 //! Observed properties and limits of the built-in metrics:
 //! - `node_id` is the name of the broker group. Only `pod` distinguishes its replicas.
-//! - No series identifies the master. However, only a master scans its POP buffer, ten times a second even without
-//!   clients, and a counter records this: see [`QueryBuilder::masters_query`].
+//! - No series identifies the master. As a workaround, [`QueryBuilder::masters_query`] uses the POP buffer scan
+//!   counter, which increases only on a master (ten times a second, even without clients).
 //! - No series shows whether a replica is in sync. Pod readiness does, and the PodMonitor adds it to `up` as the label
 //!   `ready`.
 //! - A consumer group without connected consumers has no series at all, regardless of its lag.
@@ -27,7 +27,7 @@ pub(super) struct QueryBuilder {
     /// `NAMESPACE/NAME` of the PodMonitor, which the Prometheus Operator uses as the `job` label.
     job: String,
     /// The range for `rate`: four scrape intervals, which tolerates a failed scrape.
-    window: String,
+    rate_window: String,
 }
 
 impl QueryBuilder {
@@ -35,19 +35,19 @@ impl QueryBuilder {
         let interval = format::seconds(&cluster.monitoring.pod_monitor.interval).unwrap_or(30);
         Self {
             job: format!("{}/{}", cluster.release.namespace, naming::monitoring(&cluster.release.name)),
-            window: format!("{}s", interval.saturating_mul(4)),
+            rate_window: format!("{}s", interval.saturating_mul(4)),
         }
     }
 
     /// Returns a selector for the cluster's series of this name, with additional label matchers.
-    fn select(&self, name: &str, matchers: &str) -> String {
+    fn select(&self, metric: &str, matchers: &str) -> String {
         let separator = if matchers.is_empty() { "" } else { ", " };
-        format!("{name}{{job=\"{}\"{separator}{matchers}}}", self.job)
+        format!("{metric}{{job=\"{}\"{separator}{matchers}}}", self.job)
     }
 
     /// Returns a query for the per-second rate of a counter.
-    fn rate(&self, name: &str, matchers: &str) -> String {
-        format!("rate({}[{}])", self.select(name, matchers), self.window)
+    fn rate(&self, metric: &str, matchers: &str) -> String {
+        format!("rate({}[{}])", self.select(metric, matchers), self.rate_window)
     }
 
     /// Returns a query with one series per broker that was master within the rate window. It tolerates a failed scrape.

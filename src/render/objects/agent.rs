@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use minijinja::context;
 
 use super::metadata::Metadata;
-use super::network::File;
+use super::network::ConfigMapFile;
 use super::{ObjectRenderer, object, pod};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -24,20 +24,20 @@ const PROBE_SCRIPT: &str = include_str!("../../../agent/scripts/probe.sh");
 /// The memory request and limit of a sidecar or init container that runs the agent with its default heap.
 pub(super) const MEMORY_REQUEST_AND_LIMIT: [&str; 2] = ["64Mi", "128Mi"];
 
-/// The maximum heap of commands that read the metadata of all topics. The JVM commits only what it uses.
+/// The maximum heap of agent commands that read the metadata of all topics. The JVM commits only the memory it uses.
 pub(super) const LARGE_HEAP_MIB: u64 = 256;
 
 static JAR_BASE64: LazyLock<String> = LazyLock::new(|| yaml::to_base64(JAR));
 static JAR_SHA256: LazyLock<String> = LazyLock::new(|| digest::sha256(JAR));
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     if !Role::ALL.iter().any(|role| cluster.mounts_agent(*role)) {
         return Ok(());
     }
     let mut meta = Metadata::new(cluster, Component::Shared, config_map_name(cluster));
     let provenance = [("source", "agent/"), ("build", "cargo xtask agent"), ("sha256", &JAR_SHA256)];
     meta.annotations.extend(provenance.map(|(key, value)| (format!("rmq.dev/agent-{key}"), value.to_owned())));
-    sink.put(object(TEMPLATE, meta, context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, jar => JAR_BASE64.as_str() }))
+    renderer.emit(object(TEMPLATE, meta, context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, jar => JAR_BASE64.as_str() }))
 }
 
 fn config_map_name(cluster: &Cluster) -> String {
@@ -67,9 +67,9 @@ pub(super) fn main_container_mount(cluster: &Cluster, role: Role) -> Option<yaml
 
 /// Returns the JVM option that loads the agent into a server, if the server runs it.
 pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
-    let elects = *cluster.mode == Mode::Controller && cluster.has_coordinator() && cluster.brokers.coordinator.election;
+    let runs_election = *cluster.mode == Mode::Controller && cluster.has_coordinator() && cluster.brokers.coordinator.election;
     let arguments = match role {
-        Role::Broker if elects => "broker,election",
+        Role::Broker if runs_election => "broker,election",
         Role::Broker if cluster.has_broker_agent() => "broker",
         Role::Proxy => "proxy",
         _ => return None,
@@ -83,11 +83,11 @@ pub(super) fn command(cluster: &Cluster, role: Role) -> Vec<String> {
 }
 
 /// Returns the command of a probe or of the preStop hook.
-pub(super) fn probe_command(cluster: &Cluster, role: Role, check: &str) -> Vec<String> {
-    vec!["bash".to_owned(), format!("{}/probe.sh", cluster.agent_dir(role)), check.to_owned()]
+pub(super) fn probe_command(cluster: &Cluster, role: Role, probe_name: &str) -> Vec<String> {
+    vec!["bash".to_owned(), format!("{}/probe.sh", cluster.agent_dir(role)), probe_name.to_owned()]
 }
 
-/// Returns a script that forwards to `probe.sh`. Users' own probes and hooks may call it by this name.
-pub(super) fn probe_wrapper_script(cluster: &Cluster, role: Role, name: &str) -> File {
-    File { name: name.to_owned(), text: format!("exec {}\n", probe_command(cluster, role, "\"$@\"").join(" ")) }
+/// Returns a wrapper script for `probe.sh` with the file name `name`, which user-defined probes and hooks may call.
+pub(super) fn probe_wrapper_script(cluster: &Cluster, role: Role, name: &str) -> ConfigMapFile {
+    ConfigMapFile { name: name.to_owned(), text: format!("exec {}\n", probe_command(cluster, role, "\"$@\"").join(" ")) }
 }

@@ -5,9 +5,9 @@ use minijinja::context;
 use super::java::{self, POD_CONFIG_FILE};
 use super::logback;
 use super::metadata::{Metadata, StringMap};
-use super::network::{File, Port, ServicePort};
+use super::network::{ConfigMapFile, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
+use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 
 use super::{
     Object, ObjectRenderer, agent, coordinator, credentials, disruption_budget, network, store, tls, workload_object,
@@ -19,27 +19,28 @@ use crate::render::subtree::{sequence, subtree};
 use crate::render::{Component, broker_config};
 use crate::values::{Exposure, Mode, OnConfigChange, ServiceType};
 
-/// Lenient probes: recovering a large store is slow, and a disk stall must not kill a master.
-const PROBE_TIMINGS: Timings = Timings {
-    startup: Timing { period: 10, timeout: 5, failures: 360 },
-    liveness: Timing { period: 30, timeout: 10, failures: 10 },
-    readiness: Timing { period: 10, timeout: 5, failures: 3 },
+/// The probe timings without a coordinator sidecar. They are lenient, because recovering a large store is slow and a
+/// disk stall must not restart a master.
+const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
+    startup: ProbeTiming { period: 10, timeout: 5, failure_threshold: 360 },
+    liveness: ProbeTiming { period: 30, timeout: 10, failure_threshold: 10 },
+    readiness: ProbeTiming { period: 10, timeout: 5, failure_threshold: 3 },
 };
 
 /// The probe timings with a coordinator sidecar. Liveness only reads the sidecar's result, so two failures are enough.
-const COORDINATOR_PROBE_TIMINGS: Timings = Timings {
-    startup: Timing { period: 2, timeout: 5, failures: 1800 },
-    liveness: Timing { period: 5, timeout: 60, failures: 2 },
-    readiness: Timing { period: 5, timeout: 5, failures: 3 },
+const COORDINATOR_PROBE_TIMINGS: ProbeTimings = ProbeTimings {
+    startup: ProbeTiming { period: 2, timeout: 5, failure_threshold: 1800 },
+    liveness: ProbeTiming { period: 5, timeout: 60, failure_threshold: 2 },
+    readiness: ProbeTiming { period: 5, timeout: 5, failure_threshold: 3 },
 };
 
 /// The seconds that a broker gets to close its store. After a SIGKILL, the next start runs crash recovery for minutes.
-const GRACE_PERIOD: u32 = 120;
+const GRACE_PERIOD_SECONDS: u32 = 120;
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
-    let logback = logback::render_config_file(cluster, Role::Broker, sink)?;
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+    let logback = logback::render_config_file(cluster, Role::Broker, renderer)?;
     for group in &cluster.groups {
-        render_group(cluster, group, &logback, sink)?;
+        render_group(cluster, group, &logback, renderer)?;
     }
     Ok(())
 }
@@ -47,57 +48,59 @@ pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(),
 fn render_group(
     cluster: &Cluster,
     group: &BrokerGroup,
-    logback: &File,
-    sink: &mut ObjectRenderer,
+    logback: &ConfigMapFile,
+    renderer: &mut ObjectRenderer,
 ) -> Result<(), Diagnostics> {
     let (component, name) = (Component::Broker(group.index), &group.stateful_set);
-    let mut files: Vec<File> = group.members.iter().map(|member| config_file(cluster, group, member)).collect();
+    let mut files: Vec<ConfigMapFile> = group.members.iter().map(|member| config_file(cluster, group, member)).collect();
     files.push(logback.clone());
     files.extend(cluster.acl.iter().map(|acl| credentials::users_file(acl)));
     let checksum = network::checksum_annotation(&files);
     files.extend(cluster.has_broker_agent().then(|| agent::probe_wrapper_script(cluster, Role::Broker, "broker.sh")));
-    sink.put(network::config_map(Metadata::new(cluster, component, config_map_name(cluster, name)), files)?)?;
-    sink.put(network::headless_service(cluster, component, naming::headless(name), headless_ports(cluster, group)))?;
+    renderer.emit(network::config_map(Metadata::new(cluster, component, config_map_name(cluster, name)), files)?)?;
+    renderer.emit(network::headless_service(cluster, component, naming::headless(name), headless_ports(cluster, group)))?;
     for member in &group.members {
-        let kind = match *cluster.external.exposure {
+        let service_type = match *cluster.external.exposure {
             Exposure::Inside | Exposure::HostNetwork => continue,
             Exposure::NodePort => ServiceType::NodePort,
             Exposure::LoadBalancer => ServiceType::LoadBalancer,
         };
-        sink.put(network::pod_service(cluster, component, &member.pod, kind, exposed_ports(group, member, kind)))?;
+        renderer.emit(network::pod_service(cluster, component, &member.pod, service_type, exposed_ports(group, member, service_type)))?;
     }
     let size = &cluster.brokers.persistence.size;
     for member in &group.members {
         store::local_volume(cluster, component, (&member.pod, member.node), size)
-            .map_or(Ok(()), |volume| sink.put(volume))?;
+            .map_or(Ok(()), |volume| renderer.emit(volume))?;
     }
-    sink.put(stateful_set(cluster, group, checksum))?;
-    sink.put(disruption_budget::build(cluster, component, name.clone()))
+    renderer.emit(stateful_set(cluster, group, checksum))?;
+    renderer.emit(disruption_budget::build(cluster, component, name.clone()))
 }
 
 /// Returns the ConfigMap name. Each replication mode has its own ConfigMap, because a broker cannot change its mode.
 fn config_map_name(cluster: &Cluster, stateful_set: &str) -> String {
-    let kind = if *cluster.mode == Mode::Dledger { "" } else { cluster.mode.as_str() };
+    let suffix = if *cluster.mode == Mode::Dledger { "" } else { cluster.mode.as_str() };
     if cluster.has_broker_agent() {
-        naming::config_map_v2(stateful_set, kind)
+        naming::config_map_v2(stateful_set, suffix)
     } else {
-        naming::config(stateful_set, kind)
+        naming::config(stateful_set, suffix)
     }
 }
 
-fn config_file(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> File {
-    File { name: format!("{}.conf", member.pod), text: broker_config::generate(cluster, group, member) }
+fn config_file(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> ConfigMapFile {
+    ConfigMapFile { name: format!("{}.conf", member.pod), text: broker_config::generate(cluster, group, member) }
 }
 
 /// Returns the ports to expose at the advertised address: the main port for clients, and the VIP port for the other
 /// brokers of the group.
-fn exposed_ports(group: &BrokerGroup, member: &Member, kind: ServiceType) -> Vec<ServicePort> {
-    let same = |name, port| ServicePort { name, port, node_port: (kind == ServiceType::NodePort).then_some(port) };
-    [same("broker", member.port)].into_iter().chain(group.vip_port(member).map(|port| same("vip", port))).collect()
+fn exposed_ports(group: &BrokerGroup, member: &Member, service_type: ServiceType) -> Vec<ServicePort> {
+    let service_port = |name, port| ServicePort { name, port, node_port: (service_type == ServiceType::NodePort).then_some(port) };
+    [service_port("broker", member.port)].into_iter().chain(group.vip_port(member).map(|port| service_port("vip", port))).collect()
 }
 
-/// Returns the ports of the headless Service. If each replica has its own main port, no main port is listed, even for a
-/// single replica: scaling up must not remove a port. A standalone broker never gets a second replica.
+/// Returns the ports of the headless Service.
+///
+/// The main port is omitted if each replica gets its own, even with one replica, so that scaling up does not remove a
+/// Service port. A standalone broker cannot scale up, so its main port is always listed.
 fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
     let replication = replication_port(group);
     let has_shared_port = !cluster.external.exposure.has_port_per_replica() || replication.is_none();
@@ -122,9 +125,9 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
         // `kubectl logs` and `kubectl exec` default to the broker container.
         annotations.insert("kubectl.kubernetes.io/default-container".to_owned(), "broker".to_owned());
     }
-    let (grace_period, anti_affinity) = (GRACE_PERIOD, *cluster.brokers.anti_affinity);
+    let (grace_period, anti_affinity) = (GRACE_PERIOD_SECONDS, *cluster.brokers.anti_affinity);
     let settings = PodSettings { component, process, grace_period, anti_affinity, annotations, uid: group.uid };
-    let extra = context! {
+    let extra_context = context! {
         headless => naming::headless(&name),
         config => config_map_name(cluster, &name),
         replicas => *cluster.brokers.replicas,
@@ -134,12 +137,12 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
         logback_mount => logback::mount(cluster, Role::Broker),
         store => store::store_context(cluster, &group.store_path, &cluster.brokers.persistence.size),
     };
-    workload_object("broker-statefulset.yaml.j2", cluster, name, settings, container(cluster, group), extra)
+    workload_object("broker-statefulset.yaml.j2", cluster, name, settings, container(cluster, group), extra_context)
 }
 
 fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
-    let (process, users) = (&cluster.brokers.process, credentials::acl_file_option(cluster));
-    let args = java::arguments(cluster, process, users, "org.apache.rocketmq.broker.BrokerStartup");
+    let (process, acl_option) = (&cluster.brokers.process, credentials::acl_file_option(cluster));
+    let args = java::arguments(cluster, process, acl_option, "org.apache.rocketmq.broker.BrokerStartup");
     let config = format!("{}/{POD_CONFIG_FILE}", credentials::config_dir(cluster, Role::Broker));
     let server = java::server_container(cluster, args, config, with_rocksdb_directory(cluster, Env::pod_identity()));
     ContainerSettings {
@@ -163,8 +166,8 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
 /// By default the name is random, and a killed JVM leaves the file behind until the kubelet evicts the Pod for a full
 /// `/tmp`. No other server loads `RocksDB`, and Netty and JNA delete their libraries after loading them.
 fn with_rocksdb_directory(cluster: &Cluster, env: Env) -> Env {
-    let extra = &cluster.brokers.process.workload.extra_env;
-    if cluster.version.has_rocksdb() { env.set_default("ROCKSDB_SHAREDLIB_DIR", "/tmp", extra) } else { env }
+    let extra_env = &cluster.brokers.process.workload.extra_env;
+    if cluster.version.has_rocksdb() { env.set_default("ROCKSDB_SHAREDLIB_DIR", "/tmp", extra_env) } else { env }
 }
 
 /// Returns the container ports of all replicas, because all Pods of a StatefulSet must declare the same ports.
@@ -184,7 +187,8 @@ fn container_ports(group: &BrokerGroup) -> Vec<Port> {
     }
 }
 
-/// All Pods of a StatefulSet have the same probes. If their main ports differ, the probes use the Raft port instead.
+/// Returns a broker's probe handlers, which all Pods of a StatefulSet share. If replicas have different main ports, TCP
+/// probes use the Raft port instead.
 ///
 /// A broker opens the Raft port just before its main port, after store recovery. The replication port is unsuitable:
 /// RocketMQ treats every connection to it as a slave, and logs an error if the connection sends no data.

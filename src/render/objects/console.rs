@@ -2,9 +2,9 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, map_value, selector};
+use super::metadata::{Metadata, string_map_subtree, selector};
 use super::pod::{ContainerSettings, Env, PodSettings, file_mount};
-use super::probe::{ProbeHandlers, SPRING_BOOT_TIMINGS};
+use super::probe::{ProbeHandlers, SPRING_BOOT_PROBE_TIMINGS};
 use super::{Object, ObjectRenderer, network, object, workload_object};
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -24,26 +24,26 @@ const USERS_FILE: &str = "users.properties";
 const STICKY_INGRESS_ANNOTATION: (&str, &str) = ("nginx.ingress.kubernetes.io/affinity", "cookie");
 const STICKY_SERVICE_ANNOTATION: (&str, &str) = ("traefik.ingress.kubernetes.io/service.sticky.cookie", "true");
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(console) = &cluster.console else { return Ok(()) };
-    sink.put(service(cluster, console))?;
+    renderer.emit(service(cluster, console))?;
     if let Some(spec) = &console.ingress {
-        sink.put(ingress(cluster, console, spec))?;
+        renderer.emit(ingress(cluster, console, spec))?;
     }
-    sink.put(deployment(cluster, console))
+    renderer.emit(deployment(cluster, console))
 }
 
 fn service(cluster: &Cluster, console: &Console) -> Object {
     let node_port = if *console.service == ServiceType::NodePort { console.node_port.as_ref() } else { None };
-    let extra = context! {
+    let extra_context = context! {
         session_affinity => subtree(text_or_null(if console.has_sessions() { "ClientIP" } else { "" })),
-        selector => map_value(selector(cluster, COMPONENT)),
+        selector => string_map_subtree(selector(cluster, COMPONENT)),
         port => console.port,
         node_port => subtree(port_or_null(node_port.map(|port| **port))),
     };
     let mut meta = Metadata::new(cluster, COMPONENT, naming::console(&cluster.release.name));
     meta.annotations.extend(sticky_session_annotation(console, STICKY_SERVICE_ANNOTATION));
-    network::service(cluster, "console-service.yaml.j2", meta, *console.service, extra)
+    network::service(cluster, "console-service.yaml.j2", meta, *console.service, extra_context)
 }
 
 fn ingress(cluster: &Cluster, console: &Console, spec: &Ingress) -> Object {
@@ -52,13 +52,13 @@ fn ingress(cluster: &Cluster, console: &Console, spec: &Ingress) -> Object {
     meta.annotations.extend(spec.annotations.clone());
     let hosts = ("hosts", sequence([spec.host.as_str().into()]));
     let tls = || sequence([mapping([hosts, ("secretName", spec.tls_secret.as_str().into())])]);
-    let extra = context! {
+    let extra_context = context! {
         class => subtree(text_or_null(&spec.class_name)),
         tls => subtree(if spec.tls_secret.is_empty() { yaml::Value::Null } else { tls() }),
         host => &spec.host,
         port => console.port,
     };
-    object("console-ingress.yaml.j2", meta, extra)
+    object("console-ingress.yaml.j2", meta, extra_context)
 }
 
 fn sticky_session_annotation(console: &Console, (name, value): (&str, &str)) -> Option<(String, String)> {
@@ -69,13 +69,13 @@ fn deployment(cluster: &Cluster, console: &Console) -> Object {
     let settings = PodSettings { anti_affinity: AntiAffinity::Preferred, ..PodSettings::new(&console.process) };
     let users = if let Login::Users(secret) = &console.login { Some(secret) } else { None };
     let users_mount = users.map(|_| file_mount("users", format!("{DATA_PATH}/{USERS_FILE}"), USERS_FILE));
-    let extra = context! {
+    let extra_context = context! {
         replicas => *console.replicas,
         users_mount => subtree(sequence(users_mount)),
         users_volume => subtree(sequence(users.map(|secret| users_volume(secret)))),
     };
     let name = naming::console(&cluster.release.name);
-    workload_object("console-deployment.yaml.j2", cluster, name, settings, container(cluster, console), extra)
+    workload_object("console-deployment.yaml.j2", cluster, name, settings, container(cluster, console), extra_context)
 }
 
 fn users_volume(secret: &str) -> yaml::Value {
@@ -118,7 +118,7 @@ fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
     ContainerSettings {
         env,
         ports,
-        probes: Some((ProbeHandlers::tcp(port), &SPRING_BOOT_TIMINGS)),
+        probes: Some((ProbeHandlers::tcp(port), &SPRING_BOOT_PROBE_TIMINGS)),
         ..ContainerSettings::default()
     }
 }

@@ -5,9 +5,9 @@ use minijinja::{Value, context};
 use super::java::{self, CONFIG_DIR, POD_CONFIG_FILE};
 use super::logback;
 use super::metadata::{Metadata, StringMap};
-use super::network::{File, Port};
+use super::network::{ConfigMapFile, Port};
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
+use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 
 use super::{Object, ObjectRenderer, disruption_budget, network, store as storage, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
@@ -21,18 +21,18 @@ const COMPONENT: Component = Component::Part(Role::Controller);
 /// The mount path of the store volume.
 const STORE_PATH: &str = "/home/rocketmq/store";
 
-pub(super) const PROBE_TIMINGS: Timings = Timings {
-    startup: Timing { period: 5, timeout: 5, failures: 60 },
-    liveness: Timing { period: 3, timeout: 10, failures: 2 },
-    readiness: Timing { period: 10, timeout: 5, failures: 3 },
+pub(super) const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
+    startup: ProbeTiming { period: 5, timeout: 5, failure_threshold: 60 },
+    liveness: ProbeTiming { period: 3, timeout: 10, failure_threshold: 2 },
+    readiness: ProbeTiming { period: 10, timeout: 5, failure_threshold: 3 },
 };
 
-/// The liveness probe. It fails if a controller has miscounted master epochs, which the JVM logs to this file.
+/// The liveness probe command. It fails once the controller has logged an error that means its master epochs are wrong.
 ///
-/// Each controller counts the elections in the shared Raft log. If told to apply an entry that it does not have yet, it
-/// replays the whole log and counts every election twice (dledger 0.3.2, in RocketMQ 5.5.0). This is common after the
-/// controllers restart. When another controller later becomes leader, brokers reject its epochs as outdated: no broker
-/// becomes master, and all sends fail. A restart corrects the count.
+/// Each controller derives epochs by counting the elections in the Raft log. When asked to apply an entry that it does
+/// not have yet, it replays the whole log and counts every election twice (dledger 0.3.2, in RocketMQ 5.5.0). This is
+/// common after the controllers restart. When another controller later becomes leader, brokers reject that leader's
+/// epochs as stale: no broker becomes master, and all sends fail. Restarting the controller corrects its count.
 ///
 /// Other errors from the same logger do not fail the probe. After 1,000 entries, each start logs an error about a
 /// snapshot that RocketMQ never populates, and then reads the log instead.
@@ -50,28 +50,28 @@ pub(super) fn probe_handlers(port: u32) -> ProbeHandlers {
     }
 }
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(controllers) = &cluster.controllers else { return Ok(()) };
     let Some(process) = &controllers.process else { return Ok(()) };
     let name = &controllers.stateful_set;
     let mut files = config_files(cluster, controllers, &[]);
-    files.push(logback::render_config_file(cluster, Role::Controller, sink)?);
+    files.push(logback::render_config_file(cluster, Role::Controller, renderer)?);
     let checksum = network::checksum_annotation(&files);
-    sink.put(network::config_map(Metadata::new(cluster, COMPONENT, naming::config(name, "")), files)?)?;
-    sink.put(network::headless_service(cluster, COMPONENT, naming::headless(name), vec![port()]))?;
+    renderer.emit(network::config_map(Metadata::new(cluster, COMPONENT, naming::config(name, "")), files)?)?;
+    renderer.emit(network::headless_service(cluster, COMPONENT, naming::headless(name), vec![port()]))?;
     for volume in local_volumes(cluster, COMPONENT, controllers) {
-        sink.put(volume)?;
+        renderer.emit(volume)?;
     }
-    sink.put(stateful_set(cluster, controllers, process, checksum))?;
-    sink.put(disruption_budget::build(cluster, COMPONENT, name.clone()))
+    renderer.emit(stateful_set(cluster, controllers, process, checksum))?;
+    renderer.emit(disruption_budget::build(cluster, COMPONENT, name.clone()))
 }
 
-/// Returns the config file of each controller, starting with the `extra` settings.
+/// Returns the config file of each controller, starting with the `extra_settings` settings.
 ///
-/// A silent broker failure is detected by the next heartbeat scan, which runs every second instead of every five. A new
-/// leader has no heartbeats yet, so it waits for all brokers to reconnect before it looks for inactive masters.
-/// Otherwise it would replace a healthy master, which keeps accepting messages that are then lost (5.5.0).
-pub(super) fn config_files(cluster: &Cluster, controllers: &Controllers, extra: &[(&str, &str)]) -> Vec<File> {
+/// Controllers scan broker heartbeats every second instead of every five, to detect a failed node sooner. A new leader
+/// has no heartbeats yet, so it waits 30 s for brokers to reconnect before it looks for inactive masters. Otherwise it
+/// would replace a healthy master, and the messages that this master still accepts would be lost (5.5.0).
+pub(super) fn config_files(cluster: &Cluster, controllers: &Controllers, extra_settings: &[(&str, &str)]) -> Vec<ConfigMapFile> {
     let metrics: Vec<_> = BuiltinMetrics::for_controllers(cluster).settings().collect();
     let file = |ordinal| {
         let id = format!("n{ordinal}");
@@ -84,8 +84,8 @@ pub(super) fn config_files(cluster: &Cluster, controllers: &Controllers, extra: 
             ("scanNotActiveBrokerInterval", "1000"),
         ];
         let metrics = metrics.iter().map(|(key, value)| (*key, value.as_str()));
-        let text = properties::write(extra.iter().copied().chain(settings).chain(metrics));
-        File { name: format!("{}.conf", naming::pod(&controllers.stateful_set, ordinal)), text }
+        let text = properties::write(extra_settings.iter().copied().chain(settings).chain(metrics));
+        ConfigMapFile { name: format!("{}.conf", naming::pod(&controllers.stateful_set, ordinal)), text }
     };
     (0..*controllers.replicas).map(file).collect()
 }
@@ -111,7 +111,7 @@ fn stateful_set(cluster: &Cluster, controllers: &Controllers, process: &Process,
         annotations: checksum,
         ..PodSettings::new(process)
     };
-    let extra = context! {
+    let extra_context = context! {
         headless => naming::headless(name),
         config => naming::config(name, ""),
         replicas => *controllers.replicas,
@@ -123,7 +123,7 @@ fn stateful_set(cluster: &Cluster, controllers: &Controllers, process: &Process,
         name.clone(),
         settings,
         container(cluster, process),
-        extra,
+        extra_context,
     )
 }
 

@@ -36,7 +36,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     let copy_offsets = cluster.version.replicas_miss_consumer_offsets().then(|| "--copy-offsets".to_owned());
     let env = Env::default().set("TZ", &cluster.timezone).set_from_field("POD_NAME", "metadata.name");
     let env = env.set_from_field("POD_NAMESPACE", "metadata.namespace").set_from_field("POD_IP", "status.podIP");
-    // Values written for the first `rmq` release may already have a container named `coordinator`, and must still work.
+    // Existing values may define their own container named `coordinator`. Use a different name in that case.
     let workload = &cluster.brokers.process.workload;
     let mut names =
         workload.init_containers.iter().chain(&workload.sidecars).filter_map(|other| other.get("name")?.as_str());

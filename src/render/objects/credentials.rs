@@ -6,9 +6,9 @@
 use std::fmt::Write;
 
 use super::java::CONFIG_DIR;
-use super::network::File;
+use super::network::ConfigMapFile;
 use super::pod::{self, Env};
-use crate::cluster::naming::MERGED_CONFIG_DIR as DIR;
+use crate::cluster::naming::MERGED_CONFIG_DIR;
 use crate::cluster::{Cluster, Role};
 use crate::render::subtree::{mapping, sequence};
 use crate::values::{AccessRule, Acl, Permission};
@@ -43,17 +43,17 @@ fn merges_config_with_secret(cluster: &Cluster, role: Role) -> bool {
 
 /// Returns the directory from which a role reads its config files.
 pub(super) fn config_dir(cluster: &Cluster, role: Role) -> &'static str {
-    if merges_config_with_secret(cluster, role) { DIR } else { CONFIG_DIR }
+    if merges_config_with_secret(cluster, role) { MERGED_CONFIG_DIR } else { CONFIG_DIR }
 }
 
 /// Returns the main container's mount for the config and credential files that the init container writes.
 pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     if merges_config_with_secret(cluster, role) {
-        return Some(pod::read_only_mount(CREDENTIALS_VOLUME, DIR));
+        return Some(pod::read_only_mount(CREDENTIALS_VOLUME, MERGED_CONFIG_DIR));
     }
     cluster.acl.as_ref()?;
     match role {
-        Role::Broker | Role::Proxy | Role::Topics => Some(pod::read_only_mount(CREDENTIALS_VOLUME, DIR)),
+        Role::Broker | Role::Proxy | Role::Topics => Some(pod::read_only_mount(CREDENTIALS_VOLUME, MERGED_CONFIG_DIR)),
         Role::Toolbox | Role::SmokeTest => Some(mqadmin_credentials_mount(cluster)),
         Role::NameServer | Role::Controller | Role::Console | Role::Exporter => None,
     }
@@ -67,11 +67,11 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
     let config = merges_config_with_secret(cluster, role).then(|| pod::read_only_mount("config", CONFIG_DIR));
     let mounts = config
         .into_iter()
-        .chain([pod::read_only_mount(SECRETS_VOLUME, SECRETS_DIR), pod::writable_mount(CREDENTIALS_VOLUME, DIR)])
+        .chain([pod::read_only_mount(SECRETS_VOLUME, SECRETS_DIR), pod::writable_mount(CREDENTIALS_VOLUME, MERGED_CONFIG_DIR)])
         .collect();
     let config_secret = Some(&cluster.brokers.config_secret).filter(|name| role == Role::Broker && !name.is_empty());
-    let account_sources = cluster.acl.iter().flat_map(|acl| account_secrets(acl, role));
-    let sources = account_sources.chain(config_secret.map(|name| secret_projection(name, "", &[CONFIG_SECRET_KEY])));
+    let acl_sources = cluster.acl.iter().flat_map(|acl| acl_secret_projections(acl, role));
+    let sources = acl_sources.chain(config_secret.map(|name| secret_projection(name, "", &[CONFIG_SECRET_KEY])));
     let scripts = [(cluster.acl.is_some(), CREDENTIALS_SCRIPT), (config_secret.is_some(), CONFIG_SCRIPT)];
     let text: String = scripts.iter().filter(|(is_needed, _)| *is_needed).map(|(_, script)| *script).collect();
     let in_memory = mapping([("medium", "Memory".into()), ("sizeLimit", "1Mi".into())]);
@@ -85,7 +85,7 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
 }
 
 /// Returns the Secret projections that a role needs. Only brokers need the ACL users' Secrets, to create those users.
-fn account_secrets(acl: &Acl, role: Role) -> Vec<yaml::Value> {
+fn acl_secret_projections(acl: &Acl, role: Role) -> Vec<yaml::Value> {
     let users = if role == Role::Broker { acl.users.as_slice() } else { &[] };
     let admin = secret_projection(&acl.admin_secret, "admin/", &["username", "password"]);
     let user_sources =
@@ -98,9 +98,9 @@ fn mqadmin_credentials_mount(cluster: &Cluster) -> yaml::Value {
     pod::file_mount(CREDENTIALS_VOLUME, format!("{}/conf/tools.yml", cluster.image.home), "tools.yml")
 }
 
-/// Returns the mount for the credentials with which toolbox scripts sign requests.
+/// Returns the mount for the ACL credentials that toolbox scripts use to sign requests.
 pub(super) fn account_mount(cluster: &Cluster) -> Option<yaml::Value> {
-    cluster.acl.as_ref().map(|_| pod::file_mount(CREDENTIALS_VOLUME, format!("{DIR}/account"), "account"))
+    cluster.acl.as_ref().map(|_| pod::file_mount(CREDENTIALS_VOLUME, format!("{MERGED_CONFIG_DIR}/account"), "account"))
 }
 
 fn secret_projection(name: &str, directory: &str, keys: &[&str]) -> yaml::Value {
@@ -110,7 +110,7 @@ fn secret_projection(name: &str, directory: &str, keys: &[&str]) -> yaml::Value 
 
 /// Returns the ACL 1.0 file with the declared users. A 5.x broker creates missing users from it at each start, also on
 /// a new volume. Each `secretKey` here is only the path of the mounted password file.
-pub(super) fn users_file(acl: &Acl) -> File {
+pub(super) fn users_file(acl: &Acl) -> ConfigMapFile {
     let mut text = String::from("accounts:\n");
     for user in &acl.users {
         // Writing to a String cannot fail.
@@ -118,34 +118,34 @@ pub(super) fn users_file(acl: &Acl) -> File {
         write_permissions(&mut text, ["defaultTopicPerm", "topicPerms"], &user.rules, |rule| &rule.topic);
         write_permissions(&mut text, ["defaultGroupPerm", "groupPerms"], &user.rules, |rule| &rule.group);
     }
-    File { name: USERS_FILE.to_owned(), text }
+    ConfigMapFile { name: USERS_FILE.to_owned(), text }
 }
 
 /// Writes the permissions for topics or consumer groups. The default is `DENY`, unless there is a rule for `*`.
 fn write_permissions(
     text: &mut String,
-    [default, list]: [&str; 2],
+    [default_key, list_key]: [&str; 2],
     rules: &[AccessRule],
-    name: fn(&AccessRule) -> &String,
+    resource: fn(&AccessRule) -> &String,
 ) {
-    let allowed = |rule: &AccessRule| match rule.allow {
+    let permission = |rule: &AccessRule| match rule.allow {
         Permission::Publish => "PUB",
         Permission::Subscribe => "SUB",
         Permission::Both => "PUB|SUB",
     };
-    let default_permission = rules.iter().find(|rule| name(rule) == "*").map_or("DENY", allowed);
-    let _ = writeln!(text, "  {default}: {default_permission}");
-    let mut named = rules.iter().filter(|rule| !["", "*"].contains(&name(rule).as_str())).peekable();
-    if named.peek().is_some() {
-        let _ = writeln!(text, "  {list}:");
+    let default_permission = rules.iter().find(|rule| resource(rule) == "*").map_or("DENY", permission);
+    let _ = writeln!(text, "  {default_key}: {default_permission}");
+    let mut explicit_rules = rules.iter().filter(|rule| !["", "*"].contains(&resource(rule).as_str())).peekable();
+    if explicit_rules.peek().is_some() {
+        let _ = writeln!(text, "  {list_key}:");
     }
-    for rule in named {
-        let _ = writeln!(text, "  - \"{}={}\"", name(rule), allowed(rule));
+    for rule in explicit_rules {
+        let _ = writeln!(text, "  - \"{}={}\"", resource(rule), permission(rule));
     }
 }
 
 /// Returns the JVM option with the path of the ACL file, which RocketMQ resolves relative to `ROCKETMQ_HOME`.
 pub(super) fn acl_file_option(cluster: &Cluster) -> Option<String> {
-    let up = "../".repeat(cluster.image.home.split('/').filter(|segment| !segment.is_empty()).count());
-    cluster.acl.as_ref().map(|_| format!("-Drocketmq.acl.plain.file={up}{}/{USERS_FILE}", DIR.trim_start_matches('/')))
+    let to_root = "../".repeat(cluster.image.home.split('/').filter(|segment| !segment.is_empty()).count());
+    cluster.acl.as_ref().map(|_| format!("-Drocketmq.acl.plain.file={to_root}{}/{USERS_FILE}", MERGED_CONFIG_DIR.trim_start_matches('/')))
 }

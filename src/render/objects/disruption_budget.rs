@@ -2,7 +2,7 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, map_value, selector};
+use super::metadata::{Metadata, string_map_subtree, selector};
 use super::{Object, object};
 use crate::cluster::{Cluster, Role};
 use crate::render::Component;
@@ -13,8 +13,8 @@ use crate::values::PersistenceType;
 /// default, so that existing objects do not change.
 pub(super) fn build(cluster: &Cluster, component: Component, name: String) -> Object {
     let policy = if can_always_evict_unready(cluster, component) { "AlwaysAllow" } else { "" };
-    let extra = context! { selector => map_value(selector(cluster, component)), unhealthy_pods => subtree(policy) };
-    object("disruption-budget.yaml.j2", Metadata::new(cluster, component, name), extra)
+    let extra_context = context! { selector => string_map_subtree(selector(cluster, component)), unhealthy_pods => subtree(policy) };
+    object("disruption-budget.yaml.j2", Metadata::new(cluster, component, name), extra_context)
 }
 
 /// Returns true if evicting an unready Pod loses nothing that the PodDisruptionBudget protects.
@@ -22,15 +22,15 @@ pub(super) fn build(cluster: &Cluster, component: Component, name: String) -> Ob
 /// By default, an unready Pod blocks a drain unless all other Pods are ready. A single unready Pod always blocks it.
 fn can_always_evict_unready(cluster: &Cluster, component: Component) -> bool {
     let has_controller = match component {
-        // An unready replica may be catching up, or be the only one with the latest messages. Probes also time out on
-        // all replicas at once under load. A single broker can be evicted while it is ready, so blocking protects
-        // nothing.
+        // An unready replica may be catching up, or may hold the only copy of the latest messages. Under load, all
+        // replicas may also be unready at once. A single-replica group has nothing to protect: its broker can be
+        // evicted even when ready.
         Component::Broker(_) => return *cluster.brokers.replicas == 1,
         Component::Part(Role::NameServer) => cluster.has_embedded_controllers(),
         component => component == Component::Part(Role::Controller),
     };
-    // Name servers and proxies keep no state. An unready controller has no open port, so it is not part of the quorum,
-    // but its Raft log must follow it to the next Pod.
+    // Name servers and proxies are stateless. An unready controller is not part of the quorum, so evicting it is safe
+    // as long as its Raft log is on a PVC.
     let has_claims = matches!(cluster.brokers.persistence.r#type, PersistenceType::Claim | PersistenceType::Local);
     !has_controller || has_claims
 }

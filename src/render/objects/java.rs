@@ -11,8 +11,8 @@ pub(super) const POD_CONFIG_FILE: &str = "$(POD_NAME).conf";
 /// The JVM's `user.home`, under which RocketMQ writes its logs and little else.
 const USER_HOME: &str = "/home/rocketmq";
 
-/// Returns the arguments after `java`, up to and including the main class. `option` precedes the user's options.
-pub(super) fn arguments(cluster: &Cluster, process: &Process, option: Option<String>, main_class: &str) -> Vec<String> {
+/// Returns the arguments after `java`, up to and including the main class. `extra_option` precedes the user's options.
+pub(super) fn arguments(cluster: &Cluster, process: &Process, extra_option: Option<String>, main_class: &str) -> Vec<String> {
     let jvm = process.memory.jvm.as_ref();
     let options = jvm.map_or(&[][..], |jvm| &jvm.options);
     let mut arguments = Vec::new();
@@ -29,7 +29,7 @@ pub(super) fn arguments(cluster: &Cluster, process: &Process, option: Option<Str
     arguments.push(format!("-Duser.timezone={}", cluster.timezone));
     arguments.extend(tls::server_jvm_options(cluster));
     arguments.push(logback::system_property(cluster, process.role));
-    arguments.extend(option);
+    arguments.extend(extra_option);
     arguments.extend(options.iter().cloned());
     arguments.extend(agent::jvm_option(cluster, process.role));
     arguments.extend(["-cp".to_owned(), class_path(cluster), main_class.to_owned()]);
@@ -40,10 +40,10 @@ pub(super) fn arguments(cluster: &Cluster, process: &Process, option: Option<Str
 pub(super) fn server_container(
     cluster: &Cluster,
     mut args: Vec<String>,
-    config: String,
+    config_path: String,
     env: Env,
 ) -> ContainerSettings {
-    args.extend(["-c".to_owned(), config]);
+    args.extend(["-c".to_owned(), config_path]);
     let env = env.set("ROCKETMQ_HOME", &cluster.image.home);
     ContainerSettings { command: vec!["java".to_owned()], args, env, ..ContainerSettings::default() }
 }

@@ -1,10 +1,11 @@
-//! Support for joining another cluster: an init container that rejects a broker name already in use, and a toolbox
-//! script that makes broker groups read-only and reports when they are drained. A cluster with several groups also gets
-//! the script.
+//! Support for migrating from another cluster (`namesrv.join`).
+//!
+//! An init container rejects a broker name that the other cluster already uses. A toolbox script makes broker groups
+//! read-only and reports when they are drained; clusters with several groups get this script too.
 
 use super::java::CONFIG_DIR;
 use super::metadata::Metadata;
-use super::network::{self, File};
+use super::network::{self, ConfigMapFile};
 use super::pod::{self, Env, HelperContainer};
 use super::{Object, agent, credentials};
 use crate::cluster::{Cluster, Role, naming};
@@ -53,7 +54,7 @@ pub(super) fn script_config_map(cluster: &Cluster, component: Component) -> Opti
     // The command reads the metadata of all topics and consumer groups.
     let text =
         format!("RMQ_AGENT_HEAP=${{RMQ_AGENT_HEAP:-{}m}} exec {run} broker-groups \"$@\"\n", agent::LARGE_HEAP_MIB);
-    let file = File { name: SCRIPT_NAME.to_owned(), text };
+    let file = ConfigMapFile { name: SCRIPT_NAME.to_owned(), text };
     let name = naming::toolbox(&cluster.release.name);
     has_broker_groups_script(cluster, Role::Toolbox)
         .then(|| network::config_map(Metadata::new(cluster, component, name), vec![file]))

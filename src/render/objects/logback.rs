@@ -5,7 +5,7 @@
 use minijinja::{Value, context};
 
 use super::java::CONFIG_DIR;
-use super::network::File;
+use super::network::ConfigMapFile;
 use super::pod;
 use crate::cluster::{Cluster, Role};
 use crate::diagnostic::Diagnostics;
@@ -16,8 +16,8 @@ use crate::yaml;
 /// The number of rotated log files to keep.
 const MAX_ROTATED_FILES: u64 = 7;
 
-/// 5.x loggers that write dozens of lines a second while idle (measured on 5.1.4), and the logger that writes four
-/// lines per connection, including probes.
+/// The noisy loggers of RocketMQ 5. `RocketmqRemoting` writes four lines per connection, including probes. The others
+/// write dozens of lines a second while idle (measured on 5.1.4).
 const CHATTY_LOGGERS: [&str; 5] =
     ["RocketmqColdCtr", "RocketmqPop", "RocketmqRemoting", "RocketmqTraffic", "RocketmqWaterMark"];
 
@@ -30,8 +30,8 @@ fn file_name(cluster: &Cluster, role: Role) -> String {
 pub(super) fn render_config_file(
     cluster: &Cluster,
     role: Role,
-    sink: &mut ObjectRenderer,
-) -> Result<File, Diagnostics> {
+    renderer: &mut ObjectRenderer,
+) -> Result<ConfigMapFile, Diagnostics> {
     let mut quiet = if cluster.version.is_v5() { CHATTY_LOGGERS.to_vec() } else { Vec::new() };
     // A proxy logs the length of each of its queues every three seconds.
     quiet.extend((role == Role::Proxy).then_some("RocketmqProxyWatermark"));
@@ -43,8 +43,8 @@ pub(super) fn render_config_file(
         counts => role == Role::Controller || (role == Role::NameServer && cluster.has_embedded_controllers()),
         quiet,
     };
-    let text = sink.templates.render("logback.xml.j2", context)?;
-    Ok(File { name: file_name(cluster, role), text })
+    let text = renderer.templates.render("logback.xml.j2", context)?;
+    Ok(ConfigMapFile { name: file_name(cluster, role), text })
 }
 
 /// Returns the mount that puts the Logback file where RocketMQ 4.9 looks for it. RocketMQ 5 needs no such mount.

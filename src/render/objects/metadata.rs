@@ -12,13 +12,13 @@ use crate::yaml;
 /// The Argo CD sync wave of the first broker group, which starts after name servers and controllers.
 const FIRST_BROKER_SYNC_WAVE: u32 = 2;
 
-/// Helm adopts an object only if this label is `Helm`, so the value in the input document takes precedence.
+/// Helm adopts an object only if this label is `Helm`, so a value in the input document overrides the default `rmq`.
 const MANAGED_BY_LABEL: &str = "app.kubernetes.io/managed-by";
 
 /// Makes Argo CD ask for confirmation before it prunes a broker group, whose messages would become unavailable.
 const CONFIRM_PRUNE: (&str, &str) = ("argocd.argoproj.io/sync-options", "Prune=confirm");
 
-/// Protects local PVs: `helm uninstall` keeps the PVCs, but would delete the PVs that they are bound to.
+/// Keeps local PVs on `helm uninstall`. Otherwise Helm would delete the PVs but leave the PVCs that are bound to them.
 const HELM_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
 
 /// The `metadata` of an object.
@@ -92,9 +92,9 @@ impl Metadata {
 
 /// Returns the Argo CD sync wave of a component. The next wave starts when all its objects are healthy.
 ///
-/// Each broker group has its own wave, including its config and Services, so a config that prevents startup reaches
-/// only one group. A load balancer must be in its broker's wave: some get an address only once they have a backend Pod,
-/// and a broker that advertises a name waits for that address.
+/// Each broker group has its own wave, including its ConfigMap and Services, so a bad config breaks only one group.
+/// A `LoadBalancer` Service must be in the same wave as its broker, because each can wait for the other: some load
+/// balancers get an address only once they have a backend Pod, and a broker waits for its advertised name to resolve.
 fn sync_wave(cluster: &Cluster, component: Component) -> u32 {
     match component {
         Component::Shared | Component::Part(Role::NameServer) => 0,
@@ -155,11 +155,11 @@ fn standard_labels(cluster: &Cluster, component: Component) -> StringMap {
 }
 
 /// Converts labels or annotations to a template value.
-pub(super) fn map_value<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> Value {
-    subtree(map_node(pairs))
+pub(super) fn string_map_subtree<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> Value {
+    subtree(string_map_yaml(pairs))
 }
 
 /// Converts labels or annotations to a YAML mapping.
-pub(super) fn map_node<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> yaml::Value {
+pub(super) fn string_map_yaml<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> yaml::Value {
     mapping(pairs.into_iter().map(|(name, value)| (name, value.into().into())))
 }

@@ -2,9 +2,9 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, StringMap, map_value, selector};
+use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::probe::{ProbeHandlers, SPRING_BOOT_TIMINGS};
+use super::probe::{ProbeHandlers, SPRING_BOOT_PROBE_TIMINGS};
 use super::{Object, ObjectRenderer, object, workload_object};
 use crate::cluster::{Cluster, Exporter, Metrics, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -12,20 +12,20 @@ use crate::render::Component;
 
 const COMPONENT: Component = Component::Part(Role::Exporter);
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     match &cluster.metrics {
         Metrics::None => Ok(()),
-        Metrics::Brokers(port) => sink.put(service(cluster, *port, &selector(cluster, Component::Part(Role::Broker)))),
+        Metrics::Brokers(port) => renderer.emit(service(cluster, *port, &selector(cluster, Component::Part(Role::Broker)))),
         Metrics::Exporter(exporter) => {
-            sink.put(service(cluster, exporter.port, &selector(cluster, COMPONENT)))?;
-            sink.put(deployment(cluster, exporter))
+            renderer.emit(service(cluster, exporter.port, &selector(cluster, COMPONENT)))?;
+            renderer.emit(deployment(cluster, exporter))
         }
     }
 }
 
 fn service(cluster: &Cluster, port: u16, selector: &StringMap) -> Object {
     let meta = Metadata::new(cluster, COMPONENT, naming::metrics(&cluster.release.name));
-    object("metrics-service.yaml.j2", meta, context! { selector => map_value(selector), port })
+    object("metrics-service.yaml.j2", meta, context! { selector => string_map_subtree(selector), port })
 }
 
 fn deployment(cluster: &Cluster, exporter: &Exporter) -> Object {
@@ -46,7 +46,7 @@ fn container(cluster: &Cluster, exporter: &Exporter) -> ContainerSettings {
     ContainerSettings {
         env,
         ports,
-        probes: Some((ProbeHandlers::tcp(port), &SPRING_BOOT_TIMINGS)),
+        probes: Some((ProbeHandlers::tcp(port), &SPRING_BOOT_PROBE_TIMINGS)),
         ..ContainerSettings::default()
     }
 }

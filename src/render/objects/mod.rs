@@ -35,7 +35,7 @@ use crate::cluster::Cluster;
 use crate::diagnostic::Diagnostics;
 use crate::yaml;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
-use metadata::{Metadata, map_value, pod_labels};
+use metadata::{Metadata, string_map_subtree, pod_labels};
 pub use pod::UID;
 use pod::{ContainerSettings, PodSettings};
 pub use smoke_test::deadline;
@@ -44,60 +44,60 @@ pub(in crate::render) use store::CLAIM_TEMPLATE_NAME;
 
 /// An object that is about to be rendered.
 pub(in crate::render) struct Object {
-    /// The object without its text.
-    pub(super) head: Rendered,
+    /// The object's kind, name and other identifying fields. Its `text` is empty until it is rendered.
+    pub(super) header: Rendered,
     pub(super) context: Value,
 }
 
 /// Renders every object of the cluster except the smoke test.
-pub(super) fn render_all(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render_all(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let account = Metadata::new(cluster, Component::Shared, cluster.release.name.clone());
-    sink.put(object("service-account.yaml.j2", account, context! {}))?;
-    tls::render(cluster, sink)?;
-    namesrv::render(cluster, sink)?;
-    controllers::render(cluster, sink)?;
+    renderer.emit(object("service-account.yaml.j2", account, context! {}))?;
+    tls::render(cluster, renderer)?;
+    namesrv::render(cluster, renderer)?;
+    controllers::render(cluster, renderer)?;
     // `kubectl apply` keeps this order, so the agent exists before any Pod that mounts it.
-    agent::render(cluster, sink)?;
-    brokers::render(cluster, sink)?;
-    proxies::render(cluster, sink)?;
-    console::render(cluster, sink)?;
-    metrics::render(cluster, sink)?;
-    monitoring::render(cluster, sink)?;
-    toolbox::render(cluster, sink)?;
-    topics::render(cluster, sink)?;
-    policies::render(cluster, sink)
+    agent::render(cluster, renderer)?;
+    brokers::render(cluster, renderer)?;
+    proxies::render(cluster, renderer)?;
+    console::render(cluster, renderer)?;
+    metrics::render(cluster, renderer)?;
+    monitoring::render(cluster, renderer)?;
+    toolbox::render(cluster, renderer)?;
+    topics::render(cluster, renderer)?;
+    policies::render(cluster, renderer)
 }
 
-/// Returns a workload. Its template receives the Pod and the main container in addition to `extra`.
+/// Returns a workload. Its template receives the Pod and the main container in addition to `extra_context`.
 fn workload_object(
     template: &'static str,
     cluster: &Cluster,
     name: String,
     pod: PodSettings,
-    main: ContainerSettings,
-    extra: Value,
+    main_container: ContainerSettings,
+    extra_context: Value,
 ) -> Object {
     let meta = Metadata::for_workload(cluster, pod.component, name);
     let context = context! {
-        selector => map_value(pod_labels(cluster, pod.component)),
-        container => pod::container_context(cluster, pod.process, main),
+        selector => string_map_subtree(pod_labels(cluster, pod.component)),
+        container => pod::container_context(cluster, pod.process, main_container),
         pod => pod::pod_context(cluster, pod),
         logs_limit => logback::volume_size(cluster),
-        ..extra
+        ..extra_context
     };
     object(template, meta, context)
 }
 
-/// Returns an object. Its template receives the metadata in addition to `extra`.
-fn object(template: &'static str, meta: Metadata, extra: Value) -> Object {
+/// Returns an object. Its template receives the metadata in addition to `extra_context`.
+fn object(template: &'static str, meta: Metadata, extra_context: Value) -> Object {
     let Metadata { component, name, namespace, labels, annotations } = meta;
     let meta = context! {
         name => &name,
         namespace => subtree(namespace.as_deref().map_or(yaml::Value::Null, Into::into)),
-        labels => map_value(labels),
-        annotations => map_value(annotations),
+        labels => string_map_subtree(labels),
+        annotations => string_map_subtree(annotations),
     };
     let [api_version, kind] = api_version_and_kind(template);
-    let head = Rendered { template, component, api_version, kind, name, namespace, text: String::new() };
-    Object { head, context: context! { meta, ..extra } }
+    let header = Rendered { template, component, api_version, kind, name, namespace, text: String::new() };
+    Object { header, context: context! { meta, ..extra_context } }
 }

@@ -2,8 +2,8 @@
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, StringMap, map_value, selector};
-use super::network::{File, config_map};
+use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
+use super::network::{ConfigMapFile, config_map};
 use super::{Object, ObjectRenderer, object};
 use crate::cluster::{Cluster, Release, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -19,20 +19,20 @@ const DASHBOARD_LABEL: (&str, &str) = ("grafana_dashboard", "1");
 /// The page that explains each alert and how to resolve it.
 const RUNBOOK_PATH: &str = "docs/metrics.md";
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let monitoring = &cluster.monitoring;
     if monitoring.pod_monitor.enabled {
-        sink.put(pod_monitor(cluster))?;
+        renderer.emit(pod_monitor(cluster))?;
     }
     // Older versions name their metrics differently. A check reports that alerts and the dashboard are omitted.
     if !cluster.version.names_units_in_metrics() {
         return Ok(());
     }
     if monitoring.alerts.enabled {
-        sink.put(prometheus_rule(cluster))?;
+        renderer.emit(prometheus_rule(cluster))?;
     }
     if monitoring.dashboard.enabled {
-        sink.put(dashboard(cluster)?)?;
+        renderer.emit(dashboard(cluster)?)?;
     }
     Ok(())
 }
@@ -45,23 +45,23 @@ fn pod_monitor(cluster: &Cluster) -> Object {
     let pod_monitor = &cluster.monitoring.pod_monitor;
     let mut selector = selector(cluster, COMPONENT);
     selector.remove("app.kubernetes.io/component");
-    let extra = context! { selector => map_value(selector), interval => &pod_monitor.interval };
-    object("pod-monitor.yaml.j2", monitoring_metadata(cluster, &pod_monitor.labels), extra)
+    let extra_context = context! { selector => string_map_subtree(selector), interval => &pod_monitor.interval };
+    object("pod-monitor.yaml.j2", monitoring_metadata(cluster, &pod_monitor.labels), extra_context)
 }
 
 fn prometheus_rule(cluster: &Cluster) -> Object {
     let Release { name, namespace } = &cluster.release;
     let alerts: Vec<Value> =
-        alerts::all(cluster).into_iter().map(|alert| alert_rule_context(&cluster.release, alert)).collect();
-    let extra = context! { group => format!("{namespace}/{name}"), alerts };
-    object("prometheus-rule.yaml.j2", monitoring_metadata(cluster, &cluster.monitoring.alerts.labels), extra)
+        alerts::for_cluster(cluster).into_iter().map(|alert| alert_rule_context(&cluster.release, alert)).collect();
+    let extra_context = context! { group => format!("{namespace}/{name}"), alerts };
+    object("prometheus-rule.yaml.j2", monitoring_metadata(cluster, &cluster.monitoring.alerts.labels), extra_context)
 }
 
 /// Returns the context of one alerting rule. Its labels distinguish the clusters and groups that share an alert name.
 fn alert_rule_context(release: &Release, alert: Alert) -> Value {
     let Alert { name, severity, query, duration, summary, summary_zh, group, command } = alert;
     let common = [("severity", severity), ("namespace", &release.namespace), ("rocketmq", &release.name)];
-    let labels = map_value(common.into_iter().chain(group.as_deref().map(|group| ("broker_group", group))));
+    let labels = string_map_subtree(common.into_iter().chain(group.as_deref().map(|group| ("broker_group", group))));
     let runbook = format!("{RUNBOOK_PATH}, {name}");
     context! { name, labels, query, lasts => duration, summary, summary_zh, command, runbook }
 }
@@ -71,6 +71,6 @@ fn dashboard(cluster: &Cluster) -> Result<Object, Diagnostics> {
     let mut labels = StringMap::from([(name.to_owned(), value.to_owned())]);
     labels.extend(cluster.monitoring.dashboard.labels.clone());
     let name = naming::dashboard(&cluster.release.name);
-    let file = File { name: format!("{}-{name}.json", cluster.release.namespace), text: dashboard::to_json(cluster) };
+    let file = ConfigMapFile { name: format!("{}-{name}.json", cluster.release.namespace), text: dashboard::to_json(cluster) };
     config_map(Metadata::new(cluster, COMPONENT, name).with_labels(&labels), vec![file])
 }

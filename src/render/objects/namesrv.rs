@@ -4,10 +4,10 @@ use minijinja::context;
 
 use super::java::{self, CONFIG_DIR, POD_CONFIG_FILE};
 use super::logback;
-use super::metadata::{Metadata, StringMap, map_value, selector};
-use super::network::{File, Port, ServicePort};
+use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
+use super::network::{ConfigMapFile, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::probe::{ProbeHandlers, Timing, Timings};
+use super::probe::{ProbeHandlers, ProbeTiming, ProbeTimings};
 use super::{Object, ObjectRenderer, controllers, disruption_budget, network, store, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -19,26 +19,26 @@ use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
 const COMPONENT: Component = Component::Part(Role::NameServer);
 const CONFIG_FILE: &str = "namesrv.conf";
 
-const PROBE_TIMINGS: Timings = Timings {
-    startup: Timing { period: 5, timeout: 5, failures: 60 },
-    liveness: Timing { period: 20, timeout: 5, failures: 6 },
-    readiness: Timing { period: 10, timeout: 5, failures: 3 },
+const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
+    startup: ProbeTiming { period: 5, timeout: 5, failure_threshold: 60 },
+    liveness: ProbeTiming { period: 20, timeout: 5, failure_threshold: 6 },
+    readiness: ProbeTiming { period: 10, timeout: 5, failure_threshold: 3 },
 };
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let name = naming::name_servers(&cluster.release.name);
-    let files = config_files(cluster, sink)?;
+    let files = config_files(cluster, renderer)?;
     let checksum = network::checksum_annotation(&files);
-    sink.put(network::config_map(
+    renderer.emit(network::config_map(
         Metadata::new(cluster, COMPONENT, naming::config(&name, config_suffix(cluster))),
         files,
     )?)?;
-    sink.put(network::headless_service(cluster, COMPONENT, naming::headless(&name), ports(cluster)))?;
+    renderer.emit(network::headless_service(cluster, COMPONENT, naming::headless(&name), ports(cluster)))?;
     if let Some(first) = &cluster.name_servers.first_node_port {
         for ordinal in 0..*cluster.name_servers.replicas {
             let node_port = Some(u32::from(**first) + ordinal);
             let ports = vec![ServicePort { name: "namesrv", port: u32::from(*cluster.name_servers.port), node_port }];
-            sink.put(network::pod_service(
+            renderer.emit(network::pod_service(
                 cluster,
                 COMPONENT,
                 &naming::pod(&name, ordinal),
@@ -48,19 +48,19 @@ pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(),
         }
     }
     if *cluster.external.exposure == Exposure::LoadBalancer {
-        let extra =
-            context! { selector => map_value(selector(cluster, COMPONENT)), port => *cluster.name_servers.port };
+        let extra_context =
+            context! { selector => string_map_subtree(selector(cluster, COMPONENT)), port => *cluster.name_servers.port };
         let meta = Metadata::in_last_sync_wave(cluster, COMPONENT, name.clone());
-        sink.put(network::service(cluster, "namesrv-service.yaml.j2", meta, ServiceType::LoadBalancer, extra))?;
+        renderer.emit(network::service(cluster, "namesrv-service.yaml.j2", meta, ServiceType::LoadBalancer, extra_context))?;
     }
     for volume in embedded_controllers(cluster)
         .iter()
         .flat_map(|controllers| controllers::local_volumes(cluster, COMPONENT, controllers))
     {
-        sink.put(volume)?;
+        renderer.emit(volume)?;
     }
-    sink.put(stateful_set(cluster, name.clone(), checksum))?;
-    sink.put(disruption_budget::build(cluster, COMPONENT, name))
+    renderer.emit(stateful_set(cluster, name.clone(), checksum))?;
+    renderer.emit(disruption_budget::build(cluster, COMPONENT, name))
 }
 
 fn ports(cluster: &Cluster) -> Vec<Port> {
@@ -73,8 +73,8 @@ fn embedded_controllers(cluster: &Cluster) -> Option<&Controllers> {
     cluster.controllers.as_ref().filter(|controllers| controllers.process.is_none())
 }
 
-/// Returns the ConfigMap's name suffix. It differs with embedded controllers, which cannot be added to running name
-/// servers: those have no PVC.
+/// Returns the ConfigMap's name suffix. Embedded controllers get a separate ConfigMap: enabling them on a running
+/// cluster fails (the StatefulSet has no PVC), and must not overwrite the config of the running name servers.
 fn config_suffix(cluster: &Cluster) -> &'static str {
     if cluster.has_embedded_controllers() { Role::Controller.label() } else { "" }
 }
@@ -84,20 +84,20 @@ fn config_suffix(cluster: &Cluster) -> &'static str {
 const STARTUP_DELAY_SETTINGS: [(&str, &str); 2] = [("needWaitForService", "true"), ("waitSecondsForService", "12")];
 
 /// Returns the config files. Name servers share one file, unless they embed controllers.
-fn config_files(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<Vec<File>, Diagnostics> {
+fn config_files(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<Vec<ConfigMapFile>, Diagnostics> {
     let listen_port = cluster.name_servers.port.to_string();
     let mut settings = vec![("listenPort", listen_port.as_str())];
     if *cluster.mode == Mode::Controller && cluster.version.supports_wait_for_service() {
         settings.extend(STARTUP_DELAY_SETTINGS);
     }
     let mut files = match embedded_controllers(cluster) {
-        None => vec![File { name: CONFIG_FILE.to_owned(), text: properties::write(settings) }],
+        None => vec![ConfigMapFile { name: CONFIG_FILE.to_owned(), text: properties::write(settings) }],
         Some(controllers) => {
             settings.push(("enableControllerInNamesrv", "true"));
             controllers::config_files(cluster, controllers, &settings)
         }
     };
-    files.push(logback::render_config_file(cluster, Role::NameServer, sink)?);
+    files.push(logback::render_config_file(cluster, Role::NameServer, renderer)?);
     Ok(files)
 }
 
@@ -111,7 +111,7 @@ fn stateful_set(cluster: &Cluster, name: String, checksum: StringMap) -> Object 
         annotations: checksum,
         ..PodSettings::new(process)
     };
-    let extra = context! {
+    let extra_context = context! {
         headless => naming::headless(&name),
         config => naming::config(&name, config_suffix(cluster)),
         replicas => *cluster.name_servers.replicas,
@@ -119,7 +119,7 @@ fn stateful_set(cluster: &Cluster, name: String, checksum: StringMap) -> Object 
         store => embedded_controllers(cluster)
             .map_or_else(store::no_store_context, |controllers| controllers::store_context(cluster, controllers)),
     };
-    workload_object("namesrv-statefulset.yaml.j2", cluster, name, settings, container(cluster, process), extra)
+    workload_object("namesrv-statefulset.yaml.j2", cluster, name, settings, container(cluster, process), extra_context)
 }
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {

@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, StringMap, map_value, selector};
+use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
 use super::{Object, object};
 use crate::cluster::{Cluster, External, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
@@ -19,7 +19,7 @@ pub(super) type Port = (String, u32);
 
 /// A file of a ConfigMap.
 #[derive(Clone, Debug)]
-pub(super) struct File {
+pub(super) struct ConfigMapFile {
     pub(super) name: String,
     pub(super) text: String,
 }
@@ -27,8 +27,8 @@ pub(super) struct File {
 /// Returns the headless Service that gives the Pods of a StatefulSet their DNS names.
 pub(super) fn headless_service(cluster: &Cluster, component: Component, name: String, ports: Vec<Port>) -> Object {
     let ports: Vec<Value> = ports.into_iter().map(|(name, port)| context! { name, port }).collect();
-    let extra = context! { selector => map_value(selector(cluster, component)), ports };
-    object("headless-service.yaml.j2", Metadata::new(cluster, component, name), extra)
+    let extra_context = context! { selector => string_map_subtree(selector(cluster, component)), ports };
+    object("headless-service.yaml.j2", Metadata::new(cluster, component, name), extra_context)
 }
 
 /// A port of a Service, and its node port if it has one.
@@ -44,7 +44,7 @@ pub(super) fn pod_service(
     cluster: &Cluster,
     component: Component,
     pod: &str,
-    kind: ServiceType,
+    service_type: ServiceType,
     ports: Vec<ServicePort>,
 ) -> Object {
     let mut selector = selector(cluster, component);
@@ -53,8 +53,8 @@ pub(super) fn pod_service(
         context! { name, port, on_nodes => subtree(port_or_null(node_port)) }
     };
     let ports: Vec<Value> = ports.into_iter().map(port).collect();
-    let extra = context! { selector => map_value(selector), ports };
-    service(cluster, "pod-service.yaml.j2", Metadata::new(cluster, component, pod.to_owned()), kind, extra)
+    let extra_context = context! { selector => string_map_subtree(selector), ports };
+    service(cluster, "pod-service.yaml.j2", Metadata::new(cluster, component, pod.to_owned()), service_type, extra_context)
 }
 
 /// The annotations from which ExternalDNS reads a load balancer's host name. ExternalDNS 0.22 and later read only the
@@ -67,15 +67,15 @@ pub(super) fn service(
     cluster: &Cluster,
     template: &'static str,
     mut meta: Metadata,
-    kind: ServiceType,
-    extra: Value,
+    service_type: ServiceType,
+    extra_context: Value,
 ) -> Object {
-    let balancer = match kind {
+    let balancer = match service_type {
         ServiceType::ClusterIp | ServiceType::NodePort => yaml::Value::Null,
         ServiceType::LoadBalancer => load_balancer_spec(&cluster.external, &mut meta),
     };
-    let service = context! { type => kind.as_str(), balancer => subtree(balancer) };
-    object(template, meta, context! { service, ..extra })
+    let service = context! { type => service_type.as_str(), balancer => subtree(balancer) };
+    object(template, meta, context! { service, ..extra_context })
 }
 
 fn load_balancer_spec(external: &External, meta: &mut Metadata) -> yaml::Value {
@@ -105,7 +105,7 @@ const MAX_CONFIG_MAP_BYTES: usize = 1 << 20;
 ///
 /// # Diagnostics
 /// RMQ023 if the files exceed the size limit of a ConfigMap.
-pub(super) fn config_map(meta: Metadata, files: Vec<File>) -> Result<Object, Diagnostics> {
+pub(super) fn config_map(meta: Metadata, files: Vec<ConfigMapFile>) -> Result<Object, Diagnostics> {
     let size: usize = files.iter().map(|file| file.name.len() + file.text.len()).sum();
     if size > MAX_CONFIG_MAP_BYTES {
         let message = msg!("the ConfigMap `{}` would hold {} bytes", meta.name, size);
@@ -114,12 +114,12 @@ pub(super) fn config_map(meta: Metadata, files: Vec<File>) -> Result<Object, Dia
             .help("set fewer or shorter keys of broker.conf")
             .into());
     }
-    let files: Vec<Value> = files.into_iter().map(|File { name, text }| context! { name, text }).collect();
+    let files: Vec<Value> = files.into_iter().map(|ConfigMapFile { name, text }| context! { name, text }).collect();
     Ok(object("config.yaml.j2", meta, context! { files }))
 }
 
 /// Returns the checksum annotation that restarts Pods when their config files change.
-pub(super) fn checksum_annotation(files: &[File]) -> StringMap {
+pub(super) fn checksum_annotation(files: &[ConfigMapFile]) -> StringMap {
     let texts: Vec<&str> = files.iter().flat_map(|file| [file.name.as_str(), file.text.as_str()]).collect();
     StringMap::from([("rmq.dev/config-checksum".to_owned(), digest::hex(texts.join("\0").as_bytes()))])
 }

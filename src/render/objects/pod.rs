@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use minijinja::{Value, context};
 
-use super::metadata::{StringMap, map_node, map_value, pod_labels, selector};
+use super::metadata::{StringMap, string_map_yaml, string_map_subtree, pod_labels, selector};
 use super::network::Port;
-use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings, exec_action, probe};
+use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings, exec_action, probe};
 use super::{agent, credentials, joined, tls, wait_for_dns};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
 use crate::k8s::Quantity;
@@ -15,7 +15,7 @@ use crate::render::subtree::{ListMerge, mapping, merge, sequence, subtree};
 use crate::values::AntiAffinity;
 use crate::yaml::{self, Node};
 
-/// The UID and GID of every container, except brokers of an adopted cluster that override it.
+/// The UID and GID of every container, unless `broker.groupOverrides` sets another one for a broker group.
 pub const UID: i64 = 3000;
 
 /// The Pod settings that differ between components.
@@ -58,23 +58,23 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     let is_on_host_network = is_broker && cluster.external.is_on_host_network();
     let affinity = anti_affinity(settings.anti_affinity, selector(cluster, settings.component));
     context! {
-        labels => map_value(labels),
-        annotations => map_value(annotations),
+        labels => string_map_subtree(labels),
+        annotations => string_map_subtree(annotations),
         service_account => if account.is_empty() { &cluster.release.name } else { account },
         image_pull_secrets => subtree(sequence(pull_secrets)),
         priority_class_name => subtree(workload.priority_class_name.as_str()),
         grace_period => settings.grace_period,
         ids => subtree(security_ids(cluster, settings.uid)),
         host_aliases => host_aliases(cluster, settings.component),
-        node_selector => map_value(&workload.node_selector),
-        affinity => subtree(merge(affinity, &workload.affinity.value, ListMerge::Join)),
-        tolerations => yaml_list_value(&workload.tolerations),
-        topology_spread => yaml_list_value(&workload.topology_spread),
+        node_selector => string_map_subtree(&workload.node_selector),
+        affinity => subtree(merge(affinity, &workload.affinity.value, ListMerge::Concatenate)),
+        tolerations => list_subtree(&workload.tolerations),
+        topology_spread => list_subtree(&workload.topology_spread),
         host_network => subtree(if is_on_host_network { true.into() } else { yaml::Value::Null }),
         // By default, a Pod on the host network uses the node's resolver, which cannot resolve cluster DNS names.
         dns_policy => subtree(if is_on_host_network { "ClusterFirstWithHostNet" } else { "" }),
         init_containers => subtree(sequence(init_containers.chain(yaml_values(&workload.init_containers)))),
-        sidecars => yaml_list_value(&workload.sidecars),
+        sidecars => list_subtree(&workload.sidecars),
         extra_volumes => subtree(sequence(volumes)),
     }
 }
@@ -119,7 +119,7 @@ fn host_aliases(cluster: &Cluster, component: Component) -> Value {
 fn anti_affinity(kind: AntiAffinity, selector: StringMap) -> yaml::Value {
     let term = mapping([
         ("topologyKey", "kubernetes.io/hostname".into()),
-        ("labelSelector", mapping([("matchLabels", map_node(selector))])),
+        ("labelSelector", mapping([("matchLabels", string_map_yaml(selector))])),
     ]);
     let rule = match kind {
         AntiAffinity::None => return mapping::<&str>([]),
@@ -132,7 +132,7 @@ fn anti_affinity(kind: AntiAffinity, selector: StringMap) -> yaml::Value {
     mapping([("podAntiAffinity", mapping([rule]))])
 }
 
-/// The container settings that differ between components. Empty fields use the image's defaults.
+/// The container settings that differ between components. An empty field keeps the image's default.
 #[derive(Default)]
 pub(super) struct ContainerSettings {
     pub(super) working_dir: String,
@@ -141,7 +141,7 @@ pub(super) struct ContainerSettings {
     pub(super) env: Env,
     pub(super) ports: Vec<Port>,
     /// The handlers and timings of the probes.
-    pub(super) probes: Option<(ProbeHandlers, &'static Timings)>,
+    pub(super) probes: Option<(ProbeHandlers, &'static ProbeTimings)>,
     /// The command of the preStop hook.
     pub(super) pre_stop: Vec<String>,
 }
@@ -151,7 +151,7 @@ pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: 
     let workload = &process.workload;
     let overrides = workload.probes.as_ref();
     let probe =
-        |timing: fn(&Timings) -> Timing, handler: fn(&ProbeHandlers) -> &ProbeHandler, overrides: Option<&Node>| {
+        |timing: fn(&ProbeTimings) -> ProbeTiming, handler: fn(&ProbeHandlers) -> &ProbeHandler, overrides: Option<&Node>| {
             let probe = settings
                 .probes
                 .as_ref()
@@ -172,16 +172,16 @@ pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: 
         args => escaped_arguments(&settings.args),
         env => settings.env.into_value(cluster, &workload.extra_env),
         ports => container_ports(settings.ports),
-        startup_probe => probe(|all| all.startup, |all| &all.startup, overrides.map(|all| &all.startup)),
-        liveness_probe => probe(|all| all.liveness, |all| &all.liveness, overrides.map(|all| &all.liveness)),
-        readiness_probe => probe(|all| all.readiness, |all| &all.readiness, overrides.map(|all| &all.readiness)),
+        startup_probe => probe(|set| set.startup, |set| &set.startup, overrides.map(|set| &set.startup)),
+        liveness_probe => probe(|set| set.liveness, |set| &set.liveness, overrides.map(|set| &set.liveness)),
+        readiness_probe => probe(|set| set.readiness, |set| &set.readiness, overrides.map(|set| &set.readiness)),
         lifecycle => subtree(pre_stop),
         resources => resources(&process.memory.resources),
         extra_mounts => subtree(sequence(mounts.chain(agent::main_container_mount(cluster, process.role)))),
     }
 }
 
-/// The environment variables of a container, in order. In the main container they follow `TZ`.
+/// The environment variables of a container, in order. The main container gets `TZ` before these.
 #[derive(Default)]
 pub(super) struct Env(Vec<yaml::Value>);
 
@@ -199,14 +199,14 @@ impl Env {
     }
 
     /// Sets a variable, unless the user's `extraEnv` defines it.
-    pub(super) fn set_default(self, name: &str, value: &str, extra: &[Node]) -> Self {
-        let is_defined = extra.iter().any(|variable| variable.get("name").and_then(Node::as_str) == Some(name));
+    pub(super) fn set_default(self, name: &str, value: &str, extra_env: &[Node]) -> Self {
+        let is_defined = extra_env.iter().any(|variable| variable.get("name").and_then(Node::as_str) == Some(name));
         if is_defined { self } else { self.set(name, value) }
     }
 
     /// Sets a variable from a field of the Pod (downward API).
-    pub(super) fn set_from_field(mut self, name: &str, path: &str) -> Self {
-        let field = mapping([("fieldRef", mapping([("fieldPath", path.into())]))]);
+    pub(super) fn set_from_field(mut self, name: &str, field_path: &str) -> Self {
+        let field = mapping([("fieldRef", mapping([("fieldPath", field_path.into())]))]);
         self.0.push(mapping([("name", name.into()), ("valueFrom", field)]));
         self
     }
@@ -218,8 +218,8 @@ impl Env {
         self
     }
 
-    fn into_value(self, cluster: &Cluster, extra: &[Node]) -> Value {
-        subtree(sequence([env_variable("TZ", &cluster.timezone)].into_iter().chain(self.0).chain(yaml_values(extra))))
+    fn into_value(self, cluster: &Cluster, extra_env: &[Node]) -> Value {
+        subtree(sequence([env_variable("TZ", &cluster.timezone)].into_iter().chain(self.0).chain(yaml_values(extra_env))))
     }
 }
 
@@ -253,7 +253,7 @@ fn escape_dollars(text: &str) -> String {
 }
 
 /// Returns a list of Kubernetes objects as the user wrote them.
-fn yaml_list_value(nodes: &[Node]) -> Value {
+fn list_subtree(nodes: &[Node]) -> Value {
     subtree(sequence(yaml_values(nodes)))
 }
 
@@ -272,22 +272,22 @@ pub(super) fn writable_mount(volume: &str, path: &str) -> yaml::Value {
 }
 
 /// Returns a read-only mount of one file of a volume.
-pub(super) fn file_mount(volume: &str, path: String, name: &str) -> yaml::Value {
-    mapping([("name", volume.into()), ("mountPath", path.into()), ("subPath", name.into()), ("readOnly", true.into())])
+pub(super) fn file_mount(volume: &str, path: String, sub_path: &str) -> yaml::Value {
+    mapping([("name", volume.into()), ("mountPath", path.into()), ("subPath", sub_path.into()), ("readOnly", true.into())])
 }
 
 /// Returns a small init container that runs a Bash script, with `POD_NAME` set.
 pub(super) fn script_container(
     cluster: &Cluster,
     name: &str,
-    text: &str,
+    script: &str,
     env: Env,
     mounts: Vec<yaml::Value>,
 ) -> yaml::Value {
     let container = HelperContainer {
         name,
         command: vec!["bash".to_owned(), "-c".to_owned()],
-        args: vec![text.to_owned()],
+        args: vec![script.to_owned()],
         env: env.set_from_field("POD_NAME", "metadata.name"),
         cpu: "10m",
         memory: ["32Mi", "64Mi"],

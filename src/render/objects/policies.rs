@@ -2,7 +2,7 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, map_node, map_value, selector};
+use super::metadata::{Metadata, string_map_yaml, string_map_subtree, selector};
 use super::{ObjectRenderer, object};
 use crate::cluster::{BrokerGroup, Cluster, Member, Metrics, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -14,7 +14,7 @@ use crate::yaml;
 
 /// The allowed source of a connection.
 #[derive(Clone, Copy)]
-enum Peer {
+enum IngressPeer {
     Anywhere,
     /// Pods in any namespace.
     AllPods,
@@ -22,12 +22,12 @@ enum Peer {
     Roles(&'static [Role]),
 }
 
-type AllowedPorts = Vec<(u32, Peer)>;
+type AllowedPorts = Vec<(u32, IngressPeer)>;
 
 /// The component that a policy selects, the policy's name, and the allowed ports.
 type Policy = (Component, String, AllowedPorts);
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     if !cluster.has_network_policies {
         return Ok(());
     }
@@ -36,29 +36,29 @@ pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(),
     let broker_policies = groups
         .iter()
         .map(|group| (Component::Broker(group.index), group.stateful_set.clone(), broker_ports(cluster, group)));
-    let all = name_server_policies(cluster).into_iter().chain(broker_policies).chain(auxiliary_policies(cluster));
-    all.into_iter().try_for_each(|(component, name, ports)| {
+    let policies = name_server_policies(cluster).into_iter().chain(broker_policies).chain(other_component_policies(cluster));
+    policies.into_iter().try_for_each(|(component, name, ports)| {
         let ingress = ports.into_iter().map(|(port, from)| ingress_rule(cluster, port, from));
-        let extra =
-            context! { selector => map_value(selector(cluster, component)), ingress => subtree(sequence(ingress)) };
-        sink.put(object("network-policy.yaml.j2", Metadata::new(cluster, component, name), extra))
+        let extra_context =
+            context! { selector => string_map_subtree(selector(cluster, component)), ingress => subtree(sequence(ingress)) };
+        renderer.emit(object("network-policy.yaml.j2", Metadata::new(cluster, component, name), extra_context))
     })
 }
 
-fn policy(cluster: &Cluster, role: Role, name: fn(&str) -> String, ports: AllowedPorts) -> Policy {
-    (Component::Part(role), name(&cluster.release.name), ports)
+fn policy(cluster: &Cluster, role: Role, policy_name: fn(&str) -> String, ports: AllowedPorts) -> Policy {
+    (Component::Part(role), policy_name(&cluster.release.name), ports)
 }
 
 /// Returns the policies for name servers and controllers. Controllers have no authentication: anyone who can reach them
 /// can trigger an election.
 fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
-    let metrics = BuiltinMetrics::for_controllers(cluster).port().map(|(_, port)| (port, Peer::AllPods));
+    let metrics = BuiltinMetrics::for_controllers(cluster).port().map(|(_, port)| (port, IngressPeer::AllPods));
     let controller = |roles| {
         // Connections from a broker on the host network come from the node's address.
-        let from = if cluster.external.is_on_host_network() { Peer::Anywhere } else { Peer::Roles(roles) };
+        let from = if cluster.external.is_on_host_network() { IngressPeer::Anywhere } else { IngressPeer::Roles(roles) };
         [(u32::from(ports::CONTROLLER), from)].into_iter().chain(metrics).collect::<AllowedPorts>()
     };
-    let mut name_server_ports: AllowedPorts = vec![(u32::from(*cluster.name_servers.port), Peer::Anywhere)];
+    let mut name_server_ports: AllowedPorts = vec![(u32::from(*cluster.name_servers.port), IngressPeer::Anywhere)];
     if cluster.has_embedded_controllers() {
         name_server_ports.extend(controller(&[Role::NameServer, Role::Broker, Role::Toolbox]));
     }
@@ -70,49 +70,49 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
         .collect()
 }
 
-fn auxiliary_policies(cluster: &Cluster) -> Vec<Policy> {
-    let mut all: Vec<Policy> = Vec::new();
-    all.extend(cluster.proxies.iter().map(|proxies| {
-        let clients = [ports::PROXY_GRPC, *proxies.remoting_port].map(|port| (u32::from(port), Peer::Anywhere));
-        let metrics = BuiltinMetrics::new(cluster).port().map(|(_, port)| (port, Peer::AllPods));
+fn other_component_policies(cluster: &Cluster) -> Vec<Policy> {
+    let mut policies: Vec<Policy> = Vec::new();
+    policies.extend(cluster.proxies.iter().map(|proxies| {
+        let clients = [ports::PROXY_GRPC, *proxies.remoting_port].map(|port| (u32::from(port), IngressPeer::Anywhere));
+        let metrics = BuiltinMetrics::new(cluster).port().map(|(_, port)| (port, IngressPeer::AllPods));
         policy(cluster, Role::Proxy, naming::proxies, clients.into_iter().chain(metrics).collect())
     }));
-    all.extend(cluster.console.iter().map(|console| {
+    policies.extend(cluster.console.iter().map(|console| {
         // Many ingress controllers use the host network, so their traffic comes from a node, not from a Pod.
-        let from = if console.is_outside() { Peer::Anywhere } else { Peer::AllPods };
+        let from = if console.is_outside() { IngressPeer::Anywhere } else { IngressPeer::AllPods };
         policy(cluster, Role::Console, naming::console, vec![(u32::from(console.port), from)])
     }));
     if let Metrics::Exporter(exporter) = &cluster.metrics {
-        let ports = vec![(u32::from(exporter.port), Peer::AllPods)];
-        all.push(policy(cluster, Role::Exporter, naming::exporter, ports));
+        let ports = vec![(u32::from(exporter.port), IngressPeer::AllPods)];
+        policies.push(policy(cluster, Role::Exporter, naming::exporter, ports));
     }
-    all.extend(cluster.toolbox.iter().map(|_| policy(cluster, Role::Toolbox, naming::toolbox, Vec::new())));
-    all
+    policies.extend(cluster.toolbox.iter().map(|_| policy(cluster, Role::Toolbox, naming::toolbox, Vec::new())));
+    policies
 }
 
 fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
-    let same_group = Peer::BrokerGroup(group.index);
+    let same_group = IngressPeer::BrokerGroup(group.index);
     // Traffic through a node port or a load balancer has a node's source address, even if a broker sent it.
-    let vip_peer = if cluster.external.brokers_use_external_addresses() { Peer::Anywhere } else { same_group };
+    let vip_peer = if cluster.external.brokers_use_external_addresses() { IngressPeer::Anywhere } else { same_group };
     let members = group.members.iter().take(if group.has_one_port() { 1 } else { group.members.len() });
     let member_ports = |member: &Member| {
-        let topics = group.vip_port(member).map(|port| (port, vip_peer));
-        [(member.port, Peer::Anywhere)].into_iter().chain(topics)
+        let vip_rule = group.vip_port(member).map(|port| (port, vip_peer));
+        [(member.port, IngressPeer::Anywhere)].into_iter().chain(vip_rule)
     };
     let mut ports: AllowedPorts = members.flat_map(member_ports).collect();
     ports.extend(group.copy_port().map(|(_, port)| (port, same_group)));
-    ports.extend(cluster.metrics_port(group).map(|port| (port, Peer::AllPods)));
+    ports.extend(cluster.metrics_port(group).map(|port| (port, IngressPeer::AllPods)));
     ports
 }
 
-fn ingress_rule(cluster: &Cluster, port: u32, from: Peer) -> yaml::Value {
+fn ingress_rule(cluster: &Cluster, port: u32, from: IngressPeer) -> yaml::Value {
     let pods =
-        |component| mapping([("podSelector", mapping([("matchLabels", map_node(selector(cluster, component)))]))]);
+        |component| mapping([("podSelector", mapping([("matchLabels", string_map_yaml(selector(cluster, component)))]))]);
     let from = match from {
-        Peer::Anywhere => yaml::Value::Null,
-        Peer::AllPods => sequence([mapping([("namespaceSelector", mapping::<&str>([]))])]),
-        Peer::BrokerGroup(index) => sequence([pods(Component::Broker(index))]),
-        Peer::Roles(roles) => sequence(roles.iter().map(|role| pods(Component::Part(*role)))),
+        IngressPeer::Anywhere => yaml::Value::Null,
+        IngressPeer::AllPods => sequence([mapping([("namespaceSelector", mapping::<&str>([]))])]),
+        IngressPeer::BrokerGroup(index) => sequence([pods(Component::Broker(index))]),
+        IngressPeer::Roles(roles) => sequence(roles.iter().map(|role| pods(Component::Part(*role)))),
     };
     let port = mapping([("port", yaml::Value::Int(i64::from(port))), ("protocol", "TCP".into())]);
     mapping([("from", from), ("ports", sequence([port]))])

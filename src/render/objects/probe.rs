@@ -5,24 +5,24 @@ use crate::yaml::{self, Node};
 
 /// The period and timeout of a probe in seconds, and its failure threshold.
 #[derive(Clone, Copy)]
-pub(super) struct Timing {
+pub(super) struct ProbeTiming {
     pub(super) period: i64,
     pub(super) timeout: i64,
-    pub(super) failures: i64,
+    pub(super) failure_threshold: i64,
 }
 
 /// The timings of a component's three probes.
-pub(super) struct Timings {
-    pub(super) startup: Timing,
-    pub(super) liveness: Timing,
-    pub(super) readiness: Timing,
+pub(super) struct ProbeTimings {
+    pub(super) startup: ProbeTiming,
+    pub(super) liveness: ProbeTiming,
+    pub(super) readiness: ProbeTiming,
 }
 
 /// The probe timings of the console and the exporter.
-pub(super) const SPRING_BOOT_TIMINGS: Timings = Timings {
-    startup: Timing { period: 5, timeout: 5, failures: 60 },
-    liveness: Timing { period: 30, timeout: 10, failures: 5 },
-    readiness: Timing { period: 10, timeout: 5, failures: 3 },
+pub(super) const SPRING_BOOT_PROBE_TIMINGS: ProbeTimings = ProbeTimings {
+    startup: ProbeTiming { period: 5, timeout: 5, failure_threshold: 60 },
+    liveness: ProbeTiming { period: 30, timeout: 10, failure_threshold: 5 },
+    readiness: ProbeTiming { period: 10, timeout: 5, failure_threshold: 3 },
 };
 
 /// Returns an `exec` action.
@@ -62,7 +62,7 @@ impl ProbeHandlers {
 /// Returns a probe with the user's overrides merged in.
 ///
 /// A handler in the overrides replaces the default one, because the API server rejects a probe with two handlers.
-pub(super) fn probe(handler: &ProbeHandler, timing: Timing, overrides: Option<&Node>) -> yaml::Value {
+pub(super) fn probe(handler: &ProbeHandler, timing: ProbeTiming, overrides: Option<&Node>) -> yaml::Value {
     let overridden = |name: &&str| overrides.and_then(|overrides| overrides.get(name));
     let is_replaced = HANDLER_FIELDS.iter().filter_map(overridden).any(|handler| handler.value != yaml::Value::Null);
     let (name, action) = match handler {
@@ -73,7 +73,7 @@ pub(super) fn probe(handler: &ProbeHandler, timing: Timing, overrides: Option<&N
         (name, if is_replaced { yaml::Value::Null } else { action }),
         ("periodSeconds", yaml::Value::Int(timing.period)),
         ("timeoutSeconds", yaml::Value::Int(timing.timeout)),
-        ("failureThreshold", yaml::Value::Int(timing.failures)),
+        ("failureThreshold", yaml::Value::Int(timing.failure_threshold)),
     ]);
     match overrides {
         Some(overrides) => merge(defaults, &overrides.value, ListMerge::Replace),

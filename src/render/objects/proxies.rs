@@ -5,10 +5,10 @@ use serde_json::json;
 
 use super::java;
 use super::logback;
-use super::metadata::{Metadata, StringMap, map_value, selector};
-use super::network::File;
+use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
+use super::network::ConfigMapFile;
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
+use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 use super::{Object, ObjectRenderer, agent, credentials, disruption_budget, network, tls, workload_object};
 use crate::cluster::{Cluster, Proxies, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -23,34 +23,35 @@ const COMPONENT: Component = Component::Part(Role::Proxy);
 const CONFIG_FILE: &str = "rmq-proxy.json";
 
 /// The startup probe is long, because a proxy may have to wait for a broker's crash recovery.
-const PROBE_TIMINGS: Timings = Timings {
-    startup: Timing { period: 5, timeout: 5, failures: 720 },
-    liveness: Timing { period: 20, timeout: 5, failures: 6 },
-    readiness: Timing { period: 3, timeout: 5, failures: 3 },
+const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
+    startup: ProbeTiming { period: 5, timeout: 5, failure_threshold: 720 },
+    liveness: ProbeTiming { period: 20, timeout: 5, failure_threshold: 6 },
+    readiness: ProbeTiming { period: 3, timeout: 5, failure_threshold: 3 },
 };
 
-/// The termination grace period in seconds. It includes the preStop delay, in which nodes stop routing to the proxy.
-const GRACE_PERIOD: u32 = 60;
+/// The termination grace period. It includes the preStop delay, during which nodes stop routing to the proxy.
+const GRACE_PERIOD_SECONDS: u32 = 60;
 const PRE_STOP_COMMAND: [&str; 2] = ["sleep", "5"];
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(proxies) = &cluster.proxies else { return Ok(()) };
     let name = naming::proxies(&cluster.release.name);
-    let settings = File { name: CONFIG_FILE.to_owned(), text: config_json(cluster, proxies) };
-    let mut files = vec![settings, logback::render_config_file(cluster, Role::Proxy, sink)?];
+    let settings = ConfigMapFile { name: CONFIG_FILE.to_owned(), text: config_json(cluster, proxies) };
+    let mut files = vec![settings, logback::render_config_file(cluster, Role::Proxy, renderer)?];
     let checksum = network::checksum_annotation(&files);
     files.push(agent::probe_wrapper_script(cluster, Role::Proxy, "proxy.sh"));
-    sink.put(network::config_map(Metadata::new(cluster, COMPONENT, naming::config_map_v2(&name, "")), files)?)?;
-    sink.put(service(cluster, proxies))?;
-    sink.put(deployment(cluster, proxies, checksum))?;
-    sink.put(disruption_budget::build(cluster, COMPONENT, name))
+    renderer.emit(network::config_map(Metadata::new(cluster, COMPONENT, naming::config_map_v2(&name, "")), files)?)?;
+    renderer.emit(service(cluster, proxies))?;
+    renderer.emit(deployment(cluster, proxies, checksum))?;
+    renderer.emit(disruption_budget::build(cluster, COMPONENT, name))
 }
 
 /// Returns the text of the config file.
 ///
-/// A proxy advertises the port that the client connected to, which node ports require. After a failover, it finds the
-/// new master in three seconds instead of twenty. The shutdown time is short: a terminating proxy keeps its clients'
-/// telemetry streams open, for 30 s by default, and meanwhile other proxies reject those clients as unknown.
+/// - A proxy advertises the port that the client connected to, which node ports require.
+/// - It refreshes routes every 3 s instead of every 20 s, to find the new master sooner after a failover.
+/// - It shuts down gRPC after 3 s instead of 30 s. While a terminating proxy keeps its clients' telemetry streams
+///   open, other proxies reject those clients as unknown.
 fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
     let mut settings = json!({
         "rocketMQClusterName": cluster.cluster_name,
@@ -94,30 +95,30 @@ const ACL_SETTINGS: [(&str, &str); 6] = [
 
 fn service(cluster: &Cluster, proxies: &Proxies) -> Object {
     let node_port = |port: Option<u16>| subtree(port_or_null(port));
-    let extra = context! {
-        selector => map_value(selector(cluster, COMPONENT)),
+    let extra_context = context! {
+        selector => string_map_subtree(selector(cluster, COMPONENT)),
         grpc => ports::PROXY_GRPC,
         grpc_on_nodes => node_port(proxies.node_port.as_ref().map(|port| **port)),
         remoting => *proxies.remoting_port,
         remoting_on_nodes => node_port(proxies.node_port.as_ref().map(|_| *proxies.remoting_port)),
     };
     let meta = Metadata::new(cluster, COMPONENT, naming::proxies(&cluster.release.name));
-    network::service(cluster, "proxy-service.yaml.j2", meta, *proxies.service, extra)
+    network::service(cluster, "proxy-service.yaml.j2", meta, *proxies.service, extra_context)
 }
 
 fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Object {
     let name = naming::proxies(&cluster.release.name);
     let settings = PodSettings {
-        grace_period: GRACE_PERIOD,
+        grace_period: GRACE_PERIOD_SECONDS,
         anti_affinity: AntiAffinity::Preferred,
         annotations: checksum,
         ..PodSettings::new(&proxies.process)
     };
-    let extra = context! {
+    let extra_context = context! {
         config => naming::config_map_v2(&name, ""),
         replicas => *proxies.replicas,
     };
-    workload_object("proxy-deployment.yaml.j2", cluster, name, settings, container(cluster, proxies), extra)
+    workload_object("proxy-deployment.yaml.j2", cluster, name, settings, container(cluster, proxies), extra_context)
 }
 
 fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {

@@ -31,7 +31,7 @@ pub(in crate::render) fn smoke_test(cluster: &Cluster, content_hash: &str) -> Ob
     let command = ["/bin/sh", "-c"].map(str::to_owned).to_vec();
     let env = java::with_tool_options(cluster, env);
     let container = ContainerSettings { command, args: vec![SCRIPT.to_owned()], env, ..ContainerSettings::default() };
-    let extra = context! { deadline => deadline(cluster) };
+    let extra_context = context! { deadline => deadline(cluster) };
     let name = naming::smoke_test(&cluster.release.name, content_hash);
-    workload_object("smoke-test-job.yaml.j2", cluster, name, settings, container, extra)
+    workload_object("smoke-test-job.yaml.j2", cluster, name, settings, container, extra_context)
 }

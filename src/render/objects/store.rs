@@ -19,8 +19,8 @@ pub(super) fn no_store_context() -> Value {
     context! { claims => false, mounts => null(), volumes => null() }
 }
 
-/// Returns the template context for a store that is mounted at `path`.
-pub(super) fn store_context(cluster: &Cluster, path: &str, size: &Quantity) -> Value {
+/// Returns the template context for a store that is mounted at `mount_path`.
+pub(super) fn store_context(cluster: &Cluster, mount_path: &str, size: &Quantity) -> Value {
     let persistence = &cluster.brokers.persistence;
     let storage_class = match (persistence.r#type, persistence.storage_class.as_str()) {
         (PersistenceType::Local, _) => "".into(),
@@ -31,17 +31,17 @@ pub(super) fn store_context(cluster: &Cluster, path: &str, size: &Quantity) -> V
         claims => matches!(persistence.r#type, PersistenceType::Claim | PersistenceType::Local),
         size => size.to_string(),
         storage_class => subtree(storage_class),
-        mounts => subtree(sequence([mount(persistence.r#type, path)])),
+        mounts => subtree(sequence([mount(persistence.r#type, mount_path)])),
         volumes => subtree(sequence(volume(cluster))),
     }
 }
 
-pub(super) fn mount(kind: PersistenceType, path: &str) -> yaml::Value {
-    let sub_path = match kind {
+pub(super) fn mount(persistence_type: PersistenceType, mount_path: &str) -> yaml::Value {
+    let sub_path = match persistence_type {
         PersistenceType::HostPath => "$(POD_NAMESPACE)/$(POD_NAME)".into(),
         _ => yaml::Value::Null,
     };
-    mapping([("name", CLAIM_TEMPLATE_NAME.into()), ("mountPath", path.into()), ("subPathExpr", sub_path)])
+    mapping([("name", CLAIM_TEMPLATE_NAME.into()), ("mountPath", mount_path.into()), ("subPathExpr", sub_path)])
 }
 
 fn volume(cluster: &Cluster) -> Option<yaml::Value> {
@@ -72,7 +72,7 @@ pub(super) fn local_volume(
     }
     let node = cluster.nodes.get(node?)?;
     let namespace = &cluster.release.namespace;
-    let extra = context! {
+    let extra_context = context! {
         size => size.to_string(),
         claim_namespace => namespace,
         claim => naming::claim(CLAIM_TEMPLATE_NAME, pod),
@@ -80,5 +80,5 @@ pub(super) fn local_volume(
         node => &node.name.value,
     };
     let meta = Metadata::for_volume(cluster, component, naming::local_volume(namespace, pod));
-    Some(object("local-volume.yaml.j2", meta, extra))
+    Some(object("local-volume.yaml.j2", meta, extra_context))
 }

@@ -25,13 +25,13 @@ const MOUNT_DIR: &str = "/run/tls";
 const CERTIFICATE_FILE: &str = "/run/tls/tls.crt";
 const KEY_FILE: &str = "/run/tls/tls.key";
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(tls) = cluster.tls.as_ref().filter(|tls| !tls.issuer.is_empty()) else { return Ok(()) };
     let hosts = Access::from(cluster).hosts();
     let (addresses, names): (Vec<&String>, Vec<&String>) =
         hosts.iter().partition(|host| host.parse::<IpAddr>().is_ok());
     let texts = |hosts: Vec<&String>| subtree(sequence(hosts.into_iter().map(|host| host.as_str().into())));
-    let extra = context! {
+    let extra_context = context! {
         secret => &tls.secret,
         issuer => &tls.issuer,
         issuer_kind => tls.issuer_kind.as_str(),
@@ -39,7 +39,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(),
         addresses => texts(addresses),
     };
     let meta = Metadata::new(cluster, Component::Shared, naming::certificate(&cluster.release.name));
-    sink.put(object("certificate.yaml.j2", meta, extra))
+    renderer.emit(object("certificate.yaml.j2", meta, extra_context))
 }
 
 /// Returns the JVM options of a server.
@@ -65,7 +65,7 @@ pub(super) fn client_jvm_option(cluster: &Cluster) -> Option<&'static str> {
     cluster.uses_internal_tls().then_some("-Dtls.enable=true")
 }
 
-/// Sets `TLS` for scripts that connect to servers, if the servers require it.
+/// Sets `TLS=required` if servers reject plaintext, so that scripts in the container connect with TLS.
 pub(super) fn with_tls_env(cluster: &Cluster, env: Env) -> Env {
     if cluster.requires_tls() { env.set("TLS", "required") } else { env }
 }

@@ -10,7 +10,7 @@ use crate::render::Component;
 
 const COMPONENT: Component = Component::Part(Role::Toolbox);
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(toolbox) = &cluster.toolbox else { return Ok(()) };
     let settings = PodSettings { grace_period: 1, ..PodSettings::new(toolbox) };
     let env = Env::default()
@@ -22,7 +22,7 @@ pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(),
         env: joined::with_joined_env(cluster, java::with_tool_options(cluster, env)),
         ..ContainerSettings::default()
     };
-    joined::script_config_map(cluster, COMPONENT).map_or(Ok(()), |config| sink.put(config?))?;
+    joined::script_config_map(cluster, COMPONENT).map_or(Ok(()), |config| renderer.emit(config?))?;
     let name = naming::toolbox(&cluster.release.name);
-    sink.put(workload_object("toolbox-deployment.yaml.j2", cluster, name, settings, container, context! {}))
+    renderer.emit(workload_object("toolbox-deployment.yaml.j2", cluster, name, settings, container, context! {}))
 }

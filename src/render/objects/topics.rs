@@ -9,9 +9,9 @@ use crate::cluster::{Cluster, Role, Topics, naming};
 use crate::diagnostic::Diagnostics;
 use crate::values::{ConsumerGroup, Topic, TopicAccess};
 
-pub(super) fn render(cluster: &Cluster, sink: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(topics) = &cluster.topics else { return Ok(()) };
-    sink.put_job(|content_hash| {
+    renderer.emit_job(|content_hash| {
         let settings = PodSettings { grace_period: 1, ..PodSettings::new(&topics.process) };
         let name = naming::topics(&cluster.release.name, content_hash);
         workload_object("topics-job.yaml.j2", cluster, name, settings, container(cluster, topics), context! {})

@@ -15,12 +15,12 @@ const SCRIPT: &str = include_str!("../../../templates/own-name.sh");
 pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
     let Component::Broker(index) = component else { return None };
     let group = cluster.groups.iter().find(|group| group.index == index)?;
-    let is_name = |external: &ExternalAddress| external.address.parse::<Ipv4Addr>().is_err();
+    let is_dns_name = |external: &ExternalAddress| external.address.parse::<Ipv4Addr>().is_err();
     let uses_load_balancers = *cluster.external.exposure == Exposure::LoadBalancer;
-    let is_named =
-        uses_load_balancers && group.members.iter().filter_map(|member| member.entrance.as_ref()).any(is_name);
+    let advertises_dns_name =
+        uses_load_balancers && group.members.iter().filter_map(|member| member.entrance.as_ref()).any(is_dns_name);
 
-    is_named.then(|| {
+    advertises_dns_name.then(|| {
         pod::script_container(
             cluster,
             "own-name",

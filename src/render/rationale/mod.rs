@@ -47,13 +47,13 @@ pub struct Annotation {
 }
 
 /// An explanation, the templates that it applies to, and whether it applies only to DLedger brokers.
-struct Entry {
+struct ReasonEntry {
     templates: &'static str,
     is_raft_only: bool,
     reason: Reason,
 }
 
-static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
+static ENTRIES: LazyLock<Vec<ReasonEntry>> = LazyLock::new(|| {
     let (mut entries, mut templates) = (Vec::new(), "");
     let mut lines = include_str!("reasons.txt").lines();
     while let Some(line) = lines.next() {
@@ -64,17 +64,17 @@ static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
         let at = if position.ends_with('=') { Anchor::Line(position) } else { Anchor::Field(position) };
         let [text, text_zh] = [lines.next(), lines.next()].map(Option::unwrap_or_default);
         let is_raft_only = templates.ends_with(" raft");
-        entries.push(Entry { templates, is_raft_only, reason: Reason { at, text, text_zh, rule } });
+        entries.push(ReasonEntry { templates, is_raft_only, reason: Reason { at, text, text_zh, rule } });
     }
     entries
 });
 
-fn entries_for(template: &str) -> impl Iterator<Item = &'static Entry> {
+fn entries_for(template: &str) -> impl Iterator<Item = &'static ReasonEntry> {
     let name = template.trim_end_matches(".yaml.j2");
     ENTRIES.iter().filter(move |entry| entry.templates.split(' ').any(|template_name| template_name == name))
 }
 
-/// Returns all explanations for a template.
+/// Returns every design explanation for a template, whether or not it applies to a given object.
 pub fn all(template: &str) -> Vec<&'static Reason> {
     entries_for(template).map(|entry| &entry.reason).collect()
 }
@@ -121,14 +121,14 @@ fn key_range(tree: &Node, field: &str) -> Option<Range<usize>> {
     key.or(node.location).map(|location| location.span.range())
 }
 
-fn line_range(text: &str, start: &str) -> Option<Range<usize>> {
-    let mut from = 0;
+fn line_range(text: &str, prefix: &str) -> Option<Range<usize>> {
+    let mut line_start = 0;
     for line in text.split_inclusive('\n') {
         let indent = line.len() - line.trim_start().len();
-        if line.trim_start().starts_with(start) {
-            return Some(from + indent..from + line.trim_end().len());
+        if line.trim_start().starts_with(prefix) {
+            return Some(line_start + indent..line_start + line.trim_end().len());
         }
-        from += line.len();
+        line_start += line.len();
     }
     None
 }

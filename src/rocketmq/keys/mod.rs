@@ -19,7 +19,7 @@ mod renames;
 mod table;
 mod value;
 
-/// Returns the English and Chinese descriptions of a key. Only commonly used keys have them.
+/// Returns the English and Chinese descriptions of a config key. Only commonly used keys have descriptions.
 pub fn about(key: &str) -> Option<[&'static str; 2]> {
     let mut lines = include_str!("about.txt").lines().skip(1);
     lines.by_ref().find(|line| *line == key)?;

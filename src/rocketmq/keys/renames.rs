@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_rename_agrees_with_the_tables() {
+    fn renames_match_the_key_tables() {
         for KeyRename { file, old, new, since } in RENAMED_KEYS {
             let before = Table::all().filter(|table| table.version() < since).last().unwrap();
             let after = Table::all().find(|table| table.version() == since).unwrap();

@@ -115,7 +115,7 @@ impl Table {
     }
 }
 
-/// Why a version lacks a key.
+/// Why a RocketMQ version does not support a config key: the key was added later or removed earlier.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Absence {
     /// The key was added in this later version.
@@ -138,14 +138,14 @@ impl fmt::Display for Absence {
 pub enum TableMatch {
     /// The requested version has its own key table.
     Exact(Table),
-    /// The requested version lies between two tables, so the older one applies. It may lack keys added since.
+    /// The version has no table of its own, so the nearest older one applies. That table may lack newer keys.
     Older {
         /// The key table of the nearest older version.
         table: Table,
         /// The nearest newer version that has a key table.
         newer: Version,
     },
-    /// The requested version is newer than every table, but shares its major version with the newest, which applies.
+    /// The version is newer than every table but has the same major version, so the newest table applies.
     Newest(Table),
     /// No table: the version is older than every table.
     TooOld {
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn versions_find_their_table() {
+    fn for_version_selects_the_applicable_table() {
         let v = |text| Version::parse(text).unwrap();
         let newest = Table::all().last().unwrap();
         for (version, want) in [
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_are_sorted_so_that_every_key_is_found() {
+    fn data_files_are_sorted_for_binary_search() {
         for table in Table::all() {
             for file in [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy] {
                 for class in file.config_classes(table.version()) {
@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn absences_name_the_version_that_has_the_key() {
+    fn absence_reports_the_version_that_added_the_key() {
         let absence =
             |version, name| table(version).absence(ConfigFile::Broker, name).map(|absence| absence.to_string());
         assert_eq!(absence("4.9.7", "metricsExporterType").as_deref(), Some("exists from 5.1.0 on"));
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn data_stays_small() {
+    fn embedded_key_data_is_below_60_kb() {
         let version = Version::new(5, 5, 0);
         let classes = [ConfigFile::Broker.config_classes(version), ConfigFile::NameServer.config_classes(version)];
         let bytes: usize =

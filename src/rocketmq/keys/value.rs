@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn values_are_read_as_java_reads_them() {
+    fn values_that_java_parses_are_accepted() {
         for (name, text) in [
             ("listenPort", "10911"),
             ("listenPort", "+10911"),
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn misread_values_are_rejected() {
+    fn values_that_rocketmq_misreads_are_rejected() {
         for (name, text, want) in [
             ("listenPort", "10911 ", ValueProblem::OuterBlanks),
             ("listenPort", "2147483648", ValueProblem::NotInt),

@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_are_escaped_only_where_the_reader_needs_it() {
+    fn values_are_escaped_only_where_required() {
         for (value, want) in [
             ("n0-host:40911;n1-host:40911", "n0-host:40911;n1-host:40911"),
             ("a=b#c!d", "a=b#c!d"),
@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_are_escaped_where_the_reader_would_end_them() {
+    fn separators_in_keys_are_escaped() {
         assert_eq!(write([("a b", "c d"), ("e=f", ""), ("#g", "h:i")]), "a\\ b=c d\ne\\=f=\n\\#g=h:i\n");
     }
 }

@@ -11,7 +11,7 @@ pub struct Entry {
     pub value: String,
     /// The byte range of the entry's line and any continuation lines, including the final line ending.
     pub lines: Range<usize>,
-    /// The byte range of the raw value.
+    /// The byte range of the value as written in the file, before unescaping.
     pub written: Range<usize>,
     /// The one-based number of the entry's first line.
     pub line: usize,
@@ -65,19 +65,19 @@ fn has_line_continuation(text: &str, range: Range<usize>) -> bool {
     backslashes % 2 == 1
 }
 
-fn parse_entry(text: &str, written: Range<usize>, lines: Range<usize>, line: usize) -> Entry {
-    let logical_line = text.get(written.clone()).unwrap_or_default();
+fn parse_entry(text: &str, content: Range<usize>, lines: Range<usize>, line: usize) -> Entry {
+    let logical_line = text.get(content.clone()).unwrap_or_default();
     let start = logical_line.len() - logical_line.trim_start_matches(is_whitespace).len();
     let key_end = start + key_length(logical_line.get(start..).unwrap_or_default());
     let after_key = logical_line.get(key_end..).unwrap_or_default();
     let rest = after_key.trim_start_matches(is_whitespace);
     let rest = rest.strip_prefix(['=', ':']).unwrap_or(rest).trim_start_matches(is_whitespace);
-    let value_start = written.start + logical_line.len() - rest.len();
+    let value_start = content.start + logical_line.len() - rest.len();
     Entry {
         key: unescape(logical_line.get(start..key_end).unwrap_or_default()),
         value: unescape(rest),
         lines,
-        written: value_start..written.end,
+        written: value_start..content.end,
         line,
     }
 }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use serde::Serialize;
 
 use super::broker_key;
-use super::context::{Context, cursor_context_at};
+use super::context::{CursorContext, cursor_context_at};
 use super::line::document_range_at;
 use crate::rocketmq::keys::{Key, Table};
 use crate::values::ROOT;
@@ -22,7 +22,7 @@ pub struct Completion {
     pub insert: String,
     /// Whether the item completes a `key` or a `value`.
     pub kind: &'static str,
-    /// The type of a key's value, followed by the default for a `broker.config` key. Empty for a value item.
+    /// The hint beside the label: the key's type, plus its default for a `broker.config` key. Empty for values.
     pub detail: String,
     /// The description, in English.
     pub doc: &'static str,
@@ -48,16 +48,16 @@ pub fn complete(text: &str, offset: usize) -> Option<Completions> {
         None => complete_keys(text, &context),
         Some(key) => complete_values(text, &context, key),
     };
-    let typed = text.get(context.word.start..offset)?.to_ascii_lowercase();
-    items.retain(|item| item.label.to_ascii_lowercase().contains(&typed));
-    let is_prefix_match = |item: &Completion| item.label.to_ascii_lowercase().starts_with(&typed);
+    let typed_prefix = text.get(context.word_range.start..offset)?.to_ascii_lowercase();
+    items.retain(|item| item.label.to_ascii_lowercase().contains(&typed_prefix));
+    let is_prefix_match = |item: &Completion| item.label.to_ascii_lowercase().starts_with(&typed_prefix);
     let (mut items, remaining): (Vec<_>, Vec<_>) = items.into_iter().partition(is_prefix_match);
     items.extend(remaining);
-    let range = document.start + context.word.start..document.start + context.word.end;
+    let range = document.start + context.word_range.start..document.start + context.word_range.end;
     (!items.is_empty()).then_some(Completions { range, items })
 }
 
-fn complete_keys(text: &str, context: &Context) -> Vec<Completion> {
+fn complete_keys(text: &str, context: &CursorContext) -> Vec<Completion> {
     let is_new = |name: &str| context.siblings.iter().all(|sibling| sibling != name);
     if broker_key::is_broker_config_path(&context.path) {
         let all_keys = broker_key::key_table_for_file(text).into_iter().flat_map(Table::broker_keys);
@@ -70,7 +70,7 @@ fn complete_keys(text: &str, context: &Context) -> Vec<Completion> {
     all.map(|field| field_completion(field, context, newline)).collect()
 }
 
-fn config_key_completion(key: &Key, context: &Context) -> Completion {
+fn config_key_completion(key: &Key, context: &CursorContext) -> Completion {
     let default = broker_key::default_value(key).map_or_else(String::new, |default| format!(" = {default}"));
     Completion {
         label: key.name.to_owned(),
@@ -82,7 +82,7 @@ fn config_key_completion(key: &Key, context: &Context) -> Completion {
     }
 }
 
-fn field_completion(field: &'static Field, context: &Context, newline: &str) -> Completion {
+fn field_completion(field: &'static Field, context: &CursorContext, newline: &str) -> Completion {
     let indent = " ".repeat(context.column + 2);
     let suffix = match &field.kind {
         _ if context.has_colon => String::new(),
@@ -102,20 +102,20 @@ fn field_completion(field: &'static Field, context: &Context, newline: &str) -> 
     }
 }
 
-fn complete_values(text: &str, context: &Context, key: &str) -> Vec<Completion> {
-    let words: Vec<String> = if broker_key::is_broker_config_path(&context.path) {
+fn complete_values(text: &str, context: &CursorContext, key: &str) -> Vec<Completion> {
+    let choices: Vec<String> = if broker_key::is_broker_config_path(&context.path) {
         let broker_key_info = broker_key::key_table_for_file(text).and_then(|table| table.broker_key(key));
         broker_key_info.iter().flat_map(broker_key::allowed_values).map(str::to_owned).collect()
     } else {
         let field = nested_fields_at(ROOT, &context.path).and_then(|fields| find(fields, key));
         field.map(|field| allowed_values(field, context)).unwrap_or_default()
     };
-    let follows_colon = text.get(..context.word.start).is_some_and(|before| before.ends_with(':'));
+    let follows_colon = text.get(..context.word_range.start).is_some_and(|before| before.ends_with(':'));
     let separator = if follows_colon { " " } else { "" };
-    words.into_iter().map(|word| value_completion(word, separator)).collect()
+    choices.into_iter().map(|value| value_completion(value, separator)).collect()
 }
 
-fn allowed_values(field: &Field, context: &Context) -> Vec<String> {
+fn allowed_values(field: &Field, context: &CursorContext) -> Vec<String> {
     match &field.kind {
         Kind::Choice { words, .. } => words.iter().map(|word| (*word).to_owned()).collect(),
         Kind::Switch(_) => vec!["true".to_owned(), "false".to_owned()],
@@ -126,7 +126,7 @@ fn allowed_values(field: &Field, context: &Context) -> Vec<String> {
     }
 }
 
-fn value_completion(word: String, separator: &str) -> Completion {
-    let insert = format!("{separator}{word}");
-    Completion { label: word, insert, kind: "value", detail: String::new(), doc: "", doc_zh: "" }
+fn value_completion(value: String, separator: &str) -> Completion {
+    let insert = format!("{separator}{value}");
+    Completion { label: value, insert, kind: "value", detail: String::new(), doc: "", doc_zh: "" }
 }

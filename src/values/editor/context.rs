@@ -7,14 +7,14 @@ use crate::values::KIND;
 
 /// The syntactic context of the cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Context {
+pub(super) struct CursorContext {
     /// The ancestor keys, from the root of the values. List indexes are omitted.
     pub(super) path: Vec<String>,
     /// The key of the current line, if the cursor is after its colon.
     pub(super) key: Option<String>,
     /// The byte range of the word at the cursor, including the part after the cursor.
-    pub(super) word: Range<usize>,
-    /// Whether a colon follows the word already.
+    pub(super) word_range: Range<usize>,
+    /// Whether the word at the cursor is already followed by a colon.
     pub(super) has_colon: bool,
     /// The column at which the keys of the enclosing mapping start.
     pub(super) column: usize,
@@ -23,21 +23,21 @@ pub(super) struct Context {
 }
 
 /// Returns the context at a byte offset, or `None` inside a comment or a line ending.
-pub(super) fn cursor_context_at(text: &str, offset: usize) -> Option<Context> {
-    let start = text.get(..offset)?.rfind('\n').map_or(0, |end| end + 1);
-    let typed = text.get(start..offset)?;
-    if is_comment(typed) || typed.ends_with('\r') {
+pub(super) fn cursor_context_at(text: &str, offset: usize) -> Option<CursorContext> {
+    let line_start = text.get(..offset)?.rfind('\n').map_or(0, |end| end + 1);
+    let before_cursor = text.get(line_start..offset)?;
+    if is_comment(before_cursor) || before_cursor.ends_with('\r') {
         return None;
     }
-    let line = Line::parse(typed);
-    let (path, column) = (ancestor_keys(text, start, line), line.column);
-    let word = word_range(text, line, offset)?;
-    let has_colon = text.get(word.end..)?.trim_start_matches(' ').starts_with(':');
-    let siblings = sibling_keys(text, start, &line);
-    Some(Context {
+    let line = Line::parse(before_cursor);
+    let (path, column) = (ancestor_keys(text, line_start, line), line.column);
+    let word_range = word_range_at(text, line, offset)?;
+    let has_colon = text.get(word_range.end..)?.trim_start_matches(' ').starts_with(':');
+    let siblings = sibling_keys(text, line_start, &line);
+    Some(CursorContext {
         path: strip_spec_prefix(text, path)?,
         key: line.key.map(str::to_owned),
-        word,
+        word_range,
         has_colon,
         column,
         siblings,
@@ -45,53 +45,53 @@ pub(super) fn cursor_context_at(text: &str, offset: usize) -> Option<Context> {
 }
 
 /// Returns the byte range of the word at `offset`, excluding a value's opening quote.
-fn word_range(text: &str, line: Line<'_>, offset: usize) -> Option<Range<usize>> {
-    let typed = line.value.trim_start();
-    let quote = usize::from(line.key.is_some() && typed.starts_with(['"', '\'']));
+fn word_range_at(text: &str, line: Line<'_>, offset: usize) -> Option<Range<usize>> {
+    let before_cursor = line.value.trim_start();
+    let quote = usize::from(line.key.is_some() && before_cursor.starts_with(['"', '\'']));
     let is_word = |character: &char| {
         !character.is_ascii() || character.is_ascii_alphanumeric() || ['.', '-', '_'].contains(character)
     };
     let rest: usize = text.get(offset..)?.chars().take_while(is_word).map(char::len_utf8).sum();
-    Some(offset.checked_sub(typed.len())? + quote..offset + rest)
+    Some(offset.checked_sub(before_cursor.len())? + quote..offset + rest)
 }
 
 /// Returns the path and byte range of the key at `offset`, if there is one.
 pub(super) fn key_at(text: &str, offset: usize) -> Option<(Vec<String>, Range<usize>)> {
-    let start = text.get(..offset)?.rfind('\n').map_or(0, |end| end + 1);
+    let line_start = text.get(..offset)?.rfind('\n').map_or(0, |end| end + 1);
     let end = text.get(offset..)?.find('\n').map_or(text.len(), |length| offset + length);
-    let line = Line::parse(text.get(start..end)?);
+    let line = Line::parse(text.get(line_start..end)?);
     let key = line.key?;
-    let range = start + line.column..start + line.column + line.width;
+    let range = line_start + line.column..line_start + line.column + line.key_len;
     if !(range.start..=range.end).contains(&offset) {
         return None;
     }
-    let mut path = ancestor_keys(text, start, line);
+    let mut path = ancestor_keys(text, line_start, line);
     path.push(key.to_owned());
     Some((strip_spec_prefix(text, path)?, range))
 }
 
-fn is_comment(typed: &str) -> bool {
-    typed.trim_start().starts_with('#') || typed.contains(" #")
+fn is_comment(before_cursor: &str) -> bool {
+    before_cursor.trim_start().starts_with('#') || before_cursor.contains(" #")
 }
 
-/// Returns the lines before `start` in reverse order, skipping blank lines and comments.
-fn lines_above(text: &str, start: usize) -> impl Iterator<Item = Line<'_>> {
-    text.get(..start).unwrap_or_default().rsplit('\n').filter(|line| has_content(line)).map(Line::parse)
+/// Returns the lines before `line_start` in reverse order, skipping blank lines and comments.
+fn lines_above(text: &str, line_start: usize) -> impl Iterator<Item = Line<'_>> {
+    text.get(..line_start).unwrap_or_default().rsplit('\n').filter(|line| has_content(line)).map(Line::parse)
 }
 
 /// Returns the ancestor keys of a line, from the root of the document.
-fn ancestor_keys(text: &str, start: usize, line: Line<'_>) -> Vec<String> {
+fn ancestor_keys(text: &str, line_start: usize, line: Line<'_>) -> Vec<String> {
     let mut path = Vec::new();
     // A list item may have the same indentation as the list's key.
-    let (mut column, mut is_item) = line.dash.map_or((line.column, false), |dash| (dash, true));
-    for above in lines_above(text, start) {
+    let (mut column, mut is_item) = line.dash_column.map_or((line.column, false), |dash_column| (dash_column, true));
+    for above in lines_above(text, line_start) {
         let Some(key) = above.key else { continue };
-        if above.column < column || (is_item && above.column == column && above.dash.is_none()) {
+        if above.column < column || (is_item && above.column == column && above.dash_column.is_none()) {
             path.push(key.to_owned());
-            (column, is_item) = above.dash.map_or((above.column, false), |dash| (dash, true));
-        } else if let Some(dash) = above.dash.filter(|dash| *dash < column && above.column == column) {
-            // This is the first key of the list item that contains the line.
-            (column, is_item) = (dash, true);
+            (column, is_item) = above.dash_column.map_or((above.column, false), |dash_column| (dash_column, true));
+        } else if let Some(dash_column) = above.dash_column.filter(|dash_column| *dash_column < column && above.column == column) {
+            // `above` starts the list item that contains the line, so continue from the indentation of its dash.
+            (column, is_item) = (dash_column, true);
         }
     }
     path.reverse();
@@ -99,22 +99,22 @@ fn ancestor_keys(text: &str, start: usize, line: Line<'_>) -> Vec<String> {
 }
 
 /// Returns the sibling keys above and below a line.
-fn sibling_keys(text: &str, start: usize, line: &Line<'_>) -> Vec<String> {
+fn sibling_keys(text: &str, line_start: usize, line: &Line<'_>) -> Vec<String> {
     let mut keys = Vec::new();
-    if line.dash.is_none() {
-        for above in lines_above(text, start) {
+    if line.dash_column.is_none() {
+        for above in lines_above(text, line_start) {
             if above.column < line.column {
                 break;
             }
             keys.extend(above.key.filter(|_| above.column == line.column).map(str::to_owned));
-            if above.column == line.column && above.dash.is_some() {
+            if above.column == line.column && above.dash_column.is_some() {
                 break;
             }
         }
     }
-    let below = text.get(start..).unwrap_or_default().split_inclusive('\n').skip(1);
+    let below = text.get(line_start..).unwrap_or_default().split_inclusive('\n').skip(1);
     for line_below in below.filter(|line| has_content(line)).map(|line| Line::parse(line.trim_end())) {
-        if line_below.column < line.column || line_below.dash.is_some_and(|dash| dash <= line.column) {
+        if line_below.column < line.column || line_below.dash_column.is_some_and(|dash_column| dash_column <= line.column) {
             break;
         }
         keys.extend(line_below.key.filter(|_| line_below.column == line.column).map(str::to_owned));
@@ -140,10 +140,10 @@ pub(super) fn top_level_value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
     let mut start = 0;
     text.split_inclusive('\n').find_map(|content| {
         let line = Line::parse(content.trim_end());
-        let is_top = line.key == Some(key)
+        let is_top_level = line.key == Some(key)
             && strip_spec_prefix(text, ancestor_keys(text, start, line)).is_some_and(|path| path.is_empty());
         start += content.len();
-        is_top.then(|| strip_quotes_and_comment(line.value))
+        is_top_level.then(|| strip_quotes_and_comment(line.value))
     })
 }
 

@@ -6,29 +6,29 @@ use crate::values::KIND;
 use crate::yaml::{self, Duplicates, FieldPath, Node, Value};
 
 /// The document that holds the values.
-pub(super) struct Document {
+pub(super) struct ValuesDocument {
     /// The span of the document in the file.
     pub(super) span: Span,
     /// The parsed document.
     pub(super) node: Node,
     /// The path of the values in the document: `spec` in a `RocketMQCluster`, otherwise the root.
-    pub(super) root: FieldPath,
+    pub(super) values_path: FieldPath,
 }
 
 /// Returns the first non-empty document of a file, or the first document if all are empty.
 ///
 /// The error is the byte offset at which parsing failed.
-pub(super) fn parse_values_document(text: &str) -> Result<Document, Option<usize>> {
+pub(super) fn parse_values_document(text: &str) -> Result<ValuesDocument, Option<usize>> {
     let source = Sources::new().add("", "");
     let parse_span = |span| {
         let error_offset =
             |errors: Diagnostics| errors.iter().find_map(|error| error.location).map(|at| at.span.range().start);
         let node = yaml::parse(source, text, span, Duplicates::LastWins).map_err(error_offset)?;
         let is_wrapped = node.get("kind").and_then(Node::as_str) == Some(KIND);
-        let root = if is_wrapped { FieldPath::from(["spec"]) } else { FieldPath::root() };
-        Ok::<_, Option<usize>>(Document { span, node, root })
+        let values_path = if is_wrapped { FieldPath::from(["spec"]) } else { FieldPath::root() };
+        Ok::<_, Option<usize>>(ValuesDocument { span, node, values_path })
     };
-    let mut selected: Option<Document> = None;
+    let mut selected: Option<ValuesDocument> = None;
     for chunk in yaml::split(text).map_err(|error| error.line.range().start)? {
         let document = parse_span(chunk.content)?;
         if selected.as_ref().is_none_or(|first| first.node.value == Value::Null && document.node.value != Value::Null) {

@@ -1,6 +1,6 @@
 //! Sets or removes one value in a values file, in place.
 
-use super::document::{self, Document};
+use super::document::{self, ValuesDocument};
 use super::locate::locate;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::yaml::edit::{self, CannotEdit, Change, Edit};
@@ -15,7 +15,7 @@ use crate::yaml::{FieldPath, Node, Step, Value};
 pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edit>, Diagnostics> {
     let document = document::parse_values_document(text)
         .map_err(|at| not_editable_error(text, path, CannotEdit::Unreadable, at))?;
-    let full_path = document.root.clone().join(path);
+    let full_path = document.values_path.clone().join(path);
     if value.is_none() && document.node.at(&full_path).is_none() {
         return Ok(Vec::new());
     }
@@ -31,14 +31,14 @@ pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edi
     Ok(edits.into_iter().map(shift).collect())
 }
 
-/// Returns the outermost ancestor that contains nothing but the value at `path`, or `path` itself.
-fn outermost_removable_path(document: &Document, mut path: FieldPath) -> FieldPath {
+/// Returns the path to delete: the outermost ancestor whose only content is the value at `path`, or `path` itself.
+fn outermost_removable_path(document: &ValuesDocument, mut path: FieldPath) -> FieldPath {
     loop {
         let mut parent = path.clone();
         let is_item = matches!(parent.pop(), Some(Step::Index(_)));
-        let is_only_child = parent.steps().len() > document.root.steps().len()
+        let is_only_child = parent.steps().len() > document.values_path.steps().len()
             && document.node.at(&parent).is_some_and(|node| child_count(node) == 1);
-        // An empty list is equivalent to a missing one, but an empty list item still counts as an item.
+        // An empty list can be removed. An emptied list item must stay, because removing it would shift later items.
         let is_in_item = matches!(parent.steps().last(), Some(Step::Index(_)));
         if !is_only_child || (is_in_item && !is_item) {
             return path;
@@ -55,8 +55,8 @@ fn child_count(node: &Node) -> usize {
     }
 }
 
-fn not_editable_error(text: &str, path: &FieldPath, reason: CannotEdit, at: Option<usize>) -> Diagnostics {
-    let line = at.and_then(|at| text.get(..at)).map(|before| before.matches('\n').count() + 1);
+fn not_editable_error(text: &str, path: &FieldPath, reason: CannotEdit, error_offset: Option<usize>) -> Diagnostics {
+    let line = error_offset.and_then(|error_offset| text.get(..error_offset)).map(|before| before.matches('\n').count() + 1);
     let suffix = line.map_or_else(Message::default, |line| msg!(" (line {})", line));
     let message = msg!("`{}` cannot be changed in place: {}{}", path, reason, suffix);
     Diagnostic::error(code::NOT_EDITABLE, message).path(path.to_string()).help("change it in the text").into()

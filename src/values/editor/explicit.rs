@@ -14,7 +14,7 @@ pub fn defaults(text: &str) -> Vec<(String, Value)> {
 /// Returns the values that a file sets explicitly, or `None` if it cannot be parsed.
 pub fn explicit_values(text: &str) -> Option<Node> {
     let document = document::parse_values_document(text).ok()?;
-    let explicit = document.node.at(&document.root).filter(|node| node.value != Value::Null);
+    let explicit = document.node.at(&document.values_path).filter(|node| node.value != Value::Null);
     let mut node = explicit.cloned().unwrap_or_else(|| Node::generated(Mapping::new()));
     unquote(values::ROOT, &mut node);
     Some(node)

@@ -6,7 +6,7 @@ use crate::values::ROOT;
 use crate::values::schema::{Field, Fields, Kind, default, iter_fields};
 use crate::yaml::Value;
 
-/// The metadata of a field.
+/// The description, type and constraints of a values field, for the web UI's form.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FieldInfo {

@@ -3,13 +3,13 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Line<'a> {
     /// The column of the last list item marker (`-`) before the line's key or text.
-    pub(super) dash: Option<usize>,
+    pub(super) dash_column: Option<usize>,
     /// The column at which the line's key or text starts.
     pub(super) column: usize,
     /// The line's key without quotes, if the line has a key.
     pub(super) key: Option<&'a str>,
     /// The length of the key in bytes, including any quotes.
-    pub(super) width: usize,
+    pub(super) key_len: usize,
     /// The text after the colon, or all text if the line has no key.
     pub(super) value: &'a str,
 }
@@ -18,32 +18,32 @@ impl<'a> Line<'a> {
     /// Parses a line, or the part of it before the cursor.
     pub(super) fn parse(line: &'a str) -> Self {
         let mut rest = line.trim_start_matches(' ');
-        let mut dash = None;
+        let mut dash_column = None;
         while let Some(after) = rest.strip_prefix("- ") {
-            dash = Some(line.len() - rest.len());
+            dash_column = Some(line.len() - rest.len());
             rest = after.trim_start_matches(' ');
         }
         let column = line.len() - rest.len();
         let rest = rest.trim_end_matches('\r');
         match split_key(rest) {
-            Some((key, width, value)) => Line { dash, column, key: Some(key), width, value },
-            None => Line { dash, column, key: None, width: 0, value: rest },
+            Some((key, key_len, value)) => Line { dash_column, column, key: Some(key), key_len, value },
+            None => Line { dash_column, column, key: None, key_len: 0, value: rest },
         }
     }
 }
 
 /// Splits a line into its key, the key's length including quotes, and the text after the colon.
-fn split_key(rest: &str) -> Option<(&str, usize, &str)> {
-    let (key, width) = if let quote @ ('"' | '\'') = rest.chars().next()? {
-        let (key, _) = rest.get(1..)?.split_once(quote)?;
+fn split_key(content: &str) -> Option<(&str, usize, &str)> {
+    let (key, key_len) = if let quote @ ('"' | '\'') = content.chars().next()? {
+        let (key, _) = content.get(1..)?.split_once(quote)?;
         (key, key.len() + 2)
     } else {
-        let (key, _) = rest.split_once(':')?;
+        let (key, _) = content.split_once(':')?;
         (key, key.len())
     };
-    let value = rest.get(width..)?.strip_prefix(':')?;
+    let value = content.get(key_len..)?.strip_prefix(':')?;
     let is_key = !key.is_empty() && !key.contains([' ', '{', '[', '"', '\'', '#']);
-    (is_key && (value.is_empty() || value.starts_with(' '))).then_some((key, width, value))
+    (is_key && (value.is_empty() || value.starts_with(' '))).then_some((key, key_len, value))
 }
 
 /// Returns true if the line is neither blank nor a comment.
@@ -54,21 +54,21 @@ pub(super) fn has_content(line: &str) -> bool {
 
 /// Returns the byte range of the document that contains `offset`, or `None` on a `---` separator line.
 pub(super) fn document_range_at(text: &str, offset: usize) -> Option<std::ops::Range<usize>> {
-    let (mut from, mut start) = (0, 0);
+    let (mut document_start, mut line_start) = (0, 0);
     for line in text.split_inclusive('\n') {
-        let end = start + line.len();
+        let line_end = line_start + line.len();
         if is_document_separator(line) {
-            if start > offset {
-                return Some(from..start);
+            if line_start > offset {
+                return Some(document_start..line_start);
             }
-            if end > offset || !line.ends_with('\n') {
+            if line_end > offset || !line.ends_with('\n') {
                 return None;
             }
-            from = end;
+            document_start = line_end;
         }
-        start = end;
+        line_start = line_end;
     }
-    Some(from..text.len())
+    Some(document_start..text.len())
 }
 
 fn is_document_separator(line: &str) -> bool {

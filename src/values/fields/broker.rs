@@ -86,7 +86,7 @@ section! {
         "已有文件所属的用户 ID，不能是 root。不设则为 3000。";
 }
 
-/// The JVM of a broker.
+/// The JVM memory settings and options of a broker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct BrokerJvm {
     /// The size of the heap.

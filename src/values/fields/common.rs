@@ -78,7 +78,7 @@ pub(super) const PROBES_FIELD: &[Field] = &[Field::new(
 )];
 
 section! {
-    /// Probes that replace the generated ones. Each is a mapping, which is empty if unset.
+    /// User overrides for the generated probes. Each is a mapping, which is empty if unset.
     Probes;
     "startup" startup: Node = Kind::Object(Fragment::Probe),
         "Fields of the `startupProbe`, as in a container.",
@@ -100,16 +100,16 @@ pub struct Resources {
     pub limits: BTreeMap<String, Quantity>,
 }
 
-/// Resources of Pods that run `mqadmin`. Without a CPU request, its requests time out on a busy node.
+/// The default resources of Pods that run `mqadmin`. Without a CPU request, `mqadmin` times out on a busy node.
 pub(super) const MQADMIN_RESOURCES: &[Field] =
     &[resources_field(&[&[requests_field(&[("cpu", "100m"), ("memory", "128Mi")]), limits_field(&[])]])];
 
-/// Resources of Pods that run only the agent.
+/// The default resources of Pods that run only the `rmq` Java agent.
 pub(super) const AGENT_RESOURCES: &[Field] =
     &[resources_field(&[&[requests_field(&[("cpu", "50m"), ("memory", "64Mi")]), limits_field(&[])]])];
 
-/// Resources of name servers, controllers, RocketMQ Dashboard and the exporter. Without requests, their Pods would be
-/// the first to be killed when a node runs out of memory.
+/// The default resources of name servers, controllers, RocketMQ Dashboard and the exporter.
+/// Without resource requests, these Pods would be the first to be OOMKilled on a node.
 pub(super) const SMALL_RESOURCES: &[Field] =
     &[resources_field(&[&[requests_field(&[("cpu", "100m"), ("memory", "256Mi")]), limits_field(&[])]])];
 

@@ -10,7 +10,7 @@ use crate::values::schema::{Kind, format};
 use crate::values::{Mode, PullPolicy};
 use crate::yaml::{FieldPath, Node, Value};
 
-/// Returns the default that a mode overrides, if any, with the path of its field.
+/// Returns the field whose default differs in this mode, as (field path, default), if there is one.
 pub(in crate::values) fn mode_default(mode: Mode) -> Option<(FieldPath, Value)> {
     match mode {
         Mode::Controller | Mode::Replicated => None,
@@ -25,7 +25,7 @@ pub(in crate::values) fn implied_mode(version: Option<&str>) -> Mode {
 }
 
 section! {
-    /// All values.
+    /// The root of a values file.
     Values;
     "mode" mode: Mode = Kind::Choice { default: "controller", words: Mode::NAMES },
         "What happens to your messages when a broker fails. `controller`: another broker takes over within seconds. \

@@ -5,9 +5,9 @@
 /// Each field is written as `"key" field: Type = kind, "English", "Chinese";`. A trailing `hidden` marks it as secret.
 /// Both descriptions are user-visible output.
 ///
-/// Struct fields in braces after the name get no entry in `FIELDS`. Components use this for `workload`, whose entries
-/// they share. Conversely, `+ entry;` adds an entry without a struct field, such as `resources`, whose defaults differ
-/// per component.
+/// Struct fields listed in braces after the name get no entry in `FIELDS`; components use this for the shared
+/// `workload` field. `+ entry;` does the opposite: it adds an entry to `FIELDS` without a struct field. Components use
+/// it for `resources`, whose defaults differ per component.
 macro_rules! section {
     (
         $(#[$attribute:meta])+

@@ -1,8 +1,8 @@
 //! Applies defaults to the merged user values, so that every field has a value, in definition order.
 //!
 //! A value without a source location is a default. `null` selects the default of a field, or of every field in a
-//! section. The exception is `limits: null`, which removes the default quantities as Helm users expect; a bare
-//! `limits:` does not.
+//! section. There is one exception: as in Helm, an explicit `limits: null` removes the default limits. An empty
+//! `limits:` keeps them.
 //!
 //! **Invariant:** the tree has been validated. A value of the wrong type would be passed through unchanged.
 
@@ -11,68 +11,68 @@ use super::json_schema;
 use crate::yaml::{Entry, Mapping, Node, Value};
 
 /// Returns a section in which every unset field has its default.
-pub(crate) fn section_with_defaults(fields: Fields, user: Option<&Node>) -> Node {
+pub(crate) fn section_with_defaults(fields: Fields, user_value: Option<&Node>) -> Node {
     let mut mapping = Mapping::with_capacity(fields.iter().map(|group| group.len()).sum());
     for field in iter_fields(fields) {
-        let entry = user.and_then(Node::as_mapping).and_then(|mapping| mapping.get(field.name));
+        let entry = user_value.and_then(Node::as_mapping).and_then(|mapping| mapping.get(field.name));
         mapping.insert(Entry {
             key: field.name.to_owned(),
             key_location: entry.and_then(|entry| entry.key_location),
             value: value_or_default(&field.kind, entry.map(|entry| &entry.value)),
         });
     }
-    with_user_location(mapping, user)
+    with_user_location(mapping, user_value)
 }
 
-fn value_or_default(kind: &Kind, user: Option<&Node>) -> Node {
-    match (kind, user.filter(|node| !is_null(node))) {
-        (Kind::Section(fields), _) => section_with_defaults(fields, user),
-        (Kind::Amounts { default, .. }, _) => merge_quantities(default, user),
+fn value_or_default(kind: &Kind, user_value: Option<&Node>) -> Node {
+    match (kind, user_value.filter(|node| !is_null(node))) {
+        (Kind::Section(fields), _) => section_with_defaults(fields, user_value),
+        (Kind::Amounts { default, .. }, _) => merge_quantities(default, user_value),
         (Kind::Text { default: None, .. }, None) => Node::generated(""),
         (_, None) => Node::generated(json_schema::default(kind).unwrap_or(Value::Null)),
-        (Kind::TextMap { .. }, Some(node)) => map_entries(node, Node::clone),
-        (Kind::Settings(_), Some(node)) => map_entries(node, stringify),
-        (Kind::Table { fields, .. }, Some(node)) => map_entries(node, |row| section_with_defaults(fields, Some(row))),
-        (Kind::Rows(fields), Some(node)) => rows_with_defaults(fields, node),
+        (Kind::TextMap { .. }, Some(node)) => map_non_null_values(node, Node::clone),
+        (Kind::Settings(_), Some(node)) => map_non_null_values(node, stringify),
+        (Kind::Table { fields, .. }, Some(node)) => map_non_null_values(node, |item| section_with_defaults(fields, Some(item))),
+        (Kind::Rows(fields), Some(node)) => list_with_defaults(fields, node),
         (Kind::Amount { .. }, Some(node)) => stringify(node),
         (_, Some(node)) => node.clone(),
     }
 }
 
-fn merge_quantities(default: &[(&str, &str)], user: Option<&Node>) -> Node {
+fn merge_quantities(defaults: &[(&str, &str)], user_value: Option<&Node>) -> Node {
     let mut mapping = Mapping::new();
-    let keeps_default = user.is_none_or(|node| !is_null(node) || node.is_omitted());
+    let keeps_default = user_value.is_none_or(|node| !is_null(node) || node.is_omitted());
     if keeps_default {
-        for (name, amount) in default {
-            mapping.insert(Entry { key: (*name).to_owned(), key_location: None, value: Node::generated(*amount) });
+        for (name, quantity) in defaults {
+            mapping.insert(Entry { key: (*name).to_owned(), key_location: None, value: Node::generated(*quantity) });
         }
     }
-    for entry in user.and_then(Node::as_mapping).into_iter().flatten() {
+    for entry in user_value.and_then(Node::as_mapping).into_iter().flatten() {
         if is_null(&entry.value) {
             mapping.remove(&entry.key);
         } else {
             mapping.insert(Entry { value: stringify(&entry.value), ..entry.clone() });
         }
     }
-    with_user_location(mapping, user)
+    with_user_location(mapping, user_value)
 }
 
-fn rows_with_defaults(fields: Fields, user: &Node) -> Node {
-    let items = user.as_sequence().unwrap_or_default();
-    let rows: Vec<Node> = items.iter().map(|item| section_with_defaults(fields, Some(item))).collect();
-    Node { value: rows.into(), location: user.location }
+fn list_with_defaults(fields: Fields, user_value: &Node) -> Node {
+    let items = user_value.as_sequence().unwrap_or_default();
+    let filled_items: Vec<Node> = items.iter().map(|item| section_with_defaults(fields, Some(item))).collect();
+    Node { value: filled_items.into(), location: user_value.location }
 }
 
-fn map_entries(user: &Node, transform: impl Fn(&Node) -> Node) -> Node {
+fn map_non_null_values(user_value: &Node, transform: impl Fn(&Node) -> Node) -> Node {
     let mut mapping = Mapping::new();
-    for entry in user.as_mapping().into_iter().flatten().filter(|entry| !is_null(&entry.value)) {
+    for entry in user_value.as_mapping().into_iter().flatten().filter(|entry| !is_null(&entry.value)) {
         mapping.insert(Entry {
             key: entry.key.clone(),
             key_location: entry.key_location,
             value: transform(&entry.value),
         });
     }
-    with_user_location(mapping, Some(user))
+    with_user_location(mapping, Some(user_value))
 }
 
 /// Converts a scalar to a string, and returns any other node unchanged.
@@ -99,6 +99,6 @@ fn is_null(node: &Node) -> bool {
     node.value == Value::Null
 }
 
-fn with_user_location(mapping: Mapping, user: Option<&Node>) -> Node {
-    Node { value: mapping.into(), location: user.and_then(|node| node.location) }
+fn with_user_location(mapping: Mapping, user_value: Option<&Node>) -> Node {
+    Node { value: mapping.into(), location: user_value.and_then(|node| node.location) }
 }

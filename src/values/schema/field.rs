@@ -124,32 +124,32 @@ impl Field {
 }
 
 impl Kind {
-    /// Returns the kind of a port number, from 1 to 65535.
+    /// Returns the field type for a port number, from 1 to 65535.
     pub const fn port(default: i64) -> Self {
         Self::Number { default: Some(default), min: 1, max: 65_535 }
     }
 
-    /// Returns the kind of a port number for which 0 lets `rmq` or Kubernetes choose.
+    /// Returns the field type for a port number, where 0 means that `rmq` or Kubernetes chooses the port.
     pub const fn optional_port(default: i64) -> Self {
         Self::Number { default: Some(default), min: 0, max: 65_535 }
     }
 
-    /// Returns the kind of an integer in an inclusive range.
+    /// Returns an integer field type with a default and an inclusive range.
     pub const fn count(default: i64, min: i64, max: i64) -> Self {
         Self::Number { default: Some(default), min, max }
     }
 
-    /// Returns the kind of a string that is empty by default.
+    /// Returns the field type for a string that is empty by default.
     pub const fn optional_text(format: &'static Format) -> Self {
         Self::Text { default: Some(""), format }
     }
 
-    /// Returns the kind of a string with a default.
+    /// Returns the field type for a string with a default.
     pub const fn text(default: &'static str, format: &'static Format) -> Self {
         Self::Text { default: Some(default), format }
     }
 
-    /// Returns the kind of a required string.
+    /// Returns the field type for a required string.
     pub const fn required_text(format: &'static Format) -> Self {
         Self::Text { default: None, format }
     }
@@ -167,7 +167,7 @@ impl Kind {
         }
     }
 
-    /// Returns the name of the type with its article, for messages and the reference pages.
+    /// Returns the type as a noun phrase, such as "a boolean", for error messages and the reference pages.
     pub fn expected(&self) -> &'static str {
         match self {
             Self::Section(_)

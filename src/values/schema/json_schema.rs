@@ -75,22 +75,22 @@ fn kind_constraints(kind: &Kind, language: Language) -> JsonMembers {
     }
 }
 
-fn string_schema(type_names: &[&str], format: &Format, may_be_empty: bool) -> JsonMembers {
-    let empty = if may_be_empty { "^$|" } else { "" };
+fn string_schema(type_names: &[&str], format: &Format, allow_empty: bool) -> JsonMembers {
+    let empty = if allow_empty { "^$|" } else { "" };
     let pattern = format.pattern.map_or(Value::Null, |pattern| format!("{empty}{pattern}").into());
     vec![("type", string_array(type_names)), ("pattern", pattern)]
 }
 
-fn array_schema(items: JsonMembers) -> JsonMembers {
-    vec![("type", string_array(&["array", "null"])), ("items", mapping(items))]
+fn array_schema(item_schema: JsonMembers) -> JsonMembers {
+    vec![("type", string_array(&["array", "null"])), ("items", mapping(item_schema))]
 }
 
-fn map_schema(key: &Format, values: JsonMembers) -> JsonMembers {
-    let names = key.pattern.map_or(Value::Null, |pattern| mapping([("pattern", pattern.into())]));
+fn map_schema(key_format: &Format, value_schema: JsonMembers) -> JsonMembers {
+    let names = key_format.pattern.map_or(Value::Null, |pattern| mapping([("pattern", pattern.into())]));
     vec![
         ("type", string_array(&["object", "null"])),
         ("propertyNames", names),
-        ("additionalProperties", mapping(values)),
+        ("additionalProperties", mapping(value_schema)),
     ]
 }
 

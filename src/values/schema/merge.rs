@@ -6,8 +6,7 @@ use crate::yaml::{Entry, Mapping, Node, Value};
 
 /// Merges `overlay` into `base`. Mappings merge recursively; any other value replaces the old one.
 ///
-/// A `null` is kept in the tree. It unsets the value of an earlier input, and its effect on the default is decided when
-/// defaults are applied.
+/// A `null` in `overlay` replaces the old value and stays in the tree. The `defaults` module interprets it later.
 pub(crate) fn merge(base: &mut Mapping, overlay: Mapping) {
     for entry in overlay {
         match (base.get_mut(&entry.key).map(|existing| &mut existing.value.value), entry.value.value) {
@@ -17,7 +16,8 @@ pub(crate) fn merge(base: &mut Mapping, overlay: Mapping) {
     }
 }
 
-/// Warns about each key without a value that unsets values of an earlier input. Often its children were commented out.
+/// Warns about each empty key (`broker:`) in `overlay` that unsets values in `base`.
+/// This typically happens when the user comments out all children of the key.
 pub(crate) fn empty_key_warnings(base: &Mapping, overlay: &Mapping, path: &str) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for entry in overlay {
@@ -50,7 +50,7 @@ mod tests {
     }
 
     #[test]
-    fn mappings_merge_and_everything_else_replaces() {
+    fn mappings_are_merged_and_other_values_replaced() {
         for (base, overlay, want) in [
             ("{}", r#"{"a": 1}"#, r#"{"a": 1}"#),
             (r#"{"a": 1, "b": 2}"#, r#"{"a": 3}"#, r#"{"a": 3, "b": 2}"#),

@@ -1,4 +1,5 @@
-//! Merges, validates, defaults and documents user-written mappings, driven by a table of field definitions.
+//! Merges and validates user-written YAML mappings, applies defaults and generates documentation, all from a table of
+//! field definitions.
 //!
 //! Only the field tables and the string formats know about RocketMQ.
 

@@ -19,22 +19,22 @@ pub(crate) fn join_index(path: &str, index: usize) -> String {
 }
 
 /// The result of following a path through a tree.
-pub(crate) struct WalkResult<'a> {
+pub(crate) struct PathLookup<'a> {
     /// The deepest node on the path that exists, which may be the root.
     pub(crate) node: &'a Node,
     /// The mapping entry that holds `node`, if any.
     pub(crate) entry: Option<&'a Entry>,
     /// Whether the entire path exists.
-    pub(crate) is_complete: bool,
+    pub(crate) is_found: bool,
 }
 
 /// Follows a path as far as it exists in the tree.
-pub(crate) fn walk<'a>(root: &'a Node, path: &str) -> WalkResult<'a> {
-    let mut walk = WalkResult { node: root, entry: None, is_complete: true };
+pub(crate) fn walk<'a>(root: &'a Node, path: &str) -> PathLookup<'a> {
+    let mut walk = PathLookup { node: root, entry: None, is_found: true };
     for segment in split_segments(path) {
         match child_at_segment(walk.node, segment) {
-            Some((node, entry)) => walk = WalkResult { node, entry, is_complete: true },
-            None => return WalkResult { is_complete: false, ..walk },
+            Some((node, entry)) => walk = PathLookup { node, entry, is_found: true },
+            None => return PathLookup { is_found: false, ..walk },
         }
     }
     walk

@@ -9,7 +9,7 @@ use crate::yaml::{Node, Value};
 /// Kubernetes lists whose items have a `name` and a user-defined `value`.
 const NAME_VALUE_LIST_FIELDS: [&str; 2] = ["env", "httpHeaders"];
 
-/// Returns a copy of `node`, the value of `key` in any object, with every secret masked.
+/// Returns a copy of `node` with every secret masked. `key` is the node's key, which may itself indicate a secret.
 pub fn without_secrets(key: &str, node: &Node) -> Node {
     let mut masked = node.clone();
     Masker::default().mask_untyped_entry(key, &mut masked);
@@ -26,7 +26,7 @@ pub(crate) fn mask(fields: Fields, node: &mut Node) -> Vec<Location> {
 #[derive(Default)]
 struct Masker {
     locations: Vec<Location>,
-    /// Whether to also mask every word in `command`, `args` and ConfigMap `data` that is not known to be safe.
+    /// Whether to also mask free text in `command`, `args` and ConfigMap `data`, except tokens known to be safe.
     masks_commands: bool,
 }
 
@@ -60,12 +60,12 @@ impl Masker {
     /// Masks a secret field. In a list of name-value pairs, only the values are masked.
     fn mask_secret_field(&mut self, node: &mut Node) {
         match &mut node.value {
-            Value::Sequence(items) => items.iter_mut().for_each(|item| self.mask_named_value(item)),
+            Value::Sequence(items) => items.iter_mut().for_each(|item| self.mask_name_value_pair(item)),
             _ => self.mask_all(node),
         }
     }
 
-    fn mask_named_value(&mut self, node: &mut Node) {
+    fn mask_name_value_pair(&mut self, node: &mut Node) {
         let Value::Mapping(mapping) = &mut node.value else { return self.mask_all(node) };
         for entry in mapping {
             match entry.key.as_str() {
@@ -96,16 +96,16 @@ impl Masker {
 
     /// Masks list items, including the argument that follows a secret option, as in `["--password", "x"]`.
     fn mask_untyped_items(&mut self, items: &mut [Node]) {
-        let mut is_argument = false;
+        let mut follows_secret_option = false;
         for item in items {
             let option = item.as_str().filter(|text| text.starts_with('-') && !text.contains('='));
             let is_secret_option = option.is_some_and(is_secret_name);
-            if is_argument && option.is_none() {
+            if follows_secret_option && option.is_none() {
                 self.mask_all(item);
             } else {
                 self.mask_untyped(item);
             }
-            is_argument = is_secret_option;
+            follows_secret_option = is_secret_option;
         }
     }
 
@@ -118,7 +118,7 @@ impl Masker {
             _ if is_secret => self.mask_all(node),
             _ if self.masks_commands && matches!(key, "args" | "command" | "data") => {
                 self.mask_untyped(node);
-                mask_tokens(node);
+                mask_free_text(node);
             }
             _ => self.mask_untyped(node),
         }
@@ -140,12 +140,12 @@ impl Masker {
     }
 }
 
-/// Masks every word that is not known to be safe, in all strings of a value. No location is recorded, because the
-/// code that prints source excerpts masks such words itself.
-fn mask_tokens(node: &mut Node) {
+/// Masks every token that is not known to be safe, in all strings under `node`.
+/// Locations are not recorded, because source excerpts get the same masking when they are printed.
+fn mask_free_text(node: &mut Node) {
     match &mut node.value {
-        Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| mask_tokens(&mut entry.value)),
-        Value::Sequence(items) => items.iter_mut().for_each(mask_tokens),
+        Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| mask_free_text(&mut entry.value)),
+        Value::Sequence(items) => items.iter_mut().for_each(mask_free_text),
         Value::String(text) => *text = FreeTextMasker { public: Vec::new(), is_setting: |_| false }.mask_text(text),
         _ => {}
     }

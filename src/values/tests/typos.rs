@@ -1,6 +1,6 @@
 //! Tests common typos and quirks in hand-written values.
 
-use super::validate::{assert_findings, findings, load_valid_values};
+use super::validate::{assert_findings, formatted_findings, load_valid_values};
 
 #[test]
 fn an_empty_section_has_its_defaults() {
@@ -189,7 +189,7 @@ fn lookalike_characters_are_reported_with_their_location() {
 }
 
 #[test]
-fn missing_spaces_are_reported() {
+fn missing_space_after_dash_or_colon_is_reported() {
     const DASH: &str = "begin each item with `- `, a dash and a space";
     for (text, want) in [
         ("image:\n  pullSecrets:\n  -a\n  -b", format!("RMQ001 3:3 no space stands behind this dash | {DASH}")),
@@ -252,7 +252,7 @@ fn non_yaml_lines_are_reported() {
 }
 
 #[test]
-fn help_suggests_the_intended_input() {
+fn help_suggests_a_typo_fix() {
     for (text, want) in [
         ("broker.groups: 2", "write `broker:`, and `groups:` indented below it"),
         ("broker: {config.fileReservedTime: 48}", "write `config:`, and `fileReservedTime:` indented below it"),
@@ -260,7 +260,7 @@ fn help_suggests_the_intended_input() {
         ("broker: {groups: '2,'}", "write `2`"),
         ("mode: REPLICATED", "did you mean `replicated`?"),
     ] {
-        let diagnostics = findings(text);
+        let diagnostics = formatted_findings(text);
         assert!(diagnostics.len() == 1 && diagnostics[0].ends_with(&format!(" | {want}")), "{text}: {diagnostics:?}");
     }
 }

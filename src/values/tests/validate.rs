@@ -19,7 +19,7 @@ fn input_from(text: &str) -> (Sources, [Input; 1]) {
 }
 
 /// Loads `text` as values and returns one line per diagnostic: `CODE line:col message | help`.
-pub(super) fn findings(text: &str) -> Vec<String> {
+pub(super) fn formatted_findings(text: &str) -> Vec<String> {
     let (sources, inputs) = input_from(text);
     let report = load(&sources, &inputs);
     assert_eq!(report.value.is_some(), !report.diagnostics.has_errors(), "{text}");
@@ -34,12 +34,12 @@ pub(super) fn findings(text: &str) -> Vec<String> {
 
 pub(super) fn load_valid_values(text: &str) -> Loaded {
     let (sources, inputs) = input_from(text);
-    load(&sources, &inputs).value.unwrap_or_else(|| panic!("{text}: {:?}", findings(text)))
+    load(&sources, &inputs).value.unwrap_or_else(|| panic!("{text}: {:?}", formatted_findings(text)))
 }
 
-pub(super) fn assert_findings(rows: &[(&str, &str)]) {
-    for (text, want) in rows {
-        assert_eq!(findings(text).join("\n"), *want, "{text}");
+pub(super) fn assert_findings(cases: &[(&str, &str)]) {
+    for (text, want) in cases {
+        assert_eq!(formatted_findings(text).join("\n"), *want, "{text}");
     }
 }
 
@@ -52,20 +52,20 @@ fn empty_input_yields_the_defaults() {
 }
 
 #[test]
-fn numbers_that_yaml_parsing_changes_are_rejected() {
+fn numbers_altered_by_yaml_parsing_are_rejected() {
     const HELP: &str = "put it in quotes, or write the number that is meant in plain digits";
     for (number, read) in [("1.10", "1.1"), ("010", "8"), ("1_000", "1000"), ("0x1F", "31"), ("1e3", "1000")] {
         let want =
             format!("RMQ013 1:31 `broker.configUnchecked.a` is `{number}`, which YAML reads as `{read}` | {HELP}");
-        assert_eq!(findings(&format!("broker: {{configUnchecked: {{a: {number}}}}}")), [want]);
+        assert_eq!(formatted_findings(&format!("broker: {{configUnchecked: {{a: {number}}}}}")), [want]);
     }
     for number in ["04", "12", "-3", "1.5", "\"010\""] {
-        assert_eq!(findings(&format!("broker: {{configUnchecked: {{a: {number}}}}}")), [""; 0], "{number}");
+        assert_eq!(formatted_findings(&format!("broker: {{configUnchecked: {{a: {number}}}}}")), [""; 0], "{number}");
     }
 }
 
 #[test]
-fn unknown_keys() {
+fn unknown_keys_get_suggestions() {
     assert_findings(&[
         ("brokr: {}", "RMQ010 1:1 unknown key `brokr` | did you mean `broker`?"),
         ("broker:\n  Replicas: 3", "RMQ010 2:3 unknown key `Replicas` in `broker` | did you mean `replicas`?"),
@@ -97,7 +97,7 @@ fn unknown_keys() {
 }
 
 #[test]
-fn wrong_types() {
+fn wrong_types_are_reported_with_help() {
     assert_findings(&[
         (
             "broker: {replicas: \"03\"}",
@@ -156,7 +156,7 @@ fn wrong_types() {
 }
 
 #[test]
-fn ranges_choices_and_formats() {
+fn invalid_ranges_choices_and_formats_are_reported() {
     assert_findings(&[
         (
             "namesrv: {port: 70000}",
@@ -217,23 +217,23 @@ fn ranges_choices_and_formats() {
 }
 
 #[test]
-fn documents() {
+fn invalid_documents_are_rejected() {
     assert_findings(&[(
         "- a",
         "RMQ004 1:1 the values are a list, but a mapping is expected | write `key: value` lines",
     )]);
-    let two = findings("mode: dledger\n---\nmode: dledger\n");
+    let two = formatted_findings("mode: dledger\n---\nmode: dledger\n");
     assert!(two[0].starts_with("RMQ003 3:1"), "{two:?}");
-    let kind = findings("apiVersion: v1\nkind: ConfigMap\n");
+    let kind = formatted_findings("apiVersion: v1\nkind: ConfigMap\n");
     assert!(kind[0].starts_with("RMQ008 1:13 `apiVersion` is `v1`"), "{kind:?}");
-    let twice = findings("mode: dledger\nmode: dledger\n");
+    let twice = formatted_findings("mode: dledger\nmode: dledger\n");
     assert!(twice[0].starts_with("RMQ002"), "{twice:?}");
-    let large = findings(&" ".repeat(crate::values::load::MAX_INPUT_BYTES + 1));
+    let large = formatted_findings(&" ".repeat(crate::values::load::MAX_INPUT_BYTES + 1));
     assert!(large[0].starts_with("RMQ005"), "{large:?}");
 }
 
 #[test]
-fn a_wrapped_document_gives_name_and_values() {
+fn rocketmq_cluster_document_yields_metadata_and_values() {
     let text = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata:\n  name: mq\n  namespace: prod\n  \
                 labels: {a: b}\n  uid: x\nspec:\n  broker: {groups: 2}\n";
     let loaded = load_valid_values(text);
@@ -242,23 +242,23 @@ fn a_wrapped_document_gives_name_and_values() {
     assert_eq!(loaded.namespace.as_ref().map(|name| name.text.as_str()), Some("prod"));
     assert!(loaded.is_set("broker.groups"));
     assert_eq!(loaded.labels.get("a").map(String::as_str), Some("b"));
-    let diagnostics = findings(text);
+    let diagnostics = formatted_findings(text);
     assert_eq!(diagnostics.len(), 1);
     assert!(diagnostics[0].starts_with("RMQ017 7:3 `metadata.uid` is not used"), "{diagnostics:?}");
-    let wrong = findings(&text.replace("a: b", "a: 1"));
+    let wrong = formatted_findings(&text.replace("a: b", "a: 1"));
     assert!(wrong[0].starts_with("RMQ011 6:15 `metadata.labels[a]` is an integer"), "{wrong:?}");
 }
 
 #[test]
 fn all_problems_are_reported_in_order() {
-    let diagnostics = findings("version: 5\nbrokr: 1\nbroker:\n  groups: x\n  port: -1\n");
+    let diagnostics = formatted_findings("version: 5\nbrokr: 1\nbroker:\n  groups: x\n  port: -1\n");
     let codes: Vec<&str> = diagnostics.iter().map(|line| line.get(..10).unwrap_or_default()).collect();
     assert_eq!(codes, ["RMQ011 1:1", "RMQ010 2:1", "RMQ011 4:1", "RMQ012 5:9"]);
 }
 
 #[test]
 fn values_in_messages_are_truncated_and_escaped() {
-    let diagnostics = findings(&format!("timezone: \"{}\\e[31m\"", "x y".repeat(50)));
+    let diagnostics = formatted_findings(&format!("timezone: \"{}\\e[31m\"", "x y".repeat(50)));
     assert!(diagnostics[0].chars().count() < 250 && !diagnostics[0].contains('\u{1b}'), "{diagnostics:?}");
 }
 
@@ -331,13 +331,13 @@ fn kubernetes_fragments_are_validated_against_their_schema() {
 }
 
 #[test]
-fn a_hostile_list_gives_a_bounded_number_of_findings() {
-    assert_eq!(findings(&format!("nodes: [{}]", "1,".repeat(5000))).len(), 1000);
+fn number_of_findings_is_capped() {
+    assert_eq!(formatted_findings(&format!("nodes: [{}]", "1,".repeat(5000))).len(), 1000);
 }
 
 proptest::proptest! {
     #[test]
     fn no_input_panics(text in r#"((broker|nodes|config|labels|kind|spec|\{|\}|\[|\]|: |- |\n {0,4}|"|,|#|0|x|---)|\PC){0,30}"#) {
-        findings(&text);
+        formatted_findings(&text);
     }
 }

@@ -17,7 +17,7 @@ pub(crate) const SERVER_ADDRESS: Format = Format {
     expected: "a host and a port",
     help: "write `HOST:PORT`, such as `192.168.1.10:9876`; each server is an item of its own",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?:[0-9]{1,5}$"),
-    check: check_server,
+    check: check_server_address,
 };
 
 /// A DNS domain.
@@ -84,7 +84,7 @@ fn check_address(text: &str) -> Result<(), FormatError> {
     check_dns_name(text)
 }
 
-fn check_server(text: &str) -> Result<(), FormatError> {
+fn check_server_address(text: &str) -> Result<(), FormatError> {
     if text.contains([';', ',']) {
         return Err(FormatError::Because("make each server an item of the list"));
     }
@@ -110,7 +110,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses() {
+    fn address_accepts_ipv4_and_dns_names() {
         for (text, want) in [
             ("192.168.1.176", true),
             ("10.0.0.1", true),
@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn ranges() {
+    fn cidr_requires_a_network_address() {
         for (text, want) in [
             ("203.0.113.0/24", true),
             ("10.0.0.1/32", true),
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn domains() {
+    fn domain_accepts_only_dns_names() {
         for (text, want) in [
             ("cluster.local", true),
             ("k8s", true),

@@ -58,11 +58,11 @@ impl<'a> Reference<'a> {
         let (rest, digest) = text.split_once('@').map_or((text, None), |(rest, digest)| (rest, Some(digest)));
         let tagged = rest.rsplit_once(':').filter(|(_, tag)| !tag.contains('/'));
         let (name, tag) = tagged.map_or((rest, None), |(name, tag)| (name, Some(tag)));
-        let has_capital = |text: &str| text.bytes().any(|byte| byte.is_ascii_uppercase());
-        let hosted = name.split_once('/').filter(|(first, _)| is_registry(first) || has_capital(first));
-        let (registry, path) = hosted.map_or((None, name), |(registry, path)| (Some(registry), path));
+        let has_uppercase = |text: &str| text.bytes().any(|byte| byte.is_ascii_uppercase());
+        let with_registry = name.split_once('/').filter(|(first, _)| is_registry_host(first) || has_uppercase(first));
+        let (registry, path) = with_registry.map_or((None, name), |(registry, path)| (Some(registry), path));
         // Docker interprets 64 hexadecimal digits as the ID of a local image.
-        let is_image_id = text.len() == 64 && text.bytes().all(is_hex);
+        let is_image_id = text.len() == 64 && text.bytes().all(is_lowercase_hex);
         let is_valid = registry.is_none_or(is_host_and_port)
             && is_repository_path(path)
             && tag.is_none_or(is_tag)
@@ -81,14 +81,14 @@ impl<'a> Reference<'a> {
     }
 }
 
-/// Returns true if the first component of a name is a registry host, because it cannot be a Docker Hub user name.
-fn is_registry(first: &str) -> bool {
-    first.contains(['.', ':']) || first == "localhost"
+/// Returns true if the first path component of an image name is a registry host, not a Docker Hub user name.
+fn is_registry_host(component: &str) -> bool {
+    component.contains(['.', ':']) || component == "localhost"
 }
 
 /// Parses a reference, but rejects one such as `Apache/rocketmq`, which runtimes would pull from a host named `Apache`.
 fn parse_unambiguous(text: &str) -> Option<Reference<'_>> {
-    Reference::parse(text).filter(|reference| reference.registry.is_none_or(is_registry))
+    Reference::parse(text).filter(|reference| reference.registry.is_none_or(is_registry_host))
 }
 
 fn check_registry(text: &str) -> Result<(), FormatError> {
@@ -105,7 +105,7 @@ fn check_registry(text: &str) -> Result<(), FormatError> {
         {
             return Err(FormatError::Plain);
         }
-        () if is_registry(host) => return Ok(()),
+        () if is_registry_host(host) => return Ok(()),
         () => {
             "write the host with its domain or its port, such as `registry.example:5000`: \
              a bare name is taken for a user of Docker Hub"
@@ -128,14 +128,14 @@ fn is_repository_path(text: &str) -> bool {
 
 /// Returns true for lower-case letters and digits, separated by one `.`, one or two `_`, or any number of `-`.
 fn is_path_component(text: &str) -> bool {
-    let is_inner = |ch: char| ch.is_ascii_lowercase() || ch.is_ascii_digit();
+    let is_alphanumeric = |ch: char| ch.is_ascii_lowercase() || ch.is_ascii_digit();
     let is_separator = |part: &str| matches!(part, "." | "_" | "__") || part.bytes().all(|byte| byte == b'-');
-    has_alphanumeric_ends(text) && text.split(is_inner).all(is_separator)
+    has_alphanumeric_ends(text) && text.split(is_alphanumeric).all(is_separator)
 }
 
 fn is_tag(text: &str) -> bool {
-    let is_inner = |byte: u8| is_name_char(byte) || byte == b'.';
-    (1..=128).contains(&text.len()) && text.bytes().all(is_inner) && !text.starts_with(['.', '-'])
+    let is_allowed = |byte: u8| is_name_char(byte) || byte == b'.';
+    (1..=128).contains(&text.len()) && text.bytes().all(is_allowed) && !text.starts_with(['.', '-'])
 }
 
 fn is_tag_with_digest(text: &str) -> bool {
@@ -153,10 +153,10 @@ fn is_digest(text: &str) -> bool {
         "sha512" => Some(128),
         _ => None,
     };
-    text.split_once(':').is_some_and(|(name, hex)| length(name) == Some(hex.len()) && hex.bytes().all(is_hex))
+    text.split_once(':').is_some_and(|(name, hex)| length(name) == Some(hex.len()) && hex.bytes().all(is_lowercase_hex))
 }
 
-fn is_hex(byte: u8) -> bool {
+fn is_lowercase_hex(byte: u8) -> bool {
     byte.is_ascii_digit() || matches!(byte, b'a'..=b'f')
 }
 
@@ -165,7 +165,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn images() {
+    fn image_formats_reject_malformed_references() {
         let digest = format!("sha256:{}", "0a".repeat(32));
         let pinned = format!("apache/rocketmq:4.9.7@{digest}");
         for (format, text, want) in [
@@ -218,7 +218,7 @@ mod tests {
     /// The expected values come from `github.com/distribution/reference`.
     #[test]
     fn references_parse_as_in_container_runtimes() {
-        let (sha512, number) = (format!("a@sha512:{}", "0".repeat(128)), "0a".repeat(32));
+        let (sha512, image_id) = (format!("a@sha512:{}", "0".repeat(128)), "0a".repeat(32));
         for (text, want) in [
             ("nginx", Some("docker.io/library/nginx")),
             ("docker.io/nginx:1", Some("docker.io/library/nginx")),
@@ -229,7 +229,7 @@ mod tests {
             ("[::1]:5000/a", Some("[::1]:5000/a")),
             ("a__b/c---d/e.f", Some("docker.io/a__b/c---d/e.f")),
             (&sha512, Some("docker.io/library/a")),
-            (&number, None),
+            (&image_id, None),
             ("", None),
             (" ", None),
             ("nginx ", None),

@@ -26,7 +26,7 @@ pub const SECRET_NAME: Format = Format {
     ..NAME
 };
 
-/// The key of a label that `rmq` only selects on, such as a node label.
+/// A label key in a selector, such as `nodeSelector`. Reserved prefixes are allowed here.
 pub const LABEL_KEY: Format = Format {
     expected: "a label key",
     help: "write `name` or `domain/name`: at most 63 letters, digits, `-`, `_` and `.` after the slash",
@@ -35,7 +35,7 @@ pub const LABEL_KEY: Format = Format {
 };
 
 /// The key of a user-defined label that `rmq` adds to objects.
-pub const USER_LABEL_KEY: Format = Format { check: check_user_label, ..LABEL_KEY };
+pub const USER_LABEL_KEY: Format = Format { check: check_user_label_key, ..LABEL_KEY };
 
 /// The key of an annotation.
 pub const ANNOTATION_KEY: Format = Format { expected: "an annotation key", ..LABEL_KEY };
@@ -45,7 +45,7 @@ pub const LABEL_VALUE: Format = Format {
     expected: "a label value",
     help: "write at most 63 letters, digits, `-`, `_` and `.`, with a letter or digit at both ends",
     pattern: Some("^([A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?)?$"),
-    check: |text| require(text.is_empty() || is_label_text(text)),
+    check: |text| require(text.is_empty() || is_label_name(text)),
 };
 
 /// The name of a container resource, such as `cpu`.
@@ -104,15 +104,15 @@ fn check_size(text: &str) -> Result<(), FormatError> {
     if text.ends_with('m') {
         return Err(FormatError::Because("write `M` or `Mi`: the suffix `m` means a thousandth of a byte"));
     }
-    let is_bare = text.bytes().all(|byte| byte.is_ascii_digit());
+    let lacks_suffix = text.bytes().all(|byte| byte.is_ascii_digit());
     if quantity.is_some_and(|quantity| quantity.units() >= 1 << 20) {
         return Ok(());
     }
     let missing_suffix = FormatError::Because("add a suffix, such as `Mi` or `Gi`: a bare number means bytes");
-    Err(if is_bare { missing_suffix } else { FormatError::Plain })
+    Err(if lacks_suffix { missing_suffix } else { FormatError::Plain })
 }
 
-fn check_user_label(text: &str) -> Result<(), FormatError> {
+fn check_user_label_key(text: &str) -> Result<(), FormatError> {
     let is_reserved = ["app.kubernetes.io/", "rmq.dev/"].iter().any(|prefix| text.starts_with(prefix));
     if is_reserved {
         return Err(FormatError::Because(
@@ -129,14 +129,14 @@ fn check_resource_name(text: &str) -> Result<(), FormatError> {
 
 fn is_qualified_name(text: &str) -> bool {
     match text.split_once('/') {
-        Some((domain, name)) => is_dns_name(domain) && is_label_text(name),
-        None => is_label_text(text),
+        Some((domain, name)) => is_dns_name(domain) && is_label_name(name),
+        None => is_label_name(text),
     }
 }
 
-fn is_label_text(text: &str) -> bool {
-    let is_inner = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
-    text.len() <= 63 && text.bytes().all(is_inner) && has_alphanumeric_ends(text)
+fn is_label_name(text: &str) -> bool {
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
+    text.len() <= 63 && text.bytes().all(is_allowed) && has_alphanumeric_ends(text)
 }
 
 #[cfg(test)]
@@ -144,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_labels_and_quantities() {
+    fn invalid_names_labels_and_quantities_are_rejected() {
         let long = "a".repeat(64);
         for (format, text, want) in [
             (&NAME, "fast-ssd", true),

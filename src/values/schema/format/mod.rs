@@ -23,7 +23,7 @@ pub use rocketmq::{
 };
 pub use timezone::TIMEZONE;
 
-/// The format of a string.
+/// A validation rule for string values, with its description and help text.
 #[derive(Debug)]
 pub struct Format {
     /// A description of valid strings for error messages, with an article: "a DNS domain".
@@ -58,8 +58,8 @@ fn require(is_valid: bool) -> Result<(), FormatError> {
 
 /// Returns true for an RFC 1123 label: lower-case letters, digits and inner `-`.
 fn is_dns_label(text: &str) -> bool {
-    let is_inner = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    text.len() <= 63 && text.bytes().all(is_inner) && has_alphanumeric_ends(text)
+    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+    text.len() <= 63 && text.bytes().all(is_allowed) && has_alphanumeric_ends(text)
 }
 
 /// Returns true for an RFC 1123 subdomain: DNS labels separated by dots.

@@ -107,7 +107,8 @@ pub const JVM_OPTION: Format = Format {
     check: check_jvm_option,
 };
 
-/// Validates one JVM option. Memory options are rejected: they would bypass the check against the memory limit.
+/// Validates one JVM option. Heap and direct memory options are rejected, because they would bypass the check against
+/// the container's memory limit.
 fn check_jvm_option(text: &str) -> Result<(), FormatError> {
     if ["-Xms", "-Xmx"].iter().any(|option| text.starts_with(option)) {
         return Err(FormatError::Because("set `heap` instead: it is checked against the memory limit"));
@@ -117,13 +118,13 @@ fn check_jvm_option(text: &str) -> Result<(), FormatError> {
             "set `direct` of the brokers instead: it is checked against the memory limit",
         ));
     }
-    let head = text.split(char::is_whitespace).next().unwrap_or_default();
-    if head.starts_with("--") && !head.contains('=') && head != text {
+    let first_word = text.split(char::is_whitespace).next().unwrap_or_default();
+    if first_word.starts_with("--") && !first_word.contains('=') && first_word != text {
         return Err(FormatError::Because(
             "write `=` in place of the space, as in `--add-opens=java.base/java.nio=ALL-UNNAMED`",
         ));
     }
-    let is_single_option = head == text || option_allows_spaces(head);
+    let is_single_option = first_word == text || option_allows_spaces(first_word);
     require(
         is_single_option
             && text.starts_with('-')
@@ -133,14 +134,15 @@ fn check_jvm_option(text: &str) -> Result<(), FormatError> {
     )
 }
 
-/// Returns true if the option has a string value, which may contain spaces. A space in any other option stops the JVM.
-fn option_allows_spaces(head: &str) -> bool {
-    match head.strip_prefix("-XX:") {
+/// Returns true if the JVM option takes a string value, which may contain spaces.
+/// The JVM fails to start if any other option contains a space.
+fn option_allows_spaces(first_word: &str) -> bool {
+    match first_word.strip_prefix("-XX:") {
         Some(flag) => flag.split_once('=').is_some_and(|(_, value)| {
             let number = value.trim_end_matches(['k', 'K', 'm', 'M', 'g', 'G', 't', 'T']);
             number.parse::<f64>().is_err()
         }),
-        None => head.starts_with("-D") || head.contains([':', '=']),
+        None => first_word.starts_with("-D") || first_word.contains([':', '=']),
     }
 }
 
@@ -240,7 +242,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rocketmq_formats() {
+    fn invalid_names_and_settings_are_rejected() {
         for (format, text, want) in [
             (&VERSION, "4.9.7", true),
             (&VERSION, "5.5.0", true),
@@ -302,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn jvm_options_with_spaces() {
+    fn jvm_option_allows_spaces_only_in_string_values() {
         for (text, want) in [
             ("-Xss1m -XX:+UseG1GC", false),
             ("-XX:+UseG1GC -Xss1m", false),
@@ -317,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn paths() {
+    fn absolute_path_rejects_relative_and_parent_paths() {
         for (format, text, want) in [
             (&ABSOLUTE_PATH, "/var/lib/rocketmq", true),
             (&ABSOLUTE_PATH, "/", true),

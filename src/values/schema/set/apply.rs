@@ -44,7 +44,7 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
     let null = Node { value: Value::Null, location: value.location };
     let mut previous: Option<&Segment> = None;
     for (position, segment @ (step, step_location)) in path.iter().enumerate() {
-        // Find the source location of the collection that this step indexes: its key, or this step if it has no key.
+        // Errors point at the key of the parent collection, or at this step if the parent has no key.
         let (is_item, location) = match previous.replace(segment) {
             Some((Step::Key(_), key)) => (false, *key),
             other => (other.is_some(), *step_location),

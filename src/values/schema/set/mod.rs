@@ -1,8 +1,8 @@
 //! The grammar of `--set`: `a.b[0].c=value,d={x,y}`.
 //!
-//! It follows Helm's `pkg/strvals`, with two differences. Expressions that Helm silently drops are errors: an empty
-//! key, a path that ends in a dot, and an index without a value. And a path through an explicit `null`, at which Helm
-//! fails, replaces the `null`.
+//! The grammar follows Helm's `pkg/strvals`, with two differences:
+//! - An empty key, a path that ends in a dot, and an index without a value are errors. Helm silently ignores them.
+//! - Assigning below an explicit `null` replaces the `null`. Helm fails in this case.
 
 mod apply;
 mod scan;
@@ -24,7 +24,7 @@ const MAX_INDEX: usize = 65_536;
 /// The maximum number of dots, and of list indexes, in one path. Helm limits only the dots.
 const MAX_DEPTH: usize = 30;
 
-/// One `path=value`.
+/// One `path=value` assignment in a `--set` expression.
 struct Assignment {
     /// The path before the `=`. It is never empty, and begins with a key.
     path: Vec<Segment>,
@@ -80,20 +80,20 @@ impl Parser<'_> {
             let location = self.locate(token.span);
             self.check_key(&token, &path)?;
             path.push((Step::Key(token.text), location));
-            let mut stop = token.stop;
-            while stop == Some('[') {
+            let mut delimiter = token.delimiter;
+            while delimiter == Some('[') {
                 path.push(self.parse_index()?);
-                stop = self.consume_index_delimiter()?;
+                delimiter = self.consume_index_delimiter()?;
             }
             self.check_depth(&path)?;
-            if stop == Some('=') {
+            if delimiter == Some('=') {
                 return Ok(path);
             }
         }
     }
 
     fn check_key(&self, token: &scan::Token, path: &[Segment]) -> Result<(), Diagnostics> {
-        if matches!(token.stop, None | Some(',')) {
+        if matches!(token.delimiter, None | Some(',')) {
             let help = "write `key=value`, for a list `key={a,b}`, and for a comma in a value `\\,`";
             return self.error(token.span, "a key has no value", help);
         }
@@ -118,7 +118,7 @@ impl Parser<'_> {
     fn parse_index(&mut self) -> Result<Segment, Diagnostics> {
         let token = self.scanner.read_until(&[']']);
         let location = self.locate(token.span);
-        if token.stop.is_none() {
+        if token.delimiter.is_none() {
             return self.error(token.span, "an index has no closing `]`", "write `list[0]=value`");
         }
         let Ok(number) = token.text.parse::<i64>() else {
@@ -136,8 +136,8 @@ impl Parser<'_> {
     /// Consumes the delimiter after a `]`, which must be `[`, `.` or `=`.
     fn consume_index_delimiter(&mut self) -> Result<Option<char>, Diagnostics> {
         let token = self.scanner.read_until(&['[', '.', '=']);
-        if token.text.is_empty() && token.stop.is_some() {
-            return Ok(token.stop);
+        if token.text.is_empty() && token.delimiter.is_some() {
+            return Ok(token.delimiter);
         }
         let message = if token.text.is_empty() { "an index has no value" } else { "text follows an index" };
         self.error(token.span, message, "write `list[0]=value` or `list[0].key=value`")

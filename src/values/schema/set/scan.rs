@@ -15,7 +15,7 @@ pub(super) struct Token {
     /// The span in the expression, including escapes.
     pub(super) span: Span,
     /// The consumed delimiter that ended the token, or `None` at the end of the expression.
-    pub(super) stop: Option<char>,
+    pub(super) delimiter: Option<char>,
 }
 
 impl<'a> Scanner<'a> {
@@ -52,19 +52,19 @@ impl<'a> Scanner<'a> {
         Some(next)
     }
 
-    /// Reads a token and consumes the first unescaped delimiter in `stops`. A backslash escapes the next character.
-    pub(super) fn read_until(&mut self, stops: &[char]) -> Token {
+    /// Reads a token and consumes the first unescaped delimiter in `delimiters`. A backslash escapes the next character.
+    pub(super) fn read_until(&mut self, delimiters: &[char]) -> Token {
         let start = self.position;
         let mut text = String::new();
         loop {
             let end = self.position;
             match self.next() {
-                Some(stop) if stops.contains(&stop) => {
-                    return Token { text, span: Span::new(start, end), stop: Some(stop) };
+                Some(delimiter) if delimiters.contains(&delimiter) => {
+                    return Token { text, span: Span::new(start, end), delimiter: Some(delimiter) };
                 }
                 Some('\\') => text.extend(self.next()),
                 Some(character) => text.push(character),
-                None => return Token { text, span: Span::new(start, end), stop: None },
+                None => return Token { text, span: Span::new(start, end), delimiter: None },
             }
         }
     }

@@ -12,15 +12,15 @@ fn apply_set_expression(base: &str, text: &str, syntax: &ValueSyntax) -> Result<
     Ok(serde_json::to_string(&tree).expect("JSON"))
 }
 
-fn assert_set_results(rows: &[(&str, &str, Option<&str>)], syntax: &ValueSyntax) {
-    for (base, text, want) in rows {
+fn assert_set_results(cases: &[(&str, &str, Option<&str>)], syntax: &ValueSyntax) {
+    for (base, text, want) in cases {
         let got = apply_set_expression(base, text, syntax);
         assert_eq!(got.as_deref().ok(), *want, "{text}: {got:?}");
     }
 }
 
 #[test]
-fn scalars() {
+fn scalar_types_are_inferred_as_in_helm() {
     assert_set_results(
         &[
             ("{}", "", Some("{}")),
@@ -55,12 +55,12 @@ fn scalars() {
             (r#"{"a":1,"b":2}"#, "a=3", Some(r#"{"a":3,"b":2}"#)),
             (r#"{"a":{"b":1}}"#, "a=3", Some(r#"{"a":3}"#)),
         ],
-        &ValueSyntax::Typed,
+        &ValueSyntax::Inferred,
     );
 }
 
 #[test]
-fn escapes() {
+fn backslash_escapes_delimiters() {
     assert_set_results(
         &[
             ("{}", r"a=one\,two,b=three\,four", Some(r#"{"a":"one,two","b":"three,four"}"#)),
@@ -76,12 +76,12 @@ fn escapes() {
             ("{}", r"a=\{b}", Some(r#"{"a":"{b}"}"#)),
             ("{}", r"a={b\,c,d\}}", Some(r#"{"a":["b,c","d}"]}"#)),
         ],
-        &ValueSyntax::Typed,
+        &ValueSyntax::Inferred,
     );
 }
 
 #[test]
-fn paths() {
+fn paths_create_nested_mappings_and_lists() {
     assert_set_results(
         &[
             ("{}", "a.b=c", Some(r#"{"a":{"b":"c"}}"#)),
@@ -117,7 +117,7 @@ fn paths() {
             (r#"{"a":null}"#, "a.b=1", Some(r#"{"a":{"b":1}}"#)),
             (r#"{"a":null}"#, "a[0]=1", Some(r#"{"a":[1]}"#)),
         ],
-        &ValueSyntax::Typed,
+        &ValueSyntax::Inferred,
     );
 }
 
@@ -160,18 +160,18 @@ fn invalid_expressions_are_rejected() {
             ("{}", "a.", None),
             ("{}", "a[0]", None),
         ],
-        &ValueSyntax::Typed,
+        &ValueSyntax::Inferred,
     );
 }
 
 #[test]
-fn thirty_levels_are_accepted() {
+fn path_at_max_depth_is_accepted() {
     let text = format!("{}a=1", "a.".repeat(30));
-    assert!(apply_set_expression("{}", &text, &ValueSyntax::Typed).is_ok());
+    assert!(apply_set_expression("{}", &text, &ValueSyntax::Inferred).is_ok());
 }
 
 #[test]
-fn strings() {
+fn set_string_keeps_values_as_strings() {
     assert_set_results(
         &[
             ("{}", "a=1234567890", Some(r#"{"a":"1234567890"}"#)),
@@ -184,7 +184,7 @@ fn strings() {
 }
 
 #[test]
-fn json() {
+fn set_json_parses_values_as_json() {
     assert_set_results(
         &[
             (
@@ -208,7 +208,7 @@ fn json() {
 }
 
 #[test]
-fn files() {
+fn set_file_substitutes_file_contents() {
     let contents = [("p1".to_owned(), "one\n".to_owned()), ("p2".to_owned(), "two".to_owned())];
     assert_set_results(
         &[
@@ -228,7 +228,7 @@ fn every_leaf_has_its_source_span() {
     let mut sources = Sources::new();
     let source = sources.add("--set[0]", text);
     let mut tree = Mapping::new();
-    apply(&mut tree, text, source, &ValueSyntax::Typed).expect("a tree");
+    apply(&mut tree, text, source, &ValueSyntax::Inferred).expect("a tree");
     let slice = |node: &Node| node.location.and_then(|location| sources.slice(location)).map(str::to_owned);
     let inner = tree.get("a").and_then(|entry| entry.value.as_mapping()?.get("b.c")).expect("b.c");
     assert_eq!(inner.key_location.and_then(|location| sources.slice(location)), Some(r"b\.c"));
@@ -242,7 +242,7 @@ proptest! {
     #[test]
     fn no_expression_panics(text in r#"([ab.=\[\]{},"\\019 -]|\PC){0,40}"#, base in 0..3_usize) {
         let base = [r#"{"a":[{"b":1}]}"#, r#"{"a":{"b":[0]}}"#, r#"{"a":1}"#][base];
-        for syntax in [ValueSyntax::Typed, ValueSyntax::Text, ValueSyntax::Json, ValueSyntax::File(&[])] {
+        for syntax in [ValueSyntax::Inferred, ValueSyntax::Text, ValueSyntax::Json, ValueSyntax::File(&[])] {
             let _ = apply_set_expression(base, &text, &syntax);
         }
         let _ = file_paths(&text);

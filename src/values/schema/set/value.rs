@@ -7,11 +7,11 @@ use crate::diagnostic::source::{Location, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 use crate::yaml::{Node, Value};
 
-/// How the values of an expression are parsed, which depends on the option.
+/// How values are parsed by each of the `--set*` options.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ValueSyntax<'a> {
     /// `--set`: booleans, null and integers are inferred, and everything else is a string.
-    Typed,
+    Inferred,
     /// `--set-string`: every value is a string.
     Text,
     /// `--set-json`: JSON.
@@ -40,11 +40,11 @@ impl Parser<'_> {
         loop {
             let token = self.scanner.read_until(&[',', '}']);
             let span = Span::new(start, self.scanner.offset());
-            if token.stop.is_none() {
+            if token.delimiter.is_none() {
                 return self.error(span, "a list has no closing `}`", "write `key={a,b}`");
             }
             items.push(self.parse_scalar(&token)?);
-            if token.stop == Some('}') {
+            if token.delimiter == Some('}') {
                 self.scanner.consume(',');
                 return Ok(Node { value: Value::Sequence(items), location: self.locate(span) });
             }
@@ -53,7 +53,7 @@ impl Parser<'_> {
 
     fn parse_scalar(&self, token: &Token) -> Result<Node, Diagnostics> {
         let value = match self.syntax {
-            ValueSyntax::Typed => infer_type(&token.text),
+            ValueSyntax::Inferred => infer_type(&token.text),
             ValueSyntax::Text | ValueSyntax::Json => Value::from(token.text.as_str()),
             ValueSyntax::File(contents) => self.lookup_file_content(contents, token)?,
         };

@@ -21,12 +21,12 @@ use crate::yaml::{Entry, Node, Value};
 /// # Diagnostics
 ///
 /// `UNKNOWN_KEY`, `WRONG_TYPE`, `OUT_OF_RANGE`, `INVALID_VALUE`, and the schema errors of embedded Kubernetes types.
-pub(crate) fn validate(root: Fields, tree: &Node, sources: &Sources) -> Diagnostics {
-    if let Some(diagnostic) = unknown::other_chart_diagnostic(root, tree) {
+pub(crate) fn validate(root_fields: Fields, tree: &Node, sources: &Sources) -> Diagnostics {
+    if let Some(diagnostic) = unknown::other_chart_diagnostic(root_fields, tree) {
         return diagnostic.into();
     }
-    let mut validator = Validator { root, sources, diagnostics: Diagnostics::new(), remaining: MAX_DIAGNOSTICS };
-    validator.check_section(root, tree, "");
+    let mut validator = Validator { root_fields, sources, diagnostics: Diagnostics::new(), remaining_diagnostics: MAX_DIAGNOSTICS };
+    validator.check_section(root_fields, tree, "");
     validator.diagnostics.sort();
     validator.diagnostics
 }
@@ -35,11 +35,11 @@ pub(crate) fn validate(root: Fields, tree: &Node, sources: &Sources) -> Diagnost
 const MAX_DIAGNOSTICS: usize = 1000;
 
 struct Validator<'a> {
-    root: Fields,
+    root_fields: Fields,
     sources: &'a Sources,
     diagnostics: Diagnostics,
     /// How many more diagnostics may be reported.
-    remaining: usize,
+    remaining_diagnostics: usize,
 }
 
 /// The value of a field, with its path.
@@ -59,8 +59,8 @@ impl FieldValue<'_> {
 
 impl Validator<'_> {
     fn report(&mut self, diagnostic: Diagnostic) {
-        if self.remaining > 0 {
-            self.remaining -= 1;
+        if self.remaining_diagnostics > 0 {
+            self.remaining_diagnostics -= 1;
             self.diagnostics.push(diagnostic);
         }
     }
@@ -77,7 +77,7 @@ impl Validator<'_> {
     }
 
     fn report_unknown_key(&mut self, fields: Fields, entry: &Entry, path: &str) {
-        let diagnostic = unknown::unknown_key_error(self.root, fields, entry, path);
+        let diagnostic = unknown::unknown_key_error(self.root_fields, fields, entry, path);
         self.report_invalid(&entry.key, diagnostic, |key| {
             let key = key.trim_start_matches(['-', ' ']).split(':').next().unwrap_or_default();
             entry.key.starts_with(is_lookalike) || find(fields, key).is_some()
@@ -93,8 +93,8 @@ impl Validator<'_> {
         }
     }
 
-    fn check_field(&mut self, field: &Field, entry: &Entry, parent: &str) {
-        let path = join(parent, &entry.key);
+    fn check_field(&mut self, field: &Field, entry: &Entry, parent_path: &str) {
+        let path = join(parent_path, &entry.key);
         let target = FieldValue { node: &entry.value, path: &path, is_secret: field.secret };
         match &field.kind {
             _ if target.node.value == Value::Null => {}
@@ -106,7 +106,7 @@ impl Validator<'_> {
             Kind::Amount { format, .. } => self.check_quantity(target, format),
             Kind::Choice { words, .. } => self.check_choice(target, words),
             Kind::Texts(format) => {
-                self.check_items(target, |validator, target| validator.check_list_string(target, format));
+                self.check_items(target, |validator, target| validator.check_string_list_item(target, format));
             }
             Kind::TextMap { key, value } => {
                 self.check_entries(target, key, |validator, target| validator.check_string_element(target, value));
@@ -135,13 +135,13 @@ impl Validator<'_> {
         });
     }
 
-    fn check_entries(&mut self, target: FieldValue, key: &Format, visit: impl Fn(&mut Self, FieldValue)) {
+    fn check_entries(&mut self, target: FieldValue, key_format: &Format, check_value: impl Fn(&mut Self, FieldValue)) {
         for entry in target.node.as_mapping().into_iter().flatten() {
             let path = join(target.path, &entry.key);
-            self.check_map_key(key, entry, target.path);
+            self.check_map_key(key_format, entry, target.path);
             if entry.value.value != Value::Null {
                 let is_secret = target.is_secret || crate::diagnostic::redact::is_secret_name(&entry.key);
-                visit(self, FieldValue { node: &entry.value, path: &path, is_secret });
+                check_value(self, FieldValue { node: &entry.value, path: &path, is_secret });
             }
         }
     }
@@ -173,7 +173,7 @@ impl Validator<'_> {
     }
 
     /// Validates the items of a list. Only the first null item is reported.
-    fn check_items(&mut self, target: FieldValue, visit: impl Fn(&mut Self, FieldValue)) {
+    fn check_items(&mut self, target: FieldValue, check_item: impl Fn(&mut Self, FieldValue)) {
         let mut has_seen_null = false;
         for (index, node) in target.node.as_sequence().unwrap_or_default().iter().enumerate() {
             let is_null = node.value == Value::Null;
@@ -181,7 +181,7 @@ impl Validator<'_> {
                 continue;
             }
             has_seen_null |= is_null;
-            visit(self, FieldValue { node, path: &join_index(target.path, index), is_secret: target.is_secret });
+            check_item(self, FieldValue { node, path: &join_index(target.path, index), is_secret: target.is_secret });
         }
     }
 }

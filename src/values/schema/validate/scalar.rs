@@ -43,14 +43,14 @@ impl Validator<'_> {
         };
         let Some(decimal) = literal.parse::<i128>().ok().map(|number| number.to_string()) else { return };
         if decimal != parsed {
-            let message = changed_number_message(target.path, &literal, &parsed);
+            let message = misread_number_message(target.path, &literal, &parsed);
             let diagnostic = target.attach_location(Diagnostic::warning(code::INVALID_VALUE, message));
             self.report(diagnostic.help(msg!("write `{}`, or `{}` if that is meant", parsed, decimal)));
         }
     }
 
     /// Validates an item of a list of strings.
-    pub(super) fn check_list_string(&mut self, target: FieldValue, format: &'static Format) {
+    pub(super) fn check_string_list_item(&mut self, target: FieldValue, format: &'static Format) {
         self.check_string_element(target, format);
         if target.node.as_str().is_some_and(|text| format.accepts(text) && contains_second_option(text)) {
             let message = msg!("`{}` holds a second option, which Java takes for a part of the first", target.path);
@@ -86,7 +86,7 @@ impl Validator<'_> {
                 let text = scalar_to_string(value);
                 let is_same = |literal: &str| literal == text || (!target.is_secret && is_same_number(literal, &text));
                 match self.number_literal(target.node) {
-                    Some(literal) if !is_same(&literal) => self.report_changed_number(target, &literal, &text),
+                    Some(literal) if !is_same(&literal) => self.report_misread_number(target, &literal, &text),
                     _ => self.check_format(target, &CONFIG_VALUE, &text, None),
                 }
             }
@@ -103,11 +103,11 @@ impl Validator<'_> {
         (is_number && is_in_file && looks_numeric).then(|| literal.to_owned())
     }
 
-    fn report_changed_number(&mut self, target: FieldValue, literal: &str, parsed: &str) {
+    fn report_misread_number(&mut self, target: FieldValue, literal: &str, parsed: &str) {
         let message = if target.is_secret {
             msg!("`{}` is a number that YAML reads as another text", target.path)
         } else {
-            changed_number_message(target.path, literal, parsed)
+            misread_number_message(target.path, literal, parsed)
         };
         let help = "put it in quotes, or write the number that is meant in plain digits";
         self.report(target.attach_location(Diagnostic::error(code::INVALID_VALUE, message)).help(help));
@@ -138,8 +138,8 @@ impl Validator<'_> {
     fn check_format(&mut self, target: FieldValue, format: &Format, text: &str, default: Option<&str>) {
         let Err(error) = (format.check)(text) else { return self.warn_if_invisible_ends(target, text) };
         // An invalid Secret name may be the secret itself, pasted by mistake.
-        let is_content = format.expected == SECRET_NAME.expected;
-        let message = match (target.is_secret || is_content, text.is_empty()) {
+        let may_be_secret = format.expected == SECRET_NAME.expected;
+        let message = match (target.is_secret || may_be_secret, text.is_empty()) {
             (true, _) => msg!("`{}` is not {}", target.path, format.expected),
             (false, true) => msg!("`{}` is empty, but {} is expected", target.path, format.expected),
             (false, false) => msg!("`{}` is `{}`, but {} is expected", target.path, clip(text), format.expected),
@@ -147,12 +147,12 @@ impl Validator<'_> {
         let diagnostic = target.attach_location(Diagnostic::error(code::INVALID_VALUE, message));
         let help_text =
             default.and_then(|default| suggest_default(default, text)).unwrap_or_else(|| format_help(format, error));
-        let diagnostic = Diagnostic { secret: is_content, ..diagnostic.help(help_text) };
+        let diagnostic = Diagnostic { secret: may_be_secret, ..diagnostic.help(help_text) };
         self.report_invalid(text, diagnostic, |text| text.split(',').all(|text| format.accepts(text.trim())));
     }
 }
 
-fn changed_number_message(path: &str, literal: &str, parsed: &str) -> Message {
+fn misread_number_message(path: &str, literal: &str, parsed: &str) -> Message {
     msg!("`{}` is {}, which YAML reads as {}", path, quote(literal), quote(parsed))
 }
 
@@ -161,7 +161,7 @@ pub(super) fn suggest_default(default: &str, text: &str) -> Option<String> {
     (!text.is_empty() && default.starts_with(text)).then(|| format!("write `{default}`"))
 }
 
-/// Returns true if both strings are the same integer, like `04` and `4`. As passwords, they would still differ.
+/// Returns true if both strings denote the same integer, such as `04` and `4`.
 fn is_same_number(literal: &str, parsed: &str) -> bool {
     literal.parse::<i128>().is_ok_and(|number| parsed.parse() == Ok(number))
 }

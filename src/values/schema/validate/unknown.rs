@@ -7,24 +7,24 @@ use crate::values::schema::{Field, Fields, Kind, find, iter_fields};
 use crate::yaml::{Entry, Node, typo};
 
 /// Returns the diagnostic for an unknown key.
-pub(super) fn unknown_key_error(root: Fields, fields: Fields, entry: &Entry, parent: &str) -> Diagnostic {
-    let path = join(parent, &entry.key);
-    let suffix = if parent.is_empty() { Message::default() } else { msg!(" in `{}`", parent) };
+pub(super) fn unknown_key_error(root_fields: Fields, fields: Fields, entry: &Entry, parent_path: &str) -> Diagnostic {
+    let path = join(parent_path, &entry.key);
+    let suffix = if parent_path.is_empty() { Message::default() } else { msg!(" in `{}`", parent_path) };
     Diagnostic::error(code::UNKNOWN_KEY, msg!("unknown key `{}`{}", clip(&entry.key), suffix))
         .at(entry.key_location.or(entry.value.location))
-        .help(unknown_key_help(root, fields, &entry.key))
+        .help(unknown_key_help(root_fields, fields, &entry.key))
         .path(path)
 }
 
-/// Values are taken to be for another Helm chart if at least this many top-level keys, and more than half of them,
-/// resemble no field of `rmq`.
+/// The number of unrelated top-level keys (not even a typo of a known field) at which the values are assumed to be
+/// for another Helm chart. Unrelated keys must also be the majority.
 const MIN_UNRELATED_KEYS: usize = 3;
 
 /// Returns a single diagnostic, instead of one per key, if the values were written for another Helm chart.
-pub(super) fn other_chart_diagnostic(root: Fields, tree: &Node) -> Option<Diagnostic> {
+pub(super) fn other_chart_diagnostic(root_fields: Fields, tree: &Node) -> Option<Diagnostic> {
     let entries = tree.as_mapping()?;
     let is_unrelated = |entry: &&Entry| {
-        find(root, &entry.key).is_none() && nearest(&entry.key, iter_fields(root).map(|field| field.name)).is_none()
+        find(root_fields, &entry.key).is_none() && nearest(&entry.key, iter_fields(root_fields).map(|field| field.name)).is_none()
     };
     let unrelated: Vec<&Entry> = entries.iter().filter(is_unrelated).collect();
     if unrelated.len() < MIN_UNRELATED_KEYS || unrelated.len() * 2 <= entries.iter().count() {
@@ -42,7 +42,7 @@ pub(super) fn other_chart_diagnostic(root: Fields, tree: &Node) -> Option<Diagno
 const OTHER_CHART_KEY_SYNONYMS: [(&str, &str); 4] =
     [("dashboard", "console"), ("nameserver", "namesrv"), ("name-server", "namesrv"), ("auth", "acl")];
 
-fn unknown_key_help(root: Fields, fields: Fields, key: &str) -> Message {
+fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
     if let Some(missing_space_help) = typo::missing_space_help(key) {
         return missing_space_help.into();
     }
@@ -56,7 +56,7 @@ fn unknown_key_help(root: Fields, fields: Fields, key: &str) -> Message {
     if let Some((_, equivalent)) = synonym.filter(|(_, equivalent)| find(fields, equivalent).is_some()) {
         return Message::suggestion(equivalent);
     }
-    let sections = sections_with_key(root, key);
+    let sections = sections_with_key(root_fields, key);
     if !sections.is_empty() {
         return msg!("`{}` belongs under {}", clip(key), format_alternatives(&sections));
     }
@@ -65,9 +65,9 @@ fn unknown_key_help(root: Fields, fields: Fields, key: &str) -> Message {
 }
 
 /// Returns up to four sections that have a field named `key`, broker sections first.
-fn sections_with_key(root: Fields, key: &str) -> Vec<String> {
+fn sections_with_key(root_fields: Fields, key: &str) -> Vec<String> {
     let mut sections = Vec::new();
-    collect_sections(root, key, "", &mut sections);
+    collect_sections_with_key(root_fields, key, "", &mut sections);
     let (mut first, remaining): (Vec<_>, Vec<_>) =
         sections.into_iter().partition(|section| section.starts_with("broker"));
     first.extend(remaining);
@@ -75,13 +75,13 @@ fn sections_with_key(root: Fields, key: &str) -> Vec<String> {
     first
 }
 
-fn collect_sections(fields: Fields, key: &str, path: &str, sections: &mut Vec<String>) {
+fn collect_sections_with_key(fields: Fields, key: &str, path: &str, sections: &mut Vec<String>) {
     for Field { name, kind, .. } in iter_fields(fields) {
         if *name == key && !path.is_empty() {
             sections.push(path.to_owned());
         }
         if let Kind::Section(nested) = kind {
-            collect_sections(nested, key, &join(path, name), sections);
+            collect_sections_with_key(nested, key, &join(path, name), sections);
         }
     }
 }

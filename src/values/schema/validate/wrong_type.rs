@@ -43,7 +43,7 @@ fn wrong_type_help(sources: &Sources, target: FieldValue, kind: &Kind) -> Messag
         (Value::Sequence(_) | Value::Mapping(_), Kind::Text { .. } | Kind::Choice { .. }) => "write one text".into(),
         (_, Kind::Choice { words, .. }) => msg!("write {}", format_alternatives(words)),
         (_, Kind::Text { default, format }) => string_help(sources, target, *default, format),
-        // Items such as `HOST:PORT` contain a colon, so suggest a list rather than a space after the colon.
+        // A list item such as `HOST:PORT` contains a colon. Suggest list syntax, not a space after the colon.
         (Value::String(text), Kind::Texts(_)) if !text.starts_with('-') => general_help(kind).into(),
         (Value::String(text), kind) => typo::missing_space_help(text).unwrap_or_else(|| general_help(kind)).into(),
         (_, kind) => general_help(kind).into(),
@@ -87,7 +87,7 @@ fn general_help(kind: &Kind) -> &'static str {
     }
 }
 
-/// Returns the scalar's source text, which parsing may lose: `4.90` is the number 4.9.
+/// Returns a scalar as written in the source. The parsed value may differ: `4.90` parses as 4.9.
 fn source_text(sources: &Sources, node: &Node) -> String {
     let literal = node.location.and_then(|location| sources.slice(location));
     literal.filter(|text| !text.contains(['"', '\\'])).map_or_else(|| "VALUE".to_owned(), clip)
